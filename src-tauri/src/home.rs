@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use axum::Router;
 use kinfolio_common::files;
-use kinfolio_common::platform::socket;
+use kinfolio_environment::net::socket;
 use kinfolio_http::log::{self, Logging};
 use kinfolio_http::welcome::{self, Welcome};
 use kinfolio_http::{Access, serve};

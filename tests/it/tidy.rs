@@ -6,12 +6,14 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use harness::library::ran;
 use serde_json::Value;
 
 /// The crates that each of our crates may use.
 #[rustfmt::skip]
-const DEPENDENCIES: [(&str, &str); 28] = [
+const DEPENDENCIES: [(&str, &str); 29] = [
     ("common", ""),
+    ("environment", "common"),
     ("consensus", ""),
     ("chain", "common"),
     ("proof", ""),
@@ -19,26 +21,26 @@ const DEPENDENCIES: [(&str, &str); 28] = [
     ("messages", ""),
     ("resize", ""),
     ("metadata", "common messages"),
-    ("photos", "common places messages metadata resize"),
+    ("photos", "common environment places messages metadata resize"),
     ("vision", "common metadata resize"),
-    ("bucket", "common"),
+    ("bucket", "common environment"),
     ("catalog", "common chain messages metadata"),
     ("search", "common catalog places messages"),
-    ("transport", "consensus chain"),
-    ("node", "common transport consensus chain"),
-    ("core", "catalog common messages node photos places search"),
-    ("backup", "bucket catalog common core node photos search"),
-    ("replication", "catalog common core node photos"),
-    ("ingest", "catalog common core messages node photos search"),
-    ("access", "catalog common core node"),
-    ("recognition", "catalog common core node photos search vision"),
-    ("export", "catalog common core photos vision"),
-    ("tidy", "catalog common core photos places search"),
-    ("library", "access backup catalog common core export ingest messages node photos places recognition replication search tidy vision"),
-    ("immich", "common library"),
-    ("http", "common immich library"),
-    ("cli", "common http library"),
-    ("desktop", "common http library"),
+    ("transport", "environment consensus chain"),
+    ("node", "common environment transport consensus chain"),
+    ("core", "catalog common environment messages node photos places search"),
+    ("backup", "bucket catalog common environment core node photos search"),
+    ("replication", "catalog common environment core node photos"),
+    ("ingest", "catalog common environment core messages node photos search"),
+    ("access", "catalog common environment core node"),
+    ("recognition", "catalog common environment core node photos search vision"),
+    ("export", "catalog common environment core photos vision"),
+    ("tidy", "catalog common environment core photos places search"),
+    ("library", "access backup catalog common environment core export ingest messages node photos places recognition replication search tidy vision"),
+    ("immich", "common environment library"),
+    ("http", "common environment immich library"),
+    ("cli", "common environment http library"),
+    ("desktop", "common environment http library"),
 ];
 
 /// The features of a library. None of them may use another one, whatever the list above says.
@@ -125,6 +127,29 @@ fn dependencies_point_one_way() {
         }
     }
     assert_eq!(met.len(), DEPENDENCIES.len(), "a crate is gone: {met:?}");
+}
+
+/// Holding workers, the simulated clock and seeded random numbers are all behind that feature.
+#[test]
+fn the_programs_in_packages_lack_the_feature_for_tests() {
+    let features = |packages: &[&str]| {
+        let mut tree = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+        tree.args([
+            "tree",
+            "--offline",
+            "--edges",
+            "normal,build",
+            "--depth",
+            "0",
+        ]);
+        tree.args(["--invert", "kinfolio-environment", "--format", "{f}"]);
+        for package in packages {
+            tree.args(["--package", package]);
+        }
+        ran(tree.current_dir(root())).succeeded().stdout
+    };
+    assert_eq!(features(&["kinfolio-cli", "kinfolio-desktop"]).trim(), "");
+    assert_eq!(features(&["kinfolio-tests"]).trim(), "testing");
 }
 
 #[test]

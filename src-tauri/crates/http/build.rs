@@ -1,6 +1,7 @@
 //! Provides the web UI, whose files in `ui/dist` are embedded in this crate. That folder is not in the repository. If
 //! it is missing, as in `cargo install --git`, it is built with npm while cargo compiles other crates.
 
+#![allow(clippy::disallowed_methods, reason = "it runs while building")]
 // Build scripts send instructions to cargo on stdout.
 #![allow(clippy::print_stdout)]
 

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-use kinfolio_common::{now_ms, random};
 use kinfolio_core::error::Result;
 use kinfolio_core::files::StateFile;
+use kinfolio_environment::{now_ms, random};
 use parking_lot::{Mutex, MutexGuard};
 use serde::{Deserialize, Serialize};
 

@@ -2,8 +2,9 @@
 
 use argon2::password_hash::{PasswordHash, SaltString};
 use argon2::{Argon2, PasswordHasher, PasswordVerifier};
-use kinfolio_common::random;
 use kinfolio_core::error::Result;
+use kinfolio_environment::PerProcess;
+use kinfolio_environment::random;
 use tokio::sync::Semaphore;
 use unicode_normalization::UnicodeNormalization;
 
@@ -13,7 +14,7 @@ use crate::{Access, Credential, Grant, Scope, secrets};
 const SECRET: &str = "password";
 
 /// Each hash takes 19 MiB and a processor, so they are computed one at a time.
-static HASHING: Semaphore = Semaphore::const_new(1);
+static HASHING: PerProcess<Semaphore> = PerProcess::new(|| Semaphore::new(1));
 
 /// A number that changes with the password; `None` if the household has none.
 pub fn version(access: &Access) -> Option<i64> {

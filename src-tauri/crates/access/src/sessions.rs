@@ -4,13 +4,14 @@
 //! and ends with that.
 
 use std::collections::VecDeque;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use hmac::{Hmac, Mac};
-use kinfolio_common::{now_ms, random};
 use kinfolio_core::error::Result;
+use kinfolio_environment::{now_ms, random};
 use parking_lot::Mutex;
 use sha2::Sha256;
+use tokio::time::Instant;
 
 use crate::error::AccessError;
 use crate::{Access, Credential, Grant, Scope, TokenHash, admin_token, password, secrets, tokens};

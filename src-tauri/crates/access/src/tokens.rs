@@ -5,11 +5,11 @@ use std::sync::Arc;
 
 use kinfolio_catalog::settings::{NamedToken, TOKENS_MAX, TokenChanges, is_token_name};
 use kinfolio_catalog::{FeatureLevel, Revision, SettingsChange, Span};
-use kinfolio_common::{now_ms, random};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::features;
 use kinfolio_core::submit::CommitState;
 use kinfolio_core::submit::record_settings;
+use kinfolio_environment::{now_ms, random};
 use parking_lot::Mutex;
 use sha2::{Digest, Sha256};
 

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use base64::prelude::{BASE64_STANDARD, Engine};
-use kinfolio_common::random;
 use kinfolio_core::error::Result;
+use kinfolio_environment::random;
 use serde::{Deserialize, Serialize};
 
 use crate::{Access, secrets};

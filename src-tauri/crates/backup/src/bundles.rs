@@ -7,7 +7,7 @@
 mod gone;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use bytes::Bytes;
 use kinfolio_bucket::{Bucket, BucketError, BundleFile};
@@ -18,6 +18,7 @@ use kinfolio_core::{peers, shown};
 use kinfolio_node::{
     BUNDLE_BYTES_MAX, BundleError, DeviceId, EditRange, Holding, Intake, Owner, Role,
 };
+use tokio::time::Instant;
 
 use crate::error::bucket_error;
 use crate::work::Work;

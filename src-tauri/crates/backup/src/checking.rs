@@ -11,7 +11,6 @@ use futures_util::{StreamExt, stream};
 use kinfolio_bucket::{Bucket, BucketError, Inventory, OriginalId};
 use kinfolio_catalog::{BackupFolder, Cursor, FeatureLevel, LibraryEdit, PhotoId};
 use kinfolio_common::files;
-use kinfolio_common::random;
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::backup_name::address_of;
 use kinfolio_core::error::{IoContext, Result};
@@ -19,6 +18,7 @@ use kinfolio_core::files::StateFile;
 use kinfolio_core::services::BackupPlace;
 use kinfolio_core::shown;
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
+use kinfolio_environment::random;
 
 use crate::error::bucket_error;
 use crate::original_check::original_id;

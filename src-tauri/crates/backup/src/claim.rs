@@ -7,10 +7,11 @@
 use std::pin::pin;
 use std::time::Duration;
 
-use kinfolio_common::now_ms;
 use kinfolio_core::error::Result;
+use kinfolio_environment::now_ms;
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{Height, TaskAnswer, TaskName, TaskOutcome, TaskState, Term};
+use tokio::time::sleep;
 
 use crate::Backup;
 use crate::error::BackupError;
@@ -87,7 +88,7 @@ pub(crate) async fn while_held<T>(
     loop {
         tokio::select! {
             done = &mut work => return done,
-            () = backup.pause(RENEW_EVERY) => if let Some(token) = token {
+            () = sleep(RENEW_EVERY) => if let Some(token) = token {
                 renew(backup, task, token).await?;
             },
         }

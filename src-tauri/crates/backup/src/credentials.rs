@@ -2,7 +2,6 @@
 //! Entered ones are in a private file of the library, which goes to no other device and into no backup.
 
 use std::collections::BTreeMap;
-use std::env;
 use std::path::Path;
 
 use kinfolio_bucket::{Address, Bucket, BucketError};
@@ -23,7 +22,8 @@ pub(crate) fn connect(root: &Path, url: &str) -> Result<Bucket> {
 
 /// The same with these credentials, or else the environment's.
 pub(crate) fn connect_with(address: &Address, credentials: Option<&Credentials>) -> Result<Bucket> {
-    let environment = env::vars_os()
+    let environment = kinfolio_environment::variables()
+        .into_iter()
         .filter_map(|(name, value)| Some((name.into_string().ok()?, value.into_string().ok()?)));
     let variables = match credentials {
         Some(credentials) => credentials.variables(address, environment),

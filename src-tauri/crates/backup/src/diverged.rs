@@ -8,9 +8,9 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use kinfolio_bucket::Bucket;
-use kinfolio_common::now_ms;
 use kinfolio_core::background::{Errors, Next, Worker};
 use kinfolio_core::error::Result;
+use kinfolio_environment::now_ms;
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{Block, EpochId, EpochStart, Height, Status};
 

@@ -15,12 +15,13 @@
 //! here. That works because the missing objects can be created again.
 
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_bucket::{Bucket, BucketError, Segment};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_node::{Block, EpochStart, Excerpt, Height};
+use tokio::time::{Instant, sleep};
 
 use crate::Backup;
 use crate::branches::{self, Part, parts};
@@ -145,7 +146,7 @@ impl Worker<Backup> for Ledger {
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         if self.is_second {
-            backup.pause(YIELD).await;
+            sleep(YIELD).await;
         }
         let now = Instant::now();
         let mut kept = backup.state.kept.lock().await;
@@ -167,7 +168,7 @@ impl Worker<Backup> for Ledger {
             Step::Done => LOOK_EVERY,
             Step::Ahead => AHEAD_PAUSE,
         };
-        backup.pause(APART).await;
+        sleep(APART).await;
         Ok(Next::Within(wait.min(
             self.look_at.saturating_duration_since(Instant::now()),
         )))

@@ -8,13 +8,14 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use kinfolio_bucket::{Address, Bucket, BucketError, Contents, Seal, off_async_thread};
+use kinfolio_bucket::{Address, Bucket, BucketError, Contents, Seal};
 use kinfolio_catalog::Settings;
 use kinfolio_core::backup_name::address_of;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::layout::Layout;
 use kinfolio_core::opening::Parts;
 use kinfolio_core::services::BackupPlace;
+use kinfolio_environment::threads::block_in_place;
 use kinfolio_node::DeviceId;
 use parking_lot::{Mutex, MutexGuard};
 use tokio::sync::watch;
@@ -130,7 +131,7 @@ impl Link {
     /// It cannot be read which backup this device was restored from.
     pub fn new(layout: &Layout, parts: &Parts) -> Result<Self> {
         let root = layout.root();
-        let url = std::env::var_os(URL).map(|url| url.to_string_lossy().into_owned());
+        let url = kinfolio_environment::variable(URL).map(|url| url.to_string_lossy().into_owned());
         Ok(Self {
             environment: url.filter(|url| !url.trim().is_empty()),
             root: root.to_path_buf(),
@@ -167,7 +168,7 @@ impl Link {
     /// encrypted. A folder is checked again whenever its disk may have changed.
     pub(crate) async fn open(&self) -> Option<Result<Arc<Bucket>>> {
         let awaited = self.lock().awaited.clone();
-        if awaited.is_some_and(|folder| off_async_thread(|| folder.is_dir())) {
+        if awaited.is_some_and(|folder| block_in_place(|| folder.is_dir())) {
             self.reconnect();
         }
         let (url, opened) = {
@@ -214,11 +215,11 @@ impl Link {
 
     async fn reopen(&self, url: &str) -> Result<Arc<Bucket>> {
         let awaited = finding::folder_of(url)
-            .filter(|folder| folder.is_absolute() && !off_async_thread(|| folder.is_dir()));
+            .filter(|folder| folder.is_absolute() && !block_in_place(|| folder.is_dir()));
         let (bucket, wrong) = self.find(url).await?;
         let bucket = Arc::new(bucket);
         // The disk is asked before the state is locked, because requests need that too.
-        let found = off_async_thread(|| FoundFolder::new(url, &bucket, &self.root));
+        let found = block_in_place(|| FoundFolder::new(url, &bucket, &self.root));
         let before = self.lock().opened.clone();
         let outdated = before.filter(|one| !one.is_in_place());
         let mut state = self.lock();
@@ -367,7 +368,7 @@ impl Link {
 
     /// Whether a new bucket should be encrypted.
     fn should_encrypt(&self) -> bool {
-        std::env::var_os(ENCRYPTED).is_some_and(|value| value == "1")
+        kinfolio_environment::variable(ENCRYPTED).is_some_and(|value| value == "1")
             || self.agreed.borrow().bucket_encrypted
     }
 

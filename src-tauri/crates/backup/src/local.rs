@@ -6,10 +6,11 @@ use std::path::{Component, Path, PathBuf};
 use std::time::Duration;
 
 use kinfolio_bucket::Bucket;
-use kinfolio_common::platform::{is_same_file_system, mounted_disks};
+use kinfolio_common::platform::{self, is_same_file_system};
 use kinfolio_core::backup_name::address_of;
 use kinfolio_core::error::Result;
 use kinfolio_core::files::StateFile;
+use kinfolio_environment::PerProcess;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
@@ -85,7 +86,8 @@ impl LocalFile {
 
 /// The existing folders that may be `folder` on a disk which is connected at another place.
 pub(crate) async fn same_folder_elsewhere(folder: PathBuf) -> Vec<PathBuf> {
-    static SEARCHING: tokio::sync::Mutex<()> = tokio::sync::Mutex::const_new(());
+    static SEARCHING: PerProcess<tokio::sync::Mutex<()>> =
+        PerProcess::new(|| tokio::sync::Mutex::new(()));
     let search = async {
         // A search that hangs keeps the lock, so that it stays the only one.
         let alone = SEARCHING.lock().await;
@@ -116,6 +118,12 @@ fn candidates(folder: &Path, disks: &[PathBuf]) -> impl Iterator<Item = PathBuf>
             .iter()
             .map(move |disk| disk.join(&end).components().collect())
     })
+}
+
+/// The connected disks, or the entries of the folder that `KINFOLIO_MOUNTS` names.
+pub(crate) fn mounted_disks() -> Vec<PathBuf> {
+    let named = kinfolio_environment::variable("KINFOLIO_MOUNTS").map(PathBuf::from);
+    platform::mounted_disks(named.as_deref())
 }
 
 #[cfg(test)]

@@ -6,9 +6,10 @@ use std::time::Duration;
 
 use kinfolio_bucket::{Bucket, BucketError};
 use kinfolio_catalog::Catalog;
-use kinfolio_common::{now_ms, random};
 use kinfolio_core::error::{Code, FeatureError, Result};
 use kinfolio_core::layout::Layout;
+use kinfolio_environment::threads::block_in_place;
+use kinfolio_environment::{now_ms, random};
 use kinfolio_node::{HouseholdId, Node};
 use serde::{Deserialize, Serialize};
 
@@ -204,8 +205,8 @@ impl KnownHousehold {
         let address = bucket.to_string();
         let is_claimed = is_claimed || self.is_found(&address)?;
         // It is written before those records, and removed once there is a marker.
-        let has_placeholder = placeholder(bucket)
-            .is_some_and(|file| kinfolio_bucket::off_async_thread(|| file.exists()));
+        let has_placeholder =
+            placeholder(bucket).is_some_and(|file| block_in_place(|| file.exists()));
         Ok(is_claimed && !has_placeholder || self.is_used(&address).await?)
     }
 

@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use futures_util::{StreamExt, TryStreamExt};
 use kinfolio_bucket::{Bucket, BucketError};
@@ -14,6 +14,7 @@ use kinfolio_core::backup_name::address_of;
 use kinfolio_core::error::Result;
 use kinfolio_core::safety::Places;
 use kinfolio_core::services::ByteStream;
+use tokio::time::{Instant, sleep};
 
 use crate::error::bucket_error;
 use crate::original_check::{open_at, original_id};
@@ -130,7 +131,7 @@ impl Moving {
             Ok((changed, began.elapsed()))
         });
         let (changed, took) = look.await?;
-        backup.pause(REST_MAX.min(took * REST_PER_LOOK)).await;
+        sleep(REST_MAX.min(took * REST_PER_LOOK)).await;
         Ok(changed)
     }
 

@@ -6,9 +6,9 @@ use bytes::Bytes;
 use futures_util::stream::BoxStream;
 use kinfolio_bucket::{Bucket, BucketError, Contents, OriginalId};
 use kinfolio_catalog::{Height, PhotoId};
-use kinfolio_common::now_ms;
 use kinfolio_core::error::Result;
 use kinfolio_core::settings::settings;
+use kinfolio_environment::now_ms;
 
 use crate::Backup;
 use crate::error::bucket_error;

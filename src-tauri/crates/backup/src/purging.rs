@@ -12,13 +12,13 @@ use std::time::Duration;
 use futures_util::{StreamExt, stream};
 use kinfolio_bucket::{Bucket, BucketError};
 use kinfolio_catalog::{Height, Leftovers, LibraryEdit, PhotoId};
-use kinfolio_common::now_ms;
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::pending;
 use kinfolio_core::purge_conflict::{self, Fate, add_again, fate};
 use kinfolio_core::services::BackupPlace;
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
+use kinfolio_environment::now_ms;
 use kinfolio_node::MemberStatus;
 use kinfolio_node::{TaskName, TaskState};
 

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use kinfolio_bucket::{Bucket, BucketError, Contents};
-use kinfolio_common::platform::{is_same_file_system, mounted_disks, sync_folder};
+use kinfolio_common::platform::{is_same_file_system, sync_folder};
 use kinfolio_core::error::Result;
 use kinfolio_core::services::BackupPlace;
 use tokio::runtime::Handle;
@@ -84,7 +84,9 @@ fn nearest(path: &Path) -> &Path {
 
 /// The connected disks that answer, the library's own last.
 pub async fn disks(root: &Path) -> Vec<Folder> {
-    let mounts = spawn_blocking(mounted_disks).await.unwrap_or_default();
+    let mounts = spawn_blocking(crate::local::mounted_disks)
+        .await
+        .unwrap_or_default();
     let found = join_all(mounts.iter().map(|mount| folder(root, mount))).await;
     let mut disks: Vec<_> = found.into_iter().flatten().collect();
     // Containers also mount single files.

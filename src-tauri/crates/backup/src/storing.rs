@@ -10,20 +10,21 @@ use std::fmt::Write;
 use std::io;
 use std::panic::resume_unwind;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use futures_util::future::join_all;
 use futures_util::{StreamExt, TryStreamExt, stream};
 use kinfolio_bucket::{Bucket, BucketError, Put};
 use kinfolio_catalog::{LibraryEdit, PhotoId};
-use kinfolio_common::now_ms;
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::purge_conflict;
 use kinfolio_core::services::{BackupPlace, PhotoFiles};
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
+use kinfolio_environment::now_ms;
 use kinfolio_node::{Height, TaskName};
 use sha2::{Digest, Sha256};
+use tokio::time::Instant;
 use tokio_util::task::AbortOnDropHandle;
 
 use crate::claim::{self, RENEW_EVERY, Turn, may_claim};
@@ -245,7 +246,7 @@ async fn store(
     let mut held = claimed.clone();
     let mut stored = Vec::new();
     let mut recorded = Instant::now();
-    let mut renewal = tokio::time::interval_at((recorded + RENEW_EVERY).into(), RENEW_EVERY);
+    let mut renewal = tokio::time::interval_at(recorded + RENEW_EVERY, RENEW_EVERY);
     let mut uploads = stream::iter(claimed)
         .map(|one| {
             // Each is a task, so that all cores hash and encrypt, and go on while others are recorded.

@@ -2,11 +2,11 @@
 //! catalogue.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::Instant;
 
 use kinfolio_catalog::{Cursor, Height, PhotoId, View};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_photos::OriginalStore;
+use tokio::time::Instant;
 
 /// Most originals kept in memory. The others are looked up after these are stored.
 const WAITING_MAX: usize = 4096;

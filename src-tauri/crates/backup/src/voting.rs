@@ -8,6 +8,7 @@ use bytes::Bytes;
 use kinfolio_bucket::{Bucket, BucketError, Version};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_environment::activity;
 use kinfolio_node::{DeviceId, Height, Member, Registers, VoteError};
 
 use crate::error::{BackupError, bucket_error};
@@ -90,7 +91,8 @@ impl Worker<Backup> for Voting {
         };
         let mut changes = node.watch_household();
         tokio::select! {
-            served = serve(backup, voter) => {
+            // This lasts as long as the bucket votes.
+            served = activity::idle(serve(backup, voter)) => {
                 served.inspect_err(|error| node.bucket_is_away(voter, error.to_string()))?;
                 Ok(Next::After(PAUSE))
             }

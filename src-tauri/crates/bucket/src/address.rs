@@ -8,6 +8,7 @@ use std::sync::{Arc, Once};
 use std::time::Duration;
 
 use kinfolio_common::platform::System;
+use kinfolio_environment::threads::block_in_place;
 use object_store::aws::{AmazonS3Builder, AmazonS3ConfigKey};
 use object_store::azure::{AzureConfigKey, MicrosoftAzureBuilder};
 use object_store::path::Path;
@@ -208,7 +209,7 @@ impl Address {
         match &self.place {
             Place::Folder(folder) => {
                 // Windows would look for a path of Linux on the current drive.
-                if !folder.is_absolute() || !crate::off_async_thread(|| folder.is_dir()) {
+                if !folder.is_absolute() || !block_in_place(|| folder.is_dir()) {
                     return Err(BucketError::NoSuchBucket {
                         bucket: self.to_string(),
                     });

@@ -5,7 +5,7 @@
 
 use bytes::Bytes;
 use futures_util::TryStreamExt;
-use kinfolio_common::random;
+use kinfolio_environment::random;
 use object_store::ObjectStoreExt;
 use object_store::path::Path;
 

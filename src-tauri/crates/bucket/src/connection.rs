@@ -93,7 +93,7 @@ fn is_skewed(headers: &HeaderMap) -> bool {
     let date = header(headers, DATE.as_str());
     let date = date.and_then(|date| httpdate::parse_http_date(date).ok());
     date.is_some_and(|date| {
-        let apart = SystemTime::now().duration_since(date);
+        let apart = SystemTime::from(kinfolio_environment::now()).duration_since(date);
         apart.unwrap_or_else(|ahead| ahead.duration()) > CLOCK_SKEW_MAX
     })
 }

@@ -23,7 +23,7 @@ use chacha20poly1305::XChaCha20Poly1305;
 use hkdf::Hkdf;
 use hmac::digest::KeyInit;
 use hmac::{Hmac, Mac};
-use kinfolio_common::random;
+use kinfolio_environment::random;
 use object_store::path::Path;
 use parking_lot::RwLock;
 use sha2::Sha256;

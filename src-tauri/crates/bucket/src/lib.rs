@@ -38,7 +38,6 @@ pub use credentials::Credentials;
 pub use encryption::Seal;
 pub use error::BucketError;
 pub use inventory::Inventory;
-pub use mark::off_async_thread;
 pub use original::{OriginalId, Put};
 pub use range::Verified;
 pub use register::Version;

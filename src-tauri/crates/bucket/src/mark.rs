@@ -8,9 +8,9 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use bytes::Bytes;
+use kinfolio_environment::threads::block_in_place;
 use object_store::path::Path;
 use parking_lot::Mutex;
-use tokio::runtime::{Handle, RuntimeFlavor};
 
 use crate::bucket::Bucket;
 use crate::error::BucketError;
@@ -48,7 +48,7 @@ impl Guard {
 
     /// Whether a marker was written since.
     fn is_outdated(&self) -> bool {
-        self.bytes.is_none() && off_async_thread(|| self.mark.exists())
+        self.bytes.is_none() && block_in_place(|| self.mark.exists())
     }
 }
 
@@ -86,7 +86,7 @@ impl Bucket {
             let mark = folder.join(self.at(&Path::from(MARK)).as_ref());
             self.guard = Some(
                 Guard {
-                    bytes: off_async_thread(|| std::fs::read(&mark))
+                    bytes: block_in_place(|| std::fs::read(&mark))
                         .ok()
                         .map(Bytes::from),
                     mark,
@@ -143,18 +143,10 @@ impl Bucket {
         let Some(folder) = &self.folder else {
             return Ok(());
         };
-        off_async_thread(|| match &self.guard {
+        block_in_place(|| match &self.guard {
             _ if !folder.is_dir() => Err(BucketError::NoSuchBucket { bucket: bucket() }),
             Some(guard) if !guard.holds() => Err(BucketError::Replaced { bucket: bucket() }),
             _ => Ok(()),
         })
-    }
-}
-
-/// Looks at a backup disk, which takes seconds if it is busy or asleep. Other tasks go on meanwhile.
-pub fn off_async_thread<T>(look: impl FnOnce() -> T) -> T {
-    match Handle::try_current().map(|runtime| runtime.runtime_flavor()) {
-        Ok(RuntimeFlavor::MultiThread) => tokio::task::block_in_place(look),
-        _ => look(),
     }
 }

@@ -4,7 +4,7 @@
 use std::sync::atomic::AtomicBool;
 
 use bytes::Bytes;
-use kinfolio_common::random;
+use kinfolio_environment::random;
 use object_store::path::Path;
 use parking_lot::Mutex;
 use tokio::sync::OnceCell;

@@ -2,6 +2,8 @@
 //!
 //! `cargo run --release -p kinfolio-chain --example verify -- [ENTRIES] [BATCH] [BYTES]`
 
+#![allow(clippy::disallowed_methods, reason = "it runs on the real system")]
+
 use std::sync::Arc;
 use std::time::Instant;
 

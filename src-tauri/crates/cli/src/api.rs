@@ -3,7 +3,7 @@
 
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use axum::Router;
 use axum::body::Body;
@@ -12,7 +12,7 @@ use http_body_util::{BodyExt, Full};
 use hyper::client::conn::http1;
 use hyper::{Method, Request, StatusCode, header};
 use hyper_util::rt::TokioIo;
-use kinfolio_common::platform::socket;
+use kinfolio_environment::net::socket;
 use kinfolio_http::{Access, Problem, router};
 use kinfolio_library::layout::Layout;
 use kinfolio_library::rebuilding::Reporter;
@@ -20,6 +20,7 @@ use kinfolio_library::{Library, LibraryError, household};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use tokio::time::Instant;
 use tower::ServiceExt;
 
 use crate::failure::{Failure, Result};

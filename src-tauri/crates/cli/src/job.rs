@@ -119,7 +119,7 @@ pub(crate) async fn watched<J: Job>(
     let mut job: J = api.post(J::PATH, body).await?;
     let path = format!("{}/{}", J::PATH, job.id());
     let bar = output.bar(J::BAR);
-    let interrupted = tokio::signal::ctrl_c();
+    let interrupted = kinfolio_environment::interrupted();
     tokio::pin!(interrupted);
     let mut pause = LOOK_FIRST;
     while !job.is_over() && !job.is_waiting() {

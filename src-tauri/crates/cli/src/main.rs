@@ -1,23 +1,14 @@
-//! `kinfolio`: command line for a household's photo library, and its headless node.
-//!
-//! Every command that uses a library calls the HTTP API: on the node that owns the library, or on the same router in
-//! this process. This crate does not depend on the library's internals.
+//! The `kinfolio` program. It gives the command line its thread and its runtime.
 
-mod api;
-mod command;
-mod failure;
-mod file_list;
-mod job;
-mod output;
-mod progress;
-mod sharing;
-mod usage;
+#![allow(
+    clippy::disallowed_methods,
+    reason = "this makes the environment of the real program"
+)]
 
 use std::process::ExitCode;
+use std::time::Duration;
 
-use failure::Failure;
-use output::Output;
-use usage::Usage;
+use kinfolio_cli::cannot_start;
 
 kinfolio_common::use_jemalloc!();
 
@@ -32,32 +23,20 @@ fn main() -> ExitCode {
         Ok(thread) => thread
             .join()
             .unwrap_or_else(|panic| std::panic::resume_unwind(panic)),
-        Err(source) => Failure::Runtime(source).report(),
+        Err(source) => cannot_start(source),
     }
 }
 
 fn run() -> ExitCode {
-    let usage = match Usage::read(std::env::args_os()) {
-        Ok(usage) => usage,
-        Err(error) => {
-            // Help and version go to stdout with exit code 0, wrong usage to stderr with 2.
-            let _ = error.print();
-            return ExitCode::from(if error.use_stderr() { 2 } else { 0 });
-        }
-    };
-    let output = Output::new(usage.json);
     let runtime = match tokio::runtime::Builder::new_multi_thread()
         .enable_all()
         .build()
     {
         Ok(runtime) => runtime,
-        Err(source) => return Failure::Runtime(source).report(),
+        Err(source) => return cannot_start(source),
     };
-    let result = runtime.block_on(command::run(usage, &output));
+    let code = runtime.block_on(kinfolio_cli::run(std::env::args_os().collect()));
     // A blocked read from a disk or terminal must not keep the process running.
-    runtime.shutdown_timeout(std::time::Duration::from_secs(1));
-    match output.flush().and(result) {
-        Ok(code) => code,
-        Err(failure) => failure.report(),
-    }
+    runtime.shutdown_timeout(Duration::from_secs(1));
+    code
 }

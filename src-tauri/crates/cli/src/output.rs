@@ -1,9 +1,10 @@
 //! Prints results: one JSON document, or text for people. Results go to stdout, everything else to stderr.
 
 use std::cell::RefCell;
-use std::io::{self, IsTerminal, Write};
+use std::io::{self, Write};
 
 use indicatif::{HumanCount, ProgressBar, ProgressStyle};
+use kinfolio_environment::{stderr, stdin, stdout};
 use serde::Serialize;
 
 use crate::failure::{Failure, Result};
@@ -34,7 +35,7 @@ impl Output {
     /// A progress bar that only people at a terminal see.
     pub(crate) fn bar(&self, template: &str) -> ProgressBar {
         match ProgressStyle::with_template(template) {
-            Ok(style) if !self.json && io::stderr().is_terminal() => {
+            Ok(style) if !self.json && stderr().is_terminal() => {
                 ProgressBar::new(0).with_style(style)
             }
             _ => ProgressBar::hidden(),
@@ -43,7 +44,7 @@ impl Output {
 
     /// Whether to ask for confirmation: only at a terminal, and not after `--yes`.
     pub(crate) fn asks(&self, yes: bool) -> bool {
-        !yes && !self.json && io::stdin().is_terminal() && io::stderr().is_terminal()
+        !yes && !self.json && stdin().is_terminal() && stderr().is_terminal()
     }
 
     /// Asks for confirmation at the terminal.
@@ -54,10 +55,10 @@ impl Output {
         let question = format!("{question} [y/N] ");
         let ask = move || {
             let mut answer = String::new();
-            let mut out = io::stderr().lock();
+            let mut out = stderr();
             out.write_all(question.as_bytes())?;
             out.flush()?;
-            io::stdin().read_line(&mut answer).map(|_| answer)
+            stdin().read_line(&mut answer).map(|_| answer)
         };
         let answer = tokio::task::spawn_blocking(ask).await;
         let answer = answer.map_err(io::Error::from).flatten();
@@ -83,7 +84,7 @@ impl Output {
             text(value)
         };
         self.held.borrow_mut().push_str(&printed);
-        match io::stdout().is_terminal() {
+        match stdout().is_terminal() {
             true => self.flush(),
             false => Ok(()),
         }
@@ -98,7 +99,7 @@ impl Output {
         if !self.json {
             return self.print(value, text);
         }
-        let mut out = io::BufWriter::new(io::stdout().lock());
+        let mut out = io::BufWriter::new(stdout());
         serde_json::to_writer_pretty(&mut out, value)
             .map_err(io::Error::from)
             .and_then(|()| writeln!(out))
@@ -108,7 +109,7 @@ impl Output {
 
     /// Writes what was held back. The reader of a pipe may be slow or run `kinfolio`, so close the library first.
     pub(crate) fn flush(&self) -> Result<()> {
-        let mut out = io::stdout().lock();
+        let mut out = stdout();
         out.write_all(self.held.take().as_bytes())
             .and_then(|()| out.flush())
             .or_else(unless_reader_left)
@@ -135,7 +136,7 @@ pub(crate) use push_line;
 /// Prints a line to stderr.
 pub(crate) fn print_error(line: &str) {
     // If stderr is closed, there is nowhere to report it.
-    let _ = writeln!(io::stderr().lock(), "{line}");
+    let _ = writeln!(stderr(), "{line}");
 }
 
 /// `1 photo`, `2 photos`, `1,204 photos`.

@@ -46,6 +46,10 @@ pub fn remove_dir_all(path: impl AsRef<Path>) -> io::Result<()> {
     retried(path, || fs::remove_dir_all(path))
 }
 
+#[expect(
+    clippy::disallowed_methods,
+    reason = "another program needs real time to close the file"
+)]
 fn retried(path: &Path, change: impl Fn() -> io::Result<()>) -> io::Result<()> {
     let attempt = || windows_rules::check_change(path).and_then(|()| change());
     for retry in 0..RETRIES {
@@ -119,6 +123,10 @@ pub fn keep(mut file: TempPath, to: impl AsRef<Path>) -> io::Result<()> {
 }
 
 /// Notes in its time that a file of a cache was used. If that fails, the file only leaves the cache earlier.
+#[expect(
+    clippy::disallowed_methods,
+    reason = "the system writes the other times of these files"
+)]
 pub fn touch(path: &Path) {
     // Windows sets times only through a handle that may write.
     let _ = File::options()

@@ -4,20 +4,25 @@
 use std::any::type_name;
 use std::collections::BTreeMap;
 use std::ops::Deref;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use futures_util::future::ready;
 use futures_util::stream::{BoxStream, select_all};
 use futures_util::{FutureExt, StreamExt};
+use kinfolio_environment::activity::{self, idle};
 use tokio::sync::watch;
+use tokio::time::{Instant, sleep};
 use tokio_stream::wrappers::WatchStream;
 
+use crate::Core;
 use crate::error::{Code, LibraryError, Result};
 use crate::log_limit::Repeated;
-use crate::{Core, bulk};
 
 /// Pause while the disk is full.
 const FULL_PAUSE: Duration = Duration::from_secs(30);
+
+/// A device counts as busy during pauses up to this long that come before work which is already due.
+const SHORT_PAUSE: Duration = Duration::from_secs(2);
 
 /// What a worker works with: the core, or a feature, which gives access to the core.
 pub trait Host: Clone + Send + Sync + 'static {
@@ -51,7 +56,7 @@ pub trait Worker<H: Host = Core>: Send + 'static {
     const DELAY: Duration = Duration::ZERO;
     /// Whether it relies on the shown catalogue, and so waits until that is verified.
     const NEEDS_PROOF: bool = true;
-    /// Whether it goes through many originals, and so runs at the low priority of [`bulk`].
+    /// Whether it goes through many originals, and so runs at the low priority of [`Core::spawn_bulk`].
     const IS_BULK: bool = false;
 
     /// Changes in the state of its own feature that it also waits for.
@@ -135,9 +140,10 @@ fn watched<T: Clone + Send + Sync + 'static>(
 pub fn start<H: Host, W: Worker<H>>(host: &H, worker: W) {
     let (here, closing) = (host.clone(), host.core().closing());
     let work = async move { closing.run_until_cancelled(run(&here, worker)).await }.boxed();
+    let work = activity::track(name::<W>(), work);
     let core = host.core();
     if W::IS_BULK {
-        core.tasks().spawn(bulk::spawn(core, work));
+        core.tasks().spawn(core.spawn_bulk(work));
     } else {
         core.tasks().spawn(work);
     }
@@ -151,13 +157,14 @@ pub async fn run<H: Host, W: Worker<H>>(host: &H, mut worker: W) {
     changes.extend(W::own_changes(host).map(|own| watched(own, None)));
     if W::NEEDS_PROOF {
         // If the library is gone, it is closing.
-        let _ = core.proving().subscribe().wait_for(Option::is_none).await;
+        let _ = idle(core.proving().subscribe().wait_for(Option::is_none)).await;
     }
-    core.pause(W::DELAY).await;
+    pause_before_work(W::DELAY).await;
     let (first, longest) = W::PAUSES;
     let mut pause = Duration::ZERO;
     let mut trouble = Repeated::default();
     loop {
+        activity::begin_round(name::<W>()).await;
         // The next round sees everything that has changed so far.
         while changes.next().now_or_never().flatten().is_some() {}
         let began = Instant::now();
@@ -171,9 +178,15 @@ pub async fn run<H: Host, W: Worker<H>>(host: &H, mut worker: W) {
         };
         report(&W::ERRORS, host, &mut trouble, next.as_ref().err());
         if !matches!(next, Ok(Next::Now)) {
-            let name = type_name::<W>().rsplit("::").next().unwrap_or_default();
-            *core.inner.worker_pauses.lock().entry(name).or_default() += 1;
+            *core
+                .inner
+                .worker_pauses
+                .lock()
+                .entry(name::<W>())
+                .or_default() += 1;
         }
+        // Catalogue and index try again so soon that they count as behind, and not as resting.
+        let is_behind = next.is_err() && longest <= SHORT_PAUSE;
         let (wait, is_woken) = match next {
             Ok(Next::Now) => continue,
             Ok(Next::Done) => return,
@@ -186,19 +199,39 @@ pub async fn run<H: Host, W: Worker<H>>(host: &H, mut worker: W) {
         let mut changes =
             (&mut changes).filter(|change| ready(is_woken || *change == Some(Change::Settings)));
         let mut recoveries = core.backup_place().recoveries();
-        tokio::select! {
-            Some(change) = changes.next() => {
-                if change != Some(Change::Catalogue) {
-                    // What failed before may work now.
-                    pause = Duration::ZERO;
-                }
-                if !W::COLLECT.is_zero() {
-                    core.pause(W::COLLECT).await;
-                }
+        let waiting = async {
+            tokio::select! {
+                Some(change) = changes.next() => Some(change),
+                Ok(()) = recoveries.changed() => None,
+                () = sleep(wait) => None,
             }
-            Ok(()) = recoveries.changed() => {}
-            () = core.pause(wait) => {}
+        };
+        let woken_by = if is_behind {
+            waiting.await
+        } else {
+            idle(waiting).await
+        };
+        if let Some(change) = woken_by {
+            activity::note_change();
+            if change != Some(Change::Catalogue) {
+                // What failed before may work now.
+                pause = Duration::ZERO;
+            }
+            pause_before_work(W::COLLECT).await;
         }
+    }
+}
+
+/// The name of a kind of worker in metrics and tests.
+fn name<W>() -> &'static str {
+    type_name::<W>().rsplit("::").next().unwrap_or_default()
+}
+
+async fn pause_before_work(time: Duration) {
+    if time > SHORT_PAUSE {
+        idle(sleep(time)).await;
+    } else if !time.is_zero() {
+        sleep(time).await;
     }
 }
 

@@ -17,6 +17,8 @@ use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
 use kinfolio_catalog::{Catalog, CheckpointReceiver};
 use kinfolio_common::files;
+use kinfolio_environment::activity::idle;
+use kinfolio_environment::threads;
 use kinfolio_node::{Invitation, save_shown_height};
 use tokio::sync::mpsc;
 
@@ -81,9 +83,9 @@ pub async fn receive(
 ) -> Result<u64> {
     let (sender, mut received) = mpsc::channel::<io::Result<Bytes>>(PIECES_WAITING);
     let folder = folder.to_path_buf();
-    let writing = tokio::task::spawn_blocking(move || {
+    let writing = threads::spawn_streaming(move || {
         let receiver = CheckpointReceiver::new(&folder)?;
-        let pieces = std::iter::from_fn(|| received.blocking_recv());
+        let pieces = std::iter::from_fn(|| threads::wait(received.recv()));
         Ok(receiver.finish(pieces)?)
     });
     loop {
@@ -164,9 +166,9 @@ async fn compare(core: &Core, of: u64) -> Result<bool> {
     tips.mark_changed();
     let mut doubted = None;
     while own.height() < Some(of) {
-        tokio::select! {
-            changed = tips.changed() => changed.map_err(|_| LibraryError::Closing)?,
-            () = core.pause(DOUBT / 10) => {}
+        // The devices that have the chain may be off.
+        if let Ok(changed) = idle(tokio::time::timeout(DOUBT / 10, tips.changed())).await {
+            changed.map_err(|_| LibraryError::Closing)?;
         }
         tips.mark_unchanged();
         let (here, copy) = (core.clone(), own.clone());

@@ -3,10 +3,11 @@
 //! it.
 
 use std::collections::BTreeMap;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_catalog::{Placement, Revision};
 use kinfolio_node::DeviceId;
+use tokio::time::{Instant, sleep};
 
 use crate::background::{Change, Errors, Next, Worker};
 use crate::backup_name::address_of;
@@ -206,7 +207,7 @@ impl Worker for Counting {
     async fn round(&mut self, core: &Core) -> Result<Next> {
         core.after_first_photos().await;
         if let Some(took) = count(core).await? {
-            core.pause(REST_MIN.max(took * REST_PER_COUNT)).await;
+            sleep(REST_MIN.max(took * REST_PER_COUNT)).await;
         }
         // The downloads of a restored device change nothing in the catalogue.
         Ok(if core.node().is_restored() {

@@ -185,7 +185,8 @@ impl Layout {
         let root = std::fs::canonicalize(&self.root).map_err(failed)?;
         let mut aside = root.clone().into_os_string();
         aside.push(
-            jiff::Zoned::now()
+            kinfolio_environment::now()
+                .to_zoned(jiff::tz::TimeZone::system())
                 .strftime("-until-%Y-%m-%d-%H%M%S")
                 .to_string(),
         );
@@ -225,7 +226,11 @@ fn folder_among(local: &Path, roaming: &Path, exists: impl Fn(&Path) -> bool) ->
 /// The file, outside any library, that records which folder a device ran in last. `None` if the
 /// user's folders are unknown.
 pub fn folder_marks() -> Option<PathBuf> {
-    let state = dirs::state_dir().map(|state| state.join("kinfolio/devices"));
+    let named = kinfolio_environment::variable("XDG_STATE_HOME").map(PathBuf::from);
+    let named = named.filter(|folder| cfg!(target_os = "linux") && folder.is_absolute());
+    let state = named
+        .or_else(dirs::state_dir)
+        .map(|state| state.join("kinfolio/devices"));
     // macOS and Windows have no folder for state. On macOS, `kinfolio` in this one is the library.
     state.or_else(|| dirs::data_local_dir().map(|data| data.join("kinfolio-state/devices")))
 }

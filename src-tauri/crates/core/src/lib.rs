@@ -5,13 +5,11 @@
 
 pub mod background;
 pub mod backup_name;
-pub mod bulk;
 pub mod changed_photos;
 pub mod changes;
 pub mod changing;
 pub mod checkpoint;
 pub mod claims;
-pub mod clock;
 pub mod copy_counts;
 pub mod device_settings;
 pub mod download_progress;
@@ -60,17 +58,18 @@ use std::fs::File;
 use std::path::Path;
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, OnceLock};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_catalog::{Catalog, Revision, Settings};
+use kinfolio_environment::threads;
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{DeviceId, Node, SubmitError};
 use kinfolio_photos::{ConvertedVideos, OriginalError, OriginalStore, PreviewStore};
 use kinfolio_search::Index;
 use tokio::sync::{Mutex, watch};
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 use tokio_util::sync::CancellationToken;
-use tokio_util::task::TaskTracker;
+use tokio_util::task::{AbortOnDropHandle, TaskTracker};
 
 use crate::event::Listener;
 use crate::opening::Stores;
@@ -99,7 +98,6 @@ const WORK_TIME: Duration = Duration::from_secs(10);
 #[derive(Clone)]
 pub struct Core {
     inner: Arc<Inner>,
-    clock: clock::Clock,
     shows_hidden: bool,
 }
 
@@ -156,17 +154,6 @@ impl Core {
         let open = move || Stores::open(layout)?.with_ledger(None, None, &Reporter::default());
         let parts = tokio::task::spawn_blocking(open).await??;
         parts.start(Arc::new(NoBackup), Arc::new(drop)).await
-    }
-
-    /// The same library. Workers that are started with the result pause by `clock`.
-    #[must_use]
-    pub fn with_clock(self, clock: clock::Clock) -> Self {
-        Self { clock, ..self }
-    }
-
-    /// Waits for this time on the library's clock.
-    pub async fn pause(&self, time: std::time::Duration) {
-        self.clock.sleep(time).await;
     }
 
     /// Stops all jobs and background workers, and waits for them.
@@ -361,6 +348,14 @@ impl Core {
         &self.inner.tasks
     }
 
+    /// Runs work that goes through many originals at a low priority, with all tasks and blocking work that it starts.
+    pub fn spawn_bulk<T: Send + 'static>(
+        &self,
+        work: impl Future<Output = T> + Send + 'static,
+    ) -> AbortOnDropHandle<T> {
+        AbortOnDropHandle::new(self.tasks().spawn_on(work, &threads::low_priority()))
+    }
+
     /// Runs blocking work off the async threads.
     pub async fn blocking<T: Send + 'static>(
         &self,
@@ -416,8 +411,9 @@ impl Core {
 
 #[cfg(test)]
 mod tests {
-    use std::thread;
+    use std::sync::mpsc;
 
+    use futures_util::FutureExt;
     use tempfile::TempDir;
 
     use super::*;
@@ -433,8 +429,7 @@ mod tests {
         let here = core.clone();
         let waits = async move { here.wait_until_shown(u64::MAX).await };
         let waits = core.tasks().spawn(waits);
-        let closed = timeout(Duration::from_secs(20), core.close());
-        closed.await.expect("nothing keeps it open");
+        core.close().await;
         let ended = waits.await.unwrap();
         assert!(matches!(ended, Err(LibraryError::Closing)), "{ended:?}");
     }
@@ -447,12 +442,18 @@ mod tests {
         found(&root, &Founding { household, device }).unwrap();
         let core = Core::open(&root).await.unwrap();
         let held = core.clone();
+        let (finish, finishing) = mpsc::channel::<()>();
         let work = core.blocking(move || {
-            thread::sleep(Duration::from_millis(500));
+            let _ = finishing.recv();
             drop(held);
             Ok(())
         });
-        assert!(timeout(Duration::from_millis(50), work).await.is_err());
+        assert!(work.now_or_never().is_none());
+        let closing = core.closing();
+        tokio::spawn(async move {
+            closing.cancelled().await;
+            drop(finish);
+        });
         core.close().await;
         drop(core);
         Core::open(&root).await.unwrap().close().await;

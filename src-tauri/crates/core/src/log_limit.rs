@@ -1,7 +1,9 @@
 //! Limits log messages about an operation that fails repeatedly. The first failure is logged at
 //! once, the following ones less and less often.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
+
+use tokio::time::Instant;
 
 /// Time without another message: the first and the longest.
 const QUIET_MIN: Duration = Duration::from_secs(10);

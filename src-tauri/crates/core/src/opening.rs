@@ -4,7 +4,6 @@
 use std::fs::File;
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, OnceLock};
-use std::time::Instant;
 
 use kinfolio_catalog::{Catalog, CatalogError, Settings};
 use kinfolio_common::files;
@@ -13,12 +12,12 @@ use kinfolio_node::{NetworkOptions, Node, RestorePermission};
 use kinfolio_photos::{ConvertedVideos, OriginalStore, PreviewStore};
 use kinfolio_search::Index;
 use tokio::sync::{Mutex, watch};
+use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
 use crate::checkpoint::{self, CheckpointVerification};
 use crate::claims::AddsInProgress;
-use crate::clock::Clock;
 use crate::device_settings::DeviceSettings;
 use crate::download_progress::DownloadProgress;
 use crate::error::{IoContext, LibraryError, Result, node_error, original_error, preview_error};
@@ -216,7 +215,6 @@ impl Parts {
         };
         let core = Core {
             inner: Arc::new(inner),
-            clock: Clock::default(),
             shows_hidden: true,
         };
         // Show the edits that an earlier process left pending before any request is served. Some of

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use jiff::Timestamp;
 use kinfolio_catalog::{Adjustments, FieldType, Naming, Part, Photo, PhotoId, View};
 use kinfolio_search::{Named, Query, QueryError, folded};
 
@@ -192,7 +191,9 @@ pub fn term(field: &str, value: &str) -> String {
 
 /// Parses a query. Custom fields in it must be defined and have a matching type.
 pub fn parse(core: &Core, text: &str) -> Result<Query> {
-    let today = Timestamp::now().to_zoned(settings::zone(core, None)).date();
+    let today = kinfolio_environment::now()
+        .to_zoned(settings::zone(core, None))
+        .date();
     let query = Query::typed(text, today).map_err(LibraryError::BadQuery)?;
     let wrong = |at, said| Err(LibraryError::BadQuery(QueryError { at, said }));
     let fields = settings(core).fields;

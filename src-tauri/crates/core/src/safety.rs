@@ -140,7 +140,7 @@ impl Places {
         {
             recorded
                 .devices
-                .push((self.here, kinfolio_common::now_ms()));
+                .push((self.here, kinfolio_environment::now_ms()));
             return Ok(self.judge(id, recorded));
         }
         Ok(copies)

@@ -1,7 +1,7 @@
 //! The household's settings, and what follows from them on this device.
 
+use jiff::SignedDuration;
 use jiff::tz::TimeZone;
-use jiff::{SignedDuration, Timestamp};
 use kinfolio_catalog::{Placement, Settings};
 
 use crate::Core;
@@ -35,7 +35,7 @@ pub fn household_zone(core: &Core) -> Option<TimeZone> {
 
 /// Whether clocks there show UTC all year.
 fn is_utc(zone: &TimeZone) -> bool {
-    let now = Timestamp::now();
+    let now = kinfolio_environment::now();
     let half_a_year = SignedDuration::from_hours(24 * 182);
     [now, now.saturating_sub(half_a_year).unwrap_or(now)]
         .into_iter()

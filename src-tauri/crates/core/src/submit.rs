@@ -4,7 +4,7 @@ use bytes::Bytes;
 use kinfolio_catalog::{
     ActionId, Change, EditContext, EditId, LibraryEdit, PhotoId, SettingsChange,
 };
-use kinfolio_common::{now_ms, random};
+use kinfolio_environment::{now_ms, random};
 use kinfolio_node::Receipt;
 
 use crate::error::{LibraryError, Result};

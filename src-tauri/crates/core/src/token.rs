@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-use kinfolio_common::random;
+use kinfolio_environment::random;
 use subtle::ConstantTimeEq;
 
 use crate::error::{IoContext, LibraryError, Result};

@@ -2,7 +2,7 @@
 //! day when it was built.
 
 use kinfolio_catalog::WallTime;
-use kinfolio_common::now_ms;
+use kinfolio_environment::now_ms;
 use kinfolio_node::{DeviceId, MemberStatus};
 
 /// The start of 2026, in Unix milliseconds. No released version is older.

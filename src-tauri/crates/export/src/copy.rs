@@ -11,6 +11,7 @@ use kinfolio_common::limits::FREE_BYTES_MIN;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_core::services::ByteStream;
 use kinfolio_core::settings;
+use kinfolio_environment::PerProcess;
 use kinfolio_photos::clean_video::{self, Container};
 use kinfolio_photos::described::{MOVIES, PICTURES, embed};
 use kinfolio_photos::ffmpeg::FfmpegError;
@@ -30,7 +31,7 @@ const PIECE_BYTES: usize = 256 << 10;
 const HARMLESS: [&str; 3] = ["pdf", "txt", "aae"];
 
 /// Each copy of a video needs its size on the library's disk, and perhaps a processor.
-static CLEANING: Semaphore = Semaphore::const_new(2);
+static CLEANING: PerProcess<Semaphore> = PerProcess::new(|| Semaphore::new(2));
 
 /// A photo in the form in which it leaves.
 pub struct PhotoCopy {

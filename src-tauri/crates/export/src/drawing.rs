@@ -3,6 +3,7 @@
 use bytes::Bytes;
 use kinfolio_catalog::{Adjustments, Kind, Photo};
 use kinfolio_core::error::{IoContext, LibraryError, Result, preview_error};
+use kinfolio_environment::PerProcess;
 use kinfolio_photos::described::{embed, for_drawn_copy};
 use kinfolio_photos::preview::{Rendering, Size, jpeg_size};
 use kinfolio_photos::{exif, frames};
@@ -17,7 +18,7 @@ use crate::purpose::{Keeps, Purpose};
 const QUALITY: u8 = 90;
 
 /// Each drawing needs a processor, and memory for several copies of a whole photo.
-static DRAWING: Semaphore = Semaphore::const_new(2);
+static DRAWING: PerProcess<Semaphore> = PerProcess::new(|| Semaphore::new(2));
 
 /// A picture as it is shown.
 pub struct Drawn {

@@ -27,13 +27,15 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use kinfolio_catalog::{Photo, PhotoId};
-use kinfolio_common::{hex_id, random};
+use kinfolio_common::hex_id;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::event::Listener;
 use kinfolio_core::jobs::{self, Entry, Jobs};
 use kinfolio_core::query::{self, Searcher};
 use kinfolio_core::selection::Selection;
 use kinfolio_core::services::PhotoFiles;
+use kinfolio_environment::activity;
+use kinfolio_environment::random;
 use tokio::sync::{Semaphore, SemaphorePermit, watch};
 use tokio_util::sync::CancellationToken;
 
@@ -286,7 +288,7 @@ pub async fn start(exporter: &Exporter, request: Request) -> Result<Job> {
     let stop = exporter.closing().child_token();
     exporter.state.jobs.add(watcher, stop.clone());
     let run = run::run(exporter.clone(), request, publisher, stop);
-    exporter.tasks().spawn(run);
+    exporter.tasks().spawn(activity::track("export", run));
     Ok(job)
 }
 

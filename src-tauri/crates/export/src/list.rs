@@ -9,12 +9,12 @@ use std::path::Path;
 
 use futures_util::{Stream, StreamExt, stream};
 use kinfolio_catalog::{FieldType, Kind, Photo, PhotoId, Precision, WallTime};
-use kinfolio_common::random;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::photo;
 use kinfolio_core::query::{Wanted, parse, search};
 use kinfolio_core::selection::Selection;
 use kinfolio_core::settings::settings;
+use kinfolio_environment::random;
 
 use crate::part::Part;
 use crate::{ExportId, Exporter};

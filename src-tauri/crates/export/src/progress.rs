@@ -1,10 +1,11 @@
 //! Publishes how an export goes on.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_catalog::PhotoId;
 use kinfolio_core::error::LibraryError;
 use tokio::sync::watch;
+use tokio::time::Instant;
 
 use crate::{ExportId, Exporter, FAILED_MAX, Failed, Job, JobState};
 

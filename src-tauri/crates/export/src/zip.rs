@@ -114,7 +114,7 @@ impl<P: Permit> Zip<P> {
         }
         if !self.list.is_empty() {
             let list = stream::iter([Ok(mem::take(&mut self.list).into())]);
-            self.entry(LIST, jiff::Timestamp::now(), list.boxed())
+            self.entry(LIST, kinfolio_environment::now(), list.boxed())
                 .await?;
         }
         self.archive.finish().map_err(io::Error::other)?;

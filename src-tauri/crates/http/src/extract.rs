@@ -10,6 +10,7 @@ use axum::extract::{DefaultBodyLimit, FromRequest, FromRequestParts, Request};
 use axum::http::StatusCode;
 use axum::http::request::Parts;
 use kinfolio_common::limits::{BODY_TIME_MAX, SIGN_IN_BYTES_MAX};
+use kinfolio_environment::PerProcess;
 use kinfolio_library::catalog::PhotoId;
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{DeserializeOwned, MapAccess, Visitor};
@@ -21,7 +22,7 @@ use crate::access::Caller;
 use crate::problem::Problem;
 
 /// Bodies above the limit for strangers are read a few at a time, so that many connections do not take much memory.
-static LARGE_BODIES: Semaphore = Semaphore::const_new(4);
+static LARGE_BODIES: PerProcess<Semaphore> = PerProcess::new(|| Semaphore::new(4));
 
 /// A JSON body; needs `Content-Type: application/json`.
 pub(crate) struct Json<T>(pub(crate) T);

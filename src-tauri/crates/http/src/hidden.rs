@@ -2,7 +2,7 @@
 //!
 //! Handlers do not check this. The [`Library`] that they get knows hidden photos only while [`select`] says so.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use axum::Extension;
 use axum::extract::{Request, State};
@@ -13,6 +13,7 @@ use kinfolio_library::Library;
 use kinfolio_library::access::{Grant, Scope, password};
 use parking_lot::Mutex;
 use sha2::{Digest, Sha256};
+use tokio::time::Instant;
 
 use crate::App;
 use crate::access::Caller;
@@ -62,7 +63,10 @@ impl Key {
 
 impl Keys {
     pub(crate) fn create(&self, library: &Library, caller: &Caller) -> String {
-        let (key, mut all) = (hex::encode(kinfolio_common::random::<32>()), self.0.lock());
+        let (key, mut all) = (
+            hex::encode(kinfolio_environment::random::<32>()),
+            self.0.lock(),
+        );
         all.truncate(KEYS_MAX - 1);
         all.insert(0, (Key::new(library, caller, &key), Instant::now()));
         key

@@ -25,6 +25,7 @@ mod routes;
 pub mod serve;
 mod site;
 pub mod telemetry;
+mod testing;
 pub mod tls;
 pub mod webhooks;
 pub mod welcome;
@@ -102,7 +103,11 @@ pub fn router(library: &Library, access: Access) -> Router {
     }));
 
     let docs = SwaggerUi::new("/docs").config(Config::from("/openapi.json"));
-    routes::router()
+    let mut routes = routes::router();
+    if kinfolio_environment::IS_TEST_BUILD && app.is_for_commands {
+        routes = routes.merge(testing::router());
+    }
+    routes
         .merge(docs)
         .merge(phones::immich(&app))
         .merge(dav::router())

@@ -1,20 +1,22 @@
 //! Logging for a node, headless or in a window: JSON lines with the field names of the Elastic Common Schema.
 
 use std::fmt;
+use std::io::{self, Write};
 use std::path::Path;
 
-use jiff::Timestamp;
+use kinfolio_environment::PerProcess;
+use parking_lot::Mutex;
 use serde_json::{Map, Value};
 use tracing::field::{Field, Visit};
 use tracing::{Event, Subscriber};
-use tracing_appender::non_blocking::{NonBlocking, NonBlockingBuilder, WorkerGuard};
+use tracing_appender::non_blocking::{NonBlockingBuilder, WorkerGuard};
 use tracing_appender::rolling::{RollingFileAppender, Rotation};
+use tracing_subscriber::EnvFilter;
 use tracing_subscriber::fmt::format::Writer;
 use tracing_subscriber::fmt::{FmtContext, FormatEvent, FormatFields};
 use tracing_subscriber::layer::SubscriberExt;
 use tracing_subscriber::registry::LookupSpan;
 use tracing_subscriber::util::SubscriberInitExt;
-use tracing_subscriber::{EnvFilter, Layer};
 
 use crate::telemetry::{SpanIds, Telemetry};
 
@@ -24,6 +26,11 @@ const LOGS_MAX: usize = 14;
 const QUEUED_MAX: usize = 16_000;
 
 const ECS_VERSION: &str = "8.11.0";
+
+/// Where the lines go. The simulated processes of a test share one subscriber, but not their files.
+static OUTLETS: PerProcess<Mutex<Vec<Outlet>>> = PerProcess::new(Mutex::default);
+
+type Outlet = Box<dyn Write + Send>;
 
 /// Where entries go, besides the files.
 #[derive(Clone, Default)]
@@ -36,12 +43,15 @@ pub struct Also {
 
 /// Logging ends when this is dropped.
 pub struct Logging {
-    _writers: Vec<WorkerGuard>,
+    _writers: Vec<Option<WorkerGuard>>,
 }
 
 /// Writes to the library's folder `logs/`, one file a day. Entries are dropped if they cannot be written at once, or if
 /// the folder is not writable. `None` if this process logs already.
 pub fn to(folder: &Path, also: &Also) -> Option<Logging> {
+    if !OUTLETS.lock().is_empty() {
+        return None;
+    }
     let files = std::fs::create_dir_all(folder).ok().and_then(|()| {
         let builder = RollingFileAppender::builder()
             .rotation(Rotation::DAILY)
@@ -52,36 +62,49 @@ pub fn to(folder: &Path, also: &Also) -> Option<Logging> {
             .build(folder)
             .ok()
     });
-    let stdout = also.stdout.then(|| queued(std::io::stdout()));
+    let stdout = also.stdout.then(|| queued(kinfolio_environment::stdout()));
     let writers = files.map(queued).into_iter().chain(stdout);
-    let (writers, guards): (Vec<_>, _) = writers.unzip();
-    let lines = |writer| {
-        tracing_subscriber::fmt::layer()
-            .event_format(Ecs)
-            .with_writer(writer)
-            .boxed()
-    };
-    let layers = writers.into_iter().map(lines);
-    let layers: Vec<_> = also
-        .telemetry
-        .clone()
-        .map(Layer::boxed)
-        .into_iter()
-        .chain(layers)
-        .collect();
-    let wanted = std::env::var("KINFOLIO_LOG").unwrap_or_default();
+    let (outlets, guards): (Vec<_>, Vec<_>) = writers.unzip();
+    *OUTLETS.lock() = outlets;
+    let lines = tracing_subscriber::fmt::layer()
+        .event_format(Ecs)
+        .with_writer(|| AllOutlets);
+    let wanted = kinfolio_environment::text_variable("KINFOLIO_LOG").unwrap_or_default();
     let filter = EnvFilter::builder().parse_lossy(format!("info,{wanted}"));
-    let installed = tracing_subscriber::registry()
-        .with(layers)
+    // If there is a subscriber already, it writes to the new outlets.
+    let _ = tracing_subscriber::registry()
+        .with(also.telemetry.clone())
+        .with(lines)
         .with(filter)
         .try_init();
-    installed.ok().map(|()| Logging { _writers: guards })
+    Some(Logging { _writers: guards })
 }
 
-fn queued(writer: impl std::io::Write + Send + 'static) -> (NonBlocking, WorkerGuard) {
-    NonBlockingBuilder::default()
+/// Leaves the writing to another thread, except in a simulated process, whose log is complete at any time.
+fn queued(writer: impl Write + Send + 'static) -> (Outlet, Option<WorkerGuard>) {
+    if kinfolio_environment::is_simulated() {
+        return (Box::new(writer), None);
+    }
+    let (queue, guard) = NonBlockingBuilder::default()
         .buffered_lines_limit(QUEUED_MAX)
-        .finish(writer)
+        .finish(writer);
+    (Box::new(queue), Some(guard))
+}
+
+struct AllOutlets;
+
+impl Write for AllOutlets {
+    fn write(&mut self, line: &[u8]) -> io::Result<usize> {
+        for outlet in OUTLETS.lock().iter_mut() {
+            // There is nowhere to report this.
+            let _ = outlet.write_all(line);
+        }
+        Ok(line.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
 }
 
 struct Ecs;
@@ -105,7 +128,7 @@ where
             .map(|(name, value)| (ecs_name(name), value))
             .collect();
         let mut set = |name: &str, value: String| line.insert(name.to_owned(), value.into());
-        set("@timestamp", format!("{:.3}", Timestamp::now()));
+        set("@timestamp", format!("{:.3}", kinfolio_environment::now()));
         set(
             "log.level",
             event.metadata().level().as_str().to_lowercase(),

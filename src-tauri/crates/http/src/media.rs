@@ -15,8 +15,8 @@ use axum::extract::{Request, State};
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::StreamExt;
+use kinfolio_environment::net::TcpListener;
 use kinfolio_library::Token;
-use tokio::net::TcpListener;
 use tokio::time::{Instant, sleep_until};
 use tokio_util::sync::{CancellationToken, DropGuard};
 use tower::ServiceExt;
@@ -53,7 +53,7 @@ impl MediaAddress {
     /// `path` is not a path, or this computer has no free port.
     pub async fn open(router: Router, path: &str) -> io::Result<Self> {
         let path = path.parse().map_err(io::Error::other)?;
-        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
+        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0).into()).await?;
         let host = listener.local_addr()?.to_string();
         let secret = Token::temporary();
         let url = format!("http://{host}/{}", secret.secret());
@@ -65,7 +65,7 @@ impl MediaAddress {
         };
         let only = Router::new().fallback(answer).with_state(Arc::new(video));
         let closed = CancellationToken::new();
-        tokio::spawn(serve::on(listener, only, closed.clone()));
+        tokio::spawn(serve::on(serve::Port(listener), only, closed.clone()));
         Ok(Self {
             url,
             _closed: closed.drop_guard(),

@@ -1,11 +1,11 @@
 //! Counts, traces and logs each request.
 
 use std::sync::atomic::Ordering;
-use std::time::Instant;
 
 use axum::extract::{MatchedPath, Request};
 use axum::middleware::Next;
 use axum::response::Response;
+use tokio::time::Instant;
 use tracing::Instrument;
 use tracing::field::Empty;
 

@@ -13,12 +13,12 @@ use axum::middleware::{self, Next};
 use axum::response::Response;
 use axum::{Extension, Router};
 use futures_util::FutureExt;
+use kinfolio_environment::net::TcpListener;
 use kinfolio_immich::{Gate, Refusal};
 use kinfolio_library::Library;
 use kinfolio_library::access::Grant;
 use kinfolio_library::phones::{self, Sender};
 use mdns_sd::{ServiceDaemon, ServiceInfo};
-use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
 use crate::access::client::Client;
@@ -107,7 +107,7 @@ pub async fn serve(library: Library) {
 }
 
 async fn listen(library: &Library, stop: &CancellationToken) -> Result<(), String> {
-    let given = std::env::var(VARIABLE).ok().map(|text| {
+    let given = kinfolio_environment::text_variable(VARIABLE).map(|text| {
         text.parse()
             .map_err(|_| format!("{VARIABLE} is not valid: write it like {DEFAULT}"))
     });

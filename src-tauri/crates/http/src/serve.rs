@@ -21,9 +21,8 @@ use hyper::server::conn::http1;
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioIo, TokioTimer};
 use kinfolio_common::limits::HEADERS_TIME_MAX;
-use kinfolio_common::platform::socket;
+use kinfolio_environment::net::{TcpListener, TcpStream, socket};
 use tokio::io::{AsyncRead, AsyncWrite};
-use tokio::net::{TcpListener, TcpStream};
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
@@ -35,6 +34,9 @@ use connections::{Answering, Connection, Connections};
 
 /// Time limit for requests in progress to finish.
 const GRACE: Duration = Duration::from_secs(5);
+
+/// The usual cause of an error on accepting is too many open files, which takes a moment to pass.
+const ACCEPT_PAUSE: Duration = Duration::from_secs(1);
 
 /// Serves `router` to the clients of `listener`, until `stop` is cancelled.
 pub async fn on(listener: impl Listener, router: Router, stop: CancellationToken) {
@@ -55,8 +57,7 @@ impl Listener for Socket {
                 Ok(stream) => return (stream, ()),
                 Err(error) => tracing::error!(%error, "a command could not connect"),
             }
-            // The usual cause is too many open files, which takes a moment to pass.
-            tokio::time::sleep(Duration::from_secs(1)).await;
+            tokio::time::sleep(ACCEPT_PAUSE).await;
         }
     }
 
@@ -65,16 +66,46 @@ impl Listener for Socket {
     }
 }
 
+/// A TCP port, for [`on`].
+#[derive(Debug)]
+pub struct Port(pub TcpListener);
+
+impl Listener for Port {
+    type Io = TcpStream;
+    type Addr = SocketAddr;
+
+    async fn accept(&mut self) -> (TcpStream, SocketAddr) {
+        use io::ErrorKind::{ConnectionAborted, ConnectionRefused, ConnectionReset};
+        loop {
+            match self.0.accept().await {
+                Ok(accepted) => return accepted,
+                // That client has left already.
+                Err(error)
+                    if [ConnectionAborted, ConnectionRefused, ConnectionReset]
+                        .contains(&error.kind()) => {}
+                Err(error) => {
+                    tracing::error!(%error, "a client could not connect");
+                    tokio::time::sleep(ACCEPT_PAUSE).await;
+                }
+            }
+        }
+    }
+
+    fn local_addr(&self) -> io::Result<SocketAddr> {
+        self.0.local_addr()
+    }
+}
+
 /// As [`on`], with HTTP and, if there is a certificate, HTTPS on the same port.
 pub async fn on_network(
-    listener: TcpListener,
+    listener: impl Into<TcpListener>,
     tls: impl Into<Option<Tls>>,
     router: Router,
     stop: CancellationToken,
 ) {
     let tls = tls.into().map(Arc::new);
     let open = move |stream, address| plain_or_tls(tls.clone(), stream, address);
-    serve(listener, open, router, stop, HEADERS_TIME_MAX).await;
+    serve(Port(listener.into()), open, router, stop, HEADERS_TIME_MAX).await;
 }
 
 trait Duplex: AsyncRead + AsyncWrite + Unpin + Send {}
@@ -94,10 +125,9 @@ async fn plain_or_tls(
 ) -> io::Result<Ready> {
     /// The first byte of TLS. No method of HTTP begins with it.
     const HANDSHAKE: u8 = 0x16;
-    stream.set_nodelay(true)?;
-    let mut first = [0];
-    stream.peek(&mut first).await?;
-    let tls = tls.filter(|_| first == [HANDSHAKE]);
+    stream.set_nodelay()?;
+    let first = stream.peek().await?;
+    let tls = tls.filter(|_| first == Some(HANDSHAKE));
     let (local, address, is_tls) = (stream.local_addr()?.ip(), address.ip(), tls.is_some());
     let stream: Box<dyn Duplex> = match tls {
         Some(tls) => Box::new(tls.accept(stream, local).await?),

@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
 use jiff::Timestamp;
-use kinfolio_common::random;
+use kinfolio_environment::random;
 use kinfolio_library::Library;
 use parking_lot::Mutex;
 use percent_encoding::percent_decode_str;
@@ -108,7 +108,7 @@ impl Telemetry {
                 .map(header)
                 .collect::<Option<_>>()
                 .ok_or(TelemetryError::Headers)?,
-            started: Timestamp::now(),
+            started: kinfolio_environment::now(),
             logs: Mutex::default(),
             spans: Mutex::default(),
         })))
@@ -197,7 +197,7 @@ impl<S: Subscriber + for<'a> LookupSpan<'a>> Layer<S> for Telemetry {
         let parent = remote.or_else(|| span.parent()?.extensions().get().copied());
         let (trace, started) = (
             parent.map_or_else(random, |parent| parent.trace),
-            Timestamp::now(),
+            kinfolio_environment::now(),
         );
         let mut extensions = span.extensions_mut();
         extensions.insert(SpanIds {

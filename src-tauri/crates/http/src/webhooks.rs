@@ -5,19 +5,19 @@
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
-use std::sync::LazyLock;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use axum::http::{StatusCode, header};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use hmac::{Hmac, Mac};
-use jiff::Timestamp;
-use kinfolio_common::random;
+use kinfolio_environment::PerProcess;
+use kinfolio_environment::random;
 use kinfolio_library::access::webhooks::{self, Webhook};
 use kinfolio_library::{Library, LibraryError, StateFile, changes, secrets};
 use parking_lot::Mutex;
 use serde_json::json;
 use sha2::Sha256;
+use tokio::time::Instant;
 use url::{Host, Url};
 
 use crate::dto::access::{NewWebhook, WebhookBody, WebhookCreated};
@@ -35,7 +35,7 @@ const INTERVAL: Duration = Duration::from_secs(1);
 const PAUSE_MAX: Duration = Duration::from_secs(600);
 
 /// The state of the webhooks that this process calls, by their ids.
-static STATES: LazyLock<Mutex<BTreeMap<String, State>>> = LazyLock::new(Mutex::default);
+static STATES: PerProcess<Mutex<BTreeMap<String, State>>> = PerProcess::new(Mutex::default);
 
 #[derive(Clone, Default)]
 struct State {
@@ -220,7 +220,7 @@ async fn call(library: &Library, webhook: &Webhook, since: u64) -> Result<u64, S
     if page.ids.is_empty() {
         return Ok(page.height);
     }
-    let now = Timestamp::now();
+    let now = kinfolio_environment::now();
     let body = json!({ "type": "photos.changed", "timestamp": now.to_string(), "data": ChangesBody::from(&page) });
     let (body, now) = (body.to_string(), now.as_second());
     let id = format!("msg_{}_{since}_{}", webhook.id, page.height);

@@ -92,7 +92,7 @@ pub(crate) async fn login(
         Refusal(error.status(), text.to_owned())
     })?;
     let user = about(&library, guest.sign_in(&given.password).await?);
-    let session = u64::from_be_bytes(kinfolio_common::random());
+    let session = u64::from_be_bytes(kinfolio_environment::random());
     let token = format!("{}.{session}", given.password.trim());
     let body = json!({
         "accessToken": token,

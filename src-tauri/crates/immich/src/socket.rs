@@ -11,6 +11,7 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use hyper::upgrade::OnUpgrade;
 use hyper_util::rt::TokioIo;
 use kinfolio_common::limits::{CONNECTIONS_MAX, SIGN_IN_BYTES_MAX};
+use kinfolio_environment::PerProcess;
 use kinfolio_library::{Library, phones};
 use ring::digest::{SHA1_FOR_LEGACY_USE_ONLY, digest};
 use serde_json::json;
@@ -34,7 +35,7 @@ const PING: u8 = 0x89;
 const PONG: u8 = 0x8a;
 
 /// The listener cannot close these connections to make room, so they get only a part of it.
-static OPEN: Semaphore = Semaphore::const_new(CONNECTIONS_MAX / 4);
+static OPEN: PerProcess<Semaphore> = PerProcess::new(|| Semaphore::new(CONNECTIONS_MAX / 4));
 
 pub(crate) async fn open(
     State(library): State<Library>,
@@ -75,7 +76,7 @@ pub(crate) async fn open(
 async fn talk(stream: impl AsyncRead + AsyncWrite + Unpin) -> io::Result<()> {
     let stream = &mut BufReader::new(stream);
     let (sid, ms) = (
-        hex::encode(kinfolio_common::random::<8>()),
+        hex::encode(kinfolio_environment::random::<8>()),
         INTERVAL.as_secs() * 1000,
     );
     let open = json!({

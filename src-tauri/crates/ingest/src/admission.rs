@@ -3,7 +3,6 @@
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use std::time::Instant;
 
 use bytes::Bytes;
 use jiff::tz::TimeZone;
@@ -17,6 +16,7 @@ use kinfolio_core::settings::{self, settings};
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, Sent, edit_context, send};
 use kinfolio_messages::Message;
 use kinfolio_photos::{Described, FileInPlace, Pipeline, PipelineOptions, Prepared};
+use tokio::time::Instant;
 
 use crate::Ingest;
 use crate::arrangements::Arrangements;

@@ -1,10 +1,11 @@
 //! Decides when to send the records of an import to the ledger together. Has no clock: the caller
 //! passes the time.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use bytes::Bytes;
 use kinfolio_catalog::PhotoId;
+use tokio::time::Instant;
 
 /// The first photos of an import are sent one by one, so that they appear at once.
 const EAGER: u64 = 16;

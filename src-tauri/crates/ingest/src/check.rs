@@ -3,11 +3,12 @@
 use std::path::{Path, PathBuf};
 
 use kinfolio_catalog::{ImportId, PhotoId};
-use kinfolio_common::random;
 use kinfolio_core::error::Result;
 use kinfolio_core::jobs::{self, Jobs};
 use kinfolio_core::past::Past;
 use kinfolio_core::safety::{Places, Safety};
+use kinfolio_environment::activity;
+use kinfolio_environment::random;
 use kinfolio_messages::Message;
 use kinfolio_photos::names::escaped_path;
 use kinfolio_photos::pipeline::inventory::Content;
@@ -92,9 +93,10 @@ pub fn start(ingest: &Ingest, paths: Vec<PathBuf>) -> Check {
     let ((publisher, watcher), stop, here) =
         (watch::channel(check.clone()), Cancel::new(), ingest.clone());
     ingest.state.checks.add(watcher, stop.clone());
-    ingest
+    let work = ingest
         .tasks()
         .spawn_blocking(move || run(&here, &paths, &publisher, &stop));
+    ingest.tasks().spawn(activity::track("check", work));
     check
 }
 

@@ -6,7 +6,7 @@
 use std::collections::VecDeque;
 use std::iter;
 use std::panic::resume_unwind;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::{StreamExt, stream};
@@ -15,10 +15,11 @@ use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{Code, Result, preview_error};
 use kinfolio_core::peers::within_reach;
 use kinfolio_core::submit::send;
-use kinfolio_core::{bulk, features, settings};
+use kinfolio_core::{features, settings};
 use kinfolio_photos::{OriginalError, PreviewError, PreviewSize};
 use parking_lot::Mutex;
 use tokio::sync::watch;
+use tokio::time::Instant;
 
 use crate::Ingest;
 use crate::batch::Batch;
@@ -98,7 +99,7 @@ pub(crate) async fn draw_all(
     let mut drawn = stream::iter(photos)
         .map(|id| {
             let here = ingest.clone();
-            bulk::spawn(ingest, async move {
+            ingest.spawn_bulk(async move {
                 here.clone()
                     .blocking(move || Ok((id, draw(&here, id)?)))
                     .await

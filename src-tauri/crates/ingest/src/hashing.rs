@@ -3,7 +3,7 @@
 
 use std::fs::File;
 use std::io::{self, Read};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_catalog::{DeviceId, LibraryEdit, PhotoId, Sha1, UploadNote};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
@@ -11,6 +11,7 @@ use kinfolio_core::error::Result;
 use kinfolio_core::settings::allows_phones;
 use kinfolio_core::submit::send;
 use ring::digest::{Context, SHA1_FOR_LEGACY_USE_ONLY, SHA256};
+use tokio::time::{Instant, sleep};
 
 use crate::Ingest;
 use crate::reread::{devices_ahead, mine};
@@ -73,7 +74,7 @@ impl Worker<Ingest> for Hashing {
                     .blocking(move || Ok(sha1(&here, id).ok().flatten()))
                     .await?;
                 notes.extend(sha1.map(|sha1| UploadNote::Sha1(id, sha1)));
-                ingest.pause(began.elapsed()).await;
+                sleep(began.elapsed()).await;
             }
             missing -= notes.len();
             if !notes.is_empty() {

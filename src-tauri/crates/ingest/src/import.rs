@@ -13,17 +13,19 @@ mod run;
 pub(crate) mod source_snapshot;
 
 use std::path::PathBuf;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_catalog::{ImportId, LabelKind, PhotoId, labels};
-use kinfolio_common::random;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_core::jobs::{self, Jobs};
 use kinfolio_core::rebuilding::Progress;
+use kinfolio_environment::activity;
+use kinfolio_environment::random;
 use kinfolio_messages::Message;
 use kinfolio_photos::Cancel;
 use kinfolio_photos::pipeline::room;
 use tokio::sync::watch;
+use tokio::time::Instant;
 
 use crate::Ingest;
 use crate::error::IngestError;
@@ -322,17 +324,9 @@ pub(crate) async fn automatically(
         is_automatic: true,
     };
     let (publisher, job) = watch::channel(Job::new(&plan));
+    let task = run::run(ingest.clone(), plan, publisher, Cancel::new(), false);
     // If the task fails, the job is not done, which the caller sees.
-    let _ = ingest
-        .tasks()
-        .spawn(run::run(
-            ingest.clone(),
-            plan,
-            publisher,
-            Cancel::new(),
-            false,
-        ))
-        .await;
+    let _ = ingest.tasks().spawn(activity::track("import", task)).await;
     job.borrow().clone()
 }
 
@@ -437,6 +431,6 @@ fn begin(ingest: &Ingest, plan: Plan, resumed: bool) -> Job {
     let cancel = Cancel::new();
     ingest.state.imports.add(watcher, cancel.clone());
     let task = run::run(ingest.clone(), plan, publisher, cancel, resumed);
-    ingest.tasks().spawn(task);
+    ingest.tasks().spawn(activity::track("import", task));
     job
 }

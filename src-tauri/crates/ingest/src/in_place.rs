@@ -6,13 +6,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_catalog::{LibraryEdit, PhotoId, View};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::Result;
 use kinfolio_core::in_place::Presence;
 use kinfolio_core::submit::send;
+use tokio::time::Instant;
 
 use crate::Ingest;
 use crate::import::{self, Request};

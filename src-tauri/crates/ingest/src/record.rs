@@ -112,7 +112,7 @@ fn taken(metadata: &Metadata, origin: &ImportSource<'_>) -> Taken {
 /// The date in the name of its folder, for a photo or video that has only a file time.
 fn folder_date(metadata: &Metadata, folder: &str) -> Option<WallTime> {
     let is_undated = metadata.taken.source == TakenSource::FileTime && metadata.kind != Kind::File;
-    is_undated.then(|| folder_name::date(folder, kinfolio_common::now_ms()))?
+    is_undated.then(|| folder_name::date(folder, kinfolio_environment::now_ms()))?
 }
 
 /// The labels that the user chose and those from the file, without duplicates. Invalid labels are

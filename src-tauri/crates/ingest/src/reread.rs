@@ -8,7 +8,7 @@
 mod journal;
 
 use std::collections::HashSet;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use jiff::tz::TimeZone;
 use kinfolio_catalog::{
@@ -19,7 +19,9 @@ use kinfolio_core::error::{Result, preview_error};
 use kinfolio_core::past::Past;
 use kinfolio_core::settings;
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send, undoable_context};
+use kinfolio_environment::threads::block_in_place;
 use kinfolio_photos::{OriginalError, PreviewError, Recorded, read_again};
+use tokio::time::{Instant, sleep};
 
 use crate::Ingest;
 use journal::Journal;
@@ -74,7 +76,7 @@ impl Worker<Ingest> for Rereading {
                 continue;
             }
             match read(ingest, id).await? {
-                Some(edit) => tokio::task::block_in_place(|| journal.add(id, &edit))?,
+                Some(edit) => block_in_place(|| journal.add(id, &edit))?,
                 None => drop(self.unreadable.insert(id)),
             }
         }
@@ -163,7 +165,7 @@ async fn read(ingest: &Ingest, id: PhotoId) -> Result<Option<LibraryEdit>> {
         }
     });
     let read = read.await?;
-    ingest.pause(began.elapsed()).await;
+    sleep(began.elapsed()).await;
     Ok(read)
 }
 

@@ -8,10 +8,10 @@ use std::path::Path;
 
 use kinfolio_catalog::album::Album;
 use kinfolio_catalog::{Change, HistoryEvent, Photo, PhotoId, TakenSource, View};
-use kinfolio_common::now_ms;
 use kinfolio_core::error::Result;
 use kinfolio_core::file_names;
 use kinfolio_core::submit::{edit_context, payloads, write};
+use kinfolio_environment::now_ms;
 
 use crate::{Ingest, Origin};
 

@@ -10,9 +10,9 @@ use futures_util::{Stream, StreamExt, TryStreamExt};
 use jiff::tz::TimeZone;
 use kinfolio_catalog::{ImportId, InboxFile, LibraryEdit, PhotoId, Sha1, UploadNote};
 use kinfolio_common::limits::{UPLOAD_NAME_BYTES_MAX, UPLOAD_PATH_BYTES_MAX};
-use kinfolio_common::{now_ms, random};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::submit::CommitState;
+use kinfolio_environment::{now_ms, random};
 use kinfolio_messages::Message;
 use kinfolio_photos::Pipeline;
 use kinfolio_photos::original_store::Staged;
@@ -309,7 +309,7 @@ pub(crate) fn notes(
         notes.push(UploadNote::Received(sender, photo, now_ms()));
     }
     if let Some(path) = &upload.inbox_path {
-        let modified_ms = unix_ms(upload.modified.unwrap_or_else(SystemTime::now));
+        let modified_ms = upload.modified.map_or_else(now_ms, unix_ms);
         notes.push(UploadNote::Inbox(
             sender,
             path.clone(),

@@ -9,15 +9,16 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_catalog::{LabelKind, labels};
-use kinfolio_common::now_ms;
 use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::files::StateFile;
+use kinfolio_environment::now_ms;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
+use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 
 use crate::file_list::FileList;
@@ -279,7 +280,7 @@ async fn watch(ingest: &Ingest, folder: &Folder) -> Option<()> {
             tracing::info!(%path, is_missing = status.is_missing, trouble = status.trouble, "a watched folder changed");
         }
         ingest.state.watched.running.lock().get_mut(&folder.path)?.1 = status.clone();
-        ingest.pause(pause).await;
+        sleep(pause).await;
     }
 }
 
@@ -292,13 +293,13 @@ pub fn cards() -> Vec<PathBuf> {
             .flatten()
             .map(|entry| entry.path())
     };
-    let mounts: Vec<_> = match std::env::var_os("KINFOLIO_MOUNTS") {
+    let mounts: Vec<_> = match kinfolio_environment::variable("KINFOLIO_MOUNTS") {
         Some(folder) => inside(folder.into()).collect(),
         None if cfg!(windows) => ('D'..='Z')
             .map(|drive| format!("{drive}:\\").into())
             .collect(),
         None => {
-            let user = std::env::var("USER").unwrap_or_default();
+            let user = kinfolio_environment::text_variable("USER").unwrap_or_default();
             let folders = [
                 "/media",
                 "/Volumes",

@@ -3,6 +3,7 @@
 //! household writes over years: first the photos, then tags, captions and ratings of single photos,
 //! a few edits per block. Used to measure how long a device takes to join such a household.
 
+#![allow(clippy::disallowed_methods, reason = "it runs on the real system")]
 #![allow(clippy::print_stdout, reason = "it is run to be read")]
 
 #[path = "../../search/examples/timing/photo.rs"]

@@ -5,7 +5,7 @@ mod waiting;
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_catalog::{
     FeatureLevel, LabelCount, LabelKind, LabelRename, Photo, PhotoId, Revision, SettingsChange,
@@ -16,6 +16,7 @@ use kinfolio_core::query::{self, Found};
 use kinfolio_core::submit::CommitState;
 use kinfolio_core::{features, labels, photo};
 use parking_lot::Mutex;
+use tokio::time::Instant;
 
 use crate::Library;
 use crate::household::change_settings;

@@ -1,8 +1,8 @@
 //! Tasks that only one device does for the household: which device has which task, and for how
 //! long.
 
-use kinfolio_common::now_ms;
 use kinfolio_core::error::Result;
+use kinfolio_environment::now_ms;
 use kinfolio_node::{DeviceId, Height};
 
 use crate::Library;

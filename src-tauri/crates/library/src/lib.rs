@@ -104,6 +104,8 @@ struct Inner {
     phones: phones::State,
     network: parking_lot::Mutex<household::network::NetworkSettings>,
     redo: Mutex<undo::RedoStack>,
+    /// Held while a device is removed, or an interrupted removal is finished.
+    removing: tokio::sync::Mutex<()>,
 }
 
 impl Library {

@@ -9,10 +9,11 @@ mod visit;
 use kinfolio_access::password;
 use kinfolio_catalog::Span;
 use kinfolio_catalog::album::{AlbumSetting, Link, LinkHash};
-use kinfolio_common::{hex_id, now_ms, random};
+use kinfolio_common::hex_id;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::settings::settings;
 use kinfolio_core::submit::CommitState;
+use kinfolio_environment::{now_ms, random};
 use sha2::{Digest, Sha256};
 
 use crate::{Library, albums};

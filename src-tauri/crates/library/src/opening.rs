@@ -182,6 +182,7 @@ impl Opened {
             phones: Default::default(),
             network: self.network.into(),
             redo: Default::default(),
+            removing: Default::default(),
         });
         let library = Library {
             inner,

@@ -12,6 +12,7 @@ use kinfolio_access::{Credential, Grant, Scope, TokenHash, secrets, tokens};
 use kinfolio_catalog::SenderId;
 use kinfolio_core::error::{Code, LibraryError, Result};
 use parking_lot::Mutex;
+use tokio::time::sleep;
 
 use crate::Library;
 
@@ -149,7 +150,7 @@ pub fn list(library: &Library) -> Result<Vec<Phone>> {
 pub async fn wait_until_allowed(library: &Library, wanted: bool) {
     let mut shown = library.watch_shown();
     while are_allowed(library) != wanted && shown.changed().await.is_ok() {
-        library.pause(LOOK_PAUSE).await;
+        sleep(LOOK_PAUSE).await;
     }
 }
 

@@ -8,8 +8,8 @@ use std::{fs, io};
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
 use kinfolio_common::files::{self, ignore_missing};
-use kinfolio_common::random;
 use kinfolio_core::error::{Code, IoContext, LibraryError, Result};
+use kinfolio_environment::random;
 use tokio::io::AsyncWriteExt;
 
 use crate::Library;

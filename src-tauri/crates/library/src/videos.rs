@@ -14,6 +14,7 @@ use futures_util::stream::{self, BoxStream};
 use kinfolio_catalog::{EmbeddedVideo, Kind, Photo, PhotoId};
 use kinfolio_common::files::is_disk_full;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
+use kinfolio_environment::activity;
 use kinfolio_node::OpenedFile;
 use kinfolio_photos::converted_videos::Draft;
 use kinfolio_photos::ffmpeg::FfmpegError;
@@ -200,36 +201,38 @@ fn convert(
     running.insert(id, conversion.clone());
     let (here, draft) = (library.clone(), conversion.draft.clone());
     let stop = conversion.stop.clone();
-    library.tasks().spawn(async move {
-        let original = here.originals().path(&id);
-        let written = |bytes| drop(state.send_replace(State::Written(bytes)));
-        let videos = here.converted_videos();
-        let converted = async {
-            match offered {
-                Some(OpenedFile { size, pieces }) => {
-                    videos.keep(&id, (size, pieces), &draft, written).await
+    library
+        .tasks()
+        .spawn(activity::track("conversion", async move {
+            let original = here.originals().path(&id);
+            let written = |bytes| drop(state.send_replace(State::Written(bytes)));
+            let videos = here.converted_videos();
+            let converted = async {
+                match offered {
+                    Some(OpenedFile { size, pieces }) => {
+                        videos.keep(&id, (size, pieces), &draft, written).await
+                    }
+                    None => {
+                        let converted =
+                            videos.convert(&id, (&original, within), &draft, gently, written);
+                        converted.await
+                    }
                 }
-                None => {
-                    let converted =
-                        videos.convert(&id, (&original, within), &draft, gently, written);
-                    converted.await
+            };
+            let converted = stop.run_until_cancelled(converted).await;
+            here.inner.conversions.forget(id, &stop);
+            match converted {
+                None => tracing::debug!(%id, "the conversion of a video was stopped"),
+                Some(Ok(())) => {
+                    limit(&here, id);
+                    state.send_replace(State::Done);
+                }
+                Some(Err(error)) => {
+                    tracing::warn!(%id, %error, "a video was not converted");
+                    state.send_replace(State::Failed(Arc::new(error)));
                 }
             }
-        };
-        let converted = stop.run_until_cancelled(converted).await;
-        here.inner.conversions.forget(id, &stop);
-        match converted {
-            None => tracing::debug!(%id, "the conversion of a video was stopped"),
-            Some(Ok(())) => {
-                limit(&here, id);
-                state.send_replace(State::Done);
-            }
-            Some(Err(error)) => {
-                tracing::warn!(%id, %error, "a video was not converted");
-                state.send_replace(State::Failed(Arc::new(error)));
-            }
-        }
-    });
+        }));
     Ok(conversion)
 }
 

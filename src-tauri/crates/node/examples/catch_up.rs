@@ -2,6 +2,7 @@
 //! --example catch_up -- [strings]`. Three devices on loopback and on this disk: two write, then
 //! the third starts with only the founding block.
 
+#![allow(clippy::disallowed_methods, reason = "it runs on the real system")]
 #![allow(clippy::print_stdout, reason = "the result goes to the terminal")]
 
 use std::error::Error;

@@ -1,6 +1,7 @@
 //! A key-value store on three nodes, none of which leads: `cargo run -p kinfolio-node --example key_value`.
 //! `docs/ledger-example.md` explains it.
 
+#![allow(clippy::disallowed_methods, reason = "it runs on the real system")]
 #![allow(clippy::print_stdout, reason = "the result goes to the terminal")]
 
 use std::collections::BTreeMap;

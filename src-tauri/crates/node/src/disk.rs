@@ -1,52 +1,26 @@
-//! The thread that syncs the log, so that the event loop is not blocked.
-
-use std::path::Path;
-use std::sync::mpsc as blocking;
+//! Syncs the log on another thread, so that the event loop is not blocked.
 
 use kinfolio_chain::store::StoreError;
 use kinfolio_chain::store::disk::Sync;
-use tokio::sync::mpsc;
+use tokio::task::{JoinHandle, spawn_blocking};
 
-use crate::error::NodeError;
-
-/// Runs one sync at a time and answers each in order.
+/// Runs one sync at a time.
+#[derive(Default)]
 pub(crate) struct Disk {
-    syncs: blocking::Sender<Sync>,
-    outcomes: mpsc::UnboundedReceiver<Result<(), StoreError>>,
+    running: Option<JoinHandle<Result<(), StoreError>>>,
 }
 
 impl Disk {
-    /// Starts the thread. It ends when the disk is dropped.
-    pub(crate) fn start(root: &Path) -> Result<Self, NodeError> {
-        let (syncs, wanted) = blocking::channel::<Sync>();
-        let (done, outcomes) = mpsc::unbounded_channel();
-        let run = move || {
-            while let Ok(sync) = wanted.recv() {
-                if done.send(sync.run()).is_err() {
-                    return;
-                }
-            }
-        };
-        let thread = std::thread::Builder::new().name("ledger-disk".to_owned());
-        thread.spawn(run).map_err(|source| NodeError::Io {
-            doing: "could not start the disk's thread of",
-            path: root.to_path_buf(),
-            source,
-        })?;
-        Ok(Self { syncs, outcomes })
+    /// Starts a sync. The one before must have ended.
+    pub(crate) fn sync(&mut self, sync: Sync) {
+        self.running = Some(spawn_blocking(move || sync.run()));
     }
 
-    /// Starts a sync.
-    pub(crate) fn sync(&self, sync: Sync) {
-        // The thread lives as long as this value. If it has died, `synced` reports that.
-        drop(self.syncs.send(sync));
-    }
-
-    /// Waits for the result of the sync that was started.
+    /// Waits for the result of the sync that was started. If the caller stops waiting, it can ask again.
     pub(crate) async fn synced(&mut self) -> Result<(), StoreError> {
-        self.outcomes
-            .recv()
-            .await
-            .unwrap_or(Err(StoreError::Closed))
+        let running = self.running.as_mut().ok_or(StoreError::Closed)?;
+        let outcome = running.await;
+        self.running = None;
+        outcome.unwrap_or(Err(StoreError::Closed))
     }
 }

@@ -13,16 +13,17 @@ mod tasks;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_chain::store::disk::DiskStore;
 use kinfolio_chain::store::{EndObserver, StoreError};
 use kinfolio_chain::{DeviceId, EditId, Height, Incarnation, Role};
-use kinfolio_common::now_ms;
 use kinfolio_consensus::Micros;
+use kinfolio_environment::now_ms;
+use kinfolio_environment::threads::Dedicated;
 use kinfolio_transport::{Entry, EntryReceipt, LinkEvent};
-use tokio::runtime::Runtime;
 use tokio::sync::{mpsc, oneshot};
+use tokio::time::Instant;
 
 use crate::disk::Disk;
 use crate::engine::{Action, Clock, Counts, Engine, Event, Heard, Mark, VotingStatus};
@@ -106,7 +107,6 @@ impl EventLoop {
         mut engine: Engine<DiskStore>,
         (requests, bucket_channel): (mpsc::Receiver<Request>, BucketChannel),
         network: Network,
-        disk: Disk,
         published: Arc<Published>,
         began: Instant,
     ) -> Self {
@@ -126,7 +126,7 @@ impl EventLoop {
             requests,
             bucket_channel,
             network,
-            disk,
+            disk: Disk::default(),
             published,
             began,
             waiters: BTreeMap::new(),
@@ -144,18 +144,17 @@ impl EventLoop {
     }
 
     /// Runs until it is closed or all handles are dropped. The port and the files are free before `close` returns.
-    pub(crate) fn run(mut self, runtime: Runtime) {
-        let done = runtime.block_on(self.serve());
-        let sealed = self.seal();
-        drop(self);
-        // This drops the listener, and does not wait for a name that is still being resolved.
-        runtime.shutdown_background();
-        match (done, sealed) {
+    pub(crate) fn start(mut self, thread: Dedicated) -> std::io::Result<()> {
+        let work = async move {
+            let done = self.serve().await;
+            (done, self.seal())
+        };
+        thread.run(work, |ended| match ended {
             // The caller of `close` may not wait for the result.
             (Some(done), sealed) => drop(done.send(sealed)),
             (None, Err(error)) => tracing::warn!(%error, "the ledger could not be sealed"),
             (None, Ok(())) => {}
-        }
+        })
     }
 
     async fn serve(&mut self) -> Option<oneshot::Sender<Result<(), NodeError>>> {
@@ -489,7 +488,7 @@ impl EventLoop {
 
 async fn sleep_until(at: Option<Instant>) {
     match at {
-        Some(at) => tokio::time::sleep_until(at.into()).await,
+        Some(at) => tokio::time::sleep_until(at).await,
         None => std::future::pending().await,
     }
 }

@@ -87,7 +87,7 @@ impl FolderMarks {
     /// Marks this folder, and no other, as the one that runs now.
     pub(crate) fn mark(self) -> Result<(), NodeError> {
         let inode = self.inode()?;
-        let now = hex::encode(kinfolio_common::random::<16>());
+        let now = hex::encode(kinfolio_environment::random::<16>());
         let said = |before: &Option<String>| {
             let before = before.as_deref().unwrap_or("-");
             format!("{now} {before} {inode}\n")
@@ -133,7 +133,7 @@ pub fn expect_writable_record(folder: &Path) -> Result<(), NodeError> {
     // Several devices may use this folder at once.
     let probe = folder.join(format!(
         "{}.probe",
-        hex::encode(kinfolio_common::random::<8>())
+        hex::encode(kinfolio_environment::random::<8>())
     ));
     let written = fs::create_dir_all(folder).and_then(|()| fs::write(&probe, "probe"));
     let removed = files::remove_file(&probe);

@@ -9,7 +9,7 @@ use kinfolio_chain::store::disk::DiskStore;
 use kinfolio_chain::store::{Ballot, Record, Store};
 use kinfolio_chain::{Block, Founding, Incarnation, Member, Owner, RecoveryKey, Role};
 use kinfolio_common::files;
-use kinfolio_common::{now_ms, random};
+use kinfolio_environment::{now_ms, random};
 
 use crate::LEDGER_FOLDER;
 use crate::error::{NodeError, io};

@@ -15,8 +15,8 @@ use kinfolio_chain::{
     Block, ChainState, Configuration, DeviceId, Height, KeyError, Member, RecoveryKey, Role,
 };
 use kinfolio_common::files::{self, ignore_missing};
-use kinfolio_common::random;
 use kinfolio_consensus::Micros;
+use kinfolio_environment::random;
 
 use crate::IDENTITY_FOLDER;
 use crate::engine::Heard;

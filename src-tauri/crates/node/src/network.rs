@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::{SocketAddr, TcpListener};
 use std::path::Path;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use ed25519_dalek::SigningKey;
 use kinfolio_chain::config::device_id;
@@ -20,6 +20,7 @@ use kinfolio_transport::{
 };
 use parking_lot::RwLock;
 use tokio::sync::{mpsc, watch};
+use tokio::time::Instant;
 use tokio_util::sync::DropGuard;
 
 use crate::contacts::{Contacts, reachable_at};
@@ -55,7 +56,7 @@ pub(crate) enum NetworkEvent {
 /// Waits until `moment`. `None`: for ever.
 async fn until(moment: Option<Instant>) {
     match moment {
-        Some(moment) => tokio::time::sleep_until(moment.into()).await,
+        Some(moment) => tokio::time::sleep_until(moment).await,
         None => std::future::pending().await,
     }
 }

@@ -3,17 +3,17 @@
 use std::path::Path;
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, OnceLock};
-use std::time::Instant;
 
 use bytes::Bytes;
 use kinfolio_chain::edit::PAYLOAD_BYTES_MAX;
 use kinfolio_chain::proof::{ConsistencyProof, InclusionProof};
 use kinfolio_chain::store::StoreError;
 use kinfolio_chain::{Block, EpochStart, Height};
-use kinfolio_common::now_ms;
+use kinfolio_environment::now_ms;
+use kinfolio_environment::threads::Dedicated;
 use tokio::sync::{mpsc, oneshot, watch};
+use tokio::time::Instant;
 
-use crate::disk::Disk;
 use crate::engine::{BATCH_BYTES_MAX, Clock, SUBMITTED_EDITS_MAX};
 use crate::error::{NodeError, SubmitError};
 use crate::event_loop::{EventLoop, Request};
@@ -140,20 +140,16 @@ impl Node {
             invitations: Arc::default(),
             entry_token: options.as_ref().and_then(|options| options.token.clone()),
         };
-        let disk = Disk::start(root)?;
         let root = root.to_path_buf();
         let failed = |source| NodeError::Io {
             doing: "could not start the thread of",
             path: root.clone(),
             source,
         };
-        let runtime = tokio::runtime::Builder::new_current_thread()
-            .enable_all()
-            .build()
-            .map_err(failed)?;
+        let thread = Dedicated::new("ledger").map_err(failed)?;
         let network = {
             // Tasks of the network run on the event loop's thread.
-            let _on_it = runtime.enter();
+            let _on_it = thread.enter();
             let pairing_listener = PairingListener::of(&node, &node.invitations);
             let removed = engine.state().removed().collect();
             Network::open(
@@ -170,13 +166,11 @@ impl Node {
         let path = root.clone();
         let callers = (requests, bucket_channel);
         let members_file = folder_marks.map(|folder| folder_marks::members_file(folder, me));
-        let run = move || {
-            let event_loop = EventLoop::new(path, engine, callers, network, disk, published, began)
-                .noting_members(members_file);
-            event_loop.run(runtime);
-        };
-        let thread = std::thread::Builder::new().name("ledger".to_owned());
-        thread.spawn(run).map_err(failed)?;
+        let event_loop = EventLoop::new(path, engine, callers, network, published, began);
+        event_loop
+            .noting_members(members_file)
+            .start(thread)
+            .map_err(failed)?;
         Ok(node)
     }
 

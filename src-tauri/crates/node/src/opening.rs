@@ -75,7 +75,7 @@ pub(crate) fn open(root: &Path, clock: Clock) -> Result<Engine<DiskStore>, NodeE
         );
         recovered.missing_votes = MissingVotes::Unknown;
     }
-    let nonce = u64::from_le_bytes(kinfolio_common::random());
+    let nonce = u64::from_le_bytes(kinfolio_environment::random());
     let members = identity::members(root);
     let mut engine = Engine::open(clock, key, nonce, store, recovered, &members)?;
     if let Some(founding) = engine.store().block(0)? {

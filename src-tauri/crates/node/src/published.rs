@@ -13,7 +13,7 @@ use kinfolio_chain::{
     BlockHash, ConfigHash, Configuration, DeviceId, EpochStart, Height, HouseholdId,
     KeyReplacement, Member, Role,
 };
-use kinfolio_common::now_ms;
+use kinfolio_environment::now_ms;
 use kinfolio_transport::{Address, Condition, Contact, FileConnections, Traffic};
 use parking_lot::{RwLock, RwLockWriteGuard};
 use tokio::sync::watch;

@@ -92,7 +92,7 @@ mod tests {
                         peak.0 += grant.bytes;
                         peak.1 = peak.1.max(peak.0);
                     }
-                    std::thread::sleep(std::time::Duration::from_millis(5));
+                    std::thread::yield_now();
                     peak.lock().0 -= grant.bytes;
                 });
             }

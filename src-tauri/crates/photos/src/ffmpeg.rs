@@ -11,6 +11,7 @@ use std::time::Duration;
 
 use kinfolio_common::limits::FFMPEG_FORMATS;
 use kinfolio_common::platform;
+use kinfolio_environment::threads::outside;
 use thiserror::Error;
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
 use tokio::process::Command;
@@ -101,6 +102,15 @@ pub(crate) fn command(ffmpeg: &Path, gently: bool) -> Command {
 /// Runs `command` to its end, and writes its output to `into`. After each part, tells `written` how many bytes there
 /// are. Ends the program if it makes no progress for `timeout`.
 pub(crate) async fn run(
+    command: Command,
+    timeout: Duration,
+    into: &mut (impl AsyncWrite + Unpin + Send),
+    written: impl Fn(u64) + Send,
+) -> Result<u64, FfmpegError> {
+    outside(follow(command, timeout, into, written)).await
+}
+
+async fn follow(
     mut command: Command,
     timeout: Duration,
     into: &mut (impl AsyncWrite + Unpin + Send),

@@ -28,6 +28,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use futures_util::Stream;
 use kinfolio_common::files::{self, ignore_missing, is_disk_full, sync_folder};
+use kinfolio_environment::threads::spawn_streaming;
 use kinfolio_metadata::PhotoId;
 use thiserror::Error;
 
@@ -318,7 +319,20 @@ async fn blocking<T: Send + 'static>(
 ) -> Result<T, OriginalError> {
     tokio::task::spawn_blocking(work)
         .await
-        .map_err(|error| OriginalError::Upload {
-            reason: format!("the thread that writes the file ended early: {error}"),
-        })?
+        .map_err(|error| ended_early(&error))?
+}
+
+/// The same for work that is fed through a channel.
+async fn streaming<T: Send + 'static>(
+    work: impl FnOnce() -> Result<T, OriginalError> + Send + 'static,
+) -> Result<T, OriginalError> {
+    spawn_streaming(work)
+        .await
+        .map_err(|error| ended_early(&error))?
+}
+
+fn ended_early(error: &tokio::task::JoinError) -> OriginalError {
+    OriginalError::Upload {
+        reason: format!("the thread that writes the file ended early: {error}"),
+    }
 }

@@ -86,7 +86,7 @@ impl DateSources {
             let source = TakenSource::Xmp;
             return Taken { at, source };
         }
-        let now_ms = unix_ms(SystemTime::now());
+        let now_ms = kinfolio_environment::now_ms();
         let past = |said: Option<Evidence>| said.filter(|one| !one.is_after(now_ms + DAY_MS));
         let written = file.modified.map(|time| Evidence::Instant(unix_ms(time)));
         let named = past(from_name(file.name));

@@ -3,16 +3,18 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_catalog::{Adjustments, Kind, Photo, PhotoId, View};
-use kinfolio_common::{now_ms, power};
+use kinfolio_common::power;
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{Code, Result};
+use kinfolio_environment::now_ms;
 use kinfolio_photos::{PreviewSize, preview};
 use kinfolio_vision::{Findings, Job, ModelId, Models, VisionError};
 use parking_lot::Mutex;
 use tokio::sync::watch;
+use tokio::time::Instant;
 
 use crate::changed::Seen;
 use crate::exchange::{Offer, Peers, Plan};

@@ -8,10 +8,10 @@ use kinfolio_catalog::{
     Area, Change, FaceMark, FeatureLevel, LabelKind, LabelRename, LibraryEdit, PhotoId, Verdict,
     View,
 };
-use kinfolio_common::random;
 use kinfolio_core::error::Result;
 use kinfolio_core::submit::{Done, undoable_context, write};
 use kinfolio_core::{features, labels};
+use kinfolio_environment::random;
 use kinfolio_vision::groups::{GroupId, Groups, Member};
 
 use crate::RecognitionError::BadDecision;

@@ -6,7 +6,7 @@ mod sources;
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use futures_util::StreamExt;
 use kinfolio_catalog::View;
@@ -21,6 +21,7 @@ use kinfolio_vision::{Job, ModelId};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
+use tokio::time::Instant;
 
 use self::partial::Partial;
 use self::sources::Source;

@@ -9,17 +9,18 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use futures_util::{StreamExt, stream};
 use kinfolio_catalog::View;
-use kinfolio_common::random;
 use kinfolio_core::error::Result;
 use kinfolio_core::files::{Cursor, StateFile};
 use kinfolio_core::peers::{FileKind, read_whole};
+use kinfolio_environment::random;
 use kinfolio_node::{DeviceId, FileRefused, OpenedFile, Role};
 use kinfolio_vision::{Job, ModelId};
 use serde::{Deserialize, Serialize};
+use tokio::time::Instant;
 
 use crate::{Recognizer, State, store};
 

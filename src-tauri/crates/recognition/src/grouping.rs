@@ -5,7 +5,7 @@
 
 use std::collections::HashMap;
 use std::sync::{Arc, LazyLock};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_catalog::{FaceMark, LabelKind, PeopleInPhoto, PhotoId, Verdict, View};
 use kinfolio_core::background::{Errors, Next, Worker};
@@ -17,6 +17,7 @@ use kinfolio_vision::groups::{Groups, PhotoFaces};
 use kinfolio_vision::{Clusters, Job};
 use parking_lot::Mutex;
 use tokio::sync::watch;
+use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 
 use crate::Recognizer;
@@ -75,7 +76,7 @@ impl Worker<Recognizer> for Regrouping {
             recognizer.tell();
         }
         // In a large library this must not take most of the time of the analysis.
-        recognizer.pause(began.elapsed() * 4).await;
+        sleep(began.elapsed() * 4).await;
         Ok(Next::Change)
     }
 }

@@ -66,7 +66,7 @@ impl State {
 /// What people have added comes before what was installed with the program.
 fn model_folders(layout: &Layout) -> Vec<PathBuf> {
     let mut folders = vec![layout.models()];
-    folders.extend(std::env::var_os("KINFOLIO_MODELS").map(PathBuf::from));
+    folders.extend(kinfolio_environment::variable("KINFOLIO_MODELS").map(PathBuf::from));
     folders.extend(
         kinfolio_common::platform::bundled_folders()
             .iter()

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use jiff::Timestamp;
 use kinfolio_catalog::people::Birthday;
 use kinfolio_catalog::{
     Adjustments, Area, Crop, FeatureLevel, LabelKind, Photo, PhotoId, SettingsChange,
@@ -262,7 +261,7 @@ pub async fn set_birthday(
     day: Option<&str>,
 ) -> Result<CommitState> {
     let day: Option<Birthday> = day.map(str::parse).transpose()?;
-    let today = Timestamp::now()
+    let today = kinfolio_environment::now()
         .to_zoned(settings::zone(recognizer, None))
         .date();
     if day.is_some_and(|day| day.is_after(today)) {

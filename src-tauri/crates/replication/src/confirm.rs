@@ -7,7 +7,7 @@
 //! must still count as a holder at the moment of the deletion.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use futures_util::{StreamExt, stream};
 use kinfolio_catalog::PhotoId;
@@ -15,6 +15,7 @@ use kinfolio_core::error::Result;
 use kinfolio_core::peers::within_reach;
 use kinfolio_core::safety::Places;
 use kinfolio_node::{DeviceId, FetchError, INSPECTED_MAX};
+use tokio::time::Instant;
 
 use crate::Replication;
 

@@ -9,7 +9,7 @@ mod pending;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use futures_util::StreamExt;
 use kinfolio_catalog::{
@@ -24,6 +24,7 @@ use kinfolio_core::settings::placement;
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{Block, BlockHash};
 use kinfolio_photos::PreviewSize;
+use tokio::time::Instant;
 
 use crate::attempt::{Came, is_paused, note_missing, original, previews, several_at_once};
 use crate::placement::KeptOriginals;

@@ -3,7 +3,6 @@
 
 use std::io;
 use std::sync::Arc;
-use std::time::Instant;
 
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
@@ -12,11 +11,13 @@ use futures_util::{FutureExt, StreamExt, TryStreamExt};
 use kinfolio_catalog::PhotoId;
 use kinfolio_core::opening::Served;
 use kinfolio_core::peers::FileKind;
+use kinfolio_environment::threads;
 use kinfolio_node::{Checkpoint, FileRef, FileRefused, Files, Inspected, OpenedFile};
 use kinfolio_photos::preview_store::{PreviewError, PreviewSize};
 use kinfolio_photos::{OriginalError, original_check};
 use tokio::io::AsyncSeekExt;
 use tokio::sync::{Semaphore, mpsc};
+use tokio::time::Instant;
 use tokio_stream::wrappers::ReceiverStream;
 use tokio_util::io::ReaderStream;
 
@@ -76,7 +77,7 @@ impl Files for FileProvider {
     fn checkpoint(&self) -> Checkpoint {
         let (pieces, sent) = mpsc::channel(PIECES_WAITING);
         let provider = self.clone();
-        tokio::task::spawn_blocking(move || provider.send_checkpoint(&pieces));
+        threads::spawn_streaming(move || provider.send_checkpoint(&pieces));
         ReceiverStream::new(sent).boxed()
     }
 }
@@ -98,7 +99,7 @@ impl FileProvider {
     /// Sends the current catalogue until it is complete or the receiver stops.
     fn send_checkpoint(&self, to: &mpsc::Sender<io::Result<Bytes>>) {
         // The receiver may be gone.
-        let refuse = |why: String| drop(to.blocking_send(Err(io::Error::other(why))));
+        let refuse = |why: String| drop(threads::wait(to.send(Err(io::Error::other(why)))));
         let Ok(_place) = self.checkpoints.try_acquire() else {
             return refuse(
                 "the device is already sending its catalogue to others: try again later".to_owned(),
@@ -107,7 +108,7 @@ impl FileProvider {
         let Some(catalog) = self.served.catalog.get() else {
             return refuse("the device's catalogue is not open yet: try again later".to_owned());
         };
-        let mut take = |piece| to.blocking_send(Ok(piece)).is_ok();
+        let mut take = |piece| threads::wait(to.send(Ok(piece))).is_ok();
         let given = catalog.snapshot().and_then(|now| now.checkpoint(&mut take));
         if let Err(error) = given {
             refuse(error.to_string());

@@ -11,6 +11,7 @@ use futures_util::{Stream, StreamExt, TryStreamExt};
 use kinfolio_catalog::{Photo, PhotoId};
 use kinfolio_core::error::{IoContext, LibraryError, Result, preview_error};
 use kinfolio_core::in_place::Presence;
+use kinfolio_environment::activity;
 use kinfolio_node::Priority;
 use kinfolio_photos::OriginalError;
 use tokio::sync::mpsc;
@@ -102,7 +103,7 @@ fn request_check(replication: &Replication, id: PhotoId, givers: &[Source]) {
             Source::Origin => {}
             Source::Device(device) => {
                 let here = replication.clone();
-                replication.tasks().spawn(async move {
+                replication.tasks().spawn(activity::track("download", async move {
                     let asked = here.node().inspect(device, &[id.0]).await;
                     let answered = match asked {
                         Ok(mut answers) => answers.next().await.transpose().map(drop),
@@ -111,7 +112,7 @@ fn request_check(replication: &Replication, id: PhotoId, givers: &[Source]) {
                     if let Err(error) = answered {
                         tracing::warn!(%id, %device, %error, "a device did not check its damaged copy of an original");
                     }
-                });
+                }));
             }
         }
     }
@@ -143,36 +144,38 @@ pub(crate) async fn stream(
     }
     let (tap, pieces) = mpsc::channel(PIECES_AHEAD);
     let (here, id) = (replication.clone(), photo.id);
-    replication.tasks().spawn(async move {
-        let _claim = claim;
-        let mut last = None;
-        let source = incoming.pieces();
-        let tapped = source.then(|piece| {
-            let before = match &piece {
-                Ok(piece) => last.replace(piece.clone()),
-                Err(_) => None,
-            };
-            let tap = tap.clone();
-            async move {
-                if let Some(before) = before {
-                    // The download continues even if the reader is gone.
-                    let _ = tap.send(Ok(before)).await;
+    replication
+        .tasks()
+        .spawn(activity::track("download", async move {
+            let _claim = claim;
+            let mut last = None;
+            let source = incoming.pieces();
+            let tapped = source.then(|piece| {
+                let before = match &piece {
+                    Ok(piece) => last.replace(piece.clone()),
+                    Err(_) => None,
+                };
+                let tap = tap.clone();
+                async move {
+                    if let Some(before) = before {
+                        // The download continues even if the reader is gone.
+                        let _ = tap.send(Ok(before)).await;
+                    }
+                    piece
                 }
-                piece
+            });
+            let stored = store(&here, id, 0, tapped).await;
+            let end = match stored {
+                Ok(()) => last.map(Ok),
+                Err(error) => {
+                    tracing::warn!(%id, %error, "an original was not downloaded completely");
+                    Some(Err(io::Error::other(error.to_string())))
+                }
+            };
+            if let Some(end) = end {
+                let _ = tap.send(end).await;
             }
-        });
-        let stored = store(&here, id, 0, tapped).await;
-        let end = match stored {
-            Ok(()) => last.map(Ok),
-            Err(error) => {
-                tracing::warn!(%id, %error, "an original was not downloaded completely");
-                Some(Err(io::Error::other(error.to_string())))
-            }
-        };
-        if let Some(end) = end {
-            let _ = tap.send(end).await;
-        }
-    });
+        }));
     Ok(ReceiverStream::new(pieces).boxed())
 }
 

@@ -17,15 +17,16 @@
 //! does so. Otherwise it could record a file that is deleted a moment later.
 
 use std::collections::BTreeSet;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use futures_util::StreamExt;
 use kinfolio_catalog::{CopyLocations, Cursor, PhotoId, Placement};
-use kinfolio_common::now_ms;
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::Result;
 use kinfolio_core::settings::placement;
 use kinfolio_core::submit::CommitState;
+use kinfolio_environment::now_ms;
+use tokio::time::{Instant, sleep};
 
 use crate::Replication;
 use crate::attempt::{Came, note_missing, original, several_at_once};
@@ -86,7 +87,7 @@ impl Worker<Replication> for KeptOriginals {
             };
         }
         self.update(replication, placement).await?;
-        replication.pause(PAUSE).await;
+        sleep(PAUSE).await;
         let pause = match self.hindered {
             true => HINDERED_PAUSE,
             false => Self::PAUSES.1,

@@ -2,10 +2,11 @@
 //! while, so that the next request does not have to wait for a download.
 
 use std::collections::HashMap;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_catalog::PhotoId;
 use parking_lot::Mutex;
+use tokio::time::Instant;
 
 /// How long they stay.
 const TIME: Duration = Duration::from_secs(3600);

@@ -1,9 +1,9 @@
 //! Reads and writes the records of which originals this device holds.
 
 use kinfolio_catalog::{CopyLocations, Cursor, LibraryEdit, PhotoId};
-use kinfolio_common::now_ms;
 use kinfolio_core::error::Result;
 use kinfolio_core::submit::{CommitState, PHOTOS_PER_PAYLOAD, send};
+use kinfolio_environment::now_ms;
 
 use crate::Replication;
 

@@ -1,13 +1,14 @@
 //! Renews previews: after an update, those that this version draws differently, and those that new photos lack.
 //! Follows the changes of photos, so that it costs little once all previews are as they should be.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_catalog::{Kind, PhotoId};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{Code, Result, preview_error};
 use kinfolio_node::Priority;
 use kinfolio_photos::{OriginalError, PreviewError, PreviewSize, Renewed};
+use tokio::time::{Instant, sleep};
 
 use crate::{Replication, preview};
 
@@ -78,7 +79,7 @@ async fn renew(replication: &Replication, id: PhotoId) -> Result<()> {
     });
     match renewed.await? {
         Renewed::Current => {}
-        Renewed::Drawn => replication.pause(began.elapsed()).await,
+        Renewed::Drawn => sleep(began.elapsed()).await,
         Renewed::Missing => {
             for size in [PreviewSize::Small, PreviewSize::Large] {
                 match preview::fetch(replication, id, size, None, Priority::Background).await {

@@ -8,6 +8,7 @@ use futures_util::StreamExt;
 use futures_util::stream::{self, BoxStream};
 use kinfolio_catalog::{Photo, PhotoId};
 use kinfolio_core::error::Result;
+use kinfolio_environment::activity;
 use kinfolio_photos::original_check::{self, OriginalFault};
 
 use crate::Replication;
@@ -139,11 +140,11 @@ pub(crate) fn watched(
                 }
                 None => {
                     let (replication, id) = (one.replication.clone(), one.id);
-                    one.replication.tasks().spawn(async move {
+                    one.replication.tasks().spawn(activity::track("repair", async move {
                         if let Err(error) = repair_if_damaged(&replication, id).await {
                             tracing::error!(%id, %error, "a damaged original could not be repaired");
                         }
-                    });
+                    }));
                     let text = "the original on this device is damaged and is being downloaded again: try again later";
                     return Err(io::Error::other(text));
                 }

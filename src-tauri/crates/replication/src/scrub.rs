@@ -13,12 +13,13 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use kinfolio_catalog::{Cursor, Height, LibraryEdit, Photo, PhotoId, Placement, photos_added};
-use kinfolio_common::now_ms;
 use kinfolio_core::background::{self, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::settings::{self, settings};
 use kinfolio_core::submit::send;
+use kinfolio_environment::now_ms;
 use kinfolio_photos::{PreviewSize, original_check};
+use tokio::time::sleep;
 
 use crate::{Replication, original, reading, records};
 use pass::Pass;
@@ -147,11 +148,10 @@ async fn look_at(
             look_at_preview(replication, pass, id, size).await?;
         }
     }
-    replication
-        .pause(Duration::from_secs_f64(
-            size as f64 / BYTES_PER_SECOND as f64,
-        ))
-        .await;
+    sleep(Duration::from_secs_f64(
+        size as f64 / BYTES_PER_SECOND as f64,
+    ))
+    .await;
     Ok(())
 }
 

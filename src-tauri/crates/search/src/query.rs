@@ -115,7 +115,8 @@ pub(crate) enum Node {
     FolderPath(String),
     /// Says whether other forms of words count in the whole query. It matches every photo.
     Forms(bool),
-    /// "With a date" or "no date". Without forms it matches nothing, because these were only words in released versions.
+    /// "With a date" or "no date". Without forms it matches nothing, because these were only words in versions before
+    /// bbfd3aa.
     DatedWithForms(bool),
     Album(Label),
     /// A condition for a custom field.
@@ -280,7 +281,7 @@ impl Query {
         }
     }
 
-    /// Takes every word for a possible typo, as released versions did.
+    /// Takes every word for a possible typo, as versions before bbfd3aa did.
     pub fn allow_all_typos(&mut self) {
         self.known.clear();
     }

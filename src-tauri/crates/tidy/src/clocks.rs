@@ -6,7 +6,7 @@
 use std::ops::Range;
 
 use kinfolio_catalog::{Guess, GuessSource, Precision, WallTime};
-use kinfolio_common::now_ms;
+use kinfolio_environment::now_ms;
 use kinfolio_photos::folder_name;
 use kinfolio_photos::taken::is_near_factory_date;
 

@@ -1,7 +1,7 @@
 //! Dates for photos that have only the time of their file. A guess is only as exact as its evidence agrees.
 
 use kinfolio_catalog::{Guess, GuessSource, Precision, WallTime};
-use kinfolio_common::now_ms;
+use kinfolio_environment::now_ms;
 use kinfolio_photos::folder_name;
 
 use crate::proposal::{Card, Proposal, Reason, Step};

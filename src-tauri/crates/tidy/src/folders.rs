@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use kinfolio_catalog::Precision;
-use kinfolio_common::now_ms;
+use kinfolio_environment::now_ms;
 use kinfolio_photos::folder_name;
 use kinfolio_search::folded;
 

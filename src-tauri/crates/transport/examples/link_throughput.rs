@@ -3,6 +3,8 @@
 //!
 //! `cargo run --release -p kinfolio-transport --example link_throughput -- [MESSAGES] [ENTRIES]`
 
+#![allow(clippy::disallowed_methods, reason = "it runs on the real system")]
+
 use std::error::Error;
 use std::net::SocketAddr;
 use std::sync::Arc;

@@ -16,7 +16,7 @@ use hyper::client::conn::http2::SendRequest;
 use hyper::{Request, Response, Uri};
 use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
 use hyper_util::service::TowerToHyperService;
-use tokio::net::TcpStream;
+use kinfolio_environment::net::{self, TcpStream};
 use tokio_rustls::TlsConnector;
 use tokio_rustls::TlsStream;
 use tokio_rustls::rustls::ClientConfig;
@@ -142,9 +142,9 @@ async fn resolve(address: &Address) -> std::io::Result<Vec<SocketAddr>> {
     match address {
         Address::Ip(addr) => Ok(vec![*addr]),
         Address::Name(name, port) => {
-            let lookup = tokio::net::lookup_host((name.as_str(), *port));
+            let lookup = net::resolve(name.as_str(), *port);
             let found = tokio::time::timeout(HANDSHAKE_TIME_MAX, lookup).await??;
-            Ok(found.take(ADDRESSES_MAX).collect())
+            Ok(found.into_iter().take(ADDRESSES_MAX).collect())
         }
     }
 }
@@ -183,7 +183,7 @@ pub(crate) async fn connect(
     let connecting = tokio::time::timeout(CONNECT_TIME_MAX, TcpStream::connect(addr));
     let connected = connecting.await.map_err(|_| DialError::Slow { addr })?;
     let stream = connected.map_err(unreachable)?;
-    stream.set_nodelay(true).map_err(unreachable)?;
+    stream.set_nodelay().map_err(unreachable)?;
     let name = ServerName::IpAddress(addr.ip().into());
     let handshake = TlsConnector::from(Arc::new(tls)).connect(name, stream);
     match tokio::time::timeout(HANDSHAKE_TIME_MAX, handshake).await {

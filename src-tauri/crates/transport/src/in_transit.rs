@@ -4,9 +4,10 @@
 //! confirms large messages, and while one is late, further ones of its kind are dropped, as any message may be.
 
 use std::collections::VecDeque;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use bytes::Bytes;
+use tokio::time::Instant;
 
 /// The size from which a message is confirmed.
 pub(crate) const LARGE_BYTES: usize = 16 << 10;
@@ -23,7 +24,7 @@ const ANSWER_MAX: Duration = Duration::from_secs(60);
 #[derive(Debug, Default)]
 pub(crate) struct InTransit {
     sent: u64,
-    /// Released versions confirm nothing.
+    /// Versions before bbfd3aa confirm nothing.
     pub(crate) peer_confirms: bool,
     /// Each with its number, and the time when it was queued.
     unconfirmed: VecDeque<(u64, Instant, Bytes)>,

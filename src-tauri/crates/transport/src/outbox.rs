@@ -8,7 +8,6 @@ use std::pin::Pin;
 use std::sync::atomic::{AtomicU32, AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::task::{Context, Poll, ready};
-use std::time::Instant;
 
 use bytes::Bytes;
 use futures_util::task::AtomicWaker;
@@ -16,6 +15,7 @@ use futures_util::{Stream, StreamExt};
 use kinfolio_chain::DeviceId;
 use parking_lot::Mutex;
 use tokio::sync::{Semaphore, mpsc};
+use tokio::time::Instant;
 use tokio_stream::wrappers::UnboundedReceiverStream;
 use tokio_util::sync::{CancellationToken, WaitForCancellationFutureOwned};
 
@@ -197,7 +197,7 @@ impl Link {
         (link, sender, outbound)
     }
 
-    /// Whether the link is up, and its peer is not a released version, which ignores the request.
+    /// Whether the link is up, and its peer is not a version before bbfd3aa, which ignores the request.
     pub(crate) fn may_dial_back(&self) -> bool {
         !self.closed.is_cancelled() && self.in_transit.lock().peer_confirms
     }

@@ -12,7 +12,7 @@ use std::time::Duration;
 use futures_util::stream::BoxStream;
 use futures_util::{StreamExt, stream};
 use kinfolio_chain::DeviceId;
-use tokio::net::{TcpListener, TcpStream};
+use kinfolio_environment::net::{TcpListener, TcpStream};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
@@ -74,9 +74,10 @@ impl Server {
     /// [`IdentityError`] if this device's key cannot be used. Then nothing is accepted.
     pub async fn serve(
         self,
-        listener: TcpListener,
+        listener: impl Into<TcpListener>,
         shutdown: CancellationToken,
     ) -> Result<(), IdentityError> {
+        let listener = listener.into();
         let tls = Arc::new(self.identity.server_config()?);
         let places = Arc::new(Semaphore::new(CONNECTIONS_MAX));
         let server = Arc::new(self);

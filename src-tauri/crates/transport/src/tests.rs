@@ -1,6 +1,11 @@
 //! Tests with real sockets on 127.0.0.1: which peers are accepted, what is transferred, and what
 //! ends a link.
 
+#![allow(
+    clippy::disallowed_methods,
+    reason = "these system tests have real sockets"
+)]
+
 mod entries;
 mod files;
 mod links;

@@ -4,6 +4,8 @@
 //!   faces their clusters at several thresholds.
 //! - `vision_bench clusters COUNT`: the time to cluster generated faces.
 
+#![allow(clippy::disallowed_methods, reason = "it runs on the real system")]
+
 use std::error::Error;
 use std::io::{self, Write};
 use std::time::Instant;

@@ -1,5 +1,10 @@
 //! Finds the models on this device, and runs them.
 
+#![allow(
+    clippy::disallowed_methods,
+    reason = "models keep their threads, and the real clock"
+)]
+
 mod faces;
 mod files;
 mod labels;

@@ -1,5 +1,9 @@
-//! Runs the real models on the pictures that `scripts/install test` prepares, and on damaged models.
+//! Runs the real models on the pictures that `scripts/install test-system` prepares, and on damaged models.
 
+#![allow(
+    clippy::disallowed_methods,
+    reason = "these system tests have real models"
+)]
 #![allow(clippy::unwrap_used, reason = "helpers of tests")]
 
 use std::env::consts::{DLL_PREFIX, DLL_SUFFIX};
@@ -27,7 +31,7 @@ fn cached(path: &str) -> PathBuf {
         .join(path);
     assert!(
         path.exists(),
-        "{} is missing: run `scripts/install test`",
+        "{} is missing: run `scripts/install test-system`",
         path.display()
     );
     path

@@ -12,8 +12,8 @@ fn a_damaged_runtime_is_refused_until_it_is_replaced() {
     let caches = env::var_os("XDG_CACHE_HOME")
         .map_or_else(|| env::home_dir().unwrap().join(".cache"), PathBuf::from);
     let cache = env::var_os("KINFOLIO_CACHE").map_or(caches.join("kinfolio"), PathBuf::from);
-    let library =
-        fs::read(cache.join("test-models/libonnxruntime.so")).expect("run `scripts/install test`");
+    let library = fs::read(cache.join("test-models/libonnxruntime.so"))
+        .expect("run `scripts/install test-system`");
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("libonnxruntime.so");
     let models = Models::new(vec![folder.path().into(), cache.join("test-scenes")]);

@@ -3,9 +3,10 @@
 
 use std::path::PathBuf;
 
-use kinfolio_bucket::{Address, Bucket, BucketError, off_async_thread};
+use kinfolio_bucket::{Address, Bucket, BucketError};
 use kinfolio_common::files;
 use kinfolio_core::error::Result;
+use kinfolio_environment::threads::block_in_place;
 
 use super::Link;
 use crate::error::as_bucket_error;
@@ -79,6 +80,6 @@ impl Link {
 pub(super) fn remove_placeholder(bucket: &Bucket) {
     if let Some(placeholder) = placeholder(bucket).filter(|_| bucket.is_marked()) {
         // Beside a marker it has no effect, so it does not matter if it stays.
-        let _ = off_async_thread(|| files::remove_file(placeholder));
+        let _ = block_in_place(|| files::remove_file(placeholder));
     }
 }

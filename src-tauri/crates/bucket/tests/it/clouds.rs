@@ -1,6 +1,11 @@
 //! Clouds with faults, slow lines and credentials of every kind. Each test talks only to servers that it
 //! has started on loopback.
 
+#![allow(
+    clippy::disallowed_methods,
+    reason = "these system tests have real servers"
+)]
+
 use std::sync::Barrier;
 use std::time::{Duration, Instant};
 

@@ -30,7 +30,7 @@ async fn a_folder() {
 }
 
 #[tokio::test]
-async fn azure() {
+async fn system_azure() {
     let azurite = Emulator::start(Cloud::Azure);
     let bucket = emulated(&azurite, "our/home");
     suite(&bucket, true).await;
@@ -40,7 +40,7 @@ async fn azure() {
 }
 
 #[tokio::test]
-async fn s3() {
+async fn system_s3() {
     let moto = Emulator::start(Cloud::S3);
     let bucket = emulated(&moto, "our/home");
     suite(&bucket, true).await;

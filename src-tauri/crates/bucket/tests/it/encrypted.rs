@@ -18,7 +18,7 @@ const HEAD: usize = 35;
 
 /// A new random key.
 pub(crate) fn key() -> [u8; 32] {
-    kinfolio_common::random()
+    kinfolio_environment::random()
 }
 
 /// The files below a folder that contain encrypted objects.

@@ -101,7 +101,7 @@ async fn refusals(bucket: &Bucket) -> Vec<BucketError> {
 }
 
 #[tokio::test]
-async fn refused_cloud_requests_are_reported() {
+async fn system_refused_cloud_requests_are_reported() {
     for cloud in [Cloud::Azure, Cloud::S3] {
         let emulator = Emulator::start(cloud);
         let url = emulator.url("home").replace("photos", "fotos");
@@ -125,7 +125,7 @@ async fn refused_cloud_requests_are_reported() {
 }
 
 #[tokio::test]
-async fn an_unreachable_cloud_is_reported() {
+async fn system_an_unreachable_cloud_is_reported() {
     let moto = Emulator::start(Cloud::S3);
     let address = moto.url("home").parse().unwrap();
     let bucket = Bucket::open(&address, moto.variables()).unwrap();

@@ -1,11 +1,12 @@
 //! `kinfolio password`, `sign-in-code` and `sign-out`: how people sign in to the web UI.
 
-use std::io::{self, BufRead, IsTerminal, Read};
+use std::io::{BufRead, Read};
 use std::path::Path;
 use std::process::ExitCode;
 
 use clap::{Args, Subcommand};
 use hyper::Method;
+use kinfolio_environment::stdin;
 use kinfolio_http::dto::access::{NewPassword, NewSignInCode, SignInCode};
 use qrcode::QrCode;
 use qrcode::render::unicode::Dense1x2;
@@ -63,10 +64,9 @@ pub(crate) async fn password(
 fn read_password() -> Result<String> {
     let unread =
         |error| Failure::NoPassword(format!("cannot read the password ({error}): try again"));
-    if !io::stdin().is_terminal() {
+    if !stdin().is_terminal() {
         let mut line = String::new();
-        io::stdin()
-            .lock()
+        std::io::BufReader::new(stdin())
             .take(LINE_BYTES_MAX)
             .read_line(&mut line)
             .map_err(unread)?;

@@ -2,6 +2,8 @@
 //! disk folder. Clients write random strings to random nodes as fast as they can. Afterwards, all chains must be
 //! equal and contain every string once.
 
+#![allow(clippy::disallowed_methods, reason = "a benchmark measures real time")]
+
 mod cluster;
 mod load;
 mod node;

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Args;
+use kinfolio_environment::stdout;
 use kinfolio_http::dto::check::{CheckBody, CheckJob, ListName};
 use kinfolio_http::dto::import::ImportState;
 use kinfolio_library::import::path_text;
@@ -43,7 +44,7 @@ pub(crate) async fn run(root: &Path, args: &CheckArgs, output: &Output) -> Resul
     let report = report?;
     // The worst come last, where they are seen.
     for (name, list) in report.lists.iter().rev().filter(|_| !output.is_json()) {
-        list.print(words(*name), std::io::stdout())?;
+        list.print(words(*name), stdout())?;
     }
     output.print_large(&report, describe)?;
     Ok(match report.all_safe {

@@ -1,10 +1,11 @@
 //! Warns which originals would be lost or exist only once, before a device is removed or keeps fewer of them.
 
 use std::collections::BTreeMap;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_http::dto::ledger::{LedgerStatus, MemberBody};
 use kinfolio_library::backup;
+use tokio::time::Instant;
 
 use crate::api::Api;
 use crate::failure::Result;

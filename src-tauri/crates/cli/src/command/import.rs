@@ -1,9 +1,10 @@
 //! `kinfolio import`: starts an import job and reports its progress until it ends.
 
-use std::io::{self, IsTerminal};
+use std::io::{self};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+use kinfolio_environment::{stderr, stdin};
 use kinfolio_http::dto::check::{CheckBody, ListName};
 use kinfolio_http::dto::import::{
     ImmichSource, ImportBody, ImportJob, ImportRoom, ImportState, Imports, Rejected,
@@ -124,9 +125,9 @@ pub(crate) async fn run(root: &Path, args: &ImportArgs, output: &Output) -> Resu
     let (receipt, job) = ended?;
     // If stderr is closed, there is nowhere to report it.
     if !output.is_json() {
-        let _ = receipt.left_out.print("left out", io::stderr());
+        let _ = receipt.left_out.print("left out", stderr());
     }
-    let _ = receipt.rejected.print("rejected", io::stderr());
+    let _ = receipt.rejected.print("rejected", stderr());
     let lists = [
         ("imported with a warning", &job.warned),
         ("details differ", &job.differing),
@@ -203,9 +204,9 @@ async fn print_room(api: &Api, body: &ImportBody) {
 
 /// Arguments are visible to other accounts, so the key is none.
 fn immich_key() -> Result<String> {
-    let key = match io::stdin().is_terminal() {
+    let key = match stdin().is_terminal() {
         true => rpassword::prompt_password("API key of Immich: "),
-        false => kinfolio_common::text::read(io::stdin(), 4096),
+        false => kinfolio_common::text::read(stdin(), 4096),
     };
     key.map_err(|error| {
         Failure::NoPassword(format!("cannot read the API key ({error}): try again"))

@@ -1,8 +1,7 @@
 //! `kinfolio invite`: prints an invitation as one line, and at a terminal also as a QR code.
 
-use std::io::IsTerminal;
-
 use clap::Args;
+use kinfolio_environment::stdout;
 use kinfolio_http::dto::household::{
     InvitationBody, InvitationListed, InvitationMade, InvitationState, LetIn,
 };
@@ -50,7 +49,7 @@ pub(crate) async fn run(api: &Api, args: &InviteArgs, output: &Output) -> Result
     };
     let made: InvitationMade = api.post("/api/v1/invitations", &body).await?;
     output.print(&made, |made| format!("{}\n", made.invitation))?;
-    if !output.is_json() && std::io::stdout().is_terminal() {
+    if !output.is_json() && stdout().is_terminal() {
         show(&made, args);
     }
     if made.no_network {

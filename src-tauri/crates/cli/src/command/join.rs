@@ -1,9 +1,10 @@
 //! `kinfolio join`: makes this empty folder a new device of a household.
 
-use std::io::{self, IsTerminal, Read};
+use std::io::{self, Read};
 use std::path::Path;
 use std::process::ExitCode;
 
+use kinfolio_environment::stdin;
 use kinfolio_http::dto::household::JoinedBody;
 use kinfolio_library::founding::Joining;
 use kinfolio_library::node::{Invitation, Joined};
@@ -56,12 +57,12 @@ pub(crate) async fn run(root: &Path, args: &JoinArgs, output: &Output) -> Result
 
 /// Reads one line at a terminal, otherwise all lines.
 fn read_stdin() -> io::Result<String> {
-    if !io::stdin().is_terminal() {
-        return read_invitation(io::stdin());
+    if !stdin().is_terminal() {
+        return read_invitation(stdin());
     }
     print_error("Paste the invitation, then press Enter:");
     let mut line = String::new();
-    io::stdin().read_line(&mut line).map(|_| line)
+    stdin().read_line(&mut line).map(|_| line)
 }
 
 /// Reads the text of an invitation, and stops early if the source is something much larger.

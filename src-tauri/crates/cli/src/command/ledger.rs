@@ -1,10 +1,11 @@
 //! `kinfolio ledger dump`: prints the chain for other programs. It writes nothing and needs no node.
 
-use std::io::{self, BufWriter, Write};
+use std::io::{BufWriter, Write};
 use std::path::Path;
 use std::process::ExitCode;
 
 use clap::Subcommand;
+use kinfolio_environment::stdout;
 use kinfolio_library::verify;
 
 use crate::failure::{Failure, Result};
@@ -18,7 +19,7 @@ pub(crate) enum Ledger {
 
 /// Prints a line for each block, and a last one that shows that the dump is complete.
 pub(crate) fn dump(root: &Path) -> Result<ExitCode> {
-    let mut out = BufWriter::new(io::stdout().lock());
+    let mut out = BufWriter::new(stdout());
     let mut printed = Ok(());
     let mut tip = None;
     let report = verify::ledger(root, |block| {

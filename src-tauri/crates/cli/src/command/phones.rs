@@ -1,8 +1,7 @@
 //! `kinfolio phones`: lists the household's phones, allows or refuses them, and adds or revokes one.
 
-use std::io::IsTerminal;
-
 use clap::{Args, Subcommand};
+use kinfolio_environment::stderr;
 use kinfolio_http::dto::labels::Defined;
 use kinfolio_http::dto::phones::{NewPhone, PhoneConnected, Phones, PhonesChange};
 use qrcode::render::unicode::Dense1x2;
@@ -87,7 +86,7 @@ fn show_links(connected: &PhoneConnected) {
         );
     };
     if let Ok(code) = QrCode::with_error_correction_level(&first.url, EcLevel::L)
-        && std::io::stderr().is_terminal()
+        && stderr().is_terminal()
     {
         print_error(
             &code

@@ -1,11 +1,12 @@
 //! `kinfolio recovery-key`: prints the household's recovery key, which needs no node, or replaces it.
 
-use std::io::{self, Write};
+use std::io::Write;
 use std::path::Path;
 use std::process::ExitCode;
 
 use clap::Args;
 use hyper::Method;
+use kinfolio_environment::{stderr, stdout};
 use kinfolio_http::dto::State;
 use kinfolio_http::dto::household::{HouseholdChanged, RecoveryKeyBody};
 use kinfolio_http::dto::theft::SavedKey;
@@ -89,8 +90,8 @@ pub(super) async fn replace(api: &Api, yes: bool, output: &Output) -> Result<New
         "This is the new recovery key. Write it down, and keep it outside your home and away from the backup:",
     );
     let printed = match output.is_json() {
-        true => writeln!(io::stderr(), "{recovery_key}"),
-        false => writeln!(io::stdout(), "{recovery_key}").and_then(|()| io::stdout().flush()),
+        true => writeln!(stderr(), "{recovery_key}"),
+        false => writeln!(stdout(), "{recovery_key}").and_then(|()| stdout().flush()),
     };
     printed.map_err(Failure::Print)?;
     let (saved, mut state) = (SavedKey { recovery_key }, None);

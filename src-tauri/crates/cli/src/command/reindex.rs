@@ -2,11 +2,11 @@
 
 use std::path::Path;
 use std::process::ExitCode;
-use std::time::Instant;
 
 use kinfolio_library::rebuilding::Reporter;
 use kinfolio_library::reindex::{Reindexed, reindex};
 use serde::Serialize;
+use tokio::time::Instant;
 
 use crate::failure::Result;
 use crate::output::{Output, counted};

@@ -3,16 +3,17 @@
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use std::time::Instant;
 
 use clap::Args;
 use kinfolio_common::text;
+use kinfolio_environment::stdin;
 use kinfolio_http::dto::moment;
 use kinfolio_library::backup::setup::{existing_backup, typed_address};
 use kinfolio_library::node::RecoveryKey;
 use kinfolio_library::restore::{self, Restored};
 use kinfolio_library::{Library, LibraryError, device_name, household, ledger};
 use serde::Serialize;
+use tokio::time::Instant;
 
 use crate::failure::{Failure, PARTLY_DONE, Result};
 use crate::output::{Output, counted, push_line, safe};
@@ -156,7 +157,7 @@ fn key(file: &Path) -> Result<RecoveryKey> {
         source,
     };
     let read = match file.as_os_str() == "-" {
-        true => text::read(std::io::stdin(), KEY_FILE_BYTES_MAX),
+        true => text::read(stdin(), KEY_FILE_BYTES_MAX),
         false => std::fs::File::open(file).and_then(|file| text::read(file, KEY_FILE_BYTES_MAX)),
     };
     read.map_err(unread)?.parse().map_err(Failure::BadKey)
@@ -165,12 +166,12 @@ fn key(file: &Path) -> Result<RecoveryKey> {
 /// Reports at a terminal that the library can be used now.
 fn open_to_use(output: &Output, root: &Path, household: &str) {
     if !output.is_json() {
-        eprintln!(
+        crate::output::print_error(&format!(
             "The household {:?} is restored in {}; its originals are downloading. You can stop this command at any \
             time: `kinfolio serve` and the app continue the download.",
             safe(household),
             safe(&root.display().to_string())
-        );
+        ));
     }
 }
 

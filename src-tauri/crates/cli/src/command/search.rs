@@ -1,8 +1,9 @@
 //! `kinfolio search`.
 
-use std::io::{self, IsTerminal};
+use std::io::{self};
 
 use clap::Args;
+use kinfolio_environment::stdout;
 use kinfolio_http::dto::export::ListBody;
 use kinfolio_http::dto::ledger::LedgerStatus;
 use kinfolio_http::dto::search::SearchResults;
@@ -49,7 +50,7 @@ pub(crate) async fn run(api: &Api, args: &SearchArgs, output: &Output) -> Result
     let limit = args.limit.unwrap_or(LIMIT);
     let mut results = find(api, &query, limit, args.guesses).await?;
     // A program would take guesses for matches.
-    let is_person = !output.is_json() && io::stdout().is_terminal();
+    let is_person = !output.is_json() && stdout().is_terminal();
     if args.guesses || !is_person || results.descriptions.is_empty() {
         output.print(&results, describe)?;
         if !args.guesses
@@ -111,9 +112,9 @@ async fn list(api: &Api, query: &str, args: &SearchArgs) -> Result<()> {
         decimal_comma: args.decimal_comma,
         ..ListBody::default()
     };
-    let mut out: Box<dyn io::Write + Send> = match io::stdout().is_terminal() {
-        true => Box::new(SafeLines::new(io::stdout())),
-        false => Box::new(io::stdout()),
+    let mut out: Box<dyn io::Write + Send> = match stdout().is_terminal() {
+        true => Box::new(SafeLines::new(stdout())),
+        false => Box::new(stdout()),
     };
     let listed = api.copy("/api/v1/photo-list", &body, &mut out).await;
     listed.map_err(|failure| with_query(failure, query))

@@ -10,7 +10,7 @@ use std::process::ExitCode;
 
 use clap::Args;
 use kinfolio_common::files;
-use kinfolio_common::platform::StopSignals;
+use kinfolio_environment::StopSignals;
 use kinfolio_library::layout::{Layout, folder_marks};
 use kinfolio_library::node::{Address, NetworkOptions, ParseAddressError, expect_writable_record};
 use kinfolio_library::rebuilding::Reporter;

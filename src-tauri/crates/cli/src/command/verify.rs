@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::ExitCode;
-use std::time::Instant;
 
 use kinfolio_library::verify::{Report, verify};
 use serde::Serialize;
+use tokio::time::Instant;
 
 use crate::failure::Result;
 use crate::output::{Output, counted, push_line, safe};

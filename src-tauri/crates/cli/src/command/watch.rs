@@ -7,7 +7,8 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use kinfolio_common::files;
-use kinfolio_common::platform::{StopSignals, socket};
+use kinfolio_environment::StopSignals;
+use kinfolio_environment::net::socket;
 use kinfolio_http::dto::watched::{NewWatched, WatchedFolder, WatchedFolders};
 use kinfolio_http::{Access, router, serve};
 use kinfolio_library::import::path_text;

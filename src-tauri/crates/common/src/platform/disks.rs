@@ -1,7 +1,7 @@
 //! The disks that are mounted, and which one a path is on.
 
 use std::path::{Path, PathBuf};
-use std::{env, fs, io};
+use std::{fs, io};
 
 use super::file_id_at;
 
@@ -31,13 +31,13 @@ const SYSTEM_FOLDERS: [&str; 9] = [
     "/var/snap",
 ];
 
-/// The mount points of internal, removable and network disks, sorted. If `KINFOLIO_MOUNTS` names a folder, the entries
-/// of that folder instead.
+/// The mount points of internal, removable and network disks, sorted. If a folder is `named`, the entries of that
+/// folder instead.
 ///
 /// On Linux this touches none of the disks. Looking into one can block for long, if it is on a NAS that is off.
-pub fn mounted_disks() -> Vec<PathBuf> {
-    let mut disks = match env::var_os("KINFOLIO_MOUNTS") {
-        Some(folder) => entries(folder.as_ref()),
+pub fn mounted_disks(named: Option<&Path>) -> Vec<PathBuf> {
+    let mut disks = match named {
+        Some(folder) => entries(folder),
         None if cfg!(windows) => {
             let drives = ('A'..='Z').map(|letter| PathBuf::from(format!("{letter}:\\")));
             drives.filter(|drive| drive.is_dir()).collect()

@@ -10,6 +10,10 @@ use std::{io, thread};
 static STARTER: OnceLock<Sender<(Command, Sender<io::Result<Child>>)>> = OnceLock::new();
 
 /// Lets this thread leave the processor to others, for good.
+#[expect(
+    clippy::disallowed_methods,
+    reason = "this thread only starts programs"
+)]
 pub fn lower_thread_priority() {
     STARTER.get_or_init(|| {
         let (sender, requests) = channel::<(Command, Sender<_>)>();

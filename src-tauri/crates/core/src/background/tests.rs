@@ -1,32 +1,35 @@
 //! When a worker's rounds begin.
 
-use std::pin::pin;
+use kinfolio_catalog::PhotoId;
+use tokio::sync::mpsc;
 
 use super::*;
-use crate::clock::Clock;
 use crate::founding::{Founding, found};
 
 const HOUR: Duration = Duration::from_secs(3600);
 
-/// Ends each round as the test says.
-struct Scripted(std::vec::IntoIter<Result<Next, LibraryError>>);
+/// Ends each round as the test says, and reports when it began.
+struct Scripted(
+    std::vec::IntoIter<Result<Next>>,
+    mpsc::UnboundedSender<Instant>,
+);
 
 impl Worker for Scripted {
-    const CHANGES: &'static [Change] = &[Change::Ledger];
+    const CHANGES: &'static [Change] = &[Change::SuspectCopy];
     const PAUSES: (Duration, Duration) = (HOUR, HOUR.saturating_mul(3));
 
-    async fn round(&mut self, _: &Core) -> Result<Next, LibraryError> {
+    async fn round(&mut self, _: &Core) -> Result<Next> {
+        self.1.send(Instant::now()).unwrap();
         self.0.next().unwrap_or(Ok(Next::Done))
     }
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn backoff_grows_after_errors_and_a_change_interrupts_only_other_pauses() {
     let folder = tempfile::tempdir().unwrap();
     let (household, device) = ("Test".to_owned(), "Here".to_owned());
     found(folder.path(), &Founding { household, device }).unwrap();
-    let (clock, mut pauses) = Clock::manual();
-    let core = Core::open(folder.path()).await.unwrap().with_clock(clock);
+    let core = Core::open(folder.path()).await.unwrap();
     let failed = || Err(LibraryError::OutdatedDevices);
     let script = vec![
         failed(),
@@ -36,37 +39,23 @@ async fn backoff_grows_after_errors_and_a_change_interrupts_only_other_pauses() 
         Ok(Next::Change),
         failed(),
     ];
-    let mut running = pin!(run(&core, Scripted(script.into_iter())));
-    // Lets the worker do all that it can, and returns the pause that it has begun.
-    let mut next_pause = || {
-        assert!(
-            (&mut running).now_or_never().is_none(),
-            "it is done too early"
-        );
-        pauses.try_recv().ok()
-    };
-    let write_block = async || {
-        let mut tips = core.node().watch();
-        tips.mark_unchanged();
-        core.node().submit(vec!["entry".into()]).await.unwrap();
-        tips.changed().await.unwrap();
-    };
+    let (sender, mut rounds) = mpsc::unbounded_channel();
+    let began = Instant::now();
+    start(&core, Scripted(script.into_iter(), sender));
+    let mut next_round = async || (rounds.recv().await.unwrap() - began).as_secs() / 3600;
 
-    for hours in [1, 2, 3] {
-        assert_eq!(next_pause().unwrap().time, HOUR * hours);
+    for hour in [0, 1, 3, 6, 6] {
+        assert_eq!(next_round().await, hour);
     }
-    let until_a_change = next_pause().unwrap();
-    assert_eq!(until_a_change.time, Duration::MAX);
-    write_block().await;
-    let after_the_error = tokio::select! { () = &mut running => unreachable!(), pause = pauses.recv() => pause.unwrap() };
-    assert_eq!(after_the_error.time, HOUR);
-    write_block().await;
-    assert!(
-        (&mut running).now_or_never().is_none(),
-        "a block has ended the pause after an error"
+    sleep(HOUR * 4).await;
+    core.suspect_copies().here(PhotoId([1; 32]));
+    assert_eq!(next_round().await, 10, "only a change ends that pause");
+    core.suspect_copies().here(PhotoId([2; 32]));
+    assert_eq!(
+        next_round().await,
+        11,
+        "no change ends the pause after an error"
     );
-    drop(after_the_error);
-    running.await;
     core.close().await;
 }
 

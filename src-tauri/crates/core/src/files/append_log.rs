@@ -10,7 +10,8 @@ use std::io::ErrorKind::{InvalidData, NotFound, UnexpectedEof};
 use std::io::{self, BufReader, Read, Seek, SeekFrom};
 use std::path::{Path, PathBuf};
 
-use kinfolio_common::{platform, random};
+use kinfolio_common::platform;
+use kinfolio_environment::random;
 use serde::{Deserialize, Serialize};
 
 use super::{create_parent, write_durably};

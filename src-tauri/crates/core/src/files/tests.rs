@@ -130,7 +130,7 @@ fn a_log_keeps_records_of_a_later_version_and_tells_readers_when_records_have_go
 }
 
 #[test]
-fn a_full_or_read_only_disk_is_reported_and_loses_nothing() {
+fn system_a_full_or_read_only_disk_is_reported_and_loses_nothing() {
     let folder = TempDir::new().unwrap();
     let Some(disk) = Disk::mount(&folder.path().join("disk"), "64k") else {
         return;

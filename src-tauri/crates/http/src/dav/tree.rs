@@ -146,7 +146,9 @@ impl Tree {
             _ => {}
         }
         let max = self.app.library.settings().limits.upload_bytes_max;
-        let modified = self.modified.unwrap_or_else(SystemTime::now);
+        let modified = self
+            .modified
+            .unwrap_or_else(|| kinfolio_environment::now().into());
         let mut file = Writing::begin(self.inbox(), path, modified, options.size, max).await?;
         match (options.truncate, options.size, entry) {
             (true, ..) => Ok(Box::new(file)),

@@ -107,7 +107,7 @@ impl From<Listed> for TokenBody {
             expires_at: token.expires_ms.map(moment),
             expired: token
                 .expires_ms
-                .is_some_and(|ms| ms <= kinfolio_common::now_ms()),
+                .is_some_and(|ms| ms <= kinfolio_environment::now_ms()),
             last_used_at: used_ms.map(moment),
             state: state.into(),
         }

@@ -125,7 +125,7 @@ impl From<Listed> for AlbumBody {
             shared: album
                 .links
                 .values()
-                .any(|link| link.expires_ms > kinfolio_common::now_ms()),
+                .any(|link| link.expires_ms > kinfolio_environment::now_ms()),
             folder: album.folder,
             search: album.search,
         }

@@ -1,6 +1,5 @@
 //! The status of the chain and its members.
 
-use jiff::Timestamp;
 use kinfolio_library::household::Device;
 use kinfolio_library::ledger::Status;
 use kinfolio_library::node::engine::VotingStatus;
@@ -300,7 +299,7 @@ impl MemberBody {
 
 fn prune_at(member: &MemberStatus) -> Option<String> {
     let time_left = member.time_left.filter(|_| !member.silent.is_zero())?;
-    let at = Timestamp::now().checked_add(time_left).ok()?;
+    let at = kinfolio_environment::now().checked_add(time_left).ok()?;
     Some(moment(at.as_millisecond()))
 }
 

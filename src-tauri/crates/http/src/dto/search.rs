@@ -1,9 +1,8 @@
 //! A search and its results.
 
-use std::time::Instant;
-
 use kinfolio_library::query::{Alternative, Facets, Found, Meaning, Phrase};
 use serde::{Deserialize, Serialize};
+use tokio::time::Instant;
 use utoipa::{IntoParams, ToSchema};
 
 use super::labels::Counted;

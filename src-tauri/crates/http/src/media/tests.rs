@@ -1,5 +1,10 @@
 //! Tests of who gets a video from a loopback address, and how fast.
 
+#![allow(
+    clippy::disallowed_methods,
+    reason = "these system tests have real sockets"
+)]
+
 use axum::routing::get;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
@@ -36,7 +41,7 @@ async fn ask(to: &str, request: &str) -> (String, String) {
 }
 
 #[tokio::test]
-async fn the_video_is_served_only_at_its_full_secret_address() {
+async fn system_the_video_is_served_only_at_its_full_secret_address() {
     let (address, host, secret) = opened().await;
     assert!(host.starts_with("127.0.0.1:"), "{host}");
     assert_eq!(secret.len(), 64);
@@ -75,7 +80,7 @@ async fn the_video_is_served_only_at_its_full_secret_address() {
 }
 
 #[tokio::test]
-async fn dropping_an_address_closes_its_port() {
+async fn system_dropping_an_address_closes_its_port() {
     let (address, host, _) = opened().await;
     drop(address);
     let closed = async {
@@ -107,7 +112,7 @@ fn the_speed_follows_from_size_and_length() {
 }
 
 #[tokio::test]
-async fn only_the_beginning_is_sent_at_full_speed() {
+async fn system_only_the_beginning_is_sent_at_full_speed() {
     const PIECE: usize = 1 << 20;
     let body = |count| {
         let pieces = (0..count).map(|_| Ok::<_, io::Error>(vec![7; PIECE]));

@@ -1,12 +1,11 @@
 //! Albums: their settings, and their photos in order.
 
-use std::time::Instant;
-
 use axum::Json;
 use axum::extract::State;
 use kinfolio_library::links::exposure::Planned;
 use kinfolio_library::query::SEARCH_LIMIT_MAX;
 use kinfolio_library::{Library, albums};
+use tokio::time::Instant;
 
 use super::search::{LIMIT_DEFAULT, bounded};
 use super::sharing::ShareParams;

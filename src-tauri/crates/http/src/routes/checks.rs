@@ -9,6 +9,7 @@ use axum::extract::State;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
+use kinfolio_environment::threads;
 use kinfolio_library::catalog::ImportId;
 use kinfolio_library::file_list::{Entry, FileList};
 use kinfolio_library::{Library, LibraryError, check, import};
@@ -112,8 +113,8 @@ pub(crate) async fn file_list(
     let (sender, lines) = tokio::sync::mpsc::channel(1024);
     let line =
         |(path, reason): Entry| Ok(serde_json::to_string(&Rejected::new(&path, &[reason]))? + "\n");
-    tokio::task::spawn_blocking(move || {
-        files.all(|file| sender.blocking_send(file.and_then(line)).is_ok())
+    threads::spawn_streaming(move || {
+        files.all(|file| threads::wait(sender.send(file.and_then(line))).is_ok())
     });
     Ok((
         [(header::CONTENT_TYPE, "application/x-ndjson")],

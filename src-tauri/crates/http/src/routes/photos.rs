@@ -7,6 +7,7 @@ use axum::body::Body;
 use axum::extract::State;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
 use axum::response::{IntoResponse, Response};
+use kinfolio_environment::PerProcess;
 use kinfolio_library::catalog::{Change, Photo, PhotoId};
 use kinfolio_library::edit::{self, Selection};
 use kinfolio_library::links::exposure::Planned;
@@ -90,7 +91,8 @@ pub(crate) async fn change(
     extract::Json(body): extract::Json<ChangeBody>,
 ) -> Result<Response, Problem> {
     /// Of two changes with the same `If-Match`, only one may pass.
-    static CONDITIONAL: tokio::sync::Mutex<()> = tokio::sync::Mutex::const_new(());
+    static CONDITIONAL: PerProcess<tokio::sync::Mutex<()>> =
+        PerProcess::new(|| tokio::sync::Mutex::new(()));
     let mut _turn = None;
     if headers.contains_key(header::IF_MATCH) {
         _turn = Some(CONDITIONAL.lock().await);

@@ -1,11 +1,10 @@
 //! Search routes.
 
-use std::time::Instant;
-
 use axum::Json;
 use axum::extract::State;
 use kinfolio_library::query::{self, SEARCH_LIMIT_MAX, Sort, Wanted};
 use kinfolio_library::{Library, suggest};
+use tokio::time::Instant;
 
 use crate::dto::bodies;
 use crate::dto::map::{SuggestParams, Suggestions};

@@ -1,7 +1,6 @@
 //! Signing in and out.
 
 use std::net::IpAddr;
-use std::time::Instant;
 
 use axum::Extension;
 use axum::extract::State;
@@ -9,6 +8,7 @@ use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use kinfolio_library::Library;
 use kinfolio_library::access::{self, AccessError, Grant, password, sessions};
+use tokio::time::Instant;
 use url::{Host, Url};
 
 use super::household::qr;
@@ -197,7 +197,7 @@ pub(crate) async fn new_code(
         url,
         code,
         only_this_machine,
-        expires_at: moment(kinfolio_common::now_ms().saturating_add_unsigned(lifetime_ms)),
+        expires_at: moment(kinfolio_environment::now_ms().saturating_add_unsigned(lifetime_ms)),
     };
     Ok((StatusCode::CREATED, axum::Json(made)))
 }

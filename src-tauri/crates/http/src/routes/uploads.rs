@@ -261,7 +261,7 @@ fn progress_headers(progress: &Progress) -> HeaderMap {
 }
 
 fn expires() -> [(&'static str, String); 1] {
-    let end = Timestamp::now()
+    let end = kinfolio_environment::now()
         .saturating_add(resumable::KEPT)
         .unwrap_or(Timestamp::MAX);
     [(

@@ -3,10 +3,11 @@
 
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Weak};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_common::limits::CONNECTIONS_MAX;
 use tokio::io::{AsyncRead, AsyncWrite};
+use tokio::time::Instant;
 use tokio_util::io::{InspectReader, InspectWriter};
 use tokio_util::sync::CancellationToken;
 
@@ -120,7 +121,7 @@ impl Connections {
 mod tests {
     use super::*;
 
-    #[tokio::test]
+    #[tokio::test(start_paused = true)]
     async fn the_longest_idle_connection_is_evicted_and_busy_ones_are_kept() {
         let mut all = Connections::default();
         let mut open = Vec::new();
@@ -128,7 +129,7 @@ mod tests {
             open.push(all.admit().await);
         }
         let answered = open[0].answering();
-        std::thread::sleep(Duration::from_millis(5));
+        tokio::time::advance(Duration::from_millis(5)).await;
         open[1].moved();
         open.push(all.admit().await);
         let closed = |open: &[Arc<Connection>]| -> Vec<usize> {

@@ -63,7 +63,7 @@ async fn rest(mut client: DuplexStream) -> (String, Duration) {
     (all, begun.elapsed())
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_client_with_an_incomplete_request_is_disconnected() {
     let whole = "GET / HTTP/1.1\r\nhost: here\r\n\r\n";
     for (sent, answered) in [("", 0), ("GET / HTTP/1.1\r\nhost: he", 0), (whole, 1)] {
@@ -75,7 +75,7 @@ async fn a_client_with_an_incomplete_request_is_disconnected() {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn long_responses_and_uploads_are_not_interrupted() {
     let mut client = connected().await;
     let ask = b"GET /parts HTTP/1.1\r\nhost: here\r\nconnection: close\r\n\r\n";
@@ -96,7 +96,7 @@ async fn long_responses_and_uploads_are_not_interrupted() {
     assert!(all.ends_with("abcdef"), "{all}");
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_refused_request_leaves_its_connection_usable() {
     let mut client = connected().await;
     let head = b"POST /nowhere HTTP/1.1\r\nhost: here\r\ncontent-length: 200000\r\n\r\n";
@@ -110,7 +110,7 @@ async fn a_refused_request_leaves_its_connection_usable() {
     assert!(rest(client).await.0.ends_with("done"));
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_rejected_request_that_never_ends_is_disconnected() {
     for expect in ["", "expect: 100-continue\r\n"] {
         let mut client = connected().await;
@@ -121,7 +121,7 @@ async fn a_rejected_request_that_never_ends_is_disconnected() {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn the_answer_that_stops_the_server_says_that_its_connection_closes() {
     let (mut client, mut answer) = (connected().await, String::new());
     client

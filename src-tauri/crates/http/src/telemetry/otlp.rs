@@ -33,7 +33,8 @@ fn attributes<'a>(pairs: impl IntoIterator<Item = (&'a str, Value)>) -> Value {
 
 pub(super) fn resource(library: &Library) -> Value {
     let device = household::status(library).device;
-    let name = std::env::var("OTEL_SERVICE_NAME").unwrap_or_else(|_| "kinfolio".to_owned());
+    let name = kinfolio_environment::text_variable("OTEL_SERVICE_NAME")
+        .unwrap_or_else(|| "kinfolio".to_owned());
     let about = [
         ("service.name", name),
         ("service.version", env!("CARGO_PKG_VERSION").to_owned()),
@@ -57,7 +58,7 @@ pub(super) fn log(event: &Event<'_>, ids: Option<SpanIds>) -> Value {
         Level::WARN => 13,
         Level::ERROR => 17,
     };
-    let (now, message) = (nanos(Timestamp::now()), fields.take("message"));
+    let (now, message) = (nanos(kinfolio_environment::now()), fields.take("message"));
     json!({
         "timeUnixNano": now,
         "observedTimeUnixNano": now,
@@ -91,7 +92,7 @@ pub(super) fn span(name: &str, ids: SpanIds, mut open: OpenSpan) -> Value {
         "name": open.fields.take("otel.name").unwrap_or_else(|| name.into()),
         "kind": kind,
         "startTimeUnixNano": nanos(open.started),
-        "endTimeUnixNano": nanos(Timestamp::now()),
+        "endTimeUnixNano": nanos(kinfolio_environment::now()),
         "attributes": attributes(open.fields.0),
         "status": { "code": if has_failed { STATUS_ERROR } else { 0 } },
     })
@@ -102,7 +103,7 @@ pub(super) fn spans(resource: &Value, spans: &[Value]) -> Value {
 }
 
 pub(super) fn metrics(resource: &Value, metrics: &[Metric], started: Timestamp) -> Value {
-    let (started, now) = (nanos(started), nanos(Timestamp::now()));
+    let (started, now) = (nanos(started), nanos(kinfolio_environment::now()));
     let metric = |metric: &Metric| {
         let points = metric.values.iter().map(|(labels, value)| {
             let labels = attributes(labels.iter().map(|(name, text)| (*name, text.as_str().into())));

@@ -50,7 +50,7 @@ impl Files {
                 Err(error) => tracing::warn!(%error, "the changed certificate is not used"),
             }
         }
-        if let Some(end) = loaded.end.take_if(|end| *end < Timestamp::now()) {
+        if let Some(end) = loaded.end.take_if(|end| *end < kinfolio_environment::now()) {
             tracing::error!("{}", expired(&self.certificate, end));
         }
         Arc::clone(&loaded.config)
@@ -75,7 +75,7 @@ fn load(certificate: &Path, key: &Path) -> Result<Loaded, TlsError> {
         Ok((end.ok_or(pem::Error::NoItemsFound)?, chain))
     });
     let (end, chain) = chain.map_err(|error| unreadable("certificate", certificate, error))?;
-    if end < Timestamp::now() {
+    if end < kinfolio_environment::now() {
         return Err(expired(certificate, end));
     }
     let key =

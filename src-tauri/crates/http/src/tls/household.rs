@@ -16,7 +16,8 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use ipnet::IpNet;
 use jiff::tz::Offset;
 use jiff::{SignedDuration, Timestamp};
-use kinfolio_common::now_ms;
+use kinfolio_environment::PerProcess;
+use kinfolio_environment::now_ms;
 use kinfolio_library::{Library, LibraryError, secrets, wrong_clock};
 use parking_lot::Mutex;
 use rcgen::{
@@ -58,7 +59,7 @@ const DAY_MS: i64 = 86_400_000;
 const KEPT_MAX: usize = 64;
 
 /// Locked while a root is made, so that this process makes only one.
-static MAKING: tokio::sync::Mutex<()> = tokio::sync::Mutex::const_new(());
+static MAKING: PerProcess<tokio::sync::Mutex<()>> = PerProcess::new(|| tokio::sync::Mutex::new(()));
 
 /// A name or address for which the household can issue a certificate.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -140,7 +141,7 @@ impl Root {
         if let Some(root) = Self::oldest(library) {
             return Ok(root);
         }
-        let id = hex::encode(kinfolio_common::random::<4>());
+        let id = hex::encode(kinfolio_environment::random::<4>());
         let (name, key) = (format!("Kinfolio household {id}"), KeyPair::generate()?);
         let root = Self {
             certificate: sign_root(&name, &key)?,
@@ -162,7 +163,8 @@ impl Root {
         let names: Vec<String> = names.iter().map(|name| name.0.clone()).collect();
         let mut params = named(CertificateParams::new(names)?, "Kinfolio device");
         let after = |days: i64| {
-            let then = Timestamp::now().saturating_add(SignedDuration::from_hours(days * 24));
+            let then =
+                kinfolio_environment::now().saturating_add(SignedDuration::from_hours(days * 24));
             let day = Offset::UTC
                 .to_datetime(then.unwrap_or(Timestamp::MAX))
                 .date();
@@ -210,7 +212,7 @@ fn root_params(name: &str) -> CertificateParams {
 fn sign_root(name: &str, key: &KeyPair) -> Result<String, rcgen::Error> {
     let mut params = root_params(name);
     // Firefox refuses two certificates with one issuer and number.
-    params.serial_number = Some(u64::from_be_bytes(kinfolio_common::random()).into());
+    params.serial_number = Some(u64::from_be_bytes(kinfolio_environment::random()).into());
     Ok(BASE64_STANDARD.encode(params.self_signed(key)?.der()))
 }
 

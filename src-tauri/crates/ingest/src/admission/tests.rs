@@ -55,7 +55,7 @@ const SIDECAR: &str = r#"<x:xmpmeta xmlns:x="adobe:ns:meta/"><rdf:RDF xmlns:rdf=
 <rdf:Description xmlns:xmp="http://ns.adobe.com/xap/1.0/" xmp:Rating="4"/></rdf:RDF></x:xmpmeta>"#;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn every_ingest_path_applies_every_admission_rule() {
+async fn system_every_ingest_path_applies_every_admission_rule() {
     let files = TempDir::new().unwrap();
     let mut prng = Prng::new(1);
     let mut picture = |name: &str| {

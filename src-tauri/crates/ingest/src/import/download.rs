@@ -2,16 +2,16 @@
 //! journal, because that would have to hold the server's key.
 
 use std::io;
-use std::time::Instant;
 
 use bytes::Bytes;
 use futures_util::Stream;
 use kinfolio_catalog::ImportId;
-use kinfolio_common::random;
 use kinfolio_core::error::{Code, Result};
+use kinfolio_environment::random;
 use kinfolio_messages::Message;
 use kinfolio_photos::Cancel;
 use tokio::sync::watch;
+use tokio::time::Instant;
 
 use super::journal::Plan;
 use super::run::{TELL_EVERY, event};

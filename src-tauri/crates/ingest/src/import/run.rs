@@ -5,16 +5,18 @@ mod waiting;
 
 use std::collections::{HashMap, HashSet};
 use std::mem::take;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_catalog::{Kind, PhotoId, View};
 use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::wrong_clock;
+use kinfolio_environment::threads::spawn_streaming;
 use kinfolio_messages::Message;
 use kinfolio_photos::names::escaped_path;
 use kinfolio_photos::pipeline::messages::ONLINE_ONLY;
 use kinfolio_photos::{Cancel, ImportError, Outcome, Summary};
 use tokio::sync::{mpsc, watch};
+use tokio::time::Instant;
 
 use super::journal::{self, Plan};
 use super::{Job, JobState, WARNED_MAX};
@@ -186,7 +188,7 @@ impl Import<'_> {
                 .extend(gone.iter().map(|path| escaped_path(path)));
         }
         let stop = cancel.clone();
-        let threads = tokio::task::spawn_blocking(move || pipeline.run(paths, sink, &cancel));
+        let threads = spawn_streaming(move || pipeline.run(paths, sink, &cancel));
         let recorded = self.record(&mut outcomes).await;
         self.count_written();
         // Once the receiver is dropped, no worker can block on sending.
@@ -206,10 +208,7 @@ impl Import<'_> {
     async fn record(&mut self, outcomes: &mut mpsc::Receiver<Outcome>) -> Result<()> {
         let closing = self.ingest.closing();
         loop {
-            let deadline = self
-                .admission
-                .deadline()
-                .map(tokio::time::Instant::from_std);
+            let deadline = self.admission.deadline();
             let due = async {
                 match deadline {
                     Some(deadline) => tokio::time::sleep_until(deadline).await,

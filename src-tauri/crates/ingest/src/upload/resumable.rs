@@ -15,10 +15,11 @@ use futures_util::{Stream, StreamExt};
 use jiff::tz::TimeZone;
 use kinfolio_catalog::settings::Scope;
 use kinfolio_catalog::{ImportId, SenderId};
-use kinfolio_common::{files, random};
+use kinfolio_common::files;
 use kinfolio_core::background::{Errors, Next, Worker};
 use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::files::StateFile;
+use kinfolio_environment::random;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use tokio::fs::{self, File, OpenOptions};
@@ -401,7 +402,8 @@ impl Worker<Ingest> for Expiring {
                     *latest = time.max(*latest);
                 }
             }
-            changed.retain(|_, time| time.elapsed().is_ok_and(|age| age > KEPT));
+            let now = SystemTime::from(kinfolio_environment::now());
+            changed.retain(|_, time| now.duration_since(*time).is_ok_and(|age| age > KEPT));
             Ok(changed)
         });
         for id in expired.await?.into_keys() {

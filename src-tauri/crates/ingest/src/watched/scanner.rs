@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, HashMap};
 use std::path::{Path, PathBuf};
-use std::time::{Duration, Instant, SystemTime};
+use std::time::{Duration, SystemTime};
 use std::{fs, io};
 
 use super::left_out::LeftOut;
@@ -18,6 +18,7 @@ use kinfolio_photos::names::escaped_path;
 use kinfolio_photos::other_libraries::is_apple_library;
 use kinfolio_photos::pipeline::{is_passed_over, messages, reason};
 use sha2::{Digest, Sha256};
+use tokio::time::Instant;
 
 use super::seen::{self, Fingerprint, Seen};
 

@@ -5,6 +5,7 @@
 //! written beside the library, as `records.jsonl` and `questions.jsonl`, so that another engine can
 //! answer the same queries.
 
+#![allow(clippy::disallowed_methods, reason = "it runs on the real system")]
 #![allow(clippy::print_stdout, reason = "it is run to be read")]
 
 mod ask;

@@ -14,16 +14,13 @@ use kinfolio_core::files::StateFile;
 use kinfolio_core::submit::{CommitState, record_settings};
 use kinfolio_node::{DeviceId, Role};
 use serde::{Deserialize, Serialize};
-use tokio::sync::{Mutex, watch};
+use tokio::sync::watch;
 
 use super::recovery::{remove_gone, waits_for_others};
 use super::theft::{self, TheftError};
 use super::{is_removed, member, remove, require_quorum_without, status};
 use crate::Library;
 use crate::error::HouseholdError;
-
-/// Locked while a removal is carried out.
-static REMOVING: Mutex<()> = Mutex::const_new(());
 
 /// What has become of a device.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -87,7 +84,7 @@ pub async fn remove_device(
     device: DeviceId,
     reason: Reason,
 ) -> Result<(CommitState, Revoked)> {
-    let _removing = REMOVING.lock().await;
+    let _removing = library.inner.removing.lock().await;
     let (now, is_here) = (status(library), device == library.device());
     let mut removal = unfinished(library)?
         .remove(&device.to_string())
@@ -224,7 +221,7 @@ impl Worker<Library> for FinishingRemovals {
         if !library.belongs() || is_removed(library) {
             return Ok(Next::Change);
         }
-        let _removing = REMOVING.lock().await;
+        let _removing = library.inner.removing.lock().await;
         theft::replace_earlier_secrets(library).await?;
         for (device, removal) in unfinished(library)? {
             // Any other removal was refused, or waits in the ledger.

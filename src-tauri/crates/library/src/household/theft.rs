@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 
 use kinfolio_access::{password, secrets, webhooks};
 use kinfolio_catalog::FeatureLevel;
-use kinfolio_common::random;
 use kinfolio_core::error::{Code, FeatureError, Result, node_error};
 use kinfolio_core::peers;
 use kinfolio_core::submit::CommitState;
+use kinfolio_environment::random;
 use kinfolio_node::{Change, DeviceId, RecoveryKey, Status};
 use serde::{Deserialize, Serialize};
 

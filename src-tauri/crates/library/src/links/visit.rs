@@ -13,6 +13,7 @@ use kinfolio_core::photo;
 use kinfolio_core::query::Found;
 use kinfolio_core::selection::Selection;
 use kinfolio_core::services::ByteStream;
+use kinfolio_environment::PerProcess;
 use kinfolio_export::{Permit, Purpose};
 use kinfolio_ingest::upload::space::Space;
 use kinfolio_ingest::upload::{self, Upload};
@@ -29,7 +30,7 @@ use crate::{Library, albums};
 const HEAD_BYTES: usize = 4 << 10;
 
 /// Bounds the threads and the reserved space of all guests.
-static UPLOADING: Semaphore = Semaphore::const_new(GUEST_UPLOADS_MAX);
+static UPLOADING: PerProcess<Semaphore> = PerProcess::new(|| Semaphore::new(GUEST_UPLOADS_MAX));
 
 /// The access of somebody who has a valid link, and has entered its password.
 pub struct Visit {

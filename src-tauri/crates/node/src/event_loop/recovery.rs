@@ -2,12 +2,13 @@
 
 use std::path::PathBuf;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_chain::DeviceId;
 use kinfolio_chain::store::disk::DiskStore;
 use kinfolio_chain::store::{LogEnd, StoreError};
 use kinfolio_common::platform::System;
+use tokio::time::Instant;
 
 use super::{EventLoop, REACHED_NOTED_EVERY};
 use crate::engine::{Engine, Event, VotingStatus};

@@ -2,11 +2,12 @@
 //! but not with every edit.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_chain::DeviceId;
-use kinfolio_common::now_ms;
+use kinfolio_environment::now_ms;
 use kinfolio_transport::{Condition, TrafficState};
+use tokio::time::Instant;
 
 /// Minimum time between two reports about this device.
 const TELL_EVERY: Duration = Duration::from_secs(1);

@@ -81,8 +81,8 @@ impl ListenerContext {
             source,
         };
         let local = listener.local_addr().map_err(failed)?;
-        listener.set_nonblocking(true).map_err(failed)?;
-        let listener = tokio::net::TcpListener::from_std(listener).map_err(failed)?;
+        let listener =
+            kinfolio_environment::net::TcpListener::from_std(listener).map_err(failed)?;
         let server = Server {
             identity: Arc::clone(&self.identity),
             members: admission(known),

@@ -78,7 +78,7 @@ impl Node {
     /// # Errors
     /// [`SubmitError::HasQuorum`] if a quorum is within reach; or the ledger cannot be written.
     pub async fn recover(&self) -> Result<Recovered, SubmitError> {
-        let nonce = kinfolio_common::random();
+        let nonce = kinfolio_environment::random();
         if self.is_restored() {
             let (key, member) = self.restored()?;
             return self.start_epoch_alone(key, member, nonce).await;
@@ -131,7 +131,7 @@ impl Node {
             return Ok(());
         }
         let (key, member) = self.restored()?;
-        let nonce = kinfolio_common::random();
+        let nonce = kinfolio_environment::random();
         // A cancelled write may have started the epoch. Its blocks would look like those of a device still in use.
         let has_begun = self.status().members.iter().any(|one| one.id == member.id);
 

@@ -3,13 +3,14 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_chain::{DeviceId, InvitationId, Role};
-use kinfolio_common::now_ms;
+use kinfolio_environment::now_ms;
 use kinfolio_transport::{JoinRefused, JoinRequest, Protocol};
 use parking_lot::Mutex;
 use tokio::sync::Notify;
+use tokio::time::Instant;
 
 use crate::error::NodeError;
 use crate::invitation::{Admission, Invitation, Secret};
@@ -128,7 +129,7 @@ impl Invitations {
             role,
             admission,
             expires_s,
-            secret: Secret(kinfolio_common::random()),
+            secret: Secret(kinfolio_environment::random()),
         };
         let mut given = self.given.lock();
         if given.len() >= INVITATIONS_MAX {

@@ -1,6 +1,10 @@
 //! Complete nodes, with each other and with a hostile member.
 
 #![allow(
+    clippy::disallowed_methods,
+    reason = "the system tests here have real sockets"
+)]
+#![allow(
     clippy::unwrap_used,
     clippy::panic,
     reason = "what a test expects and does not get ends it, in its parts too"

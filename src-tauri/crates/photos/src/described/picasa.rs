@@ -34,7 +34,8 @@ pub(super) type Contacts = HashMap<String, String>;
 type Section = HashMap<String, String>;
 
 /// The details of each photo, by its normalised name. Photos without details are left out. `elsewhere` is asked for
-/// people that the file itself does not name. `None` if they take too much memory: a short id can stand for a long name.
+/// people that the file itself does not name. `None` if they take too much memory: a short id can stand for a long
+/// name.
 pub(super) fn read(
     bytes: &[u8],
     elsewhere: impl FnOnce() -> Contacts,

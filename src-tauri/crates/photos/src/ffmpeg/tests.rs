@@ -41,7 +41,7 @@ async fn the_last_error_lines_are_reported_as_the_reason() {
 }
 
 #[tokio::test]
-async fn a_stalled_process_is_killed() {
+async fn system_a_stalled_process_is_killed() {
     let timeout = Duration::from_secs(1);
     for script in [
         "printf abc; exec sleep 600",

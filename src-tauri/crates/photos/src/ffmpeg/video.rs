@@ -5,6 +5,7 @@ use std::path::Path;
 use std::time::Duration;
 use std::{fs, io, path};
 
+use kinfolio_environment::threads::outside;
 use kinfolio_metadata::EmbeddedVideo;
 use tempfile::TempPath;
 use tokio::io::AsyncReadExt;
@@ -63,7 +64,7 @@ impl Video {
             let output = child.stderr.take().ok_or(io::ErrorKind::BrokenPipe)?;
             output.take(LOG_BYTES_MAX).read_to_end(&mut log).await
         };
-        tokio::time::timeout(timeout, reading)
+        tokio::time::timeout(timeout, outside(reading))
             .await
             .map_err(|_| FfmpegError::Stalled {
                 seconds: timeout.as_secs(),

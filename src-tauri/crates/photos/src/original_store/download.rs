@@ -11,12 +11,13 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
 use kinfolio_common::files::{self, ignore_missing};
+use kinfolio_environment::threads;
 use kinfolio_metadata::PhotoId;
 use tempfile::NamedTempFile;
 use tokio::sync::mpsc;
 
 use super::staging::CHUNK;
-use super::{OriginalError, OriginalStore, STAGING, Staged, Stored, blocking};
+use super::{OriginalError, OriginalStore, STAGING, Staged, Stored, blocking, streaming};
 use crate::original_check::Hash;
 
 /// A part that has not grown for this long is deleted.
@@ -61,7 +62,7 @@ impl OriginalStore {
                 }
             }
         };
-        let writing = blocking(move || store.write_download(id, offset, pieces));
+        let writing = streaming(move || store.write_download(id, offset, pieces));
         let staged = futures_util::future::join(writing, feeding).await.0?;
         let store = self.clone();
         blocking(move || {
@@ -81,10 +82,7 @@ impl OriginalStore {
         let (mut copy, mut hash) = self.take_partial(&id, offset).map_err(failed)?;
         let mut size = offset;
         loop {
-            match pieces
-                .blocking_recv()
-                .unwrap_or(Err(io::ErrorKind::Interrupted.into()))
-            {
+            match threads::wait(pieces.recv()).unwrap_or(Err(io::ErrorKind::Interrupted.into())) {
                 Ok(Some(bytes)) => {
                     copy.write_all(&bytes).map_err(failed)?;
                     hash.update(&bytes);
@@ -147,13 +145,13 @@ pub(super) fn clean_up(originals: &Path, file: &Path) -> io::Result<()> {
     let is_useful = || {
         let id: PhotoId = file.file_stem()?.to_str()?.parse().ok()?;
         // A read-only one was about to get its final name, and cannot be continued.
-        let age = fs::metadata(file)
+        let modified = fs::metadata(file)
             .ok()
             .filter(|found| !found.permissions().readonly())?
             .modified()
-            .ok()?
-            .elapsed()
-            .unwrap_or_default();
+            .ok()?;
+        let now = std::time::SystemTime::from(kinfolio_environment::now());
+        let age = now.duration_since(modified).unwrap_or_default();
         Some(age < KEPT_MAX && !originals.join(id.key()).exists())
     };
     match is_useful() {

@@ -9,10 +9,11 @@ use std::time::SystemTime;
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
 use kinfolio_common::{files, platform};
+use kinfolio_environment::threads;
 use tempfile::NamedTempFile;
 use tokio::sync::mpsc;
 
-use super::{FileInPlace, FileState, OriginalError, OriginalStore, STAGING, blocking};
+use super::{FileInPlace, FileState, OriginalError, OriginalStore, STAGING, streaming};
 use crate::Cancel;
 use crate::names::escaped_path;
 use crate::original_check::{self, Hash, OriginalFault};
@@ -157,12 +158,12 @@ impl OriginalStore {
         let store = self.clone();
         let (sender, mut receiver) = mpsc::channel::<Bytes>(8);
         let (failed, failure) = tokio::sync::oneshot::channel::<String>();
-        let writing = blocking(move || {
+        let writing = streaming(move || {
             let mut intake = Intake::copy(&store)?;
-            while let Some(bytes) = receiver.blocking_recv() {
+            while let Some(bytes) = threads::wait(receiver.recv()) {
                 intake.take(&bytes)?;
             }
-            match failure.blocking_recv() {
+            match threads::wait(failure) {
                 Ok(reason) => Err(OriginalError::Upload { reason }),
                 Err(_) if intake.size == 0 => Err(OriginalError::Empty {
                     path: "the upload".to_owned(),

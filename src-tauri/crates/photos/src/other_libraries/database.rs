@@ -4,11 +4,12 @@ use std::cell::Cell;
 use std::path::Path;
 use std::sync::mpsc::{RecvTimeoutError, Sender, channel};
 use std::thread;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_common::limits::{DATABASE_GROWTH_MAX, DATABASE_MEMORY_BYTES_MAX, DATABASE_ROWS_MAX};
 use rusqlite::config::DbConfig;
 use rusqlite::{Connection, Error, ErrorCode, Params, Result, Row, ffi};
+use tokio::time::Instant;
 
 /// What a value counts besides its text.
 pub(super) const VALUE_BYTES: usize = 16;
@@ -27,6 +28,7 @@ pub(super) struct Database {
 
 impl Database {
     /// Opens a database of `size` bytes for at most `time`.
+    #[expect(clippy::disallowed_methods, reason = "this limits real work")]
     pub(super) fn open(path: &Path, size: u64, time: Duration) -> Result<Self> {
         let connection = Connection::open(path)?;
         let (interrupt, (open, closed)) = (connection.get_interrupt_handle(), channel());

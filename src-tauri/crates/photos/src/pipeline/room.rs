@@ -2,7 +2,8 @@
 
 use std::fs::Metadata;
 use std::path::{Path, PathBuf};
-use std::time::Instant;
+
+use tokio::time::Instant;
 
 use walkdir::WalkDir;
 

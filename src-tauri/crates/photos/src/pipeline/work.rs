@@ -7,12 +7,14 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::thread;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use super::scan::Scan;
+use kinfolio_environment::threads;
 use kinfolio_messages::Message;
 use parking_lot::Mutex;
 use tokio::sync::mpsc;
+use tokio::time::Instant;
 
 use super::archives::{self, Unpacked};
 use super::walk::Found;
@@ -99,13 +101,16 @@ pub(super) fn run(
     let found_out = Mutex::new(found_out);
     let ended = thread::scope(|scope| {
         let (job, found_out) = (&job, &found_out);
-        let mut threads = vec![scope.spawn(move || job.walk(paths, &found_in))];
+        let mut threads =
+            vec![scope.spawn(threads::inheriting(move || job.walk(paths, &found_in)))];
         for _ in 0..workers {
             let finished_in = finished_in.clone();
-            threads.push(scope.spawn(move || job.work(found_out, &finished_in)));
+            threads.push(scope.spawn(threads::inheriting(move || {
+                job.work(found_out, &finished_in);
+            })));
         }
         drop(finished_in);
-        threads.push(scope.spawn(move || job.publish(&finished_out)));
+        threads.push(scope.spawn(threads::inheriting(move || job.publish(&finished_out))));
         // Join all threads, so that no panic is missed.
         let panicked = threads
             .into_iter()
@@ -124,7 +129,7 @@ impl Job<'_> {
     }
 
     fn send(&self, outcome: Outcome) {
-        if self.sink.blocking_send(outcome).is_err() {
+        if threads::wait(self.sink.send(outcome)).is_err() {
             self.stop.cancel(); // The receiver is closed.
         }
     }

@@ -7,10 +7,11 @@ use std::path::Path;
 use std::process::{Child, Stdio};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, sync_channel};
 use std::thread;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kinfolio_common::limits::{FFMPEG_FORMATS, FFMPEG_TIME_MAX};
 use kinfolio_common::platform::spawn_at_usual_priority;
+use tokio::time::Instant;
 
 use super::Reason;
 use super::canvas::{Canvas, SCALE_MAX};
@@ -58,6 +59,10 @@ pub(super) struct Ffmpeg {
 }
 
 impl Ffmpeg {
+    #[expect(
+        clippy::disallowed_methods,
+        reason = "these threads only serve the pipes"
+    )]
     pub(super) fn start(program: &Path, input: Input<'_>) -> Result<Self, Reason> {
         let mut command = kinfolio_common::platform::command(program, false);
         command.args(["-nostdin", "-hide_banner", "-nostats", "-loglevel", "info"]);
@@ -363,7 +368,7 @@ mod tests {
         }
 
         #[test]
-        fn a_program_that_hangs_or_fails_ends_in_time() {
+        fn system_a_program_that_hangs_or_fails_ends_in_time() {
             let long = Duration::from_secs(60);
             assert_eq!(run("exit 1", long), Ok(Vec::new()));
             assert_eq!(

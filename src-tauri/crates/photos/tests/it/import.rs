@@ -276,7 +276,7 @@ fn a_cancelled_import_stops_soon_and_keeps_finished_files() {
 }
 
 #[test]
-fn a_full_disk_ends_the_import_and_harms_nothing() {
+fn system_a_full_disk_ends_the_import_and_harms_nothing() {
     let house = House::new();
     for n in 0..40 {
         house.put(&format!("{n}.bin"), &vec![n as u8; 256 << 10]);

@@ -5,8 +5,8 @@ use std::io::{self, Seek, Write};
 use std::path::{Path, PathBuf};
 
 use kinfolio_common::files;
+use kinfolio_environment::threads::block_in_place;
 use kinfolio_vision::published::Published;
-use tokio::task::block_in_place;
 
 use super::DownloadProblem;
 use crate::Recognizer;

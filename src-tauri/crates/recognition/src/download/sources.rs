@@ -69,7 +69,7 @@ impl Source {
                         offset,
                         opened.pieces.map_err(|error| error.to_string()).boxed(),
                     ))),
-                    // A released version does not know this kind of file.
+                    // A version before bbfd3aa does not know this kind of file.
                     Err(FetchError::NotThere | FetchError::Broken(_)) => Ok(None),
                     Err(error) => Err(error.to_string()),
                 }
@@ -80,10 +80,7 @@ impl Source {
 
 fn mirrored(address: &str) -> String {
     let path = address.splitn(4, '/').nth(3).unwrap_or_default();
-    match std::env::var(MIRROR)
-        .ok()
-        .filter(|mirror| !mirror.is_empty())
-    {
+    match kinfolio_environment::text_variable(MIRROR).filter(|mirror| !mirror.is_empty()) {
         Some(mirror) => format!("{}/{path}", mirror.trim_end_matches('/')),
         None => address.to_owned(),
     }

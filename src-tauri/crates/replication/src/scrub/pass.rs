@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use kinfolio_catalog::{Height, PhotoId, Span};
-use kinfolio_common::now_ms;
 use kinfolio_core::error::Result;
 use kinfolio_core::files::StateFile;
+use kinfolio_environment::now_ms;
 use serde::{Deserialize, Serialize};
 
 use crate::Replication;

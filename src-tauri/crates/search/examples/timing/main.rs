@@ -1,6 +1,8 @@
 //! Measures the catalogue and the index with a generated library: `cargo run --release -p kinfolio-search --example
 //! timing -- 100000`
 
+#![allow(clippy::disallowed_methods, reason = "it runs on the real system")]
+
 mod photo;
 mod prng;
 

@@ -131,7 +131,8 @@ fn last_commit(dir: &Path) -> Option<(tantivy::Index, IndexMeta)> {
 
 /// Whether no commit and no merge has followed. Both delete files.
 fn is_last_commit(dir: &Path, meta: &IndexMeta) -> bool {
-    let segments = |meta: &IndexMeta| Vec::from_iter(meta.segments.iter().map(|one| one.id()));
+    let segments =
+        |meta: &IndexMeta| Vec::from_iter(meta.segments.iter().map(tantivy::SegmentMeta::id));
     last_commit(dir)
         .is_some_and(|(_, now)| now.opstamp == meta.opstamp && segments(&now) == segments(meta))
 }

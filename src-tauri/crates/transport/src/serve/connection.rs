@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use ed25519_dalek::VerifyingKey;
 use kinfolio_chain::DeviceId;
 use kinfolio_chain::config::device_id;
-use tokio::net::TcpStream;
+use kinfolio_environment::net::{DetachedStream, TcpStream};
 use tokio::sync::OwnedSemaphorePermit;
 use tokio::time::{Instant, timeout_at};
 use tokio_rustls::LazyConfigAcceptor;
@@ -45,7 +45,7 @@ impl AcceptedConnection {
     /// Finds out the purpose of the connection. Connections for files continue on another runtime.
     pub(super) async fn receive(self, stream: TcpStream) {
         // Without this option the link works, but more slowly.
-        let _ = stream.set_nodelay(true);
+        let _ = stream.set_nodelay();
         let until = Instant::now() + HANDSHAKE_TIME_MAX;
         let hello = LazyConfigAcceptor::new(Acceptor::default(), stream);
         let Some(hello) = self.in_time(until, hello).await else {
@@ -58,11 +58,11 @@ impl AcceptedConnection {
         match &self.server.files {
             Some(files) if purpose != Alpn::Links => {
                 let StartHandshake { accepted, io, .. } = hello;
-                let moved = io.into_std();
+                let moved = io.detach();
                 let connections = self.connections.clone();
                 let runtime = files.options.runtime.clone();
                 let going_on = async move {
-                    match moved.and_then(TcpStream::from_std) {
+                    match moved.and_then(DetachedStream::attach) {
                         Ok(io) => {
                             let hello = StartHandshake::from_parts(accepted, io);
                             self.shake_hands(hello, until, purpose).await;

@@ -150,7 +150,7 @@ mod tests {
 
     /// The detector does not take this cat for a face, so the tests of whole jobs do not reach this check.
     #[test]
-    fn the_face_of_a_cat_is_not_that_of_a_person() {
+    fn system_the_face_of_a_cat_is_not_that_of_a_person() {
         let runtime = Runtime::find(&[cached("test-models")]).expect("run `scripts/install test`");
         let mut labeller = Labeller::load(&runtime, &cached("test-models/things")).unwrap();
         let mut may_be_person = |name: &str, centre, side| {

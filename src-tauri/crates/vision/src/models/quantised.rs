@@ -118,7 +118,7 @@ mod tests {
     use crate::models::cached;
 
     #[test]
-    fn the_published_files_become_those_of_released_versions() {
+    fn system_the_published_files_become_those_of_released_versions() {
         let hash = |name: &str| {
             let model = super::converted(&cached("test-models/faces").join(name));
             hex::encode(Sha256::digest(model.unwrap().unwrap()))

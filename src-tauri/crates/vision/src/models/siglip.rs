@@ -173,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn texts_have_the_tokens_and_embeddings_of_the_reference_implementation() {
+    fn system_texts_have_the_tokens_and_embeddings_of_the_reference_implementation() {
         let mut encoder = TextEncoder::load(&runtime(), &cached("test-siglip2/siglip2")).unwrap();
         let texts: Vec<_> = reference().filter(|row| !row.1.is_empty()).collect();
         assert_eq!(texts.len(), 8);
@@ -188,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn the_stored_embeddings_of_pictures_match_the_reference_implementation() {
+    fn system_the_stored_embeddings_of_pictures_match_the_reference_implementation() {
         let mut encoder = ImageEncoder::load(&runtime(), &cached("test-siglip2/siglip2")).unwrap();
         for (name, _, expected) in reference().filter(|row| row.1.is_empty()) {
             let jpeg = fs::read(cached("test-pictures").join(name)).unwrap();

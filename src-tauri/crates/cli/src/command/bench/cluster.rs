@@ -82,7 +82,7 @@ impl Cluster {
                 roots,
             },
             members,
-            token: hex::encode(kinfolio_common::random::<16>()),
+            token: hex::encode(kinfolio_environment::random::<16>()),
         };
         for n in 0..cluster.members.len() {
             cluster.launch(n).await?;

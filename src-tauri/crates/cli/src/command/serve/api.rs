@@ -8,7 +8,10 @@ use std::time::Duration;
 
 use clap::Args;
 use clap::builder::BoolishValueParser;
-use kinfolio_common::platform::{StopSignals, socket};
+use kinfolio_environment::StopSignals;
+use kinfolio_environment::net::TcpListener;
+use kinfolio_environment::net::socket;
+use kinfolio_environment::stdout;
 use kinfolio_http::dto::ledger::{MemberBody, standing};
 use kinfolio_http::telemetry::Telemetry;
 use kinfolio_http::tls::{LocalName, Tls};
@@ -16,7 +19,6 @@ use kinfolio_http::{Access, TrustedProxy, log, router, serve, webhooks};
 use kinfolio_library::layout::Layout;
 use kinfolio_library::node::EntryToken;
 use kinfolio_library::{Library, Token, access, backup, household, import};
-use tokio::net::TcpListener;
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
@@ -101,7 +103,8 @@ impl Prepared {
 pub(super) fn prepare(root: &Path, args: &ApiArgs) -> Result<Prepared> {
     let layout = Layout::new(root);
     let token = Token::read(args.web_token_file.as_ref().unwrap_or(&layout.token()))?;
-    let headers = std::env::var("OTEL_EXPORTER_OTLP_HEADERS").unwrap_or_default();
+    let headers =
+        kinfolio_environment::text_variable("OTEL_EXPORTER_OTLP_HEADERS").unwrap_or_default();
     let endpoint = args.otlp.as_deref().filter(|endpoint| !endpoint.is_empty());
     let telemetry = endpoint
         .map(|endpoint| Telemetry::new(endpoint, &headers))
@@ -243,7 +246,7 @@ pub(super) async fn listen(address: SocketAddr) -> Result<TcpListener> {
 
 /// Prints a line on stdout that is not from the log.
 pub(super) fn announce(line: &str) -> Result<()> {
-    let mut out = std::io::stdout().lock();
+    let mut out = stdout();
     writeln!(out, "{line}")
         .and_then(|()| out.flush())
         .map_err(Failure::Print)

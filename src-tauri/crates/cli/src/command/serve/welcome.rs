@@ -4,11 +4,11 @@ use std::path::{Path, PathBuf};
 use std::pin::Pin;
 use std::sync::Arc;
 
+use kinfolio_environment::net::TcpListener;
 use kinfolio_http::serve;
 use kinfolio_http::welcome::{Host, Welcome};
 use kinfolio_library::layout::Layout;
 use kinfolio_library::{LibraryError, Token};
-use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
 use super::api::{ApiArgs, announce, listen};
@@ -39,13 +39,7 @@ pub(super) async fn offer(root: &Path, args: &ApiArgs) -> Result<Option<TcpListe
     }
     let (tls, listener) = (args.own_tls()?, listen(args.api).await?);
     let address = listener.local_addr().map_err(Failure::Runtime)?;
-    let both = listener.into_std().and_then(|one| {
-        Ok((
-            TcpListener::from_std(one.try_clone()?)?,
-            TcpListener::from_std(one)?,
-        ))
-    });
-    let (listener, kept) = both.map_err(Failure::Runtime)?;
+    let (listener, kept) = listener.duplicate().map_err(Failure::Runtime)?;
     let (code, told) = match &args.web_token_file {
         Some(path) => (
             Token::read(path)?,

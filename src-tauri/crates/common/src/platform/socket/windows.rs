@@ -45,7 +45,9 @@ impl Listener {
 /// # Errors
 /// The folder is not writable, or the system refuses the pipe.
 pub fn bind(socket: &Path) -> io::Result<Listener> {
-    let id = hex::encode(crate::random::<16>());
+    let mut id = [0; 16];
+    getrandom::fill(&mut id).map_err(|error| io::Error::other(error.to_string()))?;
+    let id = hex::encode(id);
     let name = format!("{PREFIX}{id}");
     let next = ServerOptions::new()
         .first_pipe_instance(true)

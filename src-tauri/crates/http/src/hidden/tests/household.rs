@@ -313,7 +313,7 @@ impl Household {
                 format!("Bearer {}", self.phone_token),
             ),
             scope => {
-                let name = hex::encode(kinfolio_common::random::<8>());
+                let name = hex::encode(kinfolio_environment::random::<8>());
                 let made = self
                     .command("POST", "tokens", json!({ "name": name, "scope": scope }))
                     .await;

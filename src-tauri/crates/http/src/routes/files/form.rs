@@ -107,7 +107,7 @@ pub(super) async fn store(
     let (mut form, mut stored) = (FormFiles::new(body, boundary), Vec::new());
     about
         .import
-        .get_or_insert_with(|| ImportId(kinfolio_common::random()));
+        .get_or_insert_with(|| ImportId(kinfolio_environment::random()));
     while let Some((name, bytes)) = form.next(stored.len()).await? {
         let given = Some(std::mem::take(&mut about.name)).filter(|name| !name.is_empty());
         let about = Upload {

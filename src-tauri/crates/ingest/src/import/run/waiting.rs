@@ -6,10 +6,13 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use kinfolio_core::error::LibraryError;
+use kinfolio_environment::activity;
+use kinfolio_environment::threads::block_in_place;
 use kinfolio_messages::Message;
 use kinfolio_node::{PermissionError, SubmitError};
 use kinfolio_photos::names::escaped_path;
 use kinfolio_photos::pipeline::messages::is_unreadable;
+use tokio::time::sleep;
 
 use super::Import;
 use crate::file_list::FileList;
@@ -45,7 +48,7 @@ impl Import<'_> {
                 .iter()
                 .any(|(_, reason)| is_unreadable(reason))
         {
-            self.ingest.pause(UNPLUGGED_TIME).await;
+            sleep(UNPLUGGED_TIME).await;
             gone = self.look().await;
         }
         if gone.is_empty() {
@@ -53,7 +56,7 @@ impl Import<'_> {
         }
         let roots: Vec<_> = gone.iter().map(|one| escaped_path(&one.path)).collect();
         let (mut others, scratch) = (FileList::default(), self.ingest.layout().scratch());
-        let sorted = tokio::task::block_in_place(|| {
+        let sorted = block_in_place(|| {
             rejected.all()?.try_for_each(|file| {
                 file.map(
                     |file| match roots.iter().find(|root| is_below(&file.0, root)) {
@@ -95,7 +98,7 @@ impl Import<'_> {
                 if !gone.iter().all(is_missing) {
                     break;
                 }
-                self.ingest.pause(LOOK_EVERY).await;
+                sleep(LOOK_EVERY).await;
             }
         };
         self.wait_until(back).await
@@ -119,7 +122,7 @@ impl Import<'_> {
             while let Err(error) = self.ingest.node().begin_restored_epoch().await
                 && is_unchecked(&error)
             {
-                self.ingest.pause(LOOK_EVERY).await;
+                sleep(LOOK_EVERY).await;
             }
         };
         self.wait_until(back).await
@@ -137,15 +140,21 @@ impl Import<'_> {
     async fn wait_until(&self, back: impl Future<Output = ()>) -> Waited {
         let given_up = async {
             while !self.cancel.is_cancelled() {
-                self.ingest.pause(LISTEN_EVERY).await;
+                sleep(LISTEN_EVERY).await;
             }
         };
         let closing = self.ingest.closing();
-        let waited = tokio::select! {
-            () = closing.cancelled() => return Waited::Closing,
-            () = given_up => Waited::GivenUp,
-            () = back => Waited::Back,
+        let waiting = async {
+            tokio::select! {
+                () = closing.cancelled() => Waited::Closing,
+                () = given_up => Waited::GivenUp,
+                () = back => Waited::Back,
+            }
         };
+        let waited = activity::idle(waiting).await;
+        if matches!(waited, Waited::Closing) {
+            return waited;
+        }
         self.change(|job| {
             job.waiting_for.clear();
             job.notes.clear();

@@ -131,7 +131,7 @@ mod tests {
     use crate::models::cached;
 
     #[test]
-    fn a_vocabulary_that_ends_early_is_refused() {
+    fn system_a_vocabulary_that_ends_early_is_refused() {
         let whole = std::fs::read(cached("test-siglip2/siglip2/tokenizer.model")).unwrap();
         assert!(Vocabulary::decode(&whole).is_some());
         for length in 50_000..50_040 {

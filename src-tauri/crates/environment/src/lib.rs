@@ -1,0 +1,81 @@
+//! What a running Kinfolio gets from its surroundings: the clock, random numbers, threads, connections, variables and
+//! the standard streams.
+//!
+//! A library has the environment of the tokio runtime on which it is opened, and so does every task and blocking
+//! thread that it starts. That is the operating system, except in a [simulated process](simulation), which only test
+//! builds can start. Timers and `tokio::time::Instant` already follow the runtime, so they are used directly.
+//!
+//! `crates/clippy.toml` forbids the ways around this crate.
+
+#![allow(
+    clippy::disallowed_methods,
+    reason = "this is the one place that asks the system"
+)]
+
+pub mod activity;
+pub mod net;
+mod per_process;
+mod signals;
+pub mod simulation;
+mod streams;
+pub mod threads;
+
+use std::ffi::OsString;
+
+use jiff::Timestamp;
+
+pub use per_process::PerProcess;
+pub use signals::{StopSignals, interrupted};
+pub use streams::{Input, Output, stderr, stdin, stdout};
+
+/// Whether tests can simulate processes and hold workers. Without it, the compiler drops that code.
+pub const IS_TEST_BUILD: bool = cfg!(feature = "testing");
+
+/// The time on this device's clock, which may be wrong and may jump.
+pub fn now() -> Timestamp {
+    simulation::current().map_or_else(Timestamp::now, |process| process.now())
+}
+
+/// The same in milliseconds since 1970.
+pub fn now_ms() -> i64 {
+    now().as_millisecond().max(0)
+}
+
+/// Random bytes for keys and ids.
+///
+/// # Panics
+/// If the system has no random numbers. Then the standard library's hash maps do not work either.
+pub fn random<const N: usize>() -> [u8; N] {
+    let mut bytes = [0; N];
+    match simulation::current() {
+        Some(process) => process.fill_randomly(&mut bytes),
+        None => getrandom::fill(&mut bytes).expect("the system provides random numbers"),
+    }
+    bytes
+}
+
+/// The value of an environment variable.
+pub fn variable(name: &str) -> Option<OsString> {
+    match simulation::current() {
+        Some(process) => process.variables.get(std::ffi::OsStr::new(name)).cloned(),
+        None => std::env::var_os(name),
+    }
+}
+
+/// The same, if it is valid Unicode.
+pub fn text_variable(name: &str) -> Option<String> {
+    variable(name)?.into_string().ok()
+}
+
+/// All environment variables.
+pub fn variables() -> Vec<(OsString, OsString)> {
+    match simulation::current() {
+        Some(process) => process.variables.clone().into_iter().collect(),
+        None => std::env::vars_os().collect(),
+    }
+}
+
+/// Whether this code runs in a simulated process.
+pub fn is_simulated() -> bool {
+    simulation::current().is_some()
+}
