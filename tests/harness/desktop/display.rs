@@ -15,6 +15,8 @@ pub struct Display {
     name: String,
     bus: String,
     home: PathBuf,
+    /// Where the app listens for other devices. On loopback, it also sends no broadcasts.
+    peer: String,
     // Dropped in this order: the programs that draw before what they draw on.
     _window_manager: Group,
     _bus: Group,
@@ -58,6 +60,7 @@ impl Display {
             name,
             bus,
             home: home.to_path_buf(),
+            peer: crate::tools::free_address(),
         })
     }
 
@@ -80,6 +83,7 @@ impl Display {
             .env("XDG_RUNTIME_DIR", self.home.join("run"))
             .env("HOME", &self.home)
             .env("LANG", "C.UTF-8")
+            .env("KINFOLIO_PEER", &self.peer)
             .env("KINFOLIO_PHONES", "127.0.0.1:0")
             .env("KINFOLIO_WINDOWS_RULES", "on")
             // Otherwise each test would scan GStreamer's plugins and compile the shaders again.

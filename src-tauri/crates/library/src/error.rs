@@ -78,7 +78,7 @@ pub enum HouseholdError {
     MembersChange,
     /// There is no free port to listen on.
     #[error(
-        "no port is free for the household's other devices ({0}): close other programs and try again"
+        "cannot listen for the household's other devices ({0}): close other programs and try again"
     )]
     NoPort(#[source] io::Error),
     /// The ledger rejected an opaque entry.

@@ -7,7 +7,8 @@ mod settings;
 pub mod theft;
 mod voter;
 
-use std::net::{Ipv4Addr, TcpListener};
+use std::io;
+use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::Path;
 use std::time::Duration;
 
@@ -35,6 +36,9 @@ pub use voter::set_bucket_voter;
 
 /// The port that a device listens on, unless it is taken.
 pub const PEER_PORT: u16 = 8788;
+
+/// The variable that names another address to listen at.
+pub const PEER_VARIABLE: &str = "KINFOLIO_PEER";
 
 /// How long an invitation is valid by default.
 pub const INVITATION_TIME: Duration = Duration::from_secs(10 * 60);
@@ -198,8 +202,7 @@ pub fn invitations(library: &Library) -> Vec<InvitationStatus> {
     given
 }
 
-/// Listens for the household's other devices on all addresses, unless this device already does.
-/// Uses the default port, or any free port if that is taken.
+/// Listens for the household's other devices, unless this device already does.
 ///
 /// # Errors
 /// No port is free.
@@ -207,11 +210,24 @@ pub async fn listen(library: &Library) -> Result<()> {
     if library.node().reachable_at().is_some() {
         return Ok(());
     }
-    let all = Ipv4Addr::UNSPECIFIED;
-    let listener = TcpListener::bind((all, PEER_PORT)).or_else(|_| TcpListener::bind((all, 0)));
-    let listener = listener.map_err(HouseholdError::NoPort)?;
+    let listener = bind_for_peers().map_err(HouseholdError::NoPort)?;
     let listening = library.node().listen(listener).await;
     listening.map_err(|error| node_error(library.layout().root(), error))
+}
+
+/// Binds the address in [`PEER_VARIABLE`]. Without that, binds all addresses at the default port, or at any free port
+/// if that is taken.
+fn bind_for_peers() -> io::Result<TcpListener> {
+    let named = kinfolio_environment::text_variable(PEER_VARIABLE);
+    let Some(text) = named.filter(|text| !text.is_empty()) else {
+        let all = Ipv4Addr::UNSPECIFIED;
+        return TcpListener::bind((all, PEER_PORT)).or_else(|_| TcpListener::bind((all, 0)));
+    };
+    let address: SocketAddr = text.parse().map_err(|_| {
+        let advice = format!("{PEER_VARIABLE} is not valid: write it like 0.0.0.0:{PEER_PORT}");
+        io::Error::new(io::ErrorKind::InvalidInput, advice)
+    })?;
+    TcpListener::bind(address)
 }
 
 /// Renames a device.
