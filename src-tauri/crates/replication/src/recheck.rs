@@ -15,6 +15,7 @@ use kinfolio_core::settings::placement;
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
 use kinfolio_core::suspect_copies::DOUBTS_MAX;
 use kinfolio_photos::original_check;
+use tokio::time::{Instant, sleep};
 
 use crate::Replication;
 use crate::original::find_in_place;
@@ -37,6 +38,11 @@ pub(crate) struct Named {
 pub(crate) struct Repairing {
     /// Those that could not be settled yet. `None` at the start.
     open: Option<Named>,
+    /// When the open ones were last downloaded in vain, and the pause that follows.
+    ///
+    /// A failed download makes its sources report their own copies. Without this pause, two devices that both lack an
+    /// original would keep each other downloading it.
+    tried: Option<(Instant, Duration)>,
 }
 
 impl Worker<Replication> for Repairing {
@@ -57,10 +63,25 @@ impl Worker<Replication> for Repairing {
             }),
         };
         let new = replication.suspect_copies().take();
+        let is_due = self.tried.is_none_or(|(at, pause)| at.elapsed() >= pause);
+        let to_download = if is_due {
+            &new.here | &open.here
+        } else {
+            &new.here - &open.here
+        };
         open.here.extend(new.here);
         open.bucket.extend(new.bucket);
-        if let Err(error) = open.settle(replication).await {
+        if let Err(error) = open.settle(replication, &to_download).await {
             tracing::warn!(%error, "copies that may be damaged will be checked later");
+        }
+        if open.here.is_empty() {
+            self.tried = None;
+        } else if is_due {
+            let (first, longest) = Self::PAUSES;
+            let pause = self
+                .tried
+                .map_or(first, |(_, pause)| longest.min(pause * 2));
+            self.tried = Some((Instant::now(), pause));
         }
         Ok(match open.here.is_empty() && open.bucket.is_empty() {
             true => Next::Change,
@@ -81,14 +102,22 @@ async fn lost_before(replication: &Replication) -> Result<BTreeSet<PhotoId>> {
 
 impl Named {
     /// Checks all reported copies. Those that remain must be tried again.
-    async fn settle(&mut self, replication: &Replication) -> Result<()> {
-        let here = self.settle_here(replication).await;
+    async fn settle(
+        &mut self,
+        replication: &Replication,
+        to_download: &BTreeSet<PhotoId>,
+    ) -> Result<()> {
+        let here = self.settle_here(replication, to_download).await;
         let bucket = self.settle_bucket(replication).await;
         here.and(bucket)
     }
 
     /// Repairs the originals that this device should hold, or records them as lost.
-    async fn settle_here(&mut self, replication: &Replication) -> Result<()> {
+    async fn settle_here(
+        &mut self,
+        replication: &Replication,
+        to_download: &BTreeSet<PhotoId>,
+    ) -> Result<()> {
         let (mut lost, mut back) = (Vec::new(), Vec::new());
         for id in self.here.clone() {
             let Some((photo, held)) = look_up(replication, id).await? else {
@@ -111,8 +140,13 @@ impl Named {
                 self.here.remove(&id);
                 continue;
             }
-            let whole = match repair_now(replication, id).await {
-                Ok(_) => is_whole(replication, &photo).await?,
+            let repaired = if to_download.contains(&id) {
+                repair_now(replication, id).await.map(drop)
+            } else {
+                Ok(())
+            };
+            let whole = match repaired {
+                Ok(()) => is_whole(replication, &photo).await?,
                 Err(error @ (LibraryError::DiskFull { .. } | LibraryError::Closing)) => {
                     return Err(error);
                 }
@@ -159,7 +193,7 @@ impl Named {
                 return Ok(());
             }
             if look > 0 {
-                replication.pause(LOOK_AGAIN).await;
+                sleep(LOOK_AGAIN).await;
             }
             for id in self.bucket.clone() {
                 let stored = replication.read(move |view| Ok(view.stored(&id)?)).await?;
