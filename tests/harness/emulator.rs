@@ -234,7 +234,7 @@ fn listen(from: impl Read + Send + 'static, said: &Arc<Mutex<Vec<String>>>) {
     });
 }
 
-/// A program among the tools that `scripts/install test` puts into the cache.
+/// A program among the tools that `scripts/install test-system` puts into the cache.
 fn installed(tool: &str) -> Command {
     Command::new(crate::tools::tool(tool))
 }

@@ -9,11 +9,15 @@ use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::path::{Path, PathBuf};
 
+use kinfolio_environment::net::memory::Address;
 use serde_json::Value;
 use ureq::http::{Request, Response};
+use ureq::unversioned::resolver::DefaultResolver;
 use ureq::{Agent, Body};
 
-use crate::library::{TIMEOUT, eventually};
+use crate::house;
+use crate::house::connection::{Connection, InMemory};
+use crate::library::{TIMEOUT, once_settled};
 
 /// A client of one node.
 pub struct Client {
@@ -25,7 +29,8 @@ pub struct Client {
     hidden_key: Option<String>,
 }
 
-trait Stream: Read + Write {}
+/// A connection to a node.
+pub trait Stream: Read + Write {}
 impl<T: Read + Write> Stream for T {}
 
 /// An answer.
@@ -46,11 +51,19 @@ impl Client {
         let config = Agent::config_builder()
             .http_status_as_error(false)
             .max_redirects(0)
-            .timeout_global(Some(TIMEOUT))
             .allow_non_standard_methods(true);
+        let agent = if house::is_story() {
+            Agent::with_parts(
+                config.proxy(None).build(),
+                InMemory,
+                DefaultResolver::default(),
+            )
+        } else {
+            config.timeout_global(Some(TIMEOUT)).build().into()
+        };
         let token = token.map(str::to_owned);
         Self {
-            agent: config.build().into(),
+            agent,
             address: address.to_owned(),
             token,
             socket: None,
@@ -76,7 +89,16 @@ impl Client {
     }
 
     /// A connection on which nothing was sent yet.
-    fn connect(&self) -> Box<dyn Stream> {
+    ///
+    /// # Panics
+    /// The node does not listen.
+    #[must_use]
+    pub fn connect(&self) -> Box<dyn Stream> {
+        if house::is_story() {
+            let port = || Address::Port(self.address.parse().expect("an address"));
+            let address = self.socket.as_deref().map_or_else(port, Address::socket);
+            return Box::new(Connection::to(&address).expect("a node"));
+        }
         match &self.socket {
             #[cfg(unix)]
             Some(path) => {
@@ -92,16 +114,23 @@ impl Client {
         }
     }
 
-    /// Asks on a connection of its own, whose end is the end of the answer.
-    fn ask_at_socket(
+    /// Sends a request on a connection of its own, whose end is the end of the answer.
+    ///
+    /// # Panics
+    /// The connection failed.
+    #[must_use]
+    pub fn begin(
         &self,
         method: &str,
         path: &str,
         headers: &[(&str, &str)],
         body: &[u8],
-    ) -> Answer {
+    ) -> Box<dyn Stream> {
         let mut stream = self.connect();
         let mut head = format!("{method} {path} HTTP/1.0\r\nhost: localhost\r\n");
+        if let Some(token) = &self.token {
+            head.push_str(&format!("authorization: Bearer {token}\r\n"));
+        }
         for (name, value) in headers {
             head.push_str(&format!("{name}: {value}\r\n"));
         }
@@ -109,9 +138,7 @@ impl Client {
         // In one piece: a node that answers before it has read the body closes the connection.
         let request = [head.as_bytes(), body].concat();
         stream.write_all(&request).expect("a living node");
-        let mut answer = Vec::new();
-        stream.read_to_end(&mut answer).expect("an answer");
-        Answer::parse(&answer)
+        stream
     }
 
     /// What is said to an upload whose next part is damaged on the way.
@@ -126,9 +153,7 @@ impl Client {
         stream
             .write_all(format!("{head}{body}").as_bytes())
             .expect("a living node");
-        let mut answer = Vec::new();
-        stream.read_to_end(&mut answer).expect("an answer");
-        Answer::parse(&answer)
+        Answer::read_from(&mut *stream)
     }
 
     /// Asks; `headers` come on top of the token.
@@ -137,7 +162,7 @@ impl Client {
     /// The connection failed.
     pub fn ask(&self, method: &str, path: &str, headers: &[(&str, &str)], body: &[u8]) -> Answer {
         if self.socket.is_some() {
-            return self.ask_at_socket(method, path, headers, body);
+            return Answer::read_from(&mut *self.begin(method, path, headers, body));
         }
         let mut answer = self.try_ask(method, path, headers, body);
         if answer.is_err() && method == "GET" {
@@ -206,7 +231,7 @@ impl Client {
     /// Waits until an import is done, and returns it.
     pub fn receipt(&self, job: &Value) -> Value {
         let path = format!("/api/v1/imports/{}", job["id"].as_str().expect("an import"));
-        crate::library::eventually("the import is done", || {
+        once_settled("the import is done", || {
             Some(self.get(&path).json()).filter(|job| job["state"] == "done")
         })
     }
@@ -215,7 +240,7 @@ impl Client {
     pub fn wait_for_commit(&self, receipt: &Value) {
         if receipt["state"] != "committed" {
             assert_eq!(receipt["state"], "pending", "{receipt}");
-            eventually("the edit is committed", || {
+            once_settled("the edit is committed", || {
                 (self.get("/api/v1/ledger").json()["pending"] == 0).then_some(())
             });
         }
@@ -230,12 +255,6 @@ impl Client {
         String::from_utf8_lossy(&all)
             .lines()
             .find_map(|line| line.strip_prefix(&start)?.parse().ok())
-    }
-
-    /// Waits until a worker has had its turn since the node started. Then a test can assert what it did not do.
-    pub fn wait_for_worker(&self, worker: &str) {
-        let name = format!("worker_pauses_total{{worker=\"{worker}\"}}");
-        eventually(&name, || self.metric(&name));
     }
 
     /// Sends JSON.
@@ -299,8 +318,13 @@ impl Answer {
         })
     }
 
-    /// The answer that these bytes are.
-    fn parse(answer: &[u8]) -> Self {
+    /// Reads the answer up to the end of its connection.
+    ///
+    /// # Panics
+    /// There is none.
+    pub fn read_from(stream: &mut dyn Stream) -> Self {
+        let mut answer = Vec::new();
+        stream.read_to_end(&mut answer).expect("an answer");
         let end = answer.windows(4).position(|four| four == b"\r\n\r\n");
         let end = end.expect("the end of the headers");
         let head = String::from_utf8_lossy(&answer[..end]);

@@ -1,4 +1,4 @@
-//! What the tests share: the product's own programs, started as its users start them.
+//! What the tests share: the devices of a household, as real programs or in the test's own process.
 
 #[cfg(unix)]
 pub mod desktop;
@@ -6,6 +6,7 @@ pub mod disk;
 pub mod emulator;
 pub mod gateway;
 pub mod generated;
+pub mod house;
 pub mod http;
 #[cfg(unix)]
 pub mod hub;
@@ -40,7 +41,15 @@ pub fn size<T>(usual: T, soak: T) -> T {
 ///
 /// A question can cost as much as starting a program. The pauses grow with that cost and with the time that has
 /// passed, so that waiting leaves the processor to the work that is waited for.
+///
+/// # Panics
+/// The test is a story, which knows when its devices have finished.
+#[track_caller]
 pub fn poll<T>(limit: Duration, mut ask: impl FnMut() -> Option<T>) -> Option<T> {
+    assert!(
+        !house::is_story(),
+        "a story does not poll: call house::settle or house::advance"
+    );
     let began = Instant::now();
     loop {
         let asked = Instant::now();

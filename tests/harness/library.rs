@@ -1,4 +1,4 @@
-//! A library in a folder of its own, and the real `kinfolio` at work on it.
+//! A library in a folder of its own, and `kinfolio` at work on it.
 
 #![expect(
     clippy::panic,
@@ -10,15 +10,17 @@ use std::fs;
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use serde_json::Value;
 use tempfile::TempDir;
 
+use crate::house::simulation::{self, CLOCK_VARIABLE, Running};
+use crate::house::{self, programs};
 use crate::http::Client;
 use crate::network::Switch;
-use crate::program::Program;
+use crate::program::{IN_PROCESS, Program};
 use crate::skip;
 use crate::tools::free_address;
 
@@ -48,14 +50,20 @@ pub struct Ran {
 
 /// A node that serves; killed when dropped.
 pub struct Node {
-    child: Child,
-    /// The signal that asks it to end.
-    stop_signal: &'static str,
+    /// `None` once it has ended.
+    process: Option<Process>,
+    socket: Arc<PathBuf>,
     /// The address of its API.
     pub address: String,
     /// Its one line on stdout.
     pub ready: String,
     token: String,
+}
+
+enum Process {
+    /// With the signal that asks it to end.
+    Real(Child, &'static str),
+    Simulated(Running),
 }
 
 impl Household {
@@ -125,7 +133,7 @@ impl Household {
         let second = first.joined("Laptop");
         let other = second.serve();
         for node in [&one, &other] {
-            eventually("both vote and see each other", || {
+            once_settled("both vote and see each other", || {
                 let ledger = node.client().get("/api/v1/ledger").json();
                 let members = ledger["members"].as_array()?;
                 let good = |one: &Value| one["role"] == "voter" && one["reachable"] == true;
@@ -256,6 +264,8 @@ impl Household {
     pub fn command<S: AsRef<OsStr>>(&self, args: impl IntoIterator<Item = S>) -> Command {
         let mut command = self.program.command();
         command.env("XDG_STATE_HOME", &self.state);
+        // Short commands that meet the other devices would listen on the machine's network.
+        command.env("KINFOLIO_PEER", "127.0.0.1:0");
         command.arg("--data").arg(&self.root).args(args);
         command
     }
@@ -263,7 +273,7 @@ impl Household {
     /// Waits until a search finds this many photos, because the index follows a change a moment later.
     pub fn finds(&self, query: &str, count: u64) {
         let what = format!("{query:?} finds {count}");
-        eventually(&what, || {
+        once_settled(&what, || {
             (self.json(["search", query, "--limit", "1"])["total"] == count).then_some(())
         });
     }
@@ -326,16 +336,21 @@ impl Household {
         self.serving(self.command(serve).envs(variables))
     }
 
-    /// The same with a clock that is wrong, `+1y` say; nothing, where libfaketime is missing.
+    /// The same with a clock that is wrong, and starts at this second since 1970. Nothing, where a real program lacks
+    /// libfaketime.
     #[must_use]
-    pub fn serve_at_time(&self, wrong: &str) -> Option<Node> {
+    pub fn serve_at_time(&self, second: i64) -> Option<Node> {
+        if house::is_story() {
+            return Some(self.serve_with([(CLOCK_VARIABLE.to_owned(), second.to_string())]));
+        }
+        let offset = format!("{:+}", second - house::now_ms() / 1000);
         let library = "/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1";
         if !Path::new(library).exists() {
             return skip::none("libfaketime is not installed");
         }
         let variables = [
             ("LD_PRELOAD", library),
-            ("FAKETIME", wrong),
+            ("FAKETIME", &offset),
             // Only what the time of day is, not how long something takes.
             ("FAKETIME_DONT_FAKE_MONOTONIC", "1"),
         ];
@@ -382,21 +397,29 @@ impl Household {
 
     /// Starts this `serve` command, and waits until it is ready.
     pub fn serving(&self, command: &mut Command) -> Node {
-        let mut child = command
-            .stdout(Stdio::piped())
-            .spawn()
-            .expect("kinfolio starts");
-        let mut ready = String::new();
-        let stdout = child.stdout.take().expect("a pipe");
-        BufReader::new(stdout)
-            .read_line(&mut ready)
-            .expect("a line");
+        let (process, ready) = if command.get_program() == IN_PROCESS {
+            let running = Running::start(command, b"");
+            let ready = running.first_line();
+            (Process::Simulated(running), ready)
+        } else {
+            let mut child = command
+                .stdout(Stdio::piped())
+                .spawn()
+                .expect("kinfolio starts");
+            let mut ready = String::new();
+            let stdout = child.stdout.take().expect("a pipe");
+            BufReader::new(stdout)
+                .read_line(&mut ready)
+                .expect("a line");
+            // Wine passes only this one on, as Ctrl+C.
+            let stop_signal = if self.is_in_wine() { "INT" } else { "TERM" };
+            (Process::Real(child, stop_signal), ready)
+        };
         let address = word(&ready, "api=");
         let token = std::fs::read_to_string(self.root.join("api-token")).expect("a token");
         Node {
-            child,
-            // Wine passes only this one on, as Ctrl+C.
-            stop_signal: if self.is_in_wine() { "INT" } else { "TERM" },
+            process: Some(process),
+            socket: programs::register(self.root.join("api.sock")),
             address,
             ready,
             token: token.trim().to_owned(),
@@ -467,8 +490,8 @@ impl Node {
     /// This is not Linux.
     #[must_use]
     pub fn peak_bytes(&self) -> u64 {
-        let status =
-            std::fs::read_to_string(format!("/proc/{}/status", self.child.id())).expect("a status");
+        let status = std::fs::read_to_string(format!("/proc/{}/status", self.process_id()))
+            .expect("a status");
         let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
         let kibibytes = line.and_then(|line| line.split_whitespace().next()?.parse::<u64>().ok());
         kibibytes.expect("a peak") * 1024
@@ -476,13 +499,47 @@ impl Node {
 
     /// Ends it as a service manager does.
     pub fn terminate(mut self) -> ExitStatus {
-        self.signal(self.stop_signal);
-        wait(&mut self.child)
+        if let Some(Process::Real(_, stop_signal)) = &self.process {
+            self.signal(stop_signal);
+        }
+        match self.process.take().expect("it runs") {
+            Process::Real(mut child, _) => wait(&mut child),
+            Process::Simulated(running) => {
+                running.ask_to_stop();
+                exit_status(running.wait().code.expect("a story has no signals"))
+            }
+        }
+    }
+
+    /// Keeps a worker, such as `Storing`, from beginning another round.
+    ///
+    /// # Panics
+    /// The device has no such worker.
+    pub fn hold(&self, worker: &str) {
+        self.set_held("PUT", worker);
+    }
+
+    /// Lets that worker go on.
+    pub fn release(&self, worker: &str) {
+        self.set_held("DELETE", worker);
+    }
+
+    fn set_held(&self, method: &str, worker: &str) {
+        let path = format!("/testing/held/{worker}");
+        let answer = Client::at_socket(&self.socket).ask(method, &path, &[], &[]);
+        assert_eq!(answer.status, 204, "the device has no worker {worker}");
+    }
+
+    fn process_id(&self) -> u32 {
+        match &self.process {
+            Some(Process::Real(child, _)) => child.id(),
+            _ => panic!("only a system test has real processes"),
+        }
     }
 
     /// Sends it a signal, `STOP` or `CONT` say.
     pub fn signal(&self, name: &str) {
-        let id = self.child.id().to_string();
+        let id = self.process_id().to_string();
         let sent = Command::new("kill")
             .args([&format!("-{name}"), &id])
             .status()
@@ -490,19 +547,26 @@ impl Node {
         assert!(sent.success());
     }
 
-    /// Ends it as a power failure does.
-    pub fn kill(mut self) {
-        self.child.kill().expect("a living node");
-        wait(&mut self.child);
-    }
+    /// Ends it as a power failure does. In a story, it ends between two steps of its tasks, and so never in the middle
+    /// of writing a file.
+    pub fn kill(self) {}
 }
 
 impl Drop for Node {
     fn drop(&mut self) {
-        // It may have ended already.
-        let _ = self.child.kill();
-        let _ = self.child.wait();
+        if let Some(Process::Real(child, _)) = &mut self.process {
+            // It may have ended already.
+            let _ = child.kill();
+            let _ = child.wait();
+        }
     }
+}
+
+fn exit_status(code: i32) -> ExitStatus {
+    #[cfg(unix)]
+    return std::os::unix::process::ExitStatusExt::from_raw(code << 8);
+    #[cfg(windows)]
+    return std::os::windows::process::ExitStatusExt::from_raw(code.cast_unsigned());
 }
 
 /// The word of `line` that begins with `name`, without that.
@@ -523,8 +587,23 @@ pub fn wait(child: &mut Child) -> ExitStatus {
 ///
 /// # Panics
 /// Nothing came.
+#[track_caller]
 pub fn eventually<T>(what: &str, look: impl FnMut() -> Option<T>) -> T {
     crate::poll(TIMEOUT, look).unwrap_or_else(|| panic!("waited in vain: {what}"))
+}
+
+/// What `look` sees when the devices have finished, for code that stories share with tests of released programs and of
+/// Wine. Those cannot say when they have finished, so they are asked again and again.
+///
+/// # Panics
+/// It sees nothing.
+#[track_caller]
+pub(crate) fn once_settled<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
+    if !house::is_story() {
+        return eventually(what, look);
+    }
+    house::settle();
+    look().unwrap_or_else(|| panic!("the devices have finished, and it is not true that {what}"))
 }
 
 /// Flips a bit in the middle of a file, whatever its permissions.
@@ -550,15 +629,31 @@ pub fn kinfolio() -> Command {
 /// own files.
 #[must_use]
 pub fn state() -> PathBuf {
+    if house::is_story() {
+        return simulation::with(|simulation| simulation.state_folder());
+    }
     std::env::temp_dir().join("kinfolio-tests-state")
 }
 
 /// Runs a command to its end.
 pub fn ran(command: &mut Command) -> Ran {
+    if command.get_program() == IN_PROCESS {
+        return Running::start(command, b"").wait();
+    }
     let output = command.output().expect("the command starts");
     Ran {
         code: output.status.code(),
         stdout: String::from_utf8_lossy(&output.stdout).into_owned(),
         stderr: String::from_utf8_lossy(&output.stderr).into_owned(),
     }
+}
+
+/// The same with this on its standard input.
+pub fn ran_with_input(command: &mut Command, input: &[u8]) -> Ran {
+    if command.get_program() == IN_PROCESS {
+        return Running::start(command, input).wait();
+    }
+    let file = tempfile::NamedTempFile::new().expect("a temporary file");
+    fs::write(&file, input).expect("it can be written");
+    ran(command.stdin(file.reopen().expect("it can be read")))
 }

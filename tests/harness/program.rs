@@ -7,7 +7,10 @@ use std::process::{Command, Stdio};
 use std::sync::{Mutex, OnceLock};
 
 use crate::library::state;
-use crate::skip;
+use crate::{house, skip};
+
+/// The name of the program in a story. There is no such file, so a story cannot start a real one by mistake.
+pub(crate) const IN_PROCESS: &str = "/kinfolio runs in the process of this test";
 
 /// A `kinfolio` program.
 #[derive(Clone, Debug)]
@@ -32,9 +35,13 @@ impl Program {
         self.0.extension().is_some_and(|ending| ending == "exe")
     }
 
-    /// As built from this source: `KINFOLIO_BIN`, or beside this test; built now if it is missing.
+    /// As built from this source: `KINFOLIO_BIN`, or beside this test; built now if it is missing. In a story
+    /// it runs in the process.
     #[must_use]
     pub fn built() -> Self {
+        if house::is_story() {
+            return Self::at(IN_PROCESS);
+        }
         static BUILT: OnceLock<PathBuf> = OnceLock::new();
         Self(BUILT.get_or_init(built).clone())
     }
@@ -46,6 +53,7 @@ impl Program {
     /// The program is there, and cannot be unpacked.
     #[must_use]
     pub fn released(commit: &str) -> Option<Self> {
+        assert!(!house::is_story(), "a released program needs a system test");
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent()?;
         let packed = root
             .parent()?

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use crate::http::Client;
-use crate::library::{Household, Node, eventually};
+use crate::library::{Household, Node, once_settled};
 use crate::program::Program;
 
 /// A household of three devices, all of which serve and vote.
@@ -34,7 +34,7 @@ impl Three {
             nodes,
         };
         for n in 0..3 {
-            eventually("everyone votes and sees everyone", || {
+            once_settled("everyone votes and sees everyone", || {
                 let members = three.ledger(n)["members"].as_array()?.clone();
                 let good = |one: &Value| one["role"] == "voter" && one["reachable"] == true;
                 (members.len() == 3 && members.iter().all(good)).then_some(())
@@ -80,7 +80,7 @@ impl Three {
     /// # Panics
     /// They do not come to agree.
     pub fn agree(&self) -> String {
-        eventually("one tip", || {
+        once_settled("one tip", || {
             let running = (0..3).filter(|&n| self.nodes[n].is_some());
             let tips: Vec<_> = running.map(|n| self.ledger(n)["tip"].clone()).collect();
             let same = tips.iter().all(|tip| *tip == tips[0]);
@@ -93,7 +93,7 @@ impl Three {
     /// # Panics
     /// They do not come to agree.
     pub fn settle(&self) {
-        eventually("nothing waits any more", || {
+        once_settled("nothing waits any more", || {
             let mut ledgers = (0..3).map(|n| self.ledger(n));
             ledgers
                 .all(|one| one["pending"] == 0 && one["quorum"] == true)

@@ -1,4 +1,4 @@
-//! Other people's programs that `scripts/install test` puts into the cache, and how a test runs them.
+//! Other people's programs that `scripts/install test-system` puts into the cache, and how a test runs them.
 
 use std::collections::VecDeque;
 use std::env;
@@ -48,7 +48,7 @@ pub fn installed(path: &str) -> PathBuf {
     let tool = cache.join(path);
     assert!(
         tool.exists(),
-        "{} is missing: run scripts/install test",
+        "{} is missing: run scripts/install test-system",
         tool.display()
     );
     tool

@@ -1,4 +1,4 @@
-//! The real models and public pictures that `scripts/install test` puts into the cache.
+//! The real models and public pictures that `scripts/install test-system` puts into the cache.
 
 use std::fs;
 use std::os::unix::fs::symlink;

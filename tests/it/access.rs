@@ -9,6 +9,7 @@ use std::io::Write;
 use std::process::Stdio;
 use std::time::{Duration, Instant};
 
+use harness::house;
 use harness::http::{Answer, Client};
 use harness::library::{Household, Node, eventually};
 use serde_json::{Value, json};
@@ -98,9 +99,8 @@ fn tokens_and_the_password_belong_to_the_household() {
         (added.code == Some(0)).then(|| added.stdout.trim().to_owned())
     });
     assert_eq!(token.len(), "kf_".len() + 64);
-    eventually("the other accepts it", || {
-        (status(&other, &token) == 200).then_some(())
-    });
+    house::settle();
+    assert_eq!(status(&other, &token), 200, "the other accepts it");
     let listed = &second.json(["tokens"])["tokens"][0];
     assert_eq!(
         (&listed["name"], &listed["scope"]),

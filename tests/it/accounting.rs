@@ -5,8 +5,9 @@ use std::os::unix::fs::symlink;
 use std::path::Path;
 use std::process::Command;
 
+use harness::house::{self, seconds};
 use harness::http::Client;
-use harness::library::{Household, eventually, flip, ran};
+use harness::library::{Household, flip, ran};
 use harness::pictures::{put, small};
 use harness::prng::Prng;
 use serde_json::{Value, json};
@@ -51,9 +52,8 @@ fn a_check_ends_with_0_only_while_every_picture_has_two_copies() {
 
     let laptop = home.joined("Laptop");
     let other = laptop.serve();
-    eventually("it is safe", || {
-        (home.json(["search", "is:safe"])["total"] == 1).then_some(())
-    });
+    house::settle();
+    assert_eq!(home.json(["search", "is:safe"])["total"], 1, "it is safe");
     let packed = || {
         ran(Command::new("tar")
             .args(["czf", "card.tgz", "card"])
@@ -194,10 +194,10 @@ fn a_watched_folder_follows_links_and_lists_the_rest() {
         symlink(to, folder.join(name)).unwrap();
     }
     ran(home.command(["import", "--watch"]).arg(folder)).succeeded();
-    let status = eventually("the linked photo", || {
-        Some(home.json(["import", "--watch"])["folders"][0].take())
-            .filter(|status| status["added"] == 1)
-    });
+    house::advance(seconds(5));
+    let status = Some(home.json(["import", "--watch"])["folders"][0].take())
+        .filter(|status| status["added"] == 1)
+        .expect("the linked photo");
     assert_eq!(
         names(&status["left_out"]),
         ["a.pdf", "b.photoslibrary", "loop", "own"]

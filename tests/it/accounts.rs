@@ -54,7 +54,7 @@ fn expect_unreadable(home: &Household) {
 }
 
 #[test]
-fn a_library_created_in_an_existing_folder_is_private() {
+fn system_a_library_created_in_an_existing_folder_is_private() {
     let first = with_open_folder();
     first.run(["init", "--name", "Test"]).succeeded();
     let photos = first.sample("photos", 1);
@@ -86,7 +86,7 @@ fn a_library_created_in_an_existing_folder_is_private() {
 }
 
 #[test]
-fn a_library_readable_by_other_accounts_is_made_private_at_its_next_start() {
+fn system_a_library_readable_by_other_accounts_is_made_private_at_its_next_start() {
     let home = Household::found();
     set_mode(home.root().parent().unwrap(), 0o755);
     set_mode(home.root(), 0o755);
@@ -95,7 +95,7 @@ fn a_library_readable_by_other_accounts_is_made_private_at_its_next_start() {
 }
 
 #[test]
-fn no_library_is_created_in_a_folder_that_cannot_be_made_private() {
+fn system_no_library_is_created_in_a_folder_that_cannot_be_made_private() {
     let home = with_open_folder();
     set_mode(home.root(), 0o777);
     // Where another account can run it.
@@ -114,7 +114,7 @@ fn no_library_is_created_in_a_folder_that_cannot_be_made_private() {
 }
 
 #[test]
-fn the_library_of_another_account_is_not_reported_as_missing() {
+fn system_the_library_of_another_account_is_not_reported_as_missing() {
     let home = Household::found();
     set_mode(home.root().parent().unwrap(), 0o755);
     let program = home.folder("kinfolio");

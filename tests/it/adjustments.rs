@@ -2,8 +2,9 @@
 
 use std::fs;
 
+use harness::house;
 use harness::http::{Answer, Client};
-use harness::library::{Household, eventually};
+use harness::library::Household;
 use image::imageops::{self, FilterType};
 use image::{DynamicImage, Rgb, RgbImage};
 use serde_json::{Value, json};
@@ -67,11 +68,15 @@ fn an_edit_looks_the_same_in_preview_viewer_and_export_on_all_devices_until_it_i
             200
         );
         let adjusted = clients[0].get(&at("")).json()["adjustments"].clone();
-        eventually("the other device has it", || {
-            let there = clients[1].get(&at(""));
-            let has_original = clients[1].get(&at("/original")).status == 200;
-            (has_original && there.json()["adjustments"] == adjusted).then_some(())
-        });
+        house::settle();
+        let there = clients[1].get(&at(""));
+        let has_original = clients[1].get(&at("/original")).status == 200;
+        assert!(has_original, "the other device has it");
+        assert_eq!(
+            there.json()["adjustments"],
+            adjusted,
+            "the other device has it"
+        );
     };
     let tone = clients[0].get(&at("/improvement")).is(200).json();
     let turned =

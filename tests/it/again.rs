@@ -5,7 +5,8 @@ use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use harness::library::{Household, Node, eventually, flip};
+use harness::house;
+use harness::library::{Household, Node, flip};
 use harness::prng::Prng;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
@@ -59,10 +60,10 @@ fn reimporting_a_card_repairs_damaged_originals() {
 /// Asks until there is one: its original may just be looked at.
 fn preview(node: &Node, id: &str) -> Vec<u8> {
     let path = format!("/api/v1/photos/{id}/thumbnail?size=256");
-    eventually("there is a preview", || {
-        let answer = node.client().get(&path);
-        (answer.status == 200).then_some(answer.body)
-    })
+    house::settle();
+    let answer = node.client().get(&path);
+    assert_eq!(answer.status, 200, "there is a preview");
+    answer.body
 }
 
 #[test]
@@ -112,10 +113,10 @@ fn import_by_api(home: &Household, paths: &[PathBuf]) -> Value {
         "/api/v1/imports/{}",
         begun.is(202).json()["id"].as_str().unwrap()
     );
-    eventually("the import is over", || {
-        let job = client.get(&path).is(200).json();
-        (job["state"] == "done").then_some(job)
-    })
+    house::settle();
+    let job = client.get(&path).is(200).json();
+    assert_eq!(job["state"], "done", "the import is over");
+    job
 }
 
 #[test]

@@ -1,7 +1,8 @@
 //! The order, cover, folder and search of albums.
 
+use harness::house;
 use harness::http::Client;
-use harness::library::{Household, eventually};
+use harness::library::Household;
 use serde_json::{Value, json};
 
 use crate::adjustments::{change, upload};
@@ -72,15 +73,22 @@ fn orders_and_settings_reach_other_devices_and_follow_a_rename_and_its_undo() {
     set(&here, "Trip", &json!({ "cover": b, "folder": "Holidays" }));
 
     let expect_there = |name: &str| {
-        eventually("the other device has the album", || {
-            let albums = there.get("/api/v1/albums").json();
-            let album = &albums["albums"][0];
-            let is_set = album["name"] == name
-                && album["folder"] == "Holidays"
-                && album["cover"]["id"] == b.as_str();
-            (is_set && albums["albums"][1].is_null() && letters(&there, name) == "cbad")
-                .then_some(())
-        });
+        house::settle();
+        let albums = there.get("/api/v1/albums").json();
+        let album = &albums["albums"][0];
+        let is_set = album["name"] == name
+            && album["folder"] == "Holidays"
+            && album["cover"]["id"] == b.as_str();
+        assert!(is_set, "the other device has the album");
+        assert!(
+            albums["albums"][1].is_null(),
+            "the other device has the album"
+        );
+        assert_eq!(
+            letters(&there, name),
+            "cbad",
+            "the other device has the album"
+        );
     };
     expect_there("Trip");
     assert_eq!(

@@ -6,6 +6,7 @@ use std::process::Command;
 
 use harness::emulator::{Cloud, Emulator};
 use harness::gateway::{Gateway, refuse_conditions};
+use harness::house;
 use harness::http::Answer;
 use harness::library::{Household, Node, eventually, ran};
 use serde_json::{Value, json};
@@ -28,11 +29,11 @@ fn backs_up(node: &Node, count: u8) {
             .ask("POST", "/api/v1/files?name=a.txt", &[], &[b'a', count])
             .is(201),
     );
-    eventually("the backup has all", || {
-        let told = status(node);
-        (told["originals"] == count && told["blocks_behind"] == 0 && told["trouble"].is_null())
-            .then_some(())
-    });
+    house::settle();
+    let told = status(node);
+    assert_eq!(told["originals"], count, "the backup has all");
+    assert_eq!(told["blocks_behind"], 0, "the backup has all");
+    assert!(told["trouble"].is_null(), "the backup has all");
 }
 
 #[test]
@@ -131,7 +132,7 @@ fn a_connected_disk_is_offered_and_gets_a_folder() {
 }
 
 #[test]
-fn credentials_work_at_once_and_stay_on_their_device() {
+fn system_credentials_work_at_once_and_stay_on_their_device() {
     for cloud in [Cloud::S3, Cloud::Azure] {
         let emulator = Emulator::start(cloud);
         let [(first, one), (second, two)] = Household::two();
@@ -170,7 +171,7 @@ fn credentials_work_at_once_and_stay_on_their_device() {
 }
 
 #[test]
-fn wrong_credentials_replace_nothing_and_a_damaged_file_is_replaced() {
+fn system_wrong_credentials_replace_nothing_and_a_damaged_file_is_replaced() {
     let emulator = Emulator::start(Cloud::Azure);
     let home = Household::found();
     let (node, url) = (home.serve(), emulator.url("home"));
@@ -202,7 +203,7 @@ fn wrong_credentials_replace_nothing_and_a_damaged_file_is_replaced() {
 }
 
 #[test]
-fn a_store_without_conditions_passes_without_a_vote_and_replaces_an_open_connection() {
+fn system_a_store_without_conditions_passes_without_a_vote_and_replaces_an_open_connection() {
     let emulator = Emulator::start(Cloud::S3);
     let gateway = Gateway::start(Some(&emulator), refuse_conditions);
     let home = Household::found();

@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 const MEMORY_KB_MAX: u64 = 1_000_000;
 
 #[test]
-fn bad_files_do_not_stop_the_import_of_a_folder() {
+fn system_bad_files_do_not_stop_the_import_of_a_folder() {
     let home = Household::found();
     let samples = home.sample("samples", 2);
     let jpeg = fs::read(files(&samples).pop().unwrap()).unwrap();

@@ -4,6 +4,7 @@
 use std::fs;
 
 use harness::emulator::{Cloud, Emulator};
+use harness::house;
 use harness::http::Client;
 use harness::library::{Household, Node, eventually};
 use serde_json::{Value, json};
@@ -41,17 +42,18 @@ fn verified_at(client: &Client, id: &str) -> Option<String> {
 }
 
 fn all_recorded(client: &Client, ids: &[String]) {
-    eventually("the bucket holds all", || {
-        let all = ids.iter().all(|id| verified_at(client, id).is_some());
-        all.then_some(())
-    });
+    house::settle();
+    let all = ids.iter().all(|id| verified_at(client, id).is_some());
+    assert!(all, "the bucket holds all");
 }
 
 /// Waits until the bucket is in trouble; in which.
 fn trouble(client: &Client) -> String {
-    eventually("the trouble is told", || {
-        bucket(client)["trouble"].as_str().map(str::to_owned)
-    })
+    house::settle();
+    bucket(client)["trouble"]
+        .as_str()
+        .map(str::to_owned)
+        .expect("the trouble is told")
 }
 
 fn log(home: &Household) -> String {
@@ -61,7 +63,7 @@ fn log(home: &Household) -> String {
 }
 
 #[test]
-fn an_original_goes_to_the_bucket_once_and_comes_back_byte_for_byte() {
+fn system_an_original_goes_to_the_bucket_once_and_comes_back_byte_for_byte() {
     for cloud in harness::combined(CLOUDS, true) {
         let emulator = Emulator::start(cloud);
         let home = Household::found();
@@ -134,7 +136,7 @@ fn an_original_goes_to_the_bucket_once_and_comes_back_byte_for_byte() {
 }
 
 #[test]
-fn claims_are_listed_while_they_are_held() {
+fn system_claims_are_listed_while_they_are_held() {
     let emulator = Emulator::start(Cloud::S3);
     let home = Household::found();
     let ids = import(&home, 80);
@@ -166,7 +168,7 @@ fn claims_are_listed_while_they_are_held() {
 
 /// What every start of a node that was killed has to bring about.
 #[test]
-fn a_node_killed_during_an_upload_resumes_and_loses_nothing() {
+fn system_a_node_killed_during_an_upload_resumes_and_loses_nothing() {
     const PHOTOS: u32 = 60;
     for cloud in harness::combined(CLOUDS, false) {
         let emulator = Emulator::start(cloud);
@@ -211,7 +213,7 @@ fn a_node_killed_during_an_upload_resumes_and_loses_nothing() {
 }
 
 #[test]
-fn two_devices_store_each_original_once_between_them() {
+fn system_two_devices_store_each_original_once_between_them() {
     const PHOTOS: u32 = 100;
     let emulator = Emulator::start(Cloud::S3);
     let first = Household::found();
@@ -249,7 +251,7 @@ fn two_devices_store_each_original_once_between_them() {
 }
 
 #[test]
-fn an_unreachable_bucket_is_reported_and_everything_else_keeps_working() {
+fn system_an_unreachable_bucket_is_reported_and_everything_else_keeps_working() {
     let emulator = Emulator::start(Cloud::S3);
     let variables = with_bucket(&emulator);
     let url = emulator.url("home");
@@ -281,7 +283,7 @@ fn an_unreachable_bucket_is_reported_and_everything_else_keeps_working() {
 }
 
 #[test]
-fn wrong_credentials_and_buckets_are_reported_without_leaking_secrets() {
+fn system_wrong_credentials_and_buckets_are_reported_without_leaking_secrets() {
     let emulator = Emulator::start(Cloud::Azure);
     let url = emulator.url("home");
     let other = url.replace("photos", "fotos");
@@ -336,12 +338,10 @@ fn a_folder_that_is_mounted_later_is_used_from_then_on() {
     assert!(trouble(&client).contains("is not mounted"));
     fs::create_dir(&folder).unwrap();
     all_recorded(&client, &ids);
-    eventually("all is well", || {
-        bucket(&client)["trouble"].is_null().then_some(())
-    });
-    eventually("the log says so", || {
-        log(&home).contains("works again").then_some(())
-    });
+    house::settle();
+    assert!(bucket(&client)["trouble"].is_null(), "all is well");
+    house::settle();
+    assert!(log(&home).contains("works again"), "the log says so");
     stored_as_it_was(&home, &node, &folder.join("originals"), &ids);
 }
 
@@ -370,7 +370,7 @@ fn stored_as_it_was(home: &Household, node: &Node, originals: &std::path::Path, 
 }
 
 #[test]
-fn uploads_to_a_cloud_follow_the_limit_and_the_pause() {
+fn system_uploads_to_a_cloud_follow_the_limit_and_the_pause() {
     let emulator = Emulator::start(harness::emulator::Cloud::S3);
     let home = Household::found();
     home.run(["transfers", "--upload-limit", "0.1"]).succeeded();

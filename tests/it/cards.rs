@@ -2,8 +2,9 @@
 
 use std::fs;
 
+use harness::house;
 use harness::http::Client;
-use harness::library::{Household, eventually};
+use harness::library::Household;
 use serde_json::{Value, json};
 
 /// What this node knows of the device of that name.
@@ -26,10 +27,10 @@ fn originals_held_by_only_one_device_are_counted() {
     };
     let sole = |count: u64| {
         for client in [node.client(), other.client()] {
-            eventually("counted", || {
-                let here = member(&client, "Here");
-                (here["originals"] == 3 && here["sole_originals"] == count).then_some(())
-            });
+            house::settle();
+            let here = member(&client, "Here");
+            assert_eq!(here["originals"], 3, "counted");
+            assert_eq!(here["sole_originals"], count, "counted");
         }
     };
     keep("on-demand");
@@ -52,11 +53,16 @@ fn pending_edits_held_originals_and_free_space_are_reported_to_all_devices() {
     first.json(["import".as_ref(), folder.as_os_str()]);
     for client in [one.client(), two.client(), three.client()] {
         for name in ["Here", "Laptop", "Attic"] {
-            eventually("all hold all, and say how much room they have", || {
+            house::settle();
+            {
                 let member = member(&client, name);
                 let told = member["originals"] == 3 && member["pending"] == 0;
-                (told && member["free_bytes"].as_u64()? > 0).then_some(())
-            });
+                assert!(told, "all hold all, and say how much room they have");
+                assert!(
+                    member["free_bytes"].as_u64().unwrap() > 0,
+                    "all hold all, and say how much room they have"
+                );
+            }
         }
     }
     let said = first.run(["status"]).succeeded().stdout;
@@ -70,26 +76,28 @@ fn pending_edits_held_originals_and_free_space_are_reported_to_all_devices() {
     let changed = one.client().send("PATCH", &path, &change).is(200).json();
     assert_eq!(changed["state"], "committed");
     three.kill();
-    eventually("it is missed", || {
-        let ledger = one.client().get("/api/v1/ledger").json();
-        (ledger["quorum"] == false).then_some(())
-    });
+    house::settle();
+    let ledger = one.client().get("/api/v1/ledger").json();
+    assert_eq!(ledger["quorum"], false, "it is missed");
     first
         .run(["edit", "-is:trashed", "--add-tag", "waits"])
         .succeeded();
-    let waiting = eventually("the observer hears of it", || {
-        member(&two.client(), "Here")["pending"]
-            .as_u64()
-            .filter(|waiting| *waiting > 0)
-    });
+    house::settle();
+    let waiting = member(&two.client(), "Here")["pending"]
+        .as_u64()
+        .filter(|waiting| *waiting > 0)
+        .expect("the observer hears of it");
     assert_eq!(
         one.client().get("/api/v1/ledger").json()["pending"],
         waiting
     );
     let _back = third.serve();
-    eventually("nothing waits any more", || {
-        (member(&two.client(), "Here")["pending"] == 0).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        member(&two.client(), "Here")["pending"],
+        0,
+        "nothing waits any more"
+    );
 }
 
 #[test]
@@ -102,10 +110,10 @@ fn originals_in_the_bucket_are_counted() {
     home.json(["import".as_ref(), photos.as_os_str()]);
     let bucket = format!("file://{}", folder.display());
     home.json(["household", "--bucket", &bucket]);
-    eventually("all are stored, and counted", || {
-        let told = node.client().get("/api/v1/tasks").json()["bucket"].clone();
-        (told["originals"] == 4 && told["blocks_behind"] == 0).then_some(())
-    });
+    house::settle();
+    let told = node.client().get("/api/v1/tasks").json()["bucket"].clone();
+    assert_eq!(told["originals"], 4, "all are stored, and counted");
+    assert_eq!(told["blocks_behind"], 0, "all are stored, and counted");
 }
 
 #[test]

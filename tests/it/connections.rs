@@ -52,7 +52,7 @@ impl Drop for Idle {
 }
 
 #[test]
-fn a_thousand_idle_connections_do_not_block_other_clients() {
+fn system_a_thousand_idle_connections_do_not_block_other_clients() {
     let home = Household::found();
     let node = home.serve_with_open_files(OPEN_FILES);
     let mut idle = None;

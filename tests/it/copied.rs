@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use harness::house;
 use harness::http::Client;
 use harness::library::{Household, Node, eventually, ran};
 use harness::three::Three;
@@ -47,14 +48,13 @@ fn log_of(home: &Household) -> String {
 
 /// Waits until all devices that run agree, vote, and have nothing pending.
 fn well(three: &Three) {
-    eventually("all is well", || {
-        let all = (0..3).filter(|&n| three.nodes[n].is_some());
-        let all: Vec<_> = all.map(|n| three.ledger(n)).collect();
-        let good = |one: &Value| {
-            one["standing"] == "good" && one["pending"] == 0 && one["tip"] == all[0]["tip"]
-        };
-        all.iter().all(good).then_some(())
-    });
+    house::settle();
+    let all = (0..3).filter(|&n| three.nodes[n].is_some());
+    let all: Vec<_> = all.map(|n| three.ledger(n)).collect();
+    let good = |one: &Value| {
+        one["standing"] == "good" && one["pending"] == 0 && one["tip"] == all[0]["tip"]
+    };
+    assert!(all.iter().all(good), "all is well");
 }
 
 #[test]
@@ -82,11 +82,16 @@ fn a_rolled_back_folder_is_detected_without_any_peer_online() {
     assert!(log_of(&three.homes[2]).contains("restored from a backup"));
     // One of the two others is not enough: what it saw may not be all. Nothing is decided.
     three.start(0);
-    eventually("they see each other", || {
-        let members = three.ledger(2)["members"].clone();
-        let seen = |one: &&Value| one["name"] == "Here" && one["reachable"] == true;
-        members.as_array()?.iter().find(seen).map(|_| ())
-    });
+    house::settle();
+    let members = three.ledger(2)["members"].clone();
+    let seen = |one: &&Value| one["name"] == "Here" && one["reachable"] == true;
+    members
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(seen)
+        .map(|_| ())
+        .expect("they see each other");
     let height = ledger(three.node(0))["height"].clone();
     assert_eq!(write(three.node(0), "two-of-three")["state"], "pending");
     assert_eq!(ledger(three.node(0))["height"], height);
@@ -94,23 +99,25 @@ fn a_rolled_back_folder_is_detected_without_any_peer_online() {
     // With both it goes on, has everything, and votes again.
     three.start(1);
     well(&three);
-    eventually("it finds all", || {
-        (three.found_by(2, "after") == 5).then_some(())
-    });
+    house::settle();
+    assert_eq!(three.found_by(2, "after"), 5, "it finds all");
     three.kill(1);
     let voted = write(three.node(0), "with-its-vote");
     three.client(0).wait_for_commit(&voted);
     three.start(1);
     well(&three);
     for home in &three.homes {
-        eventually("nothing is wrong, and every original has come", || {
-            (home.run(["verify"]).code == Some(0)).then_some(())
-        });
+        house::settle();
+        assert_eq!(
+            home.run(["verify"]).code,
+            Some(0),
+            "nothing is wrong, and every original has come"
+        );
     }
 }
 
 #[test]
-fn a_rolled_back_folder_catches_up_with_the_other_devices() {
+fn system_a_rolled_back_folder_catches_up_with_the_other_devices() {
     let mut three = Three::found();
     well(&three);
     three.nodes[1].take().unwrap().terminate();
@@ -175,11 +182,12 @@ fn a_device_and_its_copy_cannot_both_continue() {
     well(&three);
     let copied = twin.serve();
     assert_ne!(ledger(&copied)["standing"], "good", "it is no restart");
-    let superseded = eventually("one of the two is told", || {
-        let both = [&copied, three.node(2)];
-        both.into_iter()
-            .position(|node| ledger(node)["standing"] == "superseded")
-    });
+    house::settle();
+    let both = [&copied, three.node(2)];
+    let superseded = both
+        .into_iter()
+        .position(|node| ledger(node)["standing"] == "superseded")
+        .expect("one of the two is told");
     let (out, home) = match superseded {
         0 => (&copied, &twin),
         _ => (three.node(2), &three.homes[2]),
@@ -196,9 +204,8 @@ fn a_device_and_its_copy_cannot_both_continue() {
     three.kill(2);
     three.start(2);
     well(&three);
-    eventually("it finds what was done", || {
-        (three.found_by(2, "rating:2") == 1).then_some(())
-    });
+    house::settle();
+    assert_eq!(three.found_by(2, "rating:2"), 1, "it finds what was done");
 }
 
 /// The folder is copied while its device runs, and the copy is started beside it. A device that shows the
@@ -209,38 +216,50 @@ fn a_running_device_is_warned_when_its_copy_starts() {
     let here = home.serve();
     let other = home.joined("Attic");
     let attic = other.serve();
-    eventually("both vote", || {
-        let members = ledger(&here)["members"].clone();
-        let voters = members.as_array().unwrap().iter();
-        (voters.filter(|one| one["role"] == "voter").count() == 2).then_some(())
-    });
+    house::settle();
+    let members = ledger(&here)["members"].clone();
+    let voters = members.as_array().unwrap().iter();
+    assert_eq!(
+        voters.filter(|one| one["role"] == "voter").count(),
+        2,
+        "both vote"
+    );
     write(&attic, "before");
     let twin = Household::nowhere();
     copy(other.root(), twin.root());
     let copied = twin.serve();
-    eventually("the first one is told, and counts on nobody", || {
+    house::settle();
+    {
         let told = ledger(&attic);
-        (told["standing"] == "superseded" && told["quorum"] == false).then_some(())
-    });
+        assert_eq!(
+            told["standing"], "superseded",
+            "the first one is told, and counts on nobody"
+        );
+        assert_eq!(
+            told["quorum"], false,
+            "the first one is told, and counts on nobody"
+        );
+    }
     let told = other.run(["status"]).succeeded().stdout;
     assert!(told.contains("stop one of the two"), "{told}");
-    eventually("the copy goes on", || {
-        (ledger(&copied)["standing"] == "good").then_some(())
-    });
+    house::settle();
+    assert_eq!(ledger(&copied)["standing"], "good", "the copy goes on");
     let written = write(&here, "after");
     here.client().wait_for_commit(&written);
     // The other way round: the copy ends, and the first one goes on after its next start.
     copied.kill();
     attic.kill();
     let attic = other.serve();
-    eventually("it goes on", || {
-        (ledger(&attic)["standing"] == "good").then_some(())
-    });
+    house::settle();
+    assert_eq!(ledger(&attic)["standing"], "good", "it goes on");
     let written = write(&attic, "again");
     attic.client().wait_for_commit(&written);
-    eventually("it has what was done meanwhile", || {
-        (ledger(&attic)["tip"] == ledger(&here)["tip"]).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        ledger(&attic)["tip"],
+        ledger(&here)["tip"],
+        "it has what was done meanwhile"
+    );
 }
 
 /// A household of one device: nobody else knows what a folder may lack, or whether it is a copy.
@@ -278,22 +297,27 @@ fn a_lone_copied_or_rolled_back_folder_waits_for_confirmation() {
 
     // What was done since the backup comes from the bucket, and then a person says that it goes on.
     let last = ledger(&node)["height"].as_u64();
-    eventually("the bucket has it", || {
-        (ledger(&node)["bucket"]["blocks_behind"] == 0).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        ledger(&node)["bucket"]["blocks_behind"],
+        0,
+        "the bucket has it"
+    );
     assert!(node.terminate().success());
     put_back(&home, &backup);
     let node = home.serve_with(set);
     assert_eq!(ledger(&node)["standing"], "healing");
-    eventually("it has what it lacked", || {
-        (ledger(&node)["height"].as_u64() >= last).then_some(())
-    });
+    house::settle();
+    assert!(
+        ledger(&node)["height"].as_u64() >= last,
+        "it has what it lacked"
+    );
     assert_eq!(write(&node, "put-back")["state"], "pending");
     home.run(["devices", "recover"]).succeeded();
-    eventually("it goes on", || {
-        let told = ledger(&node);
-        (told["standing"] == "good" && told["pending"] == 0).then_some(())
-    });
+    house::settle();
+    let told = ledger(&node);
+    assert_eq!(told["standing"], "good", "it goes on");
+    assert_eq!(told["pending"], 0, "it goes on");
     assert_eq!(write(&node, "afterwards")["state"], "committed");
     assert!(node.terminate().success());
     // Somebody else who has no note of it may look, and it is started as ever afterwards.

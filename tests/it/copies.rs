@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use harness::house::{self, seconds};
 use harness::http::Client;
 use harness::library::{Household, Node, eventually, flip};
 
@@ -35,10 +36,12 @@ fn copies(client: &Client, id: &str) -> usize {
 fn all_have(nodes: &[&Node], originals: &BTreeMap<String, Vec<u8>>, count: usize) {
     for node in nodes {
         let client = node.client();
-        eventually("the copies are known of", || {
-            let mut ids = originals.keys();
-            ids.all(|id| copies(&client, id) == count).then_some(())
-        });
+        house::settle();
+        let mut ids = originals.keys();
+        assert!(
+            ids.all(|id| copies(&client, id) == count),
+            "the copies are known of"
+        );
     }
 }
 
@@ -70,9 +73,8 @@ fn a_silently_lost_peer_copy_is_repaired_before_the_local_copy_is_dropped() {
     fs::remove_file(second.blob(ids[0])).unwrap();
     flip(&second.blob(ids[1]));
     first.json(["household", "--placement", "Here=on-demand"]);
-    eventually("nothing is kept here", || {
-        (kept(&first, &originals) == 0).then_some(())
-    });
+    house::advance(seconds(5));
+    assert_eq!(kept(&first, &originals), 0, "nothing is kept here");
     assert!(whole(&second.root().join("blobs"), &originals));
     all_have(&[&one, &other], &originals, 1);
     let log = logs(&first);
@@ -96,9 +98,11 @@ fn a_silently_lost_bucket_copy_is_uploaded_again_before_the_local_copy_is_droppe
     let away = home.folder("away");
     fs::rename(&folder, &away).unwrap();
     home.json(["household", "--placement", "Here=on-demand"]);
-    eventually("it is said that they stay", || {
-        logs(&home).contains("originals stay here").then_some(())
-    });
+    house::settle();
+    assert!(
+        logs(&home).contains("originals stay here"),
+        "it is said that they stay"
+    );
     assert_eq!(kept(&home, &originals), 6);
     all_have(&[&node], &originals, 2);
 
@@ -107,9 +111,8 @@ fn a_silently_lost_bucket_copy_is_uploaded_again_before_the_local_copy_is_droppe
     fs::remove_file(below(&stored, ids[0])).unwrap();
     flip(&below(&stored, ids[1]));
     fs::rename(&away, &folder).unwrap();
-    eventually("nothing is kept here", || {
-        (kept(&home, &originals) == 0).then_some(())
-    });
+    house::settle();
+    assert_eq!(kept(&home, &originals), 0, "nothing is kept here");
     assert!(whole(&folder.join("originals"), &originals));
     all_have(&[&node], &originals, 1);
     for id in originals.keys() {
@@ -151,9 +154,8 @@ fn originals_lost_with_their_only_holder_are_reported_and_restored_by_reimport()
     let client = node.client();
     let lost = || client.get("/api/v1/ledger").is(200).json()["lost"].as_u64();
     let tell = |count| {
-        eventually("how many are lost is told", || {
-            (lost() == Some(count)).then_some(())
-        });
+        house::settle();
+        assert_eq!(lost(), Some(count), "how many are lost is told");
     };
     all_have(&[&node], &originals, 1);
     tell(0);

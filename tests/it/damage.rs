@@ -5,6 +5,7 @@ use std::fs;
 use std::path::Path;
 use std::time::Instant;
 
+use harness::house;
 use harness::library::{Household, eventually};
 use harness::three::Three;
 use serde_json::Value;
@@ -29,9 +30,8 @@ fn everywhere(three: &Three, bytes: &[u8]) -> String {
     let stored = three.client(0).ask("POST", path, &[], bytes).json();
     let id = stored["id"].as_str().unwrap().to_owned();
     for home in &three.homes {
-        eventually("every device holds it", || {
-            home.blob(&id).is_file().then_some(())
-        });
+        house::settle();
+        assert!(home.blob(&id).is_file(), "every device holds it");
     }
     id
 }
@@ -79,7 +79,7 @@ fn a_damaged_original_is_detected_on_read_and_restored_from_peers() {
 }
 
 #[test]
-fn a_download_of_a_large_damaged_original_aborts_and_succeeds_on_retry() {
+fn system_a_download_of_a_large_damaged_original_aborts_and_succeeds_on_retry() {
     let three = Three::found();
     let bytes = Vec::from_iter(0..253_u8).repeat(158_000);
     let id = everywhere(&three, &bytes);
@@ -108,7 +108,8 @@ fn the_bucket_gets_a_good_copy_though_this_device_has_a_damaged_one() {
     let path = "/api/v1/files?name=a.bin";
     let stored = plain.client().ask("POST", path, &[], &bytes).json();
     let id = stored["id"].as_str().unwrap().to_owned();
-    eventually("both hold it", || second.blob(&id).is_file().then_some(()));
+    house::settle();
+    assert!(second.blob(&id).is_file(), "both hold it");
     plain.kill();
     spoil(&first.blob(&id), &flipped(&bytes));
     let bucket = first.folder("bucket");
@@ -124,7 +125,7 @@ fn the_bucket_gets_a_good_copy_though_this_device_has_a_damaged_one() {
 }
 
 #[test]
-fn a_hung_device_does_not_delay_an_original_that_another_device_has() {
+fn system_a_hung_device_does_not_delay_an_original_that_another_device_has() {
     let three = Three::found();
     let bytes: Vec<u8> = (0..200_000_u32).map(|n| (n % 239) as u8).collect();
     let id = everywhere(&three, &bytes);

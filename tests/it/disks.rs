@@ -6,6 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use harness::house::{self, seconds};
 use harness::http::Client;
 use harness::library::{Household, eventually, flip, ran};
 use serde_json::{Value, json};
@@ -89,23 +90,27 @@ fn told(client: &Client) -> Value {
 }
 
 fn trouble_with(client: &Client, words: &str) -> String {
-    eventually(words, || {
-        let trouble = told(client)["trouble"].as_str()?.to_owned();
-        trouble.contains(words).then_some(trouble)
-    })
+    house::settle();
+    let trouble = told(client)["trouble"].as_str().unwrap().to_owned();
+    assert!(trouble.contains(words), "{}", words);
+    trouble
 }
 
 /// Waits until the disk that is connected holds every original and every block.
 fn all_is_there(client: &Client) {
-    eventually("the disk holds all", || {
-        let told = told(client);
-        // What is told may be of the disk before. The released version tells of none.
-        let disks = told["disks"].as_array();
-        let here = disks.is_none_or(|disks| disks.iter().any(|disk| disk["here"] == true));
-        let all = here && told["waiting"] == 0 && told["blocks_behind"] == 0;
-        let height = client.get("/api/v1/ledger").json()["height"].as_u64();
-        (all && told["blocks"].as_u64() == height.map(|height| height + 1)).then_some(())
-    });
+    house::advance(seconds(5));
+    let told = told(client);
+    // What is told may be of the disk before. The released version tells of none.
+    let disks = told["disks"].as_array();
+    let here = disks.is_none_or(|disks| disks.iter().any(|disk| disk["here"] == true));
+    let all = here && told["waiting"] == 0 && told["blocks_behind"] == 0;
+    let height = client.get("/api/v1/ledger").json()["height"].as_u64();
+    assert!(all, "the disk holds all");
+    assert_eq!(
+        told["blocks"].as_u64(),
+        height.map(|height| height + 1),
+        "the disk holds all"
+    );
 }
 
 fn holds(folder: &Path, originals: &BTreeMap<String, Vec<u8>>) -> bool {
@@ -140,20 +145,23 @@ fn an_empty_mount_point_is_not_a_backup_and_causes_no_original_to_be_dropped() {
         let said = trouble_with(&client, "is empty");
         assert!(said.contains("--add-disk"), "what to do: {said}");
         assert_eq!(told(&client)["refused"], "empty");
-        client.wait_for_worker("KeptOriginals");
+        house::settle();
         assert_eq!(kept(home, &originals), originals.len());
         // Neither does another start take it for the old one.
         assert!(node.terminate().success());
         let node = home.serve();
         let client = node.client();
         trouble_with(&client, "is empty");
-        client.wait_for_worker("KeptOriginals");
+        house::settle();
         assert_eq!(kept(home, &originals), originals.len());
 
         backup.plug_in("drawer");
-        eventually("all are stored, and none is kept here", || {
-            (kept(home, &originals) == 0).then_some(())
-        });
+        house::advance(seconds(15));
+        assert_eq!(
+            kept(home, &originals),
+            0,
+            "all are stored, and none is kept here"
+        );
         assert!(encrypted || holds(&backup.mount, &originals));
         for (id, bytes) in &originals {
             let url = format!("/api/v1/photos/{id}/original");
@@ -184,9 +192,11 @@ fn an_empty_mount_point_does_not_replace_a_disk_that_was_unplugged_before_the_fi
 #[test]
 fn the_other_pc_does_not_take_its_empty_mount_point_for_a_disk_that_was_just_chosen() {
     let [(home, first), (laptop, second)] = Household::two();
-    eventually("both know each other's version", || {
-        (home.json(["status"])["feature_level"].as_u64() > Some(2)).then_some(())
-    });
+    house::settle();
+    assert!(
+        home.json(["status"])["feature_level"].as_u64() > Some(2),
+        "both know each other's version"
+    );
     assert!(first.terminate().success() && second.terminate().success());
     let mount = home.folder("backup");
     fs::create_dir(&mount).unwrap();
@@ -228,14 +238,18 @@ fn each_of_two_alternating_disks_restores_the_household() {
         // The other one is as old as its last visit, and says so.
         backup.unplug("second");
         backup.plug_in("first");
-        let disks = eventually("the first disk is known again", || {
+        house::advance(seconds(5));
+        let disks = {
             let told = told(&client);
-            let disks = told["disks"].as_array()?.clone();
+            let disks = told["disks"].as_array().unwrap().clone();
+            assert!(
+                disks
+                    .iter()
+                    .any(|disk| disk["disk"] == "first" && disk["here"] == true),
+                "the first disk is known again"
+            );
             disks
-                .iter()
-                .any(|disk| disk["disk"] == "first" && disk["here"] == true)
-                .then_some(disks)
-        });
+        };
         assert_eq!(disks.len(), 2, "{disks:?}");
         all_is_there(&client);
         assert!(
@@ -297,7 +311,8 @@ fn an_older_disk_reports_its_age_and_the_originals_that_only_the_other_disk_hold
     backup.unplug("first");
     backup.plug_in("second");
     let node = new.serve();
-    eventually("all have come", || (kept(&new, &only) == 2).then_some(()));
+    house::settle();
+    assert_eq!(kept(&new, &only), 2, "all have come");
     assert!(node.terminate().success());
 }
 
@@ -325,9 +340,9 @@ fn a_backup_replaced_by_a_year_old_copy_is_detected_and_completed() {
         let client = node.client();
         let said = trouble_with(&client, "older copy");
         assert!(said.contains("stored again"), "{said}");
-        eventually("it holds everything again", || {
-            (holds(&backup.mount, &old) && holds(&backup.mount, &new)).then_some(())
-        });
+        house::settle();
+        assert!(holds(&backup.mount, &old), "it holds everything again");
+        assert!(holds(&backup.mount, &new), "it holds everything again");
         all_is_there(&client);
         let tip = client.get("/api/v1/ledger").json()["tip"].clone();
         assert!(node.terminate().success());
@@ -352,15 +367,15 @@ fn an_import_on_a_restored_device_waits_for_the_backup() {
     let node = new.serve();
     let client = node.client();
     let job = || client.get("/api/v1/imports").json()["imports"][0].clone();
-    eventually("it waits", || {
-        (job()["waiting_for"] != json!([])).then_some(())
-    });
+    house::settle();
+    assert!(job()["waiting_for"] != json!([]), "it waits");
     let status = new.run(["status"]).succeeded().stdout;
     assert!(status.contains("import     waits for "), "{status}");
     backup.plug_in("drawer");
-    let done = eventually("it is done", || {
-        Some(job()).filter(|job| job["state"] == "done")
-    });
+    house::settle();
+    let done = Some(job())
+        .filter(|job| job["state"] == "done")
+        .expect("it is done");
     let told = [&done["found"], &done["added"], &done["duplicate"]];
     assert_eq!(told, [5, 2, 3], "{done}");
     assert_eq!(new.json(["verify", "--deep"])["ok"], true);
@@ -390,9 +405,8 @@ fn one_missing_original_triggers_a_check_of_the_whole_backup() {
     fs::rename(&blob, &aside).unwrap();
     client.get(&format!("/api/v1/photos/{}/original", ids[0]));
     fs::rename(&aside, &blob).unwrap();
-    eventually("all are there again", || {
-        holds(&backup.mount, &originals).then_some(())
-    });
+    house::settle();
+    assert!(holds(&backup.mount, &originals), "all are there again");
 }
 
 /// As the released version left them.
@@ -415,10 +429,10 @@ fn backups_without_a_marker_are_adopted_based_on_their_contents() {
         .join(lost);
     fs::remove_file(&file).unwrap();
     let node = home.serve();
-    eventually("it has a mark again", || mark.exists().then_some(()));
-    eventually("it was checked", || {
-        holds(&backup.mount, &originals).then_some(())
-    });
+    house::settle();
+    assert!(mark.exists(), "it has a mark again");
+    house::settle();
+    assert!(holds(&backup.mount, &originals), "it was checked");
     all_is_there(&node.client());
     assert!(node.terminate().success());
 
@@ -454,16 +468,15 @@ fn a_damaged_marker_is_reported_and_the_disk_can_be_added_again() {
     all_is_there(&node.client());
     flip(&backup.mount.join("kinfolio-backup"));
     fs::write(backup.mount.join("kinfolio-backup"), "{").unwrap();
-    eventually("it is in use again", || {
-        let text = fs::read_to_string(backup.mount.join("kinfolio-backup")).unwrap();
-        (text.len() > 10).then_some(())
-    });
+    house::advance(seconds(5));
+    let text = fs::read_to_string(backup.mount.join("kinfolio-backup")).unwrap();
+    assert!(text.len() > 10, "it is in use again");
     all_is_there(&node.client());
     assert!(holds(&backup.mount, &originals));
 }
 
 #[test]
-fn people_search_and_edit_while_a_slow_disk_is_busy() {
+fn system_people_search_and_edit_while_a_slow_disk_is_busy() {
     let backup = Backup::new(false);
     let home = &backup.home;
     // Reading the original back takes longer than a test may run.

@@ -113,7 +113,7 @@ fn lines() -> Vec<(String, String)> {
 }
 
 #[test]
-fn every_command_in_the_docs_works() {
+fn system_every_command_in_the_docs_works() {
     let Some(switch) = Switch::with(2) else {
         return;
     };

@@ -4,7 +4,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use harness::library::{Household, Ran, eventually, flip, ran};
+use harness::house;
+use harness::library::{Household, Ran, flip, ran};
 use serde_json::{Value, json};
 
 fn in_project(path: &str) -> PathBuf {
@@ -39,9 +40,12 @@ fn with_long_history() -> Household {
         .send("PATCH", &device, &json!({"name": "Büro"}))
         .is(200);
     other.kill();
-    eventually("no quorum", || {
-        (home.ask_node("/api/v1/ledger")["quorum"] == false).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        home.ask_node("/api/v1/ledger")["quorum"],
+        false,
+        "no quorum"
+    );
     let household = json!({"household": "Test"});
     let _ = client
         .send("POST", "/api/v1/devices/recover", &household)
@@ -53,10 +57,10 @@ fn with_long_history() -> Household {
     fs::create_dir(&backup).unwrap();
     let url = format!("file://{}", backup.display());
     home.json(["household", "--bucket", &url]);
-    eventually("the backup holds all", || {
-        let told = home.ask_node("/api/v1/tasks")["bucket"].clone();
-        (told["originals"] == 1 && told["blocks_behind"] == 0).then_some(())
-    });
+    house::settle();
+    let told = home.ask_node("/api/v1/tasks")["bucket"].clone();
+    assert_eq!(told["originals"], 1, "the backup holds all");
+    assert_eq!(told["blocks_behind"], 0, "the backup holds all");
     // A node that runs does not disturb it.
     check(&home, &dump(&home)).succeeded();
     assert!(node.terminate().success());

@@ -3,6 +3,7 @@
 use std::fs;
 use std::process::Stdio;
 
+use harness::house;
 use harness::library::{Household, eventually};
 use serde_json::json;
 
@@ -13,7 +14,7 @@ fn a_clock_in_1970_loses_nothing_and_is_reported() {
     home.run(["import", before.to_str().unwrap()]).succeeded();
     home.run(["edit", "-is:trashed", "--caption", "before"])
         .succeeded();
-    let Some(node) = home.serve_at_time("@1970-01-01 00:20:00") else {
+    let Some(node) = home.serve_at_time(20 * 60) else {
         return;
     };
     let said = home.run(["status"]).succeeded().stdout;
@@ -32,9 +33,12 @@ fn a_clock_in_1970_loses_nothing_and_is_reported() {
     // Later is later, whatever the clock says.
     home.run(["edit", "-is:trashed", "--caption", "during"])
         .succeeded();
-    eventually("the last change is found", || {
-        (home.json(["search", "during"])["total"] == 4).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        home.json(["search", "during"])["total"],
+        4,
+        "the last change is found"
+    );
 
     // An import that is killed then goes on when the clock is right. Three of its photos are known.
     let card = home.large_sample("card", 60);

@@ -282,7 +282,7 @@ fn the_api_says_what_happened_and_what_to_do() {
 
 /// Errors that need several devices or an interrupted request.
 #[test]
-fn errors_of_several_devices_say_what_to_do() {
+fn system_errors_of_several_devices_say_what_to_do() {
     let mut three = Three::found();
     let client = three.homes[0].at_socket();
     let invitations = client.get("/api/v1/invitations").json();

@@ -13,6 +13,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use harness::disk::Disk;
+use harness::house;
 use harness::http::Client;
 use harness::library::{Household, Ran, eventually, ran};
 use serde_json::{Value, json};
@@ -450,10 +451,10 @@ fn a_broken_sidecar_is_reported_and_a_takeout_without_json_is_imported() {
 /// Waits until an export is over.
 fn ended(client: &Client, job: &Value) -> Value {
     let path = format!("/api/v1/exports/{}", job["id"].as_str().unwrap());
-    eventually("the export ends", || {
-        let job = client.get(&path).is(200).json();
-        (job["state"] != "running").then_some(job)
-    })
+    house::settle();
+    let job = client.get(&path).is(200).json();
+    assert!(job["state"] != "running", "the export ends");
+    job
 }
 
 #[test]
@@ -619,7 +620,7 @@ fn a_cancelled_export_leaves_only_complete_files() {
 }
 
 #[test]
-fn files_that_cannot_be_exported_are_listed_and_the_export_continues() {
+fn system_files_that_cannot_be_exported_are_listed_and_the_export_continues() {
     let home = Household::found();
     let folder = home.sample("sample", 3);
     let large: Vec<u8> = (0..6 << 20)

@@ -7,7 +7,7 @@ use harness::library::{Household, ran};
 use tempfile::TempDir;
 
 #[test]
-fn a_library_on_a_read_only_disk_is_verified_and_dumped() {
+fn system_a_library_on_a_read_only_disk_is_verified_and_dumped() {
     let dir = TempDir::new().unwrap();
     let Some(disk) = Disk::mount(&dir.path().join("disk"), "60m") else {
         return;
@@ -24,7 +24,7 @@ fn a_library_on_a_read_only_disk_is_verified_and_dumped() {
 }
 
 #[test]
-fn no_library_is_created_on_exfat() {
+fn system_no_library_is_created_on_exfat() {
     let dir = TempDir::new().unwrap();
     let Some(disk) = Disk::exfat(&dir.path().join("disk")) else {
         return;

@@ -5,6 +5,7 @@ use std::net::{TcpListener, TcpStream};
 use std::process::Command;
 use std::thread;
 
+use harness::house;
 use harness::library::{Household, Node, TIMEOUT, eventually, ran};
 use harness::tools::tool;
 use serde_json::{Value, json};
@@ -161,9 +162,10 @@ fn a_webhook_is_signed_and_repeated_until_it_is_received() {
         .stdout;
     let id = add(&node, "after");
     receive(&listener, 500);
-    let listed = eventually("the failure is shown", || {
-        Some(home.run(["webhooks"]).stdout).filter(|listed| listed.contains("answered 500"))
-    });
+    house::settle();
+    let listed = Some(home.run(["webhooks"]).stdout)
+        .filter(|listed| listed.contains("answered 500"))
+        .expect("the failure is shown");
     assert!(!listed.contains("secret-path"), "{listed}");
     node.kill();
     while listener.accept().is_ok() {}

@@ -1,5 +1,6 @@
 //! What would be lost is told before it is decided: with the real program and its API.
 
+use harness::house;
 use harness::http::Client;
 use harness::library::{Household, eventually};
 use harness::three::Three;
@@ -14,12 +15,11 @@ fn import(home: &Household, count: u32) -> Vec<String> {
 
 /// Waits until a device is said to have so many originals of a sort.
 fn counted(client: &Client, device: &str, field: &str, count: u64) {
-    eventually("the originals are counted", || {
-        let devices = client.get("/api/v1/devices").is(200).json();
-        let mut devices = devices.as_array()?.iter();
-        let device = devices.find(|one| one["name"] == device)?;
-        (device[field] == count).then_some(())
-    });
+    house::settle();
+    let devices = client.get("/api/v1/devices").is(200).json();
+    let mut devices = devices.as_array().unwrap().iter();
+    let device = devices.find(|one| one["name"] == device).unwrap();
+    assert_eq!(device[field], count, "the originals are counted");
 }
 
 fn undoing(client: &Client) -> Value {
@@ -33,10 +33,9 @@ fn removing_the_only_holder_of_originals_needs_confirmation() {
     let ids = import(&laptop, 3);
     let client = node.client();
     counted(&client, "Laptop", "sole_originals", 3);
-    eventually("it is known here", || {
-        let path = format!("/api/v1/photos/{}", ids[0]);
-        (client.get(&path).status == 200).then_some(())
-    });
+    house::settle();
+    let path = format!("/api/v1/photos/{}", ids[0]);
+    assert_eq!(client.get(&path).status, 200, "it is known here");
     home.json(["edit", &ids[0], "--trash", "on"]);
     assert_eq!(undoing(&client)["gone"], 0);
     let said = home.run(["devices", "remove", "Laptop"]).succeeded().stderr;
@@ -48,10 +47,9 @@ fn removing_the_only_holder_of_originals_needs_confirmation() {
     drop(other);
 
     // What went with it is in the trash, and would come out of it as a photo that nobody can open.
-    eventually("it is counted as lost", || {
-        let lost = client.get("/api/v1/ledger").is(200).json()["lost"].as_u64();
-        (lost == Some(3)).then_some(())
-    });
+    house::settle();
+    let lost = client.get("/api/v1/ledger").is(200).json()["lost"].as_u64();
+    assert_eq!(lost, Some(3), "it is counted as lost");
     let foreseen = undoing(&client);
     assert_eq!(
         (&foreseen["gone"], &foreseen["photos"]),
@@ -98,10 +96,9 @@ fn a_purge_lists_unreachable_devices() {
         json!({ "photos": 2, "last_copies": [], "away": [] })
     );
     other.kill();
-    eventually("it is seen to be away", || {
-        let away = preview()["away"].clone();
-        (away[0]["name"] == "Laptop").then_some(())
-    });
+    house::settle();
+    let away = preview()["away"].clone();
+    assert_eq!(away[0]["name"], "Laptop", "it is seen to be away");
     let said = home.run(["purge", "is:trashed"]).succeeded().stderr;
     assert!(said.contains("1 device is unreachable (Laptop)"), "{said}");
 }
@@ -141,19 +138,17 @@ fn an_undo_reports_photos_whose_original_is_lost() {
 fn a_device_needed_for_the_quorum_cannot_be_removed() {
     let mut three = Three::found();
     three.kill(2);
-    eventually("it is missed", || {
-        let members = three.ledger(0)["members"].as_array()?.clone();
-        let mut members = members.into_iter();
-        let nas = members.find(|one| one["name"] == "NAS")?;
-        (nas["reachable"] == false).then_some(())
-    });
+    house::settle();
+    let members = three.ledger(0)["members"].as_array().unwrap().clone();
+    let mut members = members.into_iter();
+    let nas = members.find(|one| one["name"] == "NAS").unwrap();
+    assert_eq!(nas["reachable"], false, "it is missed");
     let home = &three.homes[0];
     let said = home.run(["devices", "remove", "Laptop"]).exited(1).stderr;
     assert!(said.contains("start “NAS” first"), "{said}");
     import(home, 1);
-    eventually("all is committed", || {
-        (three.ledger(0)["pending"] == 0).then_some(())
-    });
+    house::settle();
+    assert_eq!(three.ledger(0)["pending"], 0, "all is committed");
     three.start(2);
     eventually("it is let go", || {
         let removed = three.homes[0].run(["devices", "remove", "Laptop"]);

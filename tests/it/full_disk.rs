@@ -13,7 +13,7 @@ use kinfolio_node::{DeviceId, EditState, Founder, NetworkOptions, Node};
 use tempfile::TempDir;
 
 #[test]
-fn the_import_stops_and_the_library_verifies() {
+fn system_the_import_stops_and_the_library_verifies() {
     let dir = TempDir::new().unwrap();
     let Some(disk) = Disk::mount(&dir.path().join("disk"), "12m") else {
         return;
@@ -58,7 +58,7 @@ fn ends(mut command: Command) -> (i32, String) {
 }
 
 #[test]
-fn commands_report_a_full_disk_and_reads_keep_working() {
+fn system_commands_report_a_full_disk_and_reads_keep_working() {
     let dir = TempDir::new().unwrap();
     let Some(disk) = Disk::mount(&dir.path().join("disk"), "60m") else {
         return;

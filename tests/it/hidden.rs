@@ -122,7 +122,7 @@ fn all_files_of_a_hidden_photo_are_backed_up_and_restored_as_hidden() {
 }
 
 #[test]
-fn a_released_device_is_named_and_hides_the_photo_after_its_update() {
+fn system_a_released_device_is_named_and_hides_the_photo_after_its_update() {
     let Some(released) = Program::released("088a1b0") else {
         return;
     };

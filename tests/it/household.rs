@@ -3,6 +3,7 @@
 use std::fs;
 use std::time::Instant;
 
+use harness::house;
 use harness::http::Client;
 use harness::library::{Household, eventually};
 use harness::three::Three;
@@ -20,16 +21,14 @@ fn changes_on_one_device_reach_all_devices() {
     ]);
     let ids: Vec<_> = receipt["ids"].as_array().unwrap().clone();
     assert_eq!(receipt["added"], 12);
-    eventually("the second finds them", || {
-        (three.found_by(1, "tag:greece") == 12).then_some(())
-    });
+    house::settle();
+    assert_eq!(three.found_by(1, "tag:greece"), 12, "the second finds them");
     let change = json!({ "query": "tag:greece", "change": { "add_tags": ["beach"] } });
     let began = Instant::now();
     let edited = three.client(1).send("POST", "/api/v1/edits", &change);
     three.client(1).wait_for_commit(&edited.is(200).json());
-    eventually("the third finds them", || {
-        (three.found_by(2, "tag:beach") == 12).then_some(())
-    });
+    house::settle();
+    assert_eq!(three.found_by(2, "tag:beach"), 12, "the third finds them");
     eprintln!(
         "tagged on one device, found on another after {} ms",
         began.elapsed().as_millis()
@@ -55,19 +54,25 @@ fn changes_on_one_device_reach_all_devices() {
     let change = json!({ "query": "tag:greece", "change": { "rating": 5 } });
     let edited = three.client(2).send("POST", "/api/v1/edits", &change);
     assert_eq!(edited.status, 200);
-    eventually("two of three agree", || {
-        (three.ledger(2)["pending"] == 0).then_some(())
-    });
+    house::settle();
+    assert_eq!(three.ledger(2)["pending"], 0, "two of three agree");
     three.start(0);
-    eventually("the first finds what was done without it", || {
-        (three.found_by(0, "rating:5") == 12).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        three.found_by(0, "rating:5"),
+        12,
+        "the first finds what was done without it"
+    );
     three.agree();
     for n in 0..3 {
-        eventually("every original is on every device", || {
-            let report = three.homes[n].run(["verify", "--deep", "--json"]);
-            (report.code == Some(0) && report.json()["originals"] == 12).then_some(())
-        });
+        house::settle();
+        let report = three.homes[n].run(["verify", "--deep", "--json"]);
+        assert_eq!(report.code, Some(0), "every original is on every device");
+        assert_eq!(
+            report.json()["originals"],
+            12,
+            "every original is on every device"
+        );
     }
     // What a device lost comes back when it is asked for.
     let id = ids[3].as_str().unwrap();

@@ -3,6 +3,7 @@
 use std::fs;
 use std::process::Command;
 
+use harness::house;
 use harness::http::{Answer, Client};
 use harness::library::{Household, Node, eventually, ran};
 use harness::tools::tool;
@@ -201,13 +202,14 @@ fn the_app_signs_in_backs_up_and_continues_at_another_device() {
     assert!(sync(&here).is_empty());
 
     // Photos from before the switch get their SHA-1 in the background.
-    let sha1 = eventually("the SHA-1", || {
-        two.client()
-            .get(&format!("/api/v1/photos/{old}"))
-            .json()
-            .get("sha1")
-            .cloned()
-    });
+    house::settle();
+    let sha1 = two
+        .client()
+        .get(&format!("/api/v1/photos/{old}"))
+        .json()
+        .get("sha1")
+        .cloned()
+        .expect("the SHA-1");
     fs::write(home.folder("old.jpg"), gradient(10)).unwrap();
     assert!(
         ran(Command::new("sha1sum").arg(home.folder("old.jpg")))
@@ -237,9 +239,11 @@ fn the_app_signs_in_backs_up_and_continues_at_another_device() {
     );
     home.finds("IMG_1 is:favorite taken:<2090", 1);
     let height = one.client().get("/api/v1/ledger").json()["height"].as_u64();
-    eventually("the other device follows", || {
-        (two.client().get("/api/v1/ledger").json()["height"].as_u64() >= height).then_some(())
-    });
+    house::settle();
+    assert!(
+        two.client().get("/api/v1/ledger").json()["height"].as_u64() >= height,
+        "the other device follows"
+    );
     assert_eq!(sync(&there), Vec::<Value>::new());
 
     home.run(["edit", "IMG_1.JPG", "--trash", "on"]).succeeded();
@@ -280,7 +284,7 @@ fn the_app_is_reset_once_for_each_loss_and_never_told_to_delete_the_last_copy() 
         assert!(assets.iter().all(|asset| asset["deletedAt"].is_null()));
         Vec::from_iter(assets.iter().map(|asset| asset["originalFileName"].clone()))
     };
-    send(&App::at(&node, &session), "kept.jpg", &gradient(60)).is(201);
+    let _ = send(&App::at(&node, &session), "kept.jpg", &gradient(60)).is(201);
     for _ in 0..2 {
         let app = App::at(&node, &session);
         assert!(send(&app, "lost.jpg", &gradient(10)).status < 300);

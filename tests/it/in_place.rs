@@ -4,6 +4,7 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 
 use harness::disk::{Disk, other_disk};
+use harness::house::{self, seconds};
 use harness::http::Answer;
 use harness::library::{Household, Node, eventually, ran};
 use harness::pictures::{put, small};
@@ -52,11 +53,13 @@ fn record(node: &Node, picture: &Picture) -> Answer {
 
 /// Waits until so many photos are safe, have one copy, and are lost.
 fn counts(node: &Node, expected: [u64; 3]) {
-    eventually(&format!("the counts are {expected:?}"), || {
-        let safety = node.client().get("/api/v1/ledger").json()["safety"].clone();
-        (["safe", "one_copy", "lost"].map(|name| safety[name].as_u64()) == expected.map(Some))
-            .then_some(())
-    });
+    house::settle();
+    let safety = node.client().get("/api/v1/ledger").json()["safety"].clone();
+    assert_eq!(
+        ["safe", "one_copy", "lost"].map(|name| safety[name].as_u64()),
+        expected.map(Some),
+        "the counts are {expected:?}"
+    );
 }
 
 fn with_backup(home: &Household) -> TempDir {
@@ -66,10 +69,13 @@ fn with_backup(home: &Household) -> TempDir {
 }
 
 fn wait_for_backup(node: &Node, originals: u64) {
-    eventually("the backup has the originals", || {
-        let bucket = node.client().get("/api/v1/ledger").json()["bucket"].clone();
-        (bucket["originals"] == originals && bucket["waiting"] == 0).then_some(())
-    });
+    house::settle();
+    let bucket = node.client().get("/api/v1/ledger").json()["bucket"].clone();
+    assert_eq!(
+        bucket["originals"], originals,
+        "the backup has the originals"
+    );
+    assert_eq!(bucket["waiting"], 0, "the backup has the originals");
 }
 
 fn check(home: &Household, folder: &Path, code: i32) -> Value {
@@ -130,10 +136,10 @@ fn a_file_in_place_is_no_copy_until_it_is_imported_as_one() {
     fs::write(home.root().join("scrub.json"), r#"{"since_ms":0}"#).unwrap();
     let node = home.serve();
     wait_for_backup(&node, 3);
-    eventually("the scrub has hashed them", || {
-        let scrub = node.client().get("/api/v1/ledger").json()["scrub"].clone();
-        (scrub["running"] == false && scrub["checked"] == 3).then_some(())
-    });
+    house::advance(seconds(5));
+    let scrub = node.client().get("/api/v1/ledger").json()["scrub"].clone();
+    assert_eq!(scrub["running"], false, "the scrub has hashed them");
+    assert_eq!(scrub["checked"], 3, "the scrub has hashed them");
     counts(&node, [0, 3, 0]);
     assert_eq!(
         check(&home, &folder, 3)["one_copy"]
@@ -148,7 +154,7 @@ fn a_file_in_place_is_no_copy_until_it_is_imported_as_one() {
 }
 
 #[test]
-fn other_devices_take_real_copies_and_no_version_counts_the_file() {
+fn system_other_devices_take_real_copies_and_no_version_counts_the_file() {
     let programs = ["72c6356", "088a1b0"]
         .into_iter()
         .filter_map(Program::released);
@@ -213,9 +219,12 @@ fn changed_and_deleted_files_come_back_and_a_new_version_stays_hidden() {
     fs::remove_file(&deleted.path).unwrap();
     let node = home.serve();
     for one in [&changed, &deleted] {
-        eventually("the original is back", || {
-            (fs::read(home.blob(&one.id)).ok()? == one.bytes).then_some(())
-        });
+        house::settle();
+        assert_eq!(
+            fs::read(home.blob(&one.id)).ok().unwrap(),
+            one.bytes,
+            "the original is back"
+        );
     }
     wait_for_backup(&node, 4);
     counts(&node, [2, 2, 0]);
@@ -250,7 +259,7 @@ fn without_a_copy_a_changed_file_is_never_served_and_its_photo_is_lost_until_it_
 }
 
 #[test]
-fn a_disk_that_is_unplugged_is_waited_for() {
+fn system_a_disk_that_is_unplugged_is_waited_for() {
     let (home, content) = (Household::found(), other_disk());
     let at = home.folder("usb");
     let Some(disk) = Disk::plug(content.path(), &at) else {
@@ -261,7 +270,7 @@ fn a_disk_that_is_unplugged_is_waited_for() {
     home.run(["verify"]).succeeded();
     let _backup = with_backup(&home);
     let node = home.serve();
-    node.client().wait_for_worker("FollowingFiles");
+    house::settle();
     counts(&node, [0, 3, 0]);
     original(&node, &one).is_problem(503, "in_place_away");
     let _disk = Disk::plug(content.path(), &at);
@@ -270,7 +279,7 @@ fn a_disk_that_is_unplugged_is_waited_for() {
 }
 
 #[test]
-fn an_import_says_how_much_room_it_needs_and_fits_in_place() {
+fn system_an_import_says_how_much_room_it_needs_and_fits_in_place() {
     let dir = TempDir::new().unwrap();
     let Some(disk) = Disk::mount(&dir.path().join("disk"), "40m") else {
         return;
@@ -295,7 +304,7 @@ fn an_import_says_how_much_room_it_needs_and_fits_in_place() {
 }
 
 #[test]
-fn a_copy_is_a_clone_where_the_file_system_can_make_one() {
+fn system_a_copy_is_a_clone_where_the_file_system_can_make_one() {
     let dir = TempDir::new().unwrap();
     let Some(disk) = Disk::xfs(&dir.path().join("disk")) else {
         return;
@@ -360,7 +369,9 @@ fn a_folder_that_is_kept_up_to_date_deletes_its_own_files_but_none_in_place() {
     );
     home.json(["edit", &purged.id, "--trash", "on"]);
     home.json(["purge", &purged.id, "--yes", "--last-copy", &purged.id]);
-    home.serve().client().wait_for_worker("Purging");
+    let node = home.serve();
+    house::settle();
+    house::switch_off(node);
     // The library reads these two originals from elsewhere.
     for one in [&duplicate, &stored] {
         home.json(["edit", &one.id, "--trash", "on"]);

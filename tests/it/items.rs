@@ -5,8 +5,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use harness::house;
 use harness::http::Client;
-use harness::library::{Household, eventually, ran};
+use harness::library::{Household, ran};
 use serde_json::{Value, json};
 
 /// Writes a video of one second that a camera could have taken then.
@@ -52,7 +53,8 @@ fn total(client: &Client, path: &str) -> u64 {
 
 /// Searches follow an edit within half a second.
 fn finds(client: &Client, search: &str, expect: u64) {
-    eventually(search, || (total(client, search) == expect).then_some(()));
+    house::settle();
+    assert_eq!(total(client, search), expect, "{}", search);
 }
 
 const FILES: &str = "/api/v1/search?q=";
@@ -108,11 +110,10 @@ fn a_photo_and_its_video_are_one_item_when_grouped_and_two_files_otherwise() {
         .at_socket()
         .send("POST", "/api/v1/exports", &body)
         .is(202);
-    eventually("both files are exported", || {
-        let files = fs::read_dir(&to).ok()?.flatten();
-        let names = files.filter(|file| !file.file_name().as_encoded_bytes().starts_with(b"."));
-        (names.count() == 2).then_some(())
-    });
+    house::settle();
+    let files = fs::read_dir(&to).ok().unwrap().flatten();
+    let names = files.filter(|file| !file.file_name().as_encoded_bytes().starts_with(b"."));
+    assert_eq!(names.count(), 2, "both files are exported");
 
     let body = json!({ "ids": [video], "change": { "separate": true } });
     let _ = client.send("POST", "/api/v1/edits", &body).is(200);
@@ -133,10 +134,10 @@ fn a_photo_and_its_video_count_once_and_are_only_as_safe_as_the_video() {
     let client = node.client();
     let counts = |one_copy: u64, lost: u64| {
         let expected = json!({"photos": 2, "safe": 0, "one_copy": one_copy, "lost": lost});
-        eventually(&expected.to_string(), || {
-            let ledger = client.get("/api/v1/ledger").json();
-            (ledger["safety"] == expected && ledger["other_files"] == 1).then_some(())
-        });
+        house::settle();
+        let ledger = client.get("/api/v1/ledger").json();
+        assert_eq!(ledger["safety"], expected, "{}", expected.to_string());
+        assert_eq!(ledger["other_files"], 1, "{}", expected.to_string());
     };
     counts(2, 0);
     fs::remove_file(home.blob(video)).unwrap();

@@ -1,6 +1,7 @@
 //! Situations in which a photo or somebody's work must stay. `tests/promise` has more.
 
-use harness::library::{Household, Node, eventually, flip, ran};
+use harness::house;
+use harness::library::{Household, Node, flip, ran};
 use harness::pictures::{put, sidecar, with_raw_and_video};
 use harness::prng::Prng;
 use harness::program::Program;
@@ -23,7 +24,8 @@ fn observer(home: &Household, program: &Program) -> (Household, Node) {
 }
 
 fn until(what: &str, holds: impl Fn() -> bool) {
-    eventually(what, || holds().then_some(()));
+    house::settle();
+    assert!(holds(), "{}", what);
 }
 
 fn purge(home: &Household, id: &str) -> Value {
@@ -48,7 +50,7 @@ fn a_purge_waits_for_a_device_that_keeps_no_originals() {
     }
     node.terminate();
     let node = home.serve();
-    node.client().wait_for_worker("Purging");
+    house::settle();
     let _other = laptop.serve();
     until("one is back and the other deleted", || {
         home.json(["search", "keep"])["total"] == 1 && !home.blob(&unwanted).exists()
@@ -57,7 +59,7 @@ fn a_purge_waits_for_a_device_that_keeps_no_originals() {
 }
 
 #[test]
-fn a_purge_that_was_held_back_for_an_older_device_is_carried_out_when_that_is_back() {
+fn system_a_purge_that_was_held_back_for_an_older_device_is_carried_out_when_that_is_back() {
     let Some(released) = Program::released("72c6356") else {
         return;
     };

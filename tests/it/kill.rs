@@ -12,7 +12,7 @@ use serde_json::json;
 const PHOTOS: u32 = 30;
 
 #[test]
-fn an_import_killed_at_random_moments() {
+fn system_an_import_killed_at_random_moments() {
     let mut prng = Prng::seeded();
     let first = Household::found();
     let folder = first.large_sample("photos", PHOTOS);
@@ -67,7 +67,7 @@ fn an_import_killed_at_random_moments() {
 }
 
 #[test]
-fn a_killed_node_resumes_its_import() {
+fn system_a_killed_node_resumes_its_import() {
     let home = Household::found();
     let folder = home.large_sample("photos", PHOTOS);
     let node = home.serve();

@@ -3,8 +3,9 @@
 use std::fs;
 use std::path::PathBuf;
 
+use harness::house;
 use harness::http::Client;
-use harness::library::{Household, Ran, eventually};
+use harness::library::{Household, Ran};
 use harness::pictures::{heic, put, small};
 use harness::prng::Prng;
 use serde_json::{Value, json};
@@ -20,9 +21,12 @@ fn take(home: &Household, bytes: &[u8]) -> String {
 }
 
 fn import(home: &Household) -> Ran {
-    eventually("the household has the newest level", || {
-        (home.ask_node("/api/v1/ledger")["feature_level"] == 3).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        home.ask_node("/api/v1/ledger")["feature_level"],
+        3,
+        "the household has the newest level"
+    );
     home.run(["import", "--json", home.folder("card").to_str().unwrap()])
 }
 
@@ -73,9 +77,8 @@ fn an_import_ends_with_the_real_previews_and_the_other_device_gets_them() {
     assert_eq!(import(&home).succeeded().json()["warned"], json!([]));
     for id in &ids {
         assert!(has_previews(&home, id) && is_drawn(&node.client(), id));
-        eventually("the laptop has the previews", || {
-            has_previews(&laptop, id).then_some(())
-        });
+        house::settle();
+        assert!(has_previews(&laptop, id), "the laptop has the previews");
         for client in [node.client(), other.client()] {
             assert_eq!(colour(&client, id, PLACEHOLDER), Some("red"));
         }
@@ -95,9 +98,8 @@ fn a_photo_gets_its_real_preview_after_a_kill() {
         fs::remove_file(obstacle).unwrap();
         fs::remove_dir_all(home.folder("card")).unwrap();
         let node = home.serve();
-        eventually("it is drawn", || {
-            is_drawn(&node.client(), &id).then_some(())
-        });
+        house::settle();
+        assert!(is_drawn(&node.client(), &id), "it is drawn");
         assert_eq!(colour(&node.client(), &id, PLACEHOLDER), Some("red"));
     }
 }
@@ -120,14 +122,12 @@ fn a_repeated_import_draws_what_the_first_one_left() {
 fn another_device_shows_no_placeholder_and_draws_if_the_first_one_is_lost() {
     let [(home, node), (laptop, other)] = Household::two();
     let (id, _) = import_undrawn(&home, "wrong");
-    eventually("the laptop has the original", || {
-        laptop.blob(&id).exists().then_some(())
-    });
+    house::settle();
+    assert!(laptop.blob(&id).exists(), "the laptop has the original");
     assert_eq!(colour(&other.client(), &id, PLACEHOLDER), Some("red"));
     node.kill();
-    eventually("it is drawn", || {
-        is_drawn(&other.client(), &id).then_some(())
-    });
+    house::settle();
+    assert!(is_drawn(&other.client(), &id), "it is drawn");
 }
 
 #[test]

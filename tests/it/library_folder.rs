@@ -6,8 +6,9 @@ use std::path::Path;
 use std::process::Stdio;
 
 use harness::disk::{Disk, other_disk};
+use harness::house;
 use harness::http::Client;
-use harness::library::{Household, eventually, ran};
+use harness::library::{Household, ran};
 use harness::tools::free_address;
 use serde_json::json;
 
@@ -18,9 +19,8 @@ fn a_moved_device_keeps_its_photos_and_its_vote() {
     let disk = other_disk();
     let move_there = || ran(home.command(["move", "--to"]).arg(disk.path()));
     assert!(move_there().exited(1).stderr.contains("in use"));
-    eventually("all is decided", || {
-        (home.json(["status"])["pending"] == 0).then_some(())
-    });
+    house::settle();
+    assert_eq!(home.json(["status"])["pending"], 0, "all is decided");
     assert!(node.terminate().success() && other_node.terminate().success());
     move_there().succeeded();
     assert!(!home.root().join("blobs").exists());
@@ -45,7 +45,7 @@ fn a_moved_device_keeps_its_photos_and_its_vote() {
 }
 
 #[test]
-fn a_library_stays_where_it_is_if_the_disk_is_too_small() {
+fn system_a_library_stays_where_it_is_if_the_disk_is_too_small() {
     let home = Household::found();
     let Some(disk) = Disk::mount(&home.folder("disk"), "1m") else {
         return;

@@ -89,7 +89,7 @@ fn tus(node: &Node, length: u64) -> Result<String, u16> {
 }
 
 #[test]
-fn uploads_at_the_same_time_cannot_count_on_the_same_space() {
+fn system_uploads_at_the_same_time_cannot_count_on_the_same_space() {
     let folder = tempfile::tempdir().unwrap();
     // Nothing of this size is written.
     let Some(disk) = Disk::mount(&folder.path().join("disk"), "21g") else {

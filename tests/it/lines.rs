@@ -4,6 +4,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use harness::house::{self, seconds};
 use harness::http::Client;
 use harness::library::{Household, Node, Ran, eventually, ran};
 use serde_json::{Value, json};
@@ -61,12 +62,12 @@ fn bucket(client: &Client) -> Value {
 }
 
 fn all_is_there(client: &Client) {
-    eventually("the bucket holds all blocks", || {
-        let told = bucket(client);
-        let height = client.get("/api/v1/ledger").json()["height"].as_u64();
-        let all = told["blocks"].as_u64() == height.map(|height| height + 1);
-        (all && told["waiting"] == 0).then_some(())
-    });
+    house::settle();
+    let told = bucket(client);
+    let height = client.get("/api/v1/ledger").json()["height"].as_u64();
+    let all = told["blocks"].as_u64() == height.map(|height| height + 1);
+    assert!(all, "the bucket holds all blocks");
+    assert_eq!(told["waiting"], 0, "the bucket holds all blocks");
 }
 
 /// Two of three devices are lost after they have put blocks into the bucket that the third has never
@@ -82,15 +83,21 @@ fn a_partitioned_survivor_has_its_own_branch_in_the_bucket() {
     let laptop = second.serve_with(place.set());
     let third = first.joined("Attic");
     let attic = third.serve_with(place.set());
-    eventually("all three vote", || {
-        let members = alone.client().get("/api/v1/ledger").json()["members"].clone();
-        let votes = members.as_array().unwrap().iter();
-        (votes.filter(|one| one["role"] == "voter").count() == 3).then_some(())
-    });
+    house::settle();
+    let members = alone.client().get("/api/v1/ledger").json()["members"].clone();
+    let votes = members.as_array().unwrap().iter();
+    assert_eq!(
+        votes.filter(|one| one["role"] == "voter").count(),
+        3,
+        "all three vote"
+    );
     caption(&first, "all of us");
-    eventually("the third has it", || {
-        (tip(&attic.client()) == tip(&alone.client())).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        tip(&attic.client()),
+        tip(&alone.client()),
+        "the third has it"
+    );
     assert!(attic.terminate().success());
     caption(&first, "without the third");
     caption(&second, "and once more");
@@ -142,17 +149,19 @@ fn a_partitioned_survivor_has_its_own_branch_in_the_bucket() {
         second.serve_with(place.set()),
     ];
     let clients = old.each_ref().map(Node::client);
-    eventually("the two are together", || {
-        let ledger = clients[0].get("/api/v1/ledger").json();
-        (ledger["quorum"] == true).then_some(())
-    });
+    house::settle();
+    let ledger = clients[0].get("/api/v1/ledger").json();
+    assert_eq!(ledger["quorum"], true, "the two are together");
     caption(&first, "we are not lost");
     all_is_there(&clients[0]);
-    eventually("they are told of the third, and how to go with it", || {
-        let told = bucket(&clients[0])["trouble"].as_str()?.to_owned();
-        let named = told.contains("“Attic” continues separately");
-        (named && told.contains("kinfolio devices follow ")).then_some(())
-    });
+    house::settle();
+    let told = bucket(&clients[0])["trouble"].as_str().unwrap().to_owned();
+    let named = told.contains("“Attic” continues separately");
+    assert!(named, "they are told of the third, and how to go with it");
+    assert!(
+        told.contains("kinfolio devices follow "),
+        "they are told of the third, and how to go with it"
+    );
     assert!(place.segments().len() > before.len());
 }
 
@@ -187,10 +196,10 @@ fn a_ledger_that_diverges_from_the_restored_one_is_reported() {
 
     // Neither hears of the other but from the bucket.
     let told = |client: &Client, says: &str| {
-        eventually("the other ledger is told of", || {
-            let trouble = bucket(client)["trouble"].as_str()?.to_owned();
-            trouble.contains(says).then_some(trouble)
-        })
+        house::advance(seconds(5));
+        let trouble = bucket(client)["trouble"].as_str().unwrap().to_owned();
+        assert!(trouble.contains(says), "the other ledger is told of");
+        trouble
     };
     let says = told(&old.client(), "“Desk” continues separately");
     assert!(says.contains("kinfolio join"), "{says}");
@@ -314,15 +323,18 @@ fn ledger_data_lost_from_the_bucket_is_reported_and_uploaded_again() {
         }
         let node = home.serve_with(place.set());
         let client = node.client();
-        let told = eventually("it is told", || {
-            bucket(&client)["trouble"].as_str().map(str::to_owned)
-        });
+        house::advance(seconds(5));
+        let told = bucket(&client)["trouble"]
+            .as_str()
+            .map(str::to_owned)
+            .expect("it is told");
         let says = "a part of the household's ledger is missing";
         assert!(told.contains(says), "{case}: {told}");
         assert!(told.contains(&place.url()), "{told}");
         let metrics = String::from_utf8(client.get("/metrics").is(200).body).unwrap();
         assert!(metrics.contains("ledger is missing"), "{metrics}");
-        eventually("it is there again", || lost[0].exists().then_some(()));
+        house::settle();
+        assert!(lost[0].exists(), "it is there again");
         all_is_there(&client);
         assert!(node.terminate().success());
         // Background work may have added blocks since.

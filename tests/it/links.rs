@@ -8,8 +8,9 @@ use std::fs;
 use std::io::{Read, Write};
 use std::net::TcpStream;
 
+use harness::house;
 use harness::http::{Answer, Client};
-use harness::library::{Household, Node, TIMEOUT, eventually};
+use harness::library::{Household, Node, TIMEOUT};
 use serde_json::{Value, json};
 
 use crate::adjustments::{change, gradient, upload};
@@ -131,9 +132,12 @@ fn a_link_shows_its_album_on_every_device_and_nothing_else_until_it_is_revoked()
         &one,
         json!({ "password": PASSWORD, "originals": true }),
     );
-    eventually("the other device knows it", || {
-        (open(&two, &secret, None).status == 403).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        open(&two, &secret, None).status,
+        403,
+        "the other device knows it"
+    );
     open(&two, &secret, Some("green lake 1965")).is_problem(403, "link_password");
     open(&two, "guessed", None).is_problem(404, "link_unknown");
 
@@ -144,9 +148,12 @@ fn a_link_shows_its_album_on_every_device_and_nothing_else_until_it_is_revoked()
         !listed.contains("Annabel") && !listed.contains("43.77"),
         "{listed}"
     );
-    eventually("the original", || {
-        (visitor.photo(&shared, "download").body == gradient(10)).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        visitor.photo(&shared, "download").body,
+        gradient(10),
+        "the original"
+    );
     for version in ["small", "large", "screen", "download"] {
         assert_eq!(
             visitor.photo(&shared, version).header("content-type"),
@@ -205,9 +212,12 @@ fn a_link_shows_its_album_on_every_device_and_nothing_else_until_it_is_revoked()
     }
 
     home.run(["links", "revoke", &id]).succeeded();
-    eventually("it is revoked there", || {
-        (visitor.photo(&shared, "small").status == 404).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        visitor.photo(&shared, "small").status,
+        404,
+        "it is revoked there"
+    );
     open(&two, &secret, Some(PASSWORD)).is_problem(404, "link_unknown");
 }
 
@@ -218,9 +228,12 @@ fn a_link_gives_copies_by_default_follows_its_album_and_expires() {
     let client = node.client();
     let id = add_to(&client, "Lake", 10);
     let (brief, _) = link(&home, &node, json!({ "expires": "1s" }));
-    eventually("it expires", || {
-        (open(&node, &brief, None).json()["code"] == "link_expired").then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        open(&node, &brief, None).json()["code"],
+        "link_expired",
+        "it expires"
+    );
 
     let (secret, _) = link(&home, &node, json!({}));
     let visitor = Visitor::of(&node, &secret, None);

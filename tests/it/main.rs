@@ -80,6 +80,7 @@ mod shift;
 mod sidecars;
 mod status;
 mod stolen;
+mod stories;
 mod storm;
 mod streets;
 mod tidy;
@@ -97,3 +98,5 @@ mod videos;
 mod voter;
 mod watched;
 mod webdav;
+
+harness::link_kinfolio!();

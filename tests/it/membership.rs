@@ -5,6 +5,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Stdio;
 
+use harness::house;
 use harness::library::{Household, Ran, eventually, kinfolio, ran};
 use harness::three::Three;
 use serde_json::{Value, json};
@@ -270,9 +271,12 @@ fn a_device_that_was_removed_while_it_was_off_says_so_and_changes_nothing() {
     three.kill(2);
     three.homes[0].run(["devices", "remove", "NAS"]).succeeded();
     three.start(2);
-    eventually("it learns that it was removed", || {
-        (three.ledger(2)["standing"] == "removed").then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        three.ledger(2)["standing"],
+        "removed",
+        "it learns that it was removed"
+    );
     let client = three.client(2);
     let change = json!({ "rating": 5 });
     let edit = client.send("PATCH", &format!("/api/v1/photos/{photo}"), &change);

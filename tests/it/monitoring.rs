@@ -3,6 +3,7 @@
 use std::fs::{self, File};
 use std::process::Command;
 
+use harness::house;
 use harness::http::Client;
 use harness::library::{Household, eventually, ran};
 use harness::tools::{Server, free_address, project, tool};
@@ -54,18 +55,20 @@ fn promtool_accepts_metrics_rules_and_the_dashboard() {
     let used: Vec<_> = used
         .filter(|word| word.starts_with("kinfolio_") && !word.contains("timestamp"))
         .collect();
-    let metrics = eventually("every metric that is used exists", || {
-        let text = String::from_utf8(
-            Client::new(node.api(), Some(&token))
-                .get("/metrics")
-                .is(200)
-                .body,
-        )
-        .unwrap();
+    house::settle();
+    let text = String::from_utf8(
+        Client::new(node.api(), Some(&token))
+            .get("/metrics")
+            .is(200)
+            .body,
+    )
+    .unwrap();
+    assert!(
         used.iter()
-            .all(|name| text.contains(&format!("# TYPE {name} ")))
-            .then_some(text)
-    });
+            .all(|name| text.contains(&format!("# TYPE {name} "))),
+        "every metric that is used exists"
+    );
+    let metrics = text;
     assert!(metrics.contains("\nkinfolio_quorum 1\n"), "{metrics}");
     fs::write(home.folder("metrics"), metrics).unwrap();
     let checked = promtool()
@@ -76,7 +79,7 @@ fn promtool_accepts_metrics_rules_and_the_dashboard() {
 }
 
 #[test]
-fn a_collector_gets_logs_metrics_and_spans() {
+fn system_a_collector_gets_logs_metrics_and_spans() {
     const TRACE: &str = "4bf92f3577b34da6a3ce929d0e0e4736";
     let (home, address) = (Household::found(), free_address());
     let received = home.folder("received");
@@ -156,7 +159,7 @@ fn a_collector_gets_logs_metrics_and_spans() {
 }
 
 #[test]
-fn the_log_goes_to_stdout_if_configured() {
+fn system_the_log_goes_to_stdout_if_configured() {
     let (home, address) = (Household::found(), free_address());
     let mut serve = home.command([
         "serve",

@@ -166,7 +166,7 @@ fn an_apple_photos_import_includes_names_albums_and_people_but_not_the_trash() {
 }
 
 #[test]
-fn immich_is_copied_once_with_albums_people_and_stacks() {
+fn system_immich_is_copied_once_with_albums_people_and_stacks() {
     let home = Household::found();
     let (address, (mut command, _)) = (free_address(), script("immich", &home));
     let _server = Server::start(command.arg(&address), &address);

@@ -78,7 +78,7 @@ impl Machines {
 }
 
 #[test]
-fn both_sides_of_a_partition_continue_and_converge_when_it_heals() {
+fn system_both_sides_of_a_partition_continue_and_converge_when_it_heals() {
     let Some(machines) = Machines::found(3) else {
         return;
     };
@@ -130,7 +130,7 @@ fn both_sides_of_a_partition_continue_and_converge_when_it_heals() {
 }
 
 #[test]
-fn edits_written_while_one_of_two_devices_sleeps_are_committed_when_it_wakes() {
+fn system_edits_written_while_one_of_two_devices_sleeps_are_committed_when_it_wakes() {
     let Some(machines) = Machines::found(2) else {
         return;
     };
@@ -153,7 +153,7 @@ fn edits_written_while_one_of_two_devices_sleeps_are_committed_when_it_wakes() {
 }
 
 #[test]
-fn devices_find_each_other_after_both_change_address() {
+fn system_devices_find_each_other_after_both_change_address() {
     let Some(machines) = Machines::found(2) else {
         return;
     };
@@ -175,7 +175,7 @@ fn devices_find_each_other_after_both_change_address() {
 }
 
 #[test]
-fn no_acknowledged_edit_is_lost_or_duplicated_when_any_device_is_killed_or_cut_off() {
+fn system_no_acknowledged_edit_is_lost_or_duplicated_when_any_device_is_killed_or_cut_off() {
     let Some(mut machines) = Machines::found(3) else {
         return;
     };
@@ -227,7 +227,7 @@ fn no_acknowledged_edit_is_lost_or_duplicated_when_any_device_is_killed_or_cut_o
 
 #[test]
 #[ignore = "takes minutes; `make soak` runs it"]
-fn devices_with_much_to_tell_meet_on_a_slow_network_without_multicast() {
+fn system_devices_with_much_to_tell_meet_on_a_slow_network_without_multicast() {
     let Some(machines) = Machines::found(2) else {
         return;
     };

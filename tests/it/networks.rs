@@ -5,6 +5,7 @@ use std::net::{Shutdown, TcpListener, TcpStream};
 use std::path::PathBuf;
 use std::{fs, thread};
 
+use harness::house;
 use harness::library::{Household, Node, eventually, flip, ran};
 use serde_json::{Value, json};
 
@@ -55,11 +56,12 @@ fn originals_repairs_and_secrets_leave_a_device_behind_a_firewall() {
         .is(200);
     assert_eq!(repaired.body, fs::read(laptop.blob(&back)).unwrap());
     assert_eq!(closed.client().get("/kinfolio-ca.crt").status, 200);
-    eventually("the secret arrives", || {
-        fs::read_to_string(desktop.root().join("secrets.json"))
-            .ok()?
-            .find("root-certificate")
-    });
+    house::settle();
+    fs::read_to_string(desktop.root().join("secrets.json"))
+        .ok()
+        .unwrap()
+        .find("root-certificate")
+        .expect("the secret arrives");
 }
 
 #[test]
@@ -197,7 +199,7 @@ fn a_pause_holds_back_copies_but_not_edits_or_the_photo_that_someone_opens() {
 }
 
 #[test]
-fn a_clock_that_jumps_never_replaces_the_root_that_phones_trust() {
+fn system_a_clock_that_jumps_never_replaces_the_root_that_phones_trust() {
     let home = Household::found();
     let root = |node: &Node| node.client().get("/kinfolio-ca.crt").is(200).body;
     let trusts = |node: &Node, root: &[u8]| {
@@ -205,13 +207,14 @@ fn a_clock_that_jumps_never_replaces_the_root_that_phones_trust() {
         ran(curl(&home.folder("root.crt")).arg(format!("https://{}/healthz", node.api())))
             .succeeded();
     };
-    let Some(node) = home.serve_at_time("@1970-01-02 00:00:00") else {
+    let Some(node) = home.serve_at_time(24 * 3600) else {
         return;
     };
     let installed = root(&node);
     node.terminate();
-    for jump in ["+10y", "-10y"] {
-        assert_eq!(root(&home.serve_at_time(jump).unwrap()), installed);
+    for years in [10, -10] {
+        let second = harness::house::now_ms() / 1000 + years * 365 * 24 * 3600;
+        assert_eq!(root(&home.serve_at_time(second).unwrap()), installed);
     }
     trusts(&home.serve(), &installed);
     assert_eq!(home.json(["phones"])["certificate_outdated"], false);

@@ -4,6 +4,7 @@
 use std::fs;
 use std::net::TcpListener;
 
+use harness::house::{self, seconds};
 use harness::http::Client;
 use harness::library::{Household, Node, eventually};
 use harness::tools::free_address;
@@ -105,19 +106,19 @@ fn undo(client: &Client) -> (u64, u64) {
 
 /// Waits until both devices reach each other and agree.
 fn together(clients: &[&Client; 2]) {
-    eventually("both agree and nothing waits", || {
-        let ledgers = clients.map(|client| client.get("/api/v1/ledger").is(200).json());
-        let settled = |ledger: &Value| ledger["quorum"] == true && ledger["pending"] == 0;
-        let agree = ledgers[0]["tip"] == ledgers[1]["tip"];
-        (agree && ledgers.iter().all(settled)).then_some(())
-    });
+    house::advance(seconds(5));
+    let ledgers = clients.map(|client| client.get("/api/v1/ledger").is(200).json());
+    let settled = |ledger: &Value| ledger["quorum"] == true && ledger["pending"] == 0;
+    let agree = ledgers[0]["tip"] == ledgers[1]["tip"];
+    assert!(agree, "both agree and nothing waits");
+    assert!(ledgers.iter().all(settled), "both agree and nothing waits");
 }
 
 fn shows(client: &Client, id: &str, field: &str, value: &Value) {
-    eventually(&format!("{field} is {value}"), || {
-        let answer = client.get(&format!("/api/v1/photos/{id}"));
-        (answer.status == 200 && answer.json()[field] == *value).then_some(())
-    });
+    house::settle();
+    let answer = client.get(&format!("/api/v1/photos/{id}"));
+    assert_eq!(answer.status, 200, "{field} is {value}");
+    assert_eq!(answer.json()[field], *value, "{field} is {value}");
 }
 
 #[test]
@@ -176,10 +177,10 @@ fn offline_edits_show_immediately_and_are_applied_once() {
             .json();
         let rows = month["rows"].as_array().unwrap();
         assert!(rows.iter().all(|row| row["state"] == "pending"), "{rows:?}");
-        eventually("searches follow", || {
-            let all = found(here, "is:pending") == 2 && found(here, "tag:train") == 1;
-            (all && found(here, "rating:4") == 1).then_some(())
-        });
+        house::settle();
+        let all = found(here, "is:pending") == 2 && found(here, "tag:train") == 1;
+        assert!(all, "searches follow");
+        assert_eq!(found(here, "rating:4"), 1, "searches follow");
         let history = history(here, &old);
         assert_eq!(history.len(), 2);
         assert_eq!(
@@ -220,9 +221,9 @@ fn offline_edits_show_immediately_and_are_applied_once() {
             .map(|one| one["what"].clone())
             .collect();
         assert_eq!(what, ["added", "changed", "changed", "undone"]);
-        eventually("searches follow", || {
-            (found(client, "is:pending") == 0 && found(client, "tag:train") == 1).then_some(())
-        });
+        house::settle();
+        assert_eq!(found(client, "is:pending"), 0, "searches follow");
+        assert_eq!(found(client, "tag:train"), 1, "searches follow");
     }
 }
 
@@ -244,13 +245,15 @@ fn conflicts_are_reported_and_undo_reaches_every_device() {
     let here = first.client();
     together(&[&here, &there]);
     for client in [&here, &there] {
-        eventually("the conflict is told", || {
-            let conflicts = photo(client, &id)["conflicts"].clone();
-            (conflicts.as_array().unwrap().len() == 1).then_some(())
-        });
-        eventually("it is found", || {
-            (found(client, "has:conflict") == 1).then_some(())
-        });
+        house::settle();
+        let conflicts = photo(client, &id)["conflicts"].clone();
+        assert_eq!(
+            conflicts.as_array().unwrap().len(),
+            1,
+            "the conflict is told"
+        );
+        house::settle();
+        assert_eq!(found(client, "has:conflict"), 1, "it is found");
     }
     let conflict = photo(&here, &id)["conflicts"][0].clone();
     assert_eq!(conflict, photo(&there, &id)["conflicts"][0]);
@@ -282,9 +285,8 @@ fn conflicts_are_reported_and_undo_reaches_every_device() {
     for client in [&here, &there] {
         shows(client, &id, "conflicts", &json!([]));
         shows(client, &id, "caption", &json!(other));
-        eventually("it is settled", || {
-            (found(client, "has:conflict") == 0).then_some(())
-        });
+        house::settle();
+        assert_eq!(found(client, "has:conflict"), 0, "it is settled");
     }
 
     // Undo takes back what still stands, one action after the other.
@@ -369,14 +371,13 @@ fn a_device_continues_after_losing_the_other_device() {
         assert_eq!(history(client, &old).len(), 3, "once");
         assert_eq!(client.get("/api/v1/timeline").is(200).json()["total"], 3);
     }
-    eventually("both vote", || {
-        let members = here.get("/api/v1/devices").is(200).json();
-        let members = members.as_array().unwrap().clone();
-        members
-            .iter()
-            .all(|one| one["role"] == "voter")
-            .then_some(())
-    });
+    house::settle();
+    let members = here.get("/api/v1/devices").is(200).json();
+    let members = members.as_array().unwrap().clone();
+    assert!(
+        members.iter().all(|one| one["role"] == "voter"),
+        "both vote"
+    );
     let tip = here.get("/api/v1/ledger").json()["tip"].clone();
     drop((first, second));
     for home in &couple.homes {
@@ -414,11 +415,13 @@ fn a_user_chooses_which_of_two_diverged_devices_follows_the_other() {
     let second = couple.serve(1);
     let there = second.client();
     for home in &couple.homes {
-        eventually("each says that the other went another way", || {
-            let devices = home.json(["devices"])["devices"].clone();
-            let devices = devices.as_array()?;
-            (devices.iter().any(|one| one["trouble"].is_string())).then_some(())
-        });
+        house::settle();
+        let devices = home.json(["devices"])["devices"].clone();
+        let devices = devices.as_array().unwrap();
+        assert!(
+            devices.iter().any(|one| one["trouble"].is_string()),
+            "each says that the other went another way"
+        );
     }
     assert_eq!(there.get(&format!("/api/v1/photos/{ours}")).status, 404);
 
@@ -430,22 +433,20 @@ fn a_user_chooses_which_of_two_diverged_devices_follows_the_other() {
     assert_eq!(followed, json!({ "follows": device }));
     for client in [&here, &there] {
         for id in [&old, &ours, &theirs] {
-            eventually("all of it is there", || {
-                let photo = client.get(&format!("/api/v1/photos/{id}"));
-                (photo.status == 200 && photo.json()["state"] == "committed").then_some(())
-            });
+            house::settle();
+            let photo = client.get(&format!("/api/v1/photos/{id}"));
+            assert_eq!(photo.status, 200, "all of it is there");
+            assert_eq!(photo.json()["state"], "committed", "all of it is there");
         }
         assert_eq!(client.get("/api/v1/timeline").is(200).json()["total"], 3);
     }
     let tips = || [&here, &there].map(|one| one.get("/api/v1/ledger").json()["tip"].clone());
-    eventually("one tip", || {
-        let [one, other] = tips();
-        (one == other).then_some(())
-    });
+    house::settle();
+    let [one, other] = tips();
+    assert_eq!(one, other, "one tip");
     for home in &couple.homes {
-        eventually("each holds all of it, whole", || {
-            let verified = home.run(["verify", "--deep"]);
-            (verified.code == Some(0)).then_some(())
-        });
+        house::settle();
+        let verified = home.run(["verify", "--deep"]);
+        assert_eq!(verified.code, Some(0), "each holds all of it, whole");
     }
 }

@@ -7,8 +7,9 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::process::Command;
 
+use harness::house;
 use harness::http::Client;
-use harness::library::{Household, eventually, ran};
+use harness::library::{Household, ran};
 use harness::tools::project;
 use serde::Deserialize;
 use serde_json::Value;
@@ -180,9 +181,12 @@ fn uploaded_archives_leave_nothing_behind_and_a_database_is_refused() {
         (&2.into(), "a.zip/Trip/Thumbs.db")
     );
     send("digikam4.db").is_problem(400, "bad_name");
-    eventually("the archive is deleted", || {
-        (fs::read_dir(home.root().join("scratch")).unwrap().count() == 0).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        fs::read_dir(home.root().join("scratch")).unwrap().count(),
+        0,
+        "the archive is deleted"
+    );
 }
 
 #[test]

@@ -3,6 +3,7 @@
 
 use std::fs;
 
+use harness::house;
 use harness::http::{Answer, Client};
 use harness::library::{Household, Node, eventually};
 use harness::size;
@@ -38,9 +39,8 @@ fn found(client: &Client, query: &str) -> u64 {
 
 /// Waits until a search finds as many.
 fn finds(client: &Client, query: &str, expect: u64) {
-    eventually(&format!("{expect} of {query}"), || {
-        (found(client, query) == expect).then_some(())
-    });
+    house::settle();
+    assert_eq!(found(client, query), expect, "{expect} of {query}");
 }
 
 fn blocks_and_edits(client: &Client) -> (u64, u64) {
@@ -262,9 +262,12 @@ fn searches_are_saved_for_the_household() {
     save(" ", "x").is_problem(400, "bad_setting");
     let there = there.client();
     let saved = json!([{ "name": "Best \"of\" 🎂", "query": "rating:>=4 -is:video" }]);
-    eventually("the saved search", || {
-        (there.get("/api/v1/searches").json()["searches"] == saved).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        there.get("/api/v1/searches").json()["searches"],
+        saved,
+        "the saved search"
+    );
     let path = "/api/v1/searches/Best%20%22of%22%20%F0%9F%8E%82";
     ok(there.send("DELETE", path, &json!({})));
     there

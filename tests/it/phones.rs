@@ -5,6 +5,7 @@ use std::net::TcpStream;
 use std::process::Command;
 use std::time::Instant;
 
+use harness::house;
 use harness::http::Client;
 use harness::library::{Household, eventually, ran};
 use harness::network::{self, Switch};
@@ -27,13 +28,14 @@ pub(crate) fn connect(home: &Household, name: &str) -> String {
 }
 
 fn port(home: &Household) -> String {
-    eventually("it listens", || {
-        Some(
-            home.json(["phones"])["addresses"][0]["url"]
-                .as_str()?
-                .replace("https://", ""),
-        )
-    })
+    house::settle();
+    Some(
+        home.json(["phones"])["addresses"][0]["url"]
+            .as_str()
+            .unwrap()
+            .replace("https://", ""),
+    )
+    .expect("it listens")
 }
 
 #[test]
@@ -108,7 +110,10 @@ fn the_switch_opens_a_port_on_which_a_phone_can_only_upload() {
     }
 
     home.run(["phones", "off"]).succeeded();
-    eventually("the port is closed", || TcpStream::connect(&address).err());
+    house::settle();
+    TcpStream::connect(&address)
+        .err()
+        .expect("the port is closed");
     expect_refused(&elsewhere);
     let tus = [("tus-resumable", "1.0.0"), ("upload-length", "5")];
     elsewhere
@@ -130,9 +135,11 @@ fn the_cookie_of_a_family_phone_opens_the_app_at_every_device_and_nothing_else_d
     let connected = home.json(["phones", "add", "Kitchen", "--family"]);
     let token = connected["token"].as_str().unwrap();
     let [here, there] = [&home, &laptop].map(|home| {
-        eventually("both listen", || {
-            home.json(["phones"])["addresses"].get(1).map(drop)
-        });
+        house::settle();
+        home.json(["phones"])["addresses"]
+            .get(1)
+            .map(drop)
+            .expect("both listen");
         port(home)
     });
     let listed = home.json(["phones"])["phones"].clone();
@@ -160,9 +167,12 @@ fn the_cookie_of_a_family_phone_opens_the_app_at_every_device_and_nothing_else_d
         };
         browser.ask(method, path, &headers, body.as_bytes())
     };
-    eventually("the other device accepts it", || {
-        (ask(cookie, "GET", &photo).status == 200).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        ask(cookie, "GET", &photo).status,
+        200,
+        "the other device accepts it"
+    );
     assert_eq!(ask(cookie, "PATCH", &photo).status, 200);
     ask(cookie, "GET", "/api/v1/tokens").is_problem(403, "insufficient_scope");
     ask(cookie, "POST", "/api/v1/purge").is_problem(403, "insufficient_scope");
@@ -298,25 +308,22 @@ fn a_revoked_phone_is_refused_at_once_here_and_by_the_others_when_they_learn_of_
             .get("/api/v1/phone")
             .status
     };
-    eventually("all accept it", || {
-        (0..3).all(|n| status(&three, n) == 200).then_some(())
-    });
+    house::settle();
+    assert!((0..3).all(|n| status(&three, n) == 200), "all accept it");
     three.kill(2);
     three.homes[0].run(["phones", "revoke", "Lost"]).succeeded();
     let revoked = Instant::now();
     assert_eq!(status(&three, 0), 401);
-    eventually("the reachable device refuses it", || {
-        (status(&three, 1) == 401).then_some(())
-    });
+    house::settle();
+    assert_eq!(status(&three, 1), 401, "the reachable device refuses it");
     eprintln!(
         "refused by a reachable device after {:?}",
         revoked.elapsed()
     );
     three.kill(0);
     three.start(2);
-    eventually("the third device refuses it", || {
-        (status(&three, 2) == 401).then_some(())
-    });
+    house::settle();
+    assert_eq!(status(&three, 2), 401, "the third device refuses it");
 }
 
 #[test]
@@ -324,38 +331,38 @@ fn a_revocation_spreads_without_a_majority() {
     let mut three = Three::found();
     let fourth = three.homes[0].joined("Fourth");
     let running = fourth.serve();
-    eventually("four vote", || {
-        let members = fourth.json(["status"])["members"].clone();
-        (members
-            .as_array()?
+    house::settle();
+    let members = fourth.json(["status"])["members"].clone();
+    assert_eq!(
+        members
+            .as_array()
+            .unwrap()
             .iter()
             .filter(|one| one["role"] == "voter")
-            .count()
-            == 4)
-            .then_some(())
-    });
+            .count(),
+        4,
+        "four vote"
+    );
     let token = connect(&three.homes[0], "Lost");
     let status = |three: &Three| {
         Client::new(three.node(1).api(), Some(&token))
             .get("/api/v1/phone")
             .status
     };
-    eventually("another device accepts it", || {
-        (status(&three) == 200).then_some(())
-    });
+    house::settle();
+    assert_eq!(status(&three), 200, "another device accepts it");
     running.kill();
     three.kill(2);
     assert_eq!(
         three.homes[0].json(["phones", "revoke", "Lost"])["state"],
         "pending"
     );
-    eventually("it refuses it too", || {
-        (status(&three) == 401).then_some(())
-    });
+    house::settle();
+    assert_eq!(status(&three), 401, "it refuses it too");
 }
 
 #[test]
-fn a_phone_finds_the_device_that_is_awake_by_one_name_and_one_certificate() {
+fn system_a_phone_finds_the_device_that_is_awake_by_one_name_and_one_certificate() {
     let Some(switch) = Switch::with(3) else {
         return;
     };

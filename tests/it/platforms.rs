@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use harness::disk::mark_online_only;
+use harness::house;
 use harness::library::{Household, Node, eventually, ran};
 use harness::pictures::{put, small};
 use harness::prng::Prng;
@@ -49,7 +50,7 @@ fn restore(home: &Household, program: &Program, backup: &str) -> Value {
 }
 
 #[test]
-fn a_library_works_at_a_long_path_with_spaces_and_accents() {
+fn system_a_library_works_at_a_long_path_with_spaces_and_accents() {
     let dir = tempfile::tempdir().unwrap();
     let long = dir
         .path()
@@ -86,7 +87,7 @@ fn a_library_works_at_a_long_path_with_spaces_and_accents() {
 }
 
 #[test]
-fn a_key_file_in_utf_16_restores_the_household() {
+fn system_a_key_file_in_utf_16_restores_the_household() {
     let home = Household::found_with(&Program::windows());
     let backup = home.folder("backup");
     fs::create_dir(&backup).unwrap();
@@ -99,7 +100,7 @@ fn a_key_file_in_utf_16_restores_the_household() {
 }
 
 #[test]
-fn names_that_only_linux_allows_arrive_from_archives_and_phones() {
+fn system_names_that_only_linux_allows_arrive_from_archives_and_phones() {
     let home = Household::found_with(&Program::windows());
     let names = [
         "12:30.png",
@@ -157,7 +158,7 @@ fn names_that_only_linux_allows_arrive_from_archives_and_phones() {
 }
 
 #[test]
-fn a_new_library_in_onedrive_is_refused() {
+fn system_a_new_library_in_onedrive_is_refused() {
     let dir = tempfile::tempdir().unwrap();
     let root = dir.path().join("OneDrive/Kinfolio");
     let refused = ran(Program::windows()
@@ -194,19 +195,20 @@ fn files_that_are_only_online_are_counted_and_read_only_on_request() {
             .contains("only in OneDrive")
     );
     home.json(["import", "--watch", folder]);
-    eventually("the watched folder names the file", || {
+    house::settle();
+    assert!(
         home.ask_node("/api/v1/watched")
             .to_string()
-            .contains("only in OneDrive")
-            .then_some(())
-    });
+            .contains("only in OneDrive"),
+        "the watched folder names the file"
+    );
     let second = home.json(["import", "--download", folder]);
     assert_eq!([&second["added"], &second["online_only"]], [1, 0]);
 }
 
 #[test]
 #[ignore = "needs Wine"]
-fn linux_and_windows_share_a_backup_whose_drive_letter_changes() {
+fn system_linux_and_windows_share_a_backup_whose_drive_letter_changes() {
     let (linux, drives) = (Household::found(), wine_prefix().join("dosdevices"));
     let (disk, backup) = (linux.folder("media/usb"), linux.folder("media/usb/Backup"));
     fs::create_dir_all(&backup).unwrap();

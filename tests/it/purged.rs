@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use harness::house;
 use harness::http::Client;
-use harness::library::{Household, Node, eventually};
+use harness::library::{Household, Node};
 use serde_json::{Value, json};
 
 fn set(url: &str) -> [(String, String); 1] {
@@ -39,9 +40,11 @@ fn in_bucket(client: &Client, id: &str) -> bool {
 }
 
 fn all_stored(client: &Client, ids: &[String]) {
-    eventually("the bucket holds all", || {
-        ids.iter().all(|id| in_bucket(client, id)).then_some(())
-    });
+    house::settle();
+    assert!(
+        ids.iter().all(|id| in_bucket(client, id)),
+        "the bucket holds all"
+    );
 }
 
 /// What was said in the ledger of tasks whose name begins so.
@@ -75,10 +78,9 @@ fn one_device_deletes_a_purged_original_from_the_bucket_and_a_reimport_restores_
     all_stored(&clients[0], &ids);
     let (gone, kept) = ids.split_at(5);
     purge(&first, &clients[0], gone);
-    eventually("it is deleted there", || {
-        let left = gone.iter().filter(|id| !stored(&nas, id).is_empty());
-        (left.count() == 0).then_some(())
-    });
+    house::settle();
+    let left = gone.iter().filter(|id| !stored(&nas, id).is_empty());
+    assert_eq!(left.count(), 0, "it is deleted there");
     for id in gone {
         assert!(!in_bucket(&clients[0], id));
     }
@@ -88,21 +90,20 @@ fn one_device_deletes_a_purged_original_from_the_bucket_and_a_reimport_restores_
     }
     // Of each lot one device says that it has done it.
     let of = format!("delete purged originals from {url}");
-    eventually("it is done", || {
-        let all = said(&clients[1], &of);
-        let (done, claimed): (Vec<_>, Vec<_>) =
-            all.iter().partition(|one| one.starts_with("has done"));
-        let name = |said: &&String| {
-            said.split('“')
-                .nth(1)
-                .unwrap()
-                .split('”')
-                .next()
-                .map(str::to_owned)
-        };
-        let lots: BTreeSet<_> = claimed.iter().map(name).collect();
-        (lots.len() == done.len() && !lots.is_empty()).then_some(())
-    });
+    house::settle();
+    let all = said(&clients[1], &of);
+    let (done, claimed): (Vec<_>, Vec<_>) = all.iter().partition(|one| one.starts_with("has done"));
+    let name = |said: &&String| {
+        said.split('“')
+            .nth(1)
+            .unwrap()
+            .split('”')
+            .next()
+            .map(str::to_owned)
+    };
+    let lots: BTreeSet<_> = claimed.iter().map(name).collect();
+    assert_eq!(lots.len(), done.len(), "it is done");
+    assert!(!lots.is_empty(), "it is done");
 
     // The same bytes come again: the bucket gets them once more, and gives them back.
     let again = import(&second, &folder);
@@ -112,7 +113,8 @@ fn one_device_deletes_a_purged_original_from_the_bucket_and_a_reimport_restores_
     let mut original = Vec::new();
     for home in [&first, &second] {
         let blob = home.root().join("blobs").join(&id[..2]).join(&id[2..4]);
-        eventually("both have it", || blob.join(id).exists().then_some(()));
+        house::settle();
+        assert!(blob.join(id).exists(), "both have it");
         original = fs::read(blob.join(id)).unwrap();
         fs::remove_file(blob.join(id)).unwrap();
     }
@@ -144,18 +146,18 @@ fn a_bucket_that_was_offline_catches_up_with_purges_and_reimports() {
     fs::rename(&nas, &away).unwrap();
     let client = node.client();
     purge(&home, &client, &ids[..2]);
-    eventually("that it is away is told", || {
+    house::settle();
+    {
         let tasks = client.get("/api/v1/tasks").is(200).json();
-        let told = tasks["bucket"]["trouble"].as_str()?.to_owned();
-        told.contains("not mounted").then_some(())
-    });
+        let told = tasks["bucket"]["trouble"].as_str().unwrap().to_owned();
+        assert!(told.contains("not mounted"), "that it is away is told");
+    }
     assert!(!in_bucket(&client, &ids[0]) && !in_bucket(&client, &ids[1]));
     // The one comes again by itself.
     let blobs = home.root().join("blobs");
     let blob = |id: &str| blobs.join(&id[..2]).join(&id[2..4]).join(id);
-    eventually("it is gone here", || {
-        (!blob(&ids[1]).exists()).then_some(())
-    });
+    house::settle();
+    assert!(!blob(&ids[1]).exists(), "it is gone here");
     let bytes = fs::read(stored(&away, &ids[1]).pop().unwrap()).unwrap();
     let sent = client.ask("POST", "/api/v1/files?name=again.jpg", &[], &bytes);
     assert_eq!(sent.is(201).json()["id"], json!(ids[1]));
@@ -164,26 +166,26 @@ fn a_bucket_that_was_offline_catches_up_with_purges_and_reimports() {
     let client = node.client();
     fs::rename(&away, &nas).unwrap();
     all_stored(&client, &ids[1..]);
-    eventually("what was purged is gone, and only that", || {
-        let gone = stored(&nas, &ids[0]).is_empty() && stored(&nas, &ids[1]).len() == 1;
-        gone.then_some(())
-    });
+    house::settle();
+    let gone = stored(&nas, &ids[0]).is_empty() && stored(&nas, &ids[1]).len() == 1;
+    assert!(gone, "what was purged is gone, and only that");
     let copy = stored(&nas, &ids[1]).pop().unwrap();
     assert!(!copy.ends_with(&ids[1]), "{copy:?}");
     assert_eq!(fs::read(copy).unwrap(), bytes);
-    eventually("all is well", || {
+    house::settle();
+    {
         let tasks = client.get("/api/v1/tasks").is(200).json();
         let idle = tasks["tasks"].as_array().unwrap().is_empty();
-        (tasks["bucket"]["trouble"].is_null() && idle).then_some(())
-    });
+        assert!(tasks["bucket"]["trouble"].is_null(), "all is well");
+        assert!(idle, "all is well");
+    }
     // What is stored is there, also after another start.
     let height = client.get("/api/v1/ledger").json()["height"].clone();
     assert!(node.terminate().success());
     let node = home.serve_with(variables());
-    eventually("the bucket is in use", || {
-        let tasks = node.client().get("/api/v1/tasks").is(200).json();
-        (tasks["bucket"]["blocks_behind"] == 0).then_some(())
-    });
+    house::settle();
+    let tasks = node.client().get("/api/v1/tasks").is(200).json();
+    assert_eq!(tasks["bucket"]["blocks_behind"], 0, "the bucket is in use");
     assert_eq!(node.client().get("/api/v1/ledger").json()["height"], height);
     assert_eq!(stored(&nas, &ids[1]).len(), 1);
 }

@@ -4,6 +4,7 @@
 use std::path::Path;
 use std::process::Command;
 
+use harness::house;
 use harness::library::{Household, Node, eventually};
 use serde_json::{Value, json};
 
@@ -19,7 +20,7 @@ fn caption(node: &Node, id: &str) -> String {
 }
 
 #[test]
-fn a_library_continues_after_a_backup_is_copied_over_it_while_it_runs() {
+fn system_a_library_continues_after_a_backup_is_copied_over_it_while_it_runs() {
     let home = Household::found();
     let photos = home.sample("photos", 3);
     let receipt = home.json(["import".as_ref(), photos.as_os_str()]);
@@ -71,22 +72,24 @@ fn a_backup_from_before_the_others_joined_catches_up_with_them() {
     let laptop = home.joined("Laptop");
     let other = laptop.serve();
     laptop.json(["edit", &id, "--caption", "since"]);
-    eventually("both have it, and vote", || {
+    house::settle();
+    {
         let ledger = node.client().get("/api/v1/ledger").is(200).json();
         let votes = |one: &Value| one["role"] == "voter";
-        let all = ledger["members"].as_array()?.iter().all(votes);
-        (all && caption(&node, &id) == "since").then_some(())
-    });
+        let all = ledger["members"].as_array().unwrap().iter().all(votes);
+        assert!(all, "both have it, and vote");
+        assert_eq!(caption(&node, &id), "since", "both have it, and vote");
+    }
     node.terminate();
     std::fs::remove_dir_all(home.root()).expect("deleted");
     std::fs::create_dir(home.root()).expect("made");
     copy(&backup, home.root());
 
     let node = home.serve();
-    eventually("it knows all again, and votes", || {
-        let status = home.json(["status"]);
-        (status["standing"] == "good" && status["quorum"] == true).then_some(())
-    });
+    house::settle();
+    let status = home.json(["status"]);
+    assert_eq!(status["standing"], "good", "it knows all again, and votes");
+    assert_eq!(status["quorum"], true, "it knows all again, and votes");
     assert_eq!(caption(&node, &id), "since");
     drop(other);
 }

@@ -1,6 +1,7 @@
 //! Redo, and edits that change nothing.
 
-use harness::library::{Household, eventually};
+use harness::house;
+use harness::library::Household;
 use serde_json::json;
 
 use crate::adjustments::{change, upload};
@@ -48,17 +49,14 @@ fn redo_keeps_later_changes_from_another_device() {
             .map(|id| client.get(&format!("/api/v1/photos/{id}")).json()["rating"].clone())
     };
     home.run(["edit", "type:file", "--rating", "4"]).succeeded();
-    eventually("the rating arrives", || {
-        (ratings(&there) == [4, 4]).then_some(())
-    });
+    house::settle();
+    assert_eq!(ratings(&there), [4, 4], "the rating arrives");
     home.run(["undo"]).succeeded();
-    eventually("the undo arrives", || {
-        (ratings(&there) == [0, 0]).then_some(())
-    });
+    house::settle();
+    assert_eq!(ratings(&there), [0, 0], "the undo arrives");
     assert_eq!(change(&there, &ids[1], &json!({ "rating": 1 })).status, 200);
-    eventually("the other rating arrives", || {
-        (ratings(&here) == [0, 1]).then_some(())
-    });
+    house::settle();
+    assert_eq!(ratings(&here), [0, 1], "the other rating arrives");
     let redone = here.ask("POST", "/api/v1/redo", &[], b"").is(200).json();
     assert_eq!(
         (&redone["undone"], &redone["skipped"]),

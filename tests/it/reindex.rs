@@ -6,8 +6,9 @@ use std::process::Stdio;
 use std::time::Duration;
 use std::{fs, thread};
 
+use harness::house;
 use harness::http::Answer;
-use harness::library::{Household, Node, eventually, wait};
+use harness::library::{Household, Node, wait};
 use harness::prng::Prng;
 use harness::size;
 use serde_json::{Value, json};
@@ -47,9 +48,8 @@ fn every_device_rebuilds_the_same_state() {
         .client()
         .send("POST", "/api/v1/albums", &json!({ "name": "empty" })));
     let height = |node: &Node| node.client().get("/api/v1/ledger").json()["height"].clone();
-    eventually("both at one height", || {
-        (height(&here) == height(&there)).then_some(())
-    });
+    house::settle();
+    assert_eq!(height(&here), height(&there), "both at one height");
     let ids = all(&home);
     // While a node runs, the files are its own.
     let refused = home.run(["reindex"]).exited(1);
@@ -159,7 +159,7 @@ fn a_deep_verification_reports_a_wrong_index_but_not_one_that_is_behind() {
 
 /// Killed with -9 while it indexes, twenty times.
 #[test]
-fn a_node_that_is_killed_while_it_indexes_catches_up() {
+fn system_a_node_that_is_killed_while_it_indexes_catches_up() {
     let home = Household::found();
     let folder = home.folder("many");
     fs::create_dir_all(&folder).unwrap();

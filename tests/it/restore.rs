@@ -10,8 +10,9 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
 use harness::emulator::{Cloud, Emulator};
+use harness::house;
 use harness::http::Client;
-use harness::library::{Household, Node, Ran, eventually, ran, state};
+use harness::library::{Household, Node, Ran, ran, state};
 use serde_json::{Value, json};
 
 /// Where a household keeps its bucket, and with which variables.
@@ -68,21 +69,23 @@ fn metric(client: &Client, name: &str) -> Option<String> {
 
 /// Waits until the bucket holds every original and every block that is here. Returns the tip of that moment.
 fn all_is_there(client: &Client) -> Value {
-    eventually("the bucket holds all", || {
-        let told = bucket(client);
-        let all = told["waiting"] == 0 && told["blocks_behind"] == 0 && told["trouble"].is_null();
-        let ledger = client.get("/api/v1/ledger").json();
-        (all && told["blocks"] == ledger["height"].as_u64()? + 1).then(|| ledger["tip"].clone())
-    })
+    house::settle();
+    let told = bucket(client);
+    let all = told["waiting"] == 0 && told["blocks_behind"] == 0 && told["trouble"].is_null();
+    let ledger = client.get("/api/v1/ledger").json();
+    (all && told["blocks"] == ledger["height"].as_u64().unwrap() + 1)
+        .then(|| ledger["tip"].clone())
+        .expect("the bucket holds all")
 }
 
 /// The same once all tasks are finished, because the end of a task is one more block.
 fn backed_up_tip(client: &Client) -> Value {
-    eventually("no task is left", || {
-        let last = all_is_there(client);
-        let tasks = client.get("/api/v1/tasks").is(200).json();
-        (tasks["tasks"] == json!([]) && tip(client) == last).then_some(last)
-    })
+    house::settle();
+    let last = all_is_there(client);
+    let tasks = client.get("/api/v1/tasks").is(200).json();
+    assert_eq!(tasks["tasks"], json!([]), "no task is left");
+    assert_eq!(tip(client), last, "no task is left");
+    last
 }
 
 /// Edits the photos of a household that serves, and waits until the bucket has that.
@@ -188,9 +191,8 @@ fn purged_photos_are_not_restored() {
         .is(200);
     home.run(["purge", id]).succeeded();
     let stored = folder.join("originals").join(&id[..2]).join(&id[2..4]);
-    eventually("it is gone from the bucket", || {
-        (!stored.join(id).exists()).then_some(())
-    });
+    house::settle();
+    assert!(!stored.join(id).exists(), "it is gone from the bucket");
     let (last, key) = (backed_up_tip(&client), home.recovery_key());
     node.kill();
 
@@ -236,7 +238,7 @@ fn restoring_from_a_moved_backup_reports_the_configured_address() {
 }
 
 #[test]
-fn a_household_is_restored_from_a_cloud() {
+fn system_a_household_is_restored_from_a_cloud() {
     for cloud in [Cloud::Azure, Cloud::S3] {
         let emulator = Emulator::start(cloud);
         let places = [
@@ -279,9 +281,10 @@ fn two_devices_upload_one_ledger_to_the_bucket() {
         }
     }
     assert!(segments(&folder).len() > 2);
-    let last = eventually("both have the same tip", || {
-        Some(backed_up_tip(&clients[0])).filter(|last| *last == tip(&clients[1]))
-    });
+    house::settle();
+    let last = Some(backed_up_tip(&clients[0]))
+        .filter(|last| *last == tip(&clients[1]))
+        .expect("both have the same tip");
     // Both have the household's key.
     let key = second.recovery_key();
     let same = first.run(["recovery-key"]).succeeded().stdout;
@@ -316,10 +319,10 @@ fn an_isolated_device_fetches_the_uploads_of_another_device_from_the_bucket() {
 
     let node = second.serve_with(place.set());
     let client = node.client();
-    eventually("it has what the bucket has", || {
-        let found = client.get("/api/v1/search").json()["total"].clone();
-        (tip(&client) == last && found == total).then_some(())
-    });
+    house::settle();
+    let found = client.get("/api/v1/search").json()["total"].clone();
+    assert_eq!(tip(&client), last, "it has what the bucket has");
+    assert_eq!(found, total, "it has what the bucket has");
     second.finds("away", total.as_u64().unwrap());
     assert_eq!(bucket(&client)["trouble"], Value::Null);
     assert!(node.terminate().success());
@@ -331,7 +334,8 @@ fn an_isolated_device_fetches_the_uploads_of_another_device_from_the_bucket() {
     assert!(node.terminate().success());
     let node = second.serve_with(place.set());
     let client = node.client();
-    eventually("it has the rest", || (tip(&client) == last).then_some(()));
+    house::settle();
+    assert_eq!(tip(&client), last, "it has the rest");
     assert_eq!(bucket(&client)["trouble"], Value::Null);
 }
 
@@ -346,22 +350,20 @@ fn after_an_outage_the_bucket_catches_up_and_an_idle_household_writes_nothing() 
     all_is_there(&client);
     fs::rename(&folder, &away).unwrap();
     import(&home, 5);
-    eventually("it is told", || {
-        let told = bucket(&client);
-        let behind = told["blocks_behind"]
-            .as_u64()
-            .is_some_and(|behind| behind > 0);
-        let trouble = told["trouble"].as_str().unwrap_or_default().to_owned();
-        (behind && trouble.contains("not mounted")).then_some(())
-    });
+    house::settle();
+    let told = bucket(&client);
+    let behind = told["blocks_behind"]
+        .as_u64()
+        .is_some_and(|behind| behind > 0);
+    let trouble = told["trouble"].as_str().unwrap_or_default().to_owned();
+    assert!(behind, "it is told");
+    assert!(trouble.contains("not mounted"), "it is told");
     fs::rename(&away, &folder).unwrap();
     backed_up_tip(&client);
     assert!(node.terminate().success());
     let before = segments(&folder);
     let node = home.serve_with(place.set());
-    for worker in ["Storing", "Checking", "Ledger"] {
-        node.client().wait_for_worker(worker);
-    }
+    house::advance(house::seconds(15));
     assert_eq!(segments(&folder), before);
     // What it remembers is not needed.
     assert!(node.terminate().success());
@@ -380,17 +382,20 @@ fn a_different_history_or_household_in_the_bucket_is_reported() {
     let home = Household::found();
     let node = home.serve_with(place.set());
     all_is_there(&node.client());
-    eventually("the metrics say that nothing is behind", || {
-        metric(&node.client(), "kinfolio_bucket_blocks_behind").filter(|line| line.ends_with(" 0"))
-    });
+    house::settle();
+    metric(&node.client(), "kinfolio_bucket_blocks_behind")
+        .filter(|line| line.ends_with(" 0"))
+        .expect("the metrics say that nothing is behind");
     assert!(node.terminate().success());
 
     let other = Household::found();
     let node = other.serve_with(place.set());
     let client = node.client();
-    let told = eventually("it is told", || {
-        bucket(&client)["trouble"].as_str().map(str::to_owned)
-    });
+    house::settle();
+    let told = bucket(&client)["trouble"]
+        .as_str()
+        .map(str::to_owned)
+        .expect("it is told");
     assert!(told.contains("another household"), "{told}");
     import(&other, 1);
     assert!(node.terminate().success());
@@ -422,13 +427,15 @@ fn a_different_history_or_household_in_the_bucket_is_reported() {
     import(&home, 3);
     let node = home.serve_with(place.set());
     let client = node.client();
-    let told = eventually("the alarm is raised", || {
-        bucket(&client)["trouble"].as_str().map(str::to_owned)
-    });
+    house::settle();
+    let told = bucket(&client)["trouble"]
+        .as_str()
+        .map(str::to_owned)
+        .expect("the alarm is raised");
     assert!(told.contains("there are two histories"), "{told}");
     // How far the bucket is behind may be unknown with two histories, so monitoring relies on this gauge.
-    eventually("the metrics have the alarm", || {
-        metric(&client, "kinfolio_bucket_up")
-            .filter(|line| line.contains("there are two histories") && line.ends_with(" 0"))
-    });
+    house::settle();
+    metric(&client, "kinfolio_bucket_up")
+        .filter(|line| line.contains("there are two histories") && line.ends_with(" 0"))
+        .expect("the metrics have the alarm");
 }

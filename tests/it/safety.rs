@@ -5,6 +5,7 @@ use std::path::Path;
 
 use harness::disk::Disk;
 use harness::emulator::{Cloud, Emulator};
+use harness::house::{self, seconds};
 use harness::http::Client;
 use harness::library::{Household, Node, eventually, flip};
 use harness::pictures;
@@ -50,7 +51,7 @@ fn expect_safety(home: &Household, node: &Node, [safe, one_copy, lost]: [u64; 3]
 }
 
 #[test]
-fn only_a_backup_on_another_file_system_makes_a_photo_safe() {
+fn system_only_a_backup_on_another_file_system_makes_a_photo_safe() {
     let (home, cloud) = (Household::found(), Emulator::start(Cloud::S3));
     let node = home.serve_with(cloud.variables());
     let [_, lost] = [1, 2].map(|seed| import(&node, seed));
@@ -104,9 +105,8 @@ fn the_scrub_finds_missing_and_damaged_originals_in_the_backup() {
     scrub["since_ms"] = json!(scrub["since_ms"].as_i64().unwrap() - 31 * 86_400_000);
     fs::write(path, scrub.to_string()).unwrap();
     let _node = home.serve();
-    eventually("both are stored again", || {
-        (contents() == before).then_some(())
-    });
+    house::advance(seconds(5));
+    assert_eq!(contents(), before, "both are stored again");
 }
 
 #[test]
@@ -121,9 +121,11 @@ fn a_new_backup_gets_the_originals_that_only_the_old_one_has() {
     );
     home.run(["household", "--placement", &placement, "--yes"])
         .succeeded();
-    eventually("the originals are dropped", || {
-        ids.iter().all(|id| !home.blob(id).exists()).then_some(())
-    });
+    house::settle();
+    assert!(
+        ids.iter().all(|id| !home.blob(id).exists()),
+        "the originals are dropped"
+    );
     fs::rename(&old, old.with_file_name("away")).unwrap();
     back_up_to(&home, &new);
     says(&node, "the only copy of 2");
@@ -189,28 +191,28 @@ fn a_phone_is_asked_again_for_a_photo_whose_only_copy_is_gone() {
         .status
             < 300
     };
-    eventually("the laptop takes the photo", || {
-        send(&at_laptop).then_some(())
-    });
+    house::settle();
+    assert!(send(&at_laptop), "the laptop takes the photo");
     let id = import(&other, 1);
-    let asset = eventually("the photo is listed", || synced(&phone, "AssetV2"));
+    house::settle();
+    let asset = synced(&phone, "AssetV2").expect("the photo is listed");
     let sha1 = &asset["data"]["checksum"];
-    eventually("all say that it is there", || {
-        (answers(&phone, &id, sha1) == [true; 4]).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        answers(&phone, &id, sha1),
+        [true; 4],
+        "all say that it is there"
+    );
 
     other.kill();
     drop(laptop);
-    eventually("the laptop is missed", || {
-        (ledger(&node)["quorum"] == false).then_some(())
-    });
+    house::settle();
+    assert_eq!(ledger(&node)["quorum"], false, "the laptop is missed");
     home.run(["devices", "remove", "Laptop", "--gone", "--yes"])
         .succeeded();
     assert_eq!(answers(&phone, &id, sha1), [false; 4]);
-    let forgotten = eventually("the app is told to forget it", || {
-        synced(&phone, "AssetDeleteV1")
-    });
-    assert_eq!(forgotten["data"]["assetId"], asset["data"]["id"]);
+    house::settle();
+    synced(&phone, "SyncResetV1").expect("the app is told to forget what it knows");
 
     assert!(send(&phone));
     assert_eq!(answers(&phone, &id, sha1), [true; 4]);
@@ -219,7 +221,7 @@ fn a_phone_is_asked_again_for_a_photo_whose_only_copy_is_gone() {
 }
 
 #[test]
-fn a_backup_on_the_disk_of_the_other_pc_does_not_make_its_photos_safe() {
+fn system_a_backup_on_the_disk_of_the_other_pc_does_not_make_its_photos_safe() {
     let (home, laptop) = (Household::found(), Household::nowhere());
     let Some(_disk) = Disk::mount(laptop.root(), "256m") else {
         return;

@@ -3,7 +3,8 @@
 use std::fs;
 use std::path::PathBuf;
 
-use harness::library::{Household, Node, eventually, flip};
+use harness::house::{self, seconds};
+use harness::library::{Household, Node, flip};
 use serde_json::Value;
 
 /// Makes a look at everything due at the next start.
@@ -17,10 +18,11 @@ fn preview(home: &Household, id: &str) -> PathBuf {
 }
 
 fn scrubbed(node: &Node) -> Value {
-    eventually("everything was looked at", || {
-        let scrub = node.client().get("/api/v1/ledger").json()["scrub"].clone();
-        (scrub["running"] == false && scrub["checked"] != 0).then_some(scrub)
-    })
+    house::advance(seconds(5));
+    let scrub = node.client().get("/api/v1/ledger").json()["scrub"].clone();
+    assert_eq!(scrub["running"], false, "everything was looked at");
+    assert!(scrub["checked"] != 0, "everything was looked at");
+    scrub
 }
 
 /// The devices that hold an original, as the device of this node knows.
@@ -52,13 +54,14 @@ fn damage_on_one_device_is_reported_and_repaired_from_the_other() {
     for id in &ids {
         // Each knows of the other's copy, and since when it is good.
         for node in [&one, &other] {
-            eventually("both are known to hold it", || {
+            house::settle();
+            {
                 let mut holders = holders(node, id);
                 holders.sort();
                 let mut both = [mine.clone(), theirs.clone()];
                 both.sort();
-                (holders == both).then_some(())
-            });
+                assert_eq!(holders, both, "both are known to hold it");
+            }
         }
     }
 
@@ -100,10 +103,9 @@ fn damage_on_one_device_is_reported_and_repaired_from_the_other() {
         assert!(fs::read(second.blob(id)).unwrap() == fs::read(first.blob(id)).unwrap());
     }
     assert!(fs::read(preview(&second, faded)).unwrap() == good);
-    eventually("all is whole again", || {
-        let report = second.run(["verify", "--deep", "--json"]);
-        (report.code == Some(0)).then_some(())
-    });
+    house::settle();
+    let report = second.run(["verify", "--deep", "--json"]);
+    assert_eq!(report.code, Some(0), "all is whole again");
     let mut log = String::new();
     for entry in fs::read_dir(second.root().join("logs")).unwrap() {
         log.push_str(&fs::read_to_string(entry.unwrap().path()).unwrap());
@@ -124,11 +126,11 @@ fn damage_on_one_device_is_reported_and_repaired_from_the_other() {
     let scrub = scrubbed(&one);
     assert_eq!(scrub["missing"], 1, "{scrub}");
     let other = second.serve();
-    eventually("both know that one copy is left", || {
-        let left = [theirs.clone()];
-        let known = |node| holders(node, altered) == left;
-        (known(&one) && known(&other)).then_some(())
-    });
+    house::settle();
+    let left = [theirs.clone()];
+    let known = |node| holders(node, altered) == left;
+    assert!(known(&one), "both know that one copy is left");
+    assert!(known(&other), "both know that one copy is left");
 }
 
 #[test]

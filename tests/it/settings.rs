@@ -4,8 +4,9 @@
 use std::fs::{self, File};
 use std::time::{Duration, UNIX_EPOCH};
 
+use harness::house;
 use harness::http::Client;
-use harness::library::{Household, eventually, ran};
+use harness::library::{Household, ran};
 use serde_json::{Value, json};
 
 fn device(home: &Household) -> String {
@@ -56,10 +57,12 @@ fn settings_apply_on_all_devices_and_invalid_ones_are_rejected() {
     ]);
     assert_eq!(changed["scrub_every"], "2d");
     assert_eq!(changed["prune_after"], "90d");
-    let agreed = eventually("the other one has heard", || {
+    house::settle();
+    let agreed = {
         let agreed = other.client().get("/api/v1/household").is(200).json();
-        (agreed["scrub_every"] == "2d").then_some(agreed)
-    });
+        assert_eq!(agreed["scrub_every"], "2d", "the other one has heard");
+        agreed
+    };
     assert_eq!(agreed, changed);
     let placed = agreed["placements"].as_array().unwrap();
     let placed = placed.iter().find(|one| one["device"] == laptop.as_str());
@@ -69,13 +72,15 @@ fn settings_apply_on_all_devices_and_invalid_ones_are_rejected() {
     let ids = import(&first, 3);
     for node in [&one, &other] {
         let client = node.client();
-        eventually("the bucket holds all", || {
-            let told = client.get("/api/v1/tasks").json()["bucket"].clone();
-            (told["bucket"] == bucket.as_str() && told["waiting"] == 0).then_some(())
-        });
-        eventually("all copies are known of", || {
-            (ids.iter().all(|id| copies(&client, id) == 3)).then_some(())
-        });
+        house::settle();
+        let told = client.get("/api/v1/tasks").json()["bucket"].clone();
+        assert_eq!(told["bucket"], bucket.as_str(), "the bucket holds all");
+        assert_eq!(told["waiting"], 0, "the bucket holds all");
+        house::settle();
+        assert!(
+            ids.iter().all(|id| copies(&client, id) == 3),
+            "all copies are known of"
+        );
     }
     let path = format!("/api/v1/devices/{laptop}");
     let all = json!({ "placement": "all" });
@@ -85,13 +90,16 @@ fn settings_apply_on_all_devices_and_invalid_ones_are_rejected() {
         .client()
         .send("PATCH", "/api/v1/household", &none)
         .is(200);
-    eventually("the first has heard", || {
-        let agreed = one.client().get("/api/v1/household").json();
-        let none = agreed["bucket"].is_null() && agreed["prune_after"] == "never";
-        let none = none && agreed["scrub_every"] == "3d";
-        let placed = agreed["placements"].as_array().unwrap();
-        (none && placed.iter().all(|one| one["placement"] == "all")).then_some(())
-    });
+    house::settle();
+    let agreed = one.client().get("/api/v1/household").json();
+    let none = agreed["bucket"].is_null() && agreed["prune_after"] == "never";
+    let none = none && agreed["scrub_every"] == "3d";
+    let placed = agreed["placements"].as_array().unwrap();
+    assert!(none, "the first has heard");
+    assert!(
+        placed.iter().all(|one| one["placement"] == "all"),
+        "the first has heard"
+    );
     assert!(one.client().get("/api/v1/tasks").json()["bucket"].is_null());
 
     // What cannot be is refused, in words, and without what may be a secret.
@@ -153,9 +161,11 @@ fn a_device_drops_originals_that_another_holds_but_one_copy_always_remains() {
     let ids = import(&first, 6);
     for node in [&one, &other] {
         let client = node.client();
-        eventually("both are known to hold all", || {
-            (ids.iter().all(|id| copies(&client, id) == 2)).then_some(())
-        });
+        house::settle();
+        assert!(
+            ids.iter().all(|id| copies(&client, id) == 2),
+            "both are known to hold all"
+        );
     }
     let favorite = json!({ "favorite": true });
     let path = format!("/api/v1/photos/{}", ids[0]);
@@ -169,16 +179,18 @@ fn a_device_drops_originals_that_another_holds_but_one_copy_always_remains() {
         .client()
         .send("PATCH", "/api/v1/household", &both)
         .is(200);
-    eventually("no copy is left that is not needed", || {
-        (kept(&first) + kept(&second) == ids.len()).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        kept(&first) + kept(&second),
+        ids.len(),
+        "no copy is left that is not needed"
+    );
     for id in &ids {
         assert!(first.blob(id).exists() != second.blob(id).exists(), "{id}");
         for node in [&one, &other] {
             let client = node.client();
-            eventually("the ledger says so", || {
-                (copies(&client, id) == 1).then_some(())
-            });
+            house::settle();
+            assert_eq!(copies(&client, id), 1, "the ledger says so");
             // What is not here comes from where it is, and is lent for a while.
             let got = client.get(&format!("/api/v1/photos/{id}/original")).is(200);
             assert!(!got.body.is_empty());
@@ -191,22 +203,23 @@ fn a_device_drops_originals_that_another_holds_but_one_copy_always_remains() {
         .client()
         .send("PATCH", "/api/v1/household", &all)
         .is(200);
-    eventually("the other one has all again", || {
-        let whole = second.run(["verify", "--deep", "--json"]);
-        (kept(&second) == ids.len() && whole.code == Some(0)).then_some(())
-    });
+    house::settle();
+    let whole = second.run(["verify", "--deep", "--json"]);
+    assert_eq!(kept(&second), ids.len(), "the other one has all again");
+    assert_eq!(whole.code, Some(0), "the other one has all again");
     // Favourites come back.
     first.json(["household", "--placement", "Here=recent:1"]);
-    eventually("the favourite is here", || {
-        first.blob(&ids[0]).exists().then_some(())
-    });
+    house::settle();
+    assert!(first.blob(&ids[0]).exists(), "the favourite is here");
     // What comes back to the device that had added it is known of as well.
     first.json(["household", "--placement", "Here=all"]);
     for node in [&one, &other] {
         let client = node.client();
-        eventually("both are known to hold all again", || {
-            (ids.iter().all(|id| copies(&client, id) == 2)).then_some(())
-        });
+        house::settle();
+        assert!(
+            ids.iter().all(|id| copies(&client, id) == 2),
+            "both are known to hold all again"
+        );
     }
 }
 
@@ -215,9 +228,11 @@ fn a_purge_deletes_on_all_devices_and_a_last_copy_must_be_named_explicitly() {
     let [(first, one), (second, other)] = Household::two();
     let ids = import(&first, 4);
     let client = one.client();
-    eventually("both are known to hold all", || {
-        (ids.iter().all(|id| copies(&client, id) == 2)).then_some(())
-    });
+    house::settle();
+    assert!(
+        ids.iter().all(|id| copies(&client, id) == 2),
+        "both are known to hold all"
+    );
     let purge = |body: &Value| client.send("POST", "/api/v1/purge", body);
     let not_there = purge(&json!({ "ids": [ids[0]] }));
     assert_eq!(not_there.is(409).json()["code"], "not_in_trash");
@@ -234,11 +249,13 @@ fn a_purge_deletes_on_all_devices_and_a_last_copy_must_be_named_explicitly() {
     );
     for (home, node) in [(&first, &one), (&second, &other)] {
         let client = node.client();
-        eventually("they are gone", || {
+        house::settle();
+        {
             let gone = ids[..2].iter().all(|id| !home.blob(id).exists());
             let found = client.get("/api/v1/search?q=is%3Atrashed").json()["total"] == 0;
-            (gone && found).then_some(())
-        });
+            assert!(gone, "they are gone");
+            assert!(found, "they are gone");
+        }
         assert_eq!(client.get("/api/v1/search").json()["total"], 2);
         let record = client
             .get(&format!("/api/v1/photos/{}", ids[0]))
@@ -274,9 +291,8 @@ fn a_purge_deletes_on_all_devices_and_a_last_copy_must_be_named_explicitly() {
     alone
         .run(["purge", &lone[0], "--last-copy", &lone[0]])
         .succeeded();
-    eventually("it is gone", || {
-        (!alone.blob(&lone[0]).exists()).then_some(())
-    });
+    house::settle();
+    assert!(!alone.blob(&lone[0]).exists(), "it is gone");
     assert!(alone.blob(&lone[1]).exists());
 
     // The same file again is no duplicate of what is gone.

@@ -3,16 +3,17 @@
 use std::fs;
 
 use harness::disk::{Disk, fill};
+use harness::house;
 use harness::library::{Household, Node, eventually};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
 /// What `status` says of the bucket, once that is so.
 fn bucket(home: &Household, what: &str, is_so: impl Fn(&Value) -> bool) -> Value {
-    eventually(what, || {
-        let told = home.json(["status"])["bucket"].clone();
-        is_so(&told).then_some(told)
-    })
+    house::settle();
+    let told = home.json(["status"])["bucket"].clone();
+    assert!(is_so(&told), "{}", what);
+    told
 }
 
 fn import(home: &Household, name: &str, count: u32) {
@@ -112,10 +113,12 @@ fn encryption_cannot_be_switched_on_a_non_empty_bucket() {
             trouble.contains("empty location")
         });
         // Another worker may still report that the folder was away.
-        eventually("the command says so too", || {
-            let said = home.run(["status"]).succeeded().stdout;
-            said.contains(told["trouble"].as_str()?).then_some(())
-        });
+        house::settle();
+        let said = home.run(["status"]).succeeded().stdout;
+        assert!(
+            said.contains(told["trouble"].as_str().unwrap()),
+            "the command says so too"
+        );
         home.json(["household", "--encrypt-bucket", now]);
         bucket(&home, "it is well again", well);
 
@@ -132,7 +135,7 @@ fn encryption_cannot_be_switched_on_a_non_empty_bucket() {
 }
 
 #[test]
-fn a_full_disk_is_reported_on_every_device() {
+fn system_a_full_disk_is_reported_on_every_device() {
     let dir = TempDir::new().unwrap();
     let Some(disk) = Disk::mount(&dir.path().join("disk"), "24m") else {
         return;

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use harness::emulator::{Cloud, Emulator};
+use harness::house::{self, seconds};
 use harness::library::{Household, Node, Ran, eventually, ran, wait};
 use harness::program::Program;
 use harness::three::Three;
@@ -56,14 +57,12 @@ fn import(home: &Household, number: u64) {
 }
 
 fn backed_up(home: &Household, originals: u64) {
-    eventually("the backup has everything", || {
-        let tasks = home.ask_node("/api/v1/tasks");
-        let bucket = &tasks["bucket"];
-        (bucket["originals"] == originals
-            && bucket["blocks_behind"] == 0
-            && tasks["tasks"] == json!([]))
-        .then_some(())
-    });
+    house::settle();
+    let tasks = home.ask_node("/api/v1/tasks");
+    let bucket = &tasks["bucket"];
+    assert_eq!(bucket["originals"], originals, "the backup has everything");
+    assert_eq!(bucket["blocks_behind"], 0, "the backup has everything");
+    assert_eq!(tasks["tasks"], json!([]), "the backup has everything");
 }
 
 /// Imports the household's photo with this number, and waits for the backup.
@@ -123,9 +122,8 @@ fn token(home: &Household, name: &str, other: &Node) -> String {
         let made = home.run(["tokens", "add", name, "--scope", "admin"]);
         (made.code == Some(0)).then(|| made.stdout.trim().to_owned())
     });
-    eventually("the token is accepted", || {
-        accepts(other, &token).then_some(())
-    });
+    house::settle();
+    assert!(accepts(other, &token), "the token is accepted");
     token
 }
 
@@ -142,9 +140,8 @@ fn is_signed_in(node: &Node, header: (&str, &str)) -> bool {
 
 fn until(home: &Household, path: &str, field: &str, value: impl Into<Value>) {
     let value = value.into();
-    eventually(&format!("{field} is {value}"), || {
-        (home.ask_node(path)[field] == value).then_some(())
-    });
+    house::advance(seconds(5));
+    assert_eq!(home.ask_node(path)[field], value, "{field} is {value}");
 }
 
 #[test]
@@ -238,12 +235,13 @@ fn a_stolen_laptop_gets_nothing_new_and_a_device_that_was_off_goes_on() {
     );
     let certificate = |node: &Node| node.stranger().get("/kinfolio-ca.crt").is(200).body;
     let old_certificate = certificate(&node);
-    eventually("the others know all that", || {
-        (opens_link(&node)
-            && opens_link(&off)
-            && home.json(["webhooks"])["webhooks"][1].is_object())
-        .then_some(())
-    });
+    house::settle();
+    assert!(opens_link(&node), "the others know all that");
+    assert!(opens_link(&off), "the others know all that");
+    assert!(
+        home.json(["webhooks"])["webhooks"][1].is_object(),
+        "the others know all that"
+    );
     assert!(is_signed_in(&off, cookie));
     backed_up(&home, 1);
     off.kill();
@@ -284,9 +282,8 @@ fn a_stolen_laptop_gets_nothing_new_and_a_device_that_was_off_goes_on() {
     // The NAS meets nobody. It finds the key and the ledger in the backup.
     let back = nas.serve();
     import(&nas, 3);
-    eventually("the NAS has the new key", || {
-        (key(&nas) == new).then_some(())
-    });
+    house::settle();
+    assert_eq!(key(&nas), new, "the NAS has the new key");
     nas.finds("", 3);
     assert!(!accepts(&back, &theirs) && !opens_link(&back));
     let _node = home.serve();
@@ -337,10 +334,13 @@ fn the_removal_waits_for_a_device_that_has_the_last_photo_of_a_broken_one() {
     let removed = three.homes[0].json(["devices", "remove", "Laptop", "--gone", "--yes"]);
     assert_eq!(removed["state"], "pending");
     three.start(2);
-    eventually("the laptop is removed", || {
-        let ledger = three.homes[0].ask_node("/api/v1/ledger");
-        (ledger["members"].as_array()?.len() == 2).then_some(())
-    });
+    house::settle();
+    let ledger = three.homes[0].ask_node("/api/v1/ledger");
+    assert_eq!(
+        ledger["members"].as_array().unwrap().len(),
+        2,
+        "the laptop is removed"
+    );
     three.homes[0].finds("", 1);
 }
 
@@ -502,9 +502,8 @@ fn two_devices_that_each_go_on_alone_end_with_a_key_that_opens_what_both_have_st
     add(&home, 1);
     node.kill();
     let _node = nas.serve();
-    eventually("the NAS has the key from the backup", || {
-        (key(&nas) == key(&home)).then_some(())
-    });
+    house::settle();
+    assert_eq!(key(&nas), key(&home), "the NAS has the key from the backup");
     // Its own branch still lists the laptop, which must not get that key.
     assert!(
         nas.run(REPLACE)
@@ -539,13 +538,12 @@ fn secrets_that_only_a_device_that_was_off_shares_with_the_laptop_are_replaced_w
     three.start(0);
     three.start(2);
     until(&three.homes[0], THEFT, "needs_password", true);
-    eventually("the root is replaced", || {
-        (certificate(&three) != old).then_some(())
-    });
+    house::settle();
+    assert!(certificate(&three) != old, "the root is replaced");
 }
 
 #[test]
-fn tokens_of_a_released_version_end_at_once_and_the_key_waits_for_its_update() {
+fn system_tokens_of_a_released_version_end_at_once_and_the_key_waits_for_its_update() {
     let Some(released) = Program::released("088a1b0") else {
         return;
     };
@@ -608,7 +606,7 @@ fn tokens_of_a_released_version_end_at_once_and_the_key_waits_for_its_update() {
 }
 
 #[test]
-fn a_device_that_was_off_goes_on_with_the_vote_of_a_cloud() {
+fn system_a_device_that_was_off_goes_on_with_the_vote_of_a_cloud() {
     let cloud = Emulator::start(Cloud::S3);
     let home = Household::found();
     let node = home.serve_with(cloud.variables());

@@ -169,7 +169,7 @@ fn files(three: &Three, count: u32) -> Vec<PathBuf> {
 }
 
 #[test]
-fn all_devices_import_photos_concurrently_while_serving_reads() {
+fn system_all_devices_import_photos_concurrently_while_serving_reads() {
     let three = Three::found();
     let count = size(72, 240);
     let files = files(&three, count);
@@ -193,7 +193,7 @@ fn all_devices_import_photos_concurrently_while_serving_reads() {
 /// agree.
 #[test]
 #[ignore = "takes as long as it is told: `make soak` runs it"]
-fn soak() {
+fn system_soak() {
     let seconds = std::env::var("KINFOLIO_SECONDS_MAX").ok();
     let seconds = seconds.and_then(|text| text.parse().ok()).unwrap_or(600);
     let seed = std::env::var("KINFOLIO_SEED").ok();

@@ -3,7 +3,8 @@
 
 use std::fs;
 
-use harness::library::{Household, eventually};
+use harness::house;
+use harness::library::Household;
 use harness::three::Three;
 use serde_json::{Value, json};
 
@@ -97,35 +98,31 @@ fn a_photo_rescued_offline_survives_a_concurrent_purge() {
     }
     three.agree();
     for (n, home) in three.homes.iter().enumerate() {
-        eventually("every device has both originals", || {
-            let here = [&rescued, &gone].iter().all(|id| home.blob(id).exists());
-            here.then_some(n)
-        });
+        house::settle();
+        let here = [&rescued, &gone].iter().all(|id| home.blob(id).exists());
+        assert!(here, "every device has both originals");
     }
-    eventually("that is known", || {
-        let copies = |id| shown(&three, 0, id)["replicas"].as_array().unwrap().len();
-        [&rescued, &gone]
-            .iter()
-            .all(|id| copies(id) == 3)
-            .then_some(())
-    });
+    house::settle();
+    let copies = |id| shown(&three, 0, id)["replicas"].as_array().unwrap().len();
+    assert!(
+        [&rescued, &gone].iter().all(|id| copies(id) == 3),
+        "that is known"
+    );
     apart(
         &mut three,
         |home| {
             home.run(["purge", &rescued, &gone]).succeeded();
-            eventually("they are deleted there", || {
-                let left = [&rescued, &gone].iter().any(|id| home.blob(id).exists());
-                (!left).then_some(())
-            });
+            house::settle();
+            let left = [&rescued, &gone].iter().any(|id| home.blob(id).exists());
+            assert!(!left, "they are deleted there");
         },
         |home| {
             home.json(["edit", &rescued, "--trash", "off", "--caption", "Oma"]);
         },
     );
-    eventually("the photo is back on all devices", || {
-        let back = |n: usize| three.homes[n].blob(&rescued).exists();
-        (0..3).all(back).then_some(())
-    });
+    house::settle();
+    let back = |n: usize| three.homes[n].blob(&rescued).exists();
+    assert!((0..3).all(back), "the photo is back on all devices");
     stands(
         &three,
         &rescued,

@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use ed25519_dalek::SigningKey;
 use harness::disk::{Disk, fill};
+use harness::house;
 use harness::ledger;
 use harness::library::{Household, Node, TIMEOUT, eventually};
 use harness::three::Three;
@@ -122,7 +123,7 @@ fn a_device_of_another_version_is_reported_and_the_others_continue() {
 }
 
 #[test]
-fn a_full_disk_on_one_device_stops_that_one_only() {
+fn system_a_full_disk_on_one_device_stops_that_one_only() {
     let dir = TempDir::new().unwrap();
     let Some(disk) = Disk::mount(&dir.path().join("disk"), "60m") else {
         return;
@@ -173,23 +174,30 @@ fn a_full_disk_on_one_device_stops_that_one_only() {
 fn a_clock_that_is_a_year_off_loses_nothing_and_blocks_no_device() {
     let mut three = Three::found();
     write(three.node(0), "before");
-    for (wrong, text, way) in [("+1y", "ahead", 1), ("-1y", "behind", -1)] {
+    for (text, way) in [("ahead", 1), ("behind", -1)] {
+        let wrong = harness::house::now_ms() / 1000 + way * 365 * 24 * 3600;
         three.nodes[2].take().unwrap().terminate();
         let Some(node) = three.homes[2].serve_at_time(wrong) else {
             return;
         };
         three.nodes[2] = Some(node);
-        eventually("it takes part", || {
-            let one = member(&three.homes[0], "NAS");
-            (one["reachable"] == true && three.ledger(2)["quorum"] == true).then_some(())
-        });
+        house::settle();
+        let one = member(&three.homes[0], "NAS");
+        assert_eq!(one["reachable"], true, "it takes part");
+        assert_eq!(three.ledger(2)["quorum"], true, "it takes part");
         for home in &three.homes {
-            eventually("whose clock it is, is told on each device", || {
-                let told = |name| member(home, name)["clock_ahead_seconds"].as_i64();
-                let days = told("NAS")? * way / 86_400;
-                let others = told("Here").or(told("Laptop"));
-                ((364..=367).contains(&days) && others.is_none()).then_some(())
-            });
+            house::settle();
+            let told = |name| member(home, name)["clock_ahead_seconds"].as_i64();
+            let days = told("NAS").unwrap() * way / 86_400;
+            let others = told("Here").or(told("Laptop"));
+            assert!(
+                (364..=367).contains(&days),
+                "whose clock it is, is told on each device"
+            );
+            assert!(
+                others.is_none(),
+                "whose clock it is, is told on each device"
+            );
             let said = home.run(["status"]).succeeded().stdout;
             assert!(said.contains("the clock of NAS is 36"), "{said}");
         }
@@ -212,14 +220,16 @@ fn a_clock_that_is_a_year_off_loses_nothing_and_blocks_no_device() {
         three.agree();
     }
     for home in &three.homes {
-        eventually("nothing is wrong, and every original has come", || {
-            (home.run(["verify"]).code == Some(0)).then_some(())
-        });
+        house::settle();
+        assert_eq!(
+            home.run(["verify"]).code,
+            Some(0),
+            "nothing is wrong, and every original has come"
+        );
     }
     for n in 0..3 {
-        eventually("all is there", || {
-            (three.found_by(n, "") == 5).then_some(())
-        });
+        house::settle();
+        assert_eq!(three.found_by(n, ""), 5, "all is there");
     }
 }
 

@@ -10,6 +10,7 @@ mod versions;
 use std::fs;
 
 use harness::emulator::{Cloud, Emulator};
+use harness::house;
 use harness::library::eventually;
 use serde_json::json;
 
@@ -102,7 +103,8 @@ fn a_pc_that_was_given_up_and_returns_applies_nothing_twice_and_gets_its_token()
     assert_eq!(status(&node), 401);
     node.terminate();
     let [node, _laptop] = family.meet();
-    eventually("the token works", || (status(&node) == 200).then_some(()));
+    house::settle();
+    assert_eq!(status(&node), 200, "the token works");
 }
 
 #[test]
@@ -156,13 +158,16 @@ fn a_pc_without_originals_notices_those_that_arrive_later_under_another_path() {
     family::agree(&nodes);
     drop(nodes);
     let laptop = family.start(1);
-    laptop.client().wait_for_worker("Moving");
+    house::settle();
 
     std::os::unix::fs::symlink(&family.folder, &other_path).unwrap();
     let _node = family.pcs[0].serve_with(variables);
-    eventually("the laptop counts the copy in the backup", || {
-        (ledger(&laptop)["bucket"]["originals"] == 1).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        ledger(&laptop)["bucket"]["originals"],
+        1,
+        "the laptop counts the copy in the backup"
+    );
     assert!(!family.pcs[1].blob(&photo).exists());
 }
 
@@ -185,9 +190,12 @@ fn a_reachable_device_gets_pending_photos_without_a_backup() {
     family.expect_all(1, &other);
     family.work(&other);
     family.expect_all(0, &node);
-    eventually("two devices make the photos safe", || {
-        (ledger(&node)["safety"]["one_copy"] == 0).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        ledger(&node)["safety"]["one_copy"],
+        0,
+        "two devices make the photos safe"
+    );
     assert_eq!(ledger(&node)["quorum"], false);
 }
 
@@ -206,9 +214,12 @@ fn a_pc_without_originals_gets_previews_from_the_backup_and_a_purge_deletes_them
     node.kill();
     let laptop = family.start(1);
     let preview = format!("/api/v1/photos/{purged}/thumbnail");
-    eventually("the preview is here", || {
-        (laptop.client().get(&preview).status == 200).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        laptop.client().get(&preview).status,
+        200,
+        "the preview is here"
+    );
     assert!(!family.pcs[1].blob(&purged).exists());
     for id in [&purged, &again] {
         family.pcs[1].run(["edit", id, "--trash", "on"]).succeeded();
@@ -227,11 +238,23 @@ fn a_pc_without_originals_gets_previews_from_the_backup_and_a_purge_deletes_them
     };
     assert_eq!(files_of(&purged), 2, "a pending purge deletes nothing");
     let _node = family.start(0);
-    eventually("only the new copy of the second file is left", || {
-        assert!(files_of(&again) > 0);
-        (files_of(&purged) == 0 && files_of(&again) == 1 && files_of(&format!("{again}-")) == 1)
-            .then_some(())
-    });
+    house::settle();
+    assert!(files_of(&again) > 0);
+    assert_eq!(
+        files_of(&purged),
+        0,
+        "only the new copy of the second file is left"
+    );
+    assert_eq!(
+        files_of(&again),
+        1,
+        "only the new copy of the second file is left"
+    );
+    assert_eq!(
+        files_of(&format!("{again}-")),
+        1,
+        "only the new copy of the second file is left"
+    );
 }
 
 #[test]

@@ -118,7 +118,7 @@ fn wait_for_two_voters(volume: &Volume) {
 }
 
 #[test]
-fn servers_with_the_same_options_form_one_household_and_keep_their_votes() {
+fn system_servers_with_the_same_options_form_one_household_and_keep_their_votes() {
     let (first, second) = (Volume::empty(), Volume::empty());
     let start = |volume: &Volume, device: &str, peer: &str| {
         volume.serve(&[
@@ -163,7 +163,7 @@ fn servers_with_the_same_options_form_one_household_and_keep_their_votes() {
 }
 
 #[test]
-fn a_server_does_not_start_without_a_writable_record_and_keeps_its_vote() {
+fn system_a_server_does_not_start_without_a_writable_record_and_keeps_its_vote() {
     let volume = Volume::empty();
     let blocked = volume.path("a file");
     fs::write(&blocked, "").unwrap();
@@ -198,7 +198,7 @@ fn a_server_does_not_start_without_a_writable_record_and_keeps_its_vote() {
 }
 
 #[test]
-fn a_device_is_invited_and_found_again_by_its_name() {
+fn system_a_device_is_invited_and_found_again_by_its_name() {
     let (first, second) = (Volume::empty(), Volume::empty());
     let advertise = ("KINFOLIO_ADVERTISE", "LocalHost, 127.0.0.1:1");
     let founder = first.serve(&[("KINFOLIO_FOUND", "Home"), advertise]);
@@ -227,7 +227,7 @@ fn a_device_is_invited_and_found_again_by_its_name() {
 }
 
 #[test]
-fn an_invitation_with_many_long_names_can_still_be_read() {
+fn system_an_invitation_with_many_long_names_can_still_be_read() {
     let volume = Volume::empty();
     let label = "a".repeat(60);
     let names: Vec<_> = (0..4)
@@ -244,7 +244,7 @@ fn an_invitation_with_many_long_names_can_still_be_read() {
 }
 
 #[test]
-fn a_server_waits_for_its_inviter_and_ends_on_a_signal_or_a_refusal() {
+fn system_a_server_waits_for_its_inviter_and_ends_on_a_signal_or_a_refusal() {
     let (home, volume) = (Household::found(), Volume::empty());
     let node = home.serve();
     let file = volume.path("invitation");
@@ -271,7 +271,7 @@ fn a_server_waits_for_its_inviter_and_ends_on_a_signal_or_a_refusal() {
 }
 
 #[test]
-fn wrong_options_and_input_are_explained() {
+fn system_wrong_options_and_input_are_explained() {
     let volume = Volume::empty();
     for wrong in ["0.0.0.0", "nas:0", "http://nas", "nas:99999", "8788"] {
         let serve = &mut volume.serve_command(&[("KINFOLIO_ADVERTISE", wrong)]);

@@ -6,6 +6,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Stdio;
 
+use harness::house;
 use harness::library::{Household, Node, eventually};
 use harness::pictures::put;
 use serde_json::{Value, json};
@@ -203,10 +204,9 @@ fn a_card_that_was_read_completely_is_not_waited_for() {
     let paths = json!({ "paths": [small, card] });
     let client = home.at_socket();
     assert!(client.send("POST", "/api/v1/imports", &paths).status < 300);
-    eventually("the first photos are there", || {
-        let total = node.client().get("/api/v1/timeline").json()["total"].as_u64();
-        (total >= Some(5)).then_some(())
-    });
+    house::settle();
+    let total = node.client().get("/api/v1/timeline").json()["total"].as_u64();
+    assert!(total >= Some(5), "the first photos are there");
     fs::rename(&small, &done_with).unwrap();
     fs::rename(&card, &away).unwrap();
     waits(&home, &card);

@@ -3,7 +3,8 @@
 use std::fs;
 use std::path::Path;
 
-use harness::library::{Household, eventually};
+use harness::house;
+use harness::library::Household;
 use harness::pictures::{put, small};
 use harness::prng::Prng;
 use serde_json::json;
@@ -46,13 +47,17 @@ fn the_folder_follows_changes_and_touches_only_its_own_unchanged_files() {
         let edit = json!({ "ids": [record(&home, name)["id"]], "change": change });
         let _ = node.client().send("POST", "/api/v1/edits", &edit).is(200);
     }
-    eventually("the folder follows", || {
-        let has_caption = fs::read_to_string(out.join("Zoo/a (2).png.xmp"))
-            .ok()?
-            .contains("Lions");
-        let gone = ["a.png", "a.png.xmp", "b.png.xmp", "c.png", "c.png.xmp"];
-        (has_caption && gone.iter().all(|name| !out.join(name).exists())).then_some(())
-    });
+    house::settle();
+    let has_caption = fs::read_to_string(out.join("Zoo/a (2).png.xmp"))
+        .ok()
+        .unwrap()
+        .contains("Lions");
+    let gone = ["a.png", "a.png.xmp", "b.png.xmp", "c.png", "c.png.xmp"];
+    assert!(has_caption, "the folder follows");
+    assert!(
+        gone.iter().all(|name| !out.join(name).exists()),
+        "the folder follows"
+    );
     assert_eq!(
         fs::read(out.join("Best/a.png")).unwrap(),
         small(&mut Prng::new(1))
@@ -109,11 +114,11 @@ fn the_folder_waits_for_its_disk_and_keeps_the_last_copy_of_a_lost_original() {
     fs::rename(&out, &away).unwrap();
     fs::create_dir(&out).unwrap();
     let _node = home.serve();
-    eventually("the disk is missed", || {
-        home.ask_node("/api/v1/exports/folders")["folders"][0]["trouble"]
-            .as_str()
-            .map(drop)
-    });
+    house::settle();
+    home.ask_node("/api/v1/exports/folders")["folders"][0]["trouble"]
+        .as_str()
+        .map(drop)
+        .expect("the disk is missed");
     fs::remove_dir(&out).expect("nothing was written in its place");
     fs::rename(&away, &out).unwrap();
     keep();

@@ -144,7 +144,7 @@ fn a_complete_upload_whose_file_was_cut_is_not_stored() {
 }
 
 #[test]
-fn an_upload_continues_after_the_disk_was_full() {
+fn system_an_upload_continues_after_the_disk_was_full() {
     let folder = tempfile::tempdir().unwrap();
     let Some(disk) = Disk::mount(&folder.path().join("disk"), "64m") else {
         return;
@@ -190,7 +190,7 @@ fn tus_js_client_delivers_each_photo_once_although_it_is_interrupted() {
 }
 
 #[test]
-fn a_form_is_unpacked() {
+fn system_a_form_is_unpacked() {
     let home = Household::found();
     let node = home.serve();
     let files = [

@@ -5,8 +5,9 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use harness::house;
 use harness::http::Client;
-use harness::library::{Household, eventually, ran};
+use harness::library::{Household, ran};
 use harness::videos::film;
 use serde_json::json;
 
@@ -29,10 +30,9 @@ fn with_video(home: &Household, seconds: u32) -> (PathBuf, String) {
 }
 
 fn until_ready(client: &Client, video: &str) {
-    eventually("the video is converted", || {
-        let prepared = client.send("POST", video, &json!({})).is(200).json();
-        (prepared["state"] == "ready").then_some(())
-    });
+    house::settle();
+    let prepared = client.send("POST", video, &json!({})).is(200).json();
+    assert_eq!(prepared["state"], "ready", "the video is converted");
 }
 
 /// A folder with a program `ffmpeg` that does what `script` says.
@@ -140,14 +140,13 @@ fn the_household_converts_a_video_once() {
     let nothing = second.folder("no programs").display().to_string();
     let other = second.serve_with([("PATH".to_owned(), nothing)]);
     let client = other.client();
-    eventually("the devices see each other", || {
-        let ledger = client.get("/api/v1/ledger").json();
-        let members = ledger["members"].as_array()?;
-        members
-            .iter()
-            .all(|one| one["reachable"] == true)
-            .then_some(())
-    });
+    house::settle();
+    let ledger = client.get("/api/v1/ledger").json();
+    let members = ledger["members"].as_array().unwrap();
+    assert!(
+        members.iter().all(|one| one["reachable"] == true),
+        "the devices see each other"
+    );
     until_ready(&client, &video);
     let [here, there] = [&client, &one.client()].map(|client| client.get(&video).is(200).body);
     assert_eq!(here, there);
@@ -196,9 +195,10 @@ fn rare_sound_is_recognised_and_visitors_get_it_converted() {
     }
     let visitor = Visitor::of(&node, &link(&home, &node, json!({})).0, None);
     for (name, id) in rare {
-        let video = eventually("the video is shared", || {
-            Some(visitor.photo(&id, "screen")).filter(|answer| answer.status == 200)
-        });
+        house::settle();
+        let video = Some(visitor.photo(&id, "screen"))
+            .filter(|answer| answer.status == 200)
+            .expect("the video is shared");
         assert!(has_picture_and_sound(&video.body), "{name}");
     }
 }

@@ -88,7 +88,7 @@ fn together(nodes: [&Node; 2]) {
 }
 
 #[test]
-fn either_of_two_devices_commits_with_the_bucket_and_they_never_diverge() {
+fn system_either_of_two_devices_commits_with_the_bucket_and_they_never_diverge() {
     for cloud in [Cloud::Azure, Cloud::S3] {
         let emulator = Emulator::start(cloud);
         let bucket = || with_bucket(&emulator);
@@ -182,7 +182,7 @@ fn trouble_with(client: &Client, url: &str) -> String {
 }
 
 #[test]
-fn a_bucket_that_cannot_vote_is_rejected_and_a_voting_bucket_cannot_be_replaced() {
+fn system_a_bucket_that_cannot_vote_is_rejected_and_a_voting_bucket_cannot_be_replaced() {
     let home = Household::found();
     let folder = home.folder("nas");
     std::fs::create_dir(&folder).unwrap();
@@ -247,7 +247,7 @@ fn a_bucket_that_cannot_vote_is_rejected_and_a_voting_bucket_cannot_be_replaced(
 /// Each block reaches the ledger in the bucket a moment after it was decided; the vote on it is there
 /// before.
 #[test]
-fn a_block_held_only_in_the_bucket_vote_is_restored() {
+fn system_a_block_held_only_in_the_bucket_vote_is_restored() {
     let emulator = Emulator::start(Cloud::Azure);
     let home = Household::found();
     let key = home.recovery_key();

@@ -6,6 +6,7 @@ use std::io::Write;
 use std::path::Path;
 use std::process::Stdio;
 
+use harness::house::{self, seconds};
 use harness::library::{Household, eventually};
 use harness::pictures::small;
 use harness::prng::Prng;
@@ -154,9 +155,8 @@ fn deleted_photos_stay_deleted_and_a_share_that_disappears_is_waited_for() {
     }
     fs::write(share.join("bill.pdf"), "%PDF-1.4").unwrap();
     watch(&home, &share);
-    eventually("three photos", || {
-        (status(&home)["added"] == 3).then_some(())
-    });
+    house::advance(seconds(5));
+    assert_eq!(status(&home)["added"], 3, "three photos");
     for name in ["trashed.png", "purged.png"] {
         home.run(["edit", name, "--trash", "on"]).succeeded();
     }
@@ -166,9 +166,8 @@ fn deleted_photos_stay_deleted_and_a_share_that_disappears_is_waited_for() {
     home.run(["edit", "kept.png", "--rating", "5"]).succeeded();
 
     fs::rename(&share, &away).unwrap();
-    eventually("it is missed", || {
-        (status(&home)["missing"] == true).then_some(())
-    });
+    house::settle();
+    assert_eq!(status(&home)["missing"], true, "it is missed");
     assert!(
         home.run(["import", "--watch"])
             .succeeded()
@@ -181,9 +180,10 @@ fn deleted_photos_stay_deleted_and_a_share_that_disappears_is_waited_for() {
     }
     fs::write(away.join("sorted/new.png"), small(&mut prng)).unwrap();
     fs::rename(&away, &share).unwrap();
-    eventually("the new photo", || {
-        Some(status(&home)).filter(|now| now["added"] == 4 && now["waiting"] == 0)
-    });
+    house::advance(seconds(5));
+    Some(status(&home))
+        .filter(|now| now["added"] == 4 && now["waiting"] == 0)
+        .expect("the new photo");
     assert_eq!((total(&home, ""), total(&home, "is:trashed")), (2, 1));
     // The arrival is no action, so this is the rating.
     home.run(["undo"]).succeeded();
@@ -217,18 +217,17 @@ fn a_video_that_was_imported_in_part_is_replaced_by_the_whole_one() {
             fs::rename(folder.join("next.part"), folder.join(name)).unwrap();
         }
         watch(&home, &folder);
-        eventually("the videos", || {
-            (status(&home)["added"] == added).then_some(())
-        });
+        house::advance(seconds(5));
+        assert_eq!(status(&home)["added"], added, "the videos");
     };
     write([&cut[..70_000], &reserved, &video(4)[..70_000]], 3);
     write([&cut, &zeros, &other], 6);
 
     let id = |bytes: &[u8]| hex::encode(Sha256::digest(bytes));
-    let trashed = eventually("two are in the trash", || {
-        let found = home.json(["search", "is:trashed"]);
-        (found["total"] == 2).then_some(found)
-    });
+    house::settle();
+    let found = home.json(["search", "is:trashed"]);
+    assert_eq!(found["total"], 2, "two are in the trash");
+    let trashed = found;
     let trashed = trashed["photos"].as_array().unwrap().iter();
     let trashed: BTreeSet<_> = trashed
         .map(|photo| photo["id"].as_str().unwrap().to_owned())

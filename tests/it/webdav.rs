@@ -5,6 +5,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 use std::process::Command;
 
+use harness::house;
 use harness::http::Client;
 use harness::library::{Household, Node, Ran, eventually, ran};
 use serde_json::json;
@@ -333,9 +334,12 @@ fn a_file_that_grows_replaces_its_part_and_a_time_of_1980_is_not_its_date() {
     }
     let found = |query| home.json(["search", query])["photos"][0]["id"].clone();
     let id = |bytes: &[u8]| json!(hex::encode(Sha256::digest(bytes)));
-    eventually("the part is in the trash", || {
-        (found("is:trashed") == id(&video[..5000])).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        found("is:trashed"),
+        id(&video[..5000]),
+        "the part is in the trash"
+    );
     assert_eq!(found(""), id(&video));
     assert!(found("taken:1980").is_null());
 }

@@ -34,7 +34,7 @@ const DROP: &str = "
 ";
 
 #[test]
-fn files_dropped_on_a_browser_are_accounted_for() -> Result<(), Failure> {
+fn smoke_files_dropped_on_a_browser_are_accounted_for() -> Result<(), Failure> {
     let session = UiSession::at(Kind::Browser, Household::found(), Preferences::default())?;
     let page = &session.page;
     page.wait(&named("empty-library"))?;

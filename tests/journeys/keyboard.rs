@@ -10,10 +10,10 @@ const RIGHT: &str = "\u{e014}";
 const TAB: &str = "\u{e004}";
 
 in_window_and_browser! {
-    differs: see_rate_tag_find_and_undo_by_keys_alone;
+    differs: smoke_see_rate_tag_find_and_undo_by_keys_alone;
 }
 
-fn see_rate_tag_find_and_undo_by_keys_alone(kind: Kind) -> Result<(), Failure> {
+fn smoke_see_rate_tag_find_and_undo_by_keys_alone(kind: Kind) -> Result<(), Failure> {
     let session = UiSession::at(kind, library_of(12), Preferences::default())?;
     let page = &session.page;
     until_drawn(page)?;

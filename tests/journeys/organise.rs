@@ -12,10 +12,10 @@ const PHOTOS: u32 = 40;
 const ALBUM: &str = "Summer by the sea";
 
 in_window_and_browser! {
-    same: an_album_is_made_and_filled, a_search_is_refined_with_chips_and_facets, a_photo_gets_its_place_on_the_map;
+    same: smoke_an_album_is_made_and_filled, a_search_is_refined_with_chips_and_facets, a_photo_gets_its_place_on_the_map;
 }
 
-fn an_album_is_made_and_filled(kind: Kind) -> Result<(), Failure> {
+fn smoke_an_album_is_made_and_filled(kind: Kind) -> Result<(), Failure> {
     let session = UiSession::at(kind, library_of(PHOTOS), Preferences::default())?;
     let page = &session.page;
     open_page(page, "albums")?;

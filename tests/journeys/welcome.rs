@@ -11,7 +11,7 @@ use crate::looks::look_at_all_sizes;
 use crate::steps::named;
 
 #[test]
-fn a_server_without_a_library_welcomes_its_admin() -> Result<(), Failure> {
+fn smoke_a_server_without_a_library_welcomes_its_admin() -> Result<(), Failure> {
     let (home, api, token) = (
         Household::nowhere(),
         free_address(),

@@ -76,7 +76,7 @@ fn says(home: &Household, words: &[&str]) {
 }
 
 #[test]
-fn a_library_copied_during_an_import_continues_and_the_copy_is_detected() {
+fn system_a_library_copied_during_an_import_continues_and_the_copy_is_detected() {
     let home = Household::found();
     let node = home.serve();
     let client = node.client();
@@ -119,7 +119,7 @@ fn a_clock_in_1970_loses_nothing_and_is_reported() {
     first.import(&here.client());
     first.is_at(&other.client());
     assert!(other.terminate().success());
-    let Some(other) = laptop.serve_at_time("@1970-01-01 12:00:00") else {
+    let Some(other) = laptop.serve_at_time(12 * 3600) else {
         return;
     };
     is_well(&other);
@@ -156,7 +156,7 @@ fn a_lone_device_whose_clock_goes_back_to_1970_loses_nothing_and_says_so() {
     let (first, second) = (Album::of(6, 3), Album::of(7, 3));
     first.import(&node.client());
     assert!(node.terminate().success());
-    let Some(node) = home.serve_at_time("@1970-01-01 12:00:00") else {
+    let Some(node) = home.serve_at_time(12 * 3600) else {
         return;
     };
     second.import(&node.client());

@@ -7,7 +7,7 @@ use std::process::Command;
 use harness::library::ran;
 use serde_json::{Value, json};
 
-use crate::photos::refused;
+use crate::photos::{change, refused};
 use crate::promises::Photo;
 use crate::step::{Kind, PlannedStep, choose};
 use crate::world::{Device, World, is_good, stored, text, until};
@@ -19,6 +19,9 @@ impl World {
     /// Does what a step says; says what that was. Nothing where it cannot be done now, or where no
     /// product could keep its promises afterwards.
     pub fn perform(&mut self, step: &PlannedStep) -> Option<String> {
+        if step.kind.needs_system() && harness::house::is_story() {
+            return None;
+        }
         if self.devices.iter().all(|one| one.on.is_none()) {
             return self.switch_on(step);
         }
@@ -30,6 +33,7 @@ impl World {
             Kind::Plug => self.plug(),
             Kind::Off | Kind::Kill => self.switch_off(step),
             Kind::On => self.switch_on(step),
+            Kind::Restart => self.restart(step),
             Kind::Swap => self.swap(),
             Kind::Firewall => self.firewall(),
             Kind::Damage => self.damage(step),
@@ -162,6 +166,16 @@ impl World {
         let at = self.at(number);
         self.devices[at].start();
         Some(format!("{} is switched on", self.devices[at].name))
+    }
+
+    fn restart(&mut self, step: &PlannedStep) -> Option<String> {
+        let at = self.one_that_is_on(step.roll)?;
+        let photo = self.one_photo(step.photo)?;
+        let device = &mut self.devices[at];
+        harness::house::switch_off(device.on.take()?.0);
+        device.start();
+        let edited = self.edit(at, photo, &change(step));
+        Some(format!("after a restart, {edited}"))
     }
 
     fn firewall(&mut self) -> Option<String> {

@@ -4,6 +4,8 @@ use std::fmt::{Display, Formatter};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::{Duration, Instant};
 
+use harness::house;
+
 use crate::step::{Kind, PlannedStep, plan};
 use crate::world::World;
 
@@ -56,6 +58,9 @@ impl History {
     /// # Errors
     /// A promise was not kept.
     pub fn play(&self) -> Result<String, Box<Failed>> {
+        if house::is_story() {
+            house::begin_story(self.seed);
+        }
         let mut world = None;
         let mut reached = (0, String::from("founding"));
         let played = catch_unwind(AssertUnwindSafe(|| {
@@ -149,11 +154,12 @@ impl Display for Failed {
         write!(
             to,
             "{}\n{}\n\nReplay it with\nKINFOLIO_SEED={} KINFOLIO_STEPS={} cargo test -p kinfolio-tests \
-             --test promise -- --nocapture --ignored --exact replay",
+             --test promise -- --nocapture --ignored --exact {}replay",
             self.story,
             self.fault,
             self.history.seed,
-            numbers.join(",")
+            numbers.join(","),
+            if house::is_story() { "" } else { "system_" }
         )
     }
 }

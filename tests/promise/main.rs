@@ -1,11 +1,11 @@
-//! Nothing is ever lost: small households of real devices, in which anything may happen, seed after
+//! Nothing is ever lost: small households, in which anything may happen, seed after
 //! seed.
 //!
 //! After every step three sentences are checked: each original that was imported can be produced with
 //! the right hash from somewhere; each acknowledged edit is in the history of every device that is up to
 //! date; and whatever is reported as backed up or safe survives the loss of any one device. Each
-//! import must also account for all its files (`ways`), and only people remove photos (`removals`). A seed that
-//! fails is told with its steps, and so is the shortest history found that still fails.
+//! import must also account for all its files (`ways`), only people remove photos (`removals`), and searches agree with
+//! the catalogue (`searches`). A seed that fails is told with its steps, and so is the shortest history found that still fails.
 
 #![allow(
     clippy::unwrap_used,
@@ -23,6 +23,7 @@ mod photos;
 mod promises;
 mod removals;
 mod safety;
+mod searches;
 mod step;
 mod tidy_up;
 mod upkeep;
@@ -34,10 +35,13 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use harness::house;
 use harness::prng::Prng;
 
 use crate::history::{History, number_from};
 use crate::step::{Fate, Kind, Way, Work};
+
+harness::link_kinfolio!();
 
 /// Steps of a history in `make test`, and in `make soak`.
 const STEPS: usize = 40;
@@ -66,6 +70,12 @@ fn three_devices_lose_nothing() {
     lives(29);
 }
 
+/// The same with real programs, which a kill can end in the middle of a write.
+#[test]
+fn system_devices_that_are_killed_lose_nothing() {
+    lives(46);
+}
+
 /// Two devices take turns and lose one; a new one joins, and then all are lost.
 #[test]
 fn devices_that_take_turns_lose_nothing() {
@@ -89,9 +99,10 @@ fn a_device_behind_a_firewall_loses_nothing() {
     }
 }
 
-/// Plays steps of these kinds, all of which must be possible.
+/// Plays steps of these kinds, all of which must be possible. A story leaves out those that need a system test.
 fn plays(seed: u64, kinds: impl IntoIterator<Item = Kind>) {
-    let kinds = Vec::from_iter(kinds);
+    let is_possible = |kind: &Kind| !kind.needs_system() || !house::is_story();
+    let kinds: Vec<_> = kinds.into_iter().filter(is_possible).collect();
     let story = History::with_kinds(seed, &kinds)
         .play()
         .unwrap_or_else(|failed| panic!("{failed}"));
@@ -142,8 +153,19 @@ fn a_new_recovery_key_alone_brings_everything_back() {
 }
 
 #[test]
-fn released_versions_delete_nothing_that_the_household_keeps() {
-    let commits = ["72c6356", "088a1b0"]
+fn system_steps_with_a_mount_a_model_or_a_server_lose_nothing() {
+    let kinds = [
+        Kind::Observe,
+        Kind::DeliverAndUndo(Way::ImmichServer),
+        Kind::Race(Work::Face),
+        Kind::InPlace(Fate::Unplugged),
+    ];
+    plays(0, kinds);
+}
+
+#[test]
+fn system_released_versions_delete_nothing_that_the_household_keeps() {
+    let commits = ["72c6356", "088a1b0", "bbfd3aa"]
         .into_iter()
         .filter(|commit| harness::program::Program::released(commit).is_some());
     plays(
@@ -169,10 +191,26 @@ fn replay() {
     }
 }
 
-/// Seed after seed, one on each core, for `KINFOLIO_SECONDS_MAX`.
+#[test]
+#[ignore = "replays a seed that failed with real programs"]
+fn system_replay() {
+    replay();
+}
+
 #[test]
 #[ignore = "takes as long as it is told to"]
 fn soak() {
+    explore();
+}
+
+#[test]
+#[ignore = "takes as long as it is told to"]
+fn system_soak() {
+    explore();
+}
+
+/// Seed after seed, one on each core, for `KINFOLIO_SECONDS_MAX`.
+fn explore() {
     let seconds = number_from("KINFOLIO_SECONDS_MAX").unwrap_or(600);
     let begun = Instant::now();
     let prng = Mutex::new(Prng::seeded());
@@ -191,13 +229,18 @@ fn soak() {
         }
     };
     let cores = thread::available_parallelism().map_or(1, usize::from);
+    // A thread's name decides whether it runs real programs.
+    let name = thread::current().name().unwrap().to_owned();
     thread::scope(|scope| {
         for _ in 0..cores {
-            scope.spawn(play);
+            let thread = thread::Builder::new().name(name.clone());
+            thread.spawn_scoped(scope, play).unwrap();
         }
     });
     if let Some(fault) = failed.into_inner().unwrap() {
         panic!("{}", fault.shortened());
     }
-    println!("{} households lost nothing", histories.into_inner());
+    let histories = histories.into_inner();
+    let per_minute = (histories * STEPS as u64 * 60) / begun.elapsed().as_secs().max(1);
+    eprintln!("{histories} households lost nothing, at {per_minute} steps a minute");
 }

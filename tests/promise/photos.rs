@@ -4,6 +4,7 @@ use std::fs;
 use std::path::PathBuf;
 use std::time::Duration;
 
+use harness::house;
 use harness::http::{Answer, Client};
 use harness::library::flip;
 use harness::pictures::small;
@@ -19,6 +20,9 @@ const CARD_PHOTOS: usize = 4;
 
 /// Longest time until a device is killed in the middle of its work, ms.
 const WORK_MS_MAX: u64 = 300;
+
+/// The same in a story, where only messages take time.
+const SIMULATED_WORK_MS_MAX: u64 = 8;
 
 impl World {
     /// Does what a step says with photos; says what that was. Nothing where it cannot be done now.
@@ -358,7 +362,7 @@ impl World {
             }
         }
         let mut prng = Prng::new(step.roll);
-        std::thread::sleep(Duration::from_millis(prng.below(WORK_MS_MAX)));
+        let_it_work(&mut prng);
         let (node, _) = device.on.take().expect("it is on");
         node.kill();
         command.as_mut().map(harness::library::wait);
@@ -420,38 +424,59 @@ impl World {
                 .imported_on
                 .insert(self.devices[at].id.clone());
         }
-        let wait = Duration::from_millis(Prng::new(step.roll).below(WORK_MS_MAX));
-        let device = &self.devices[at];
-        let (node, client) = device.on.as_ref().expect("it is on");
-        let photos = &self.photos;
-        let work = || {
-            let mut done = Vec::new();
-            for (nth, &photo) in new.iter().enumerate() {
-                if let Some(known) = known {
-                    let tag = json!({ "add_tags": [format!("work/{}-{nth}", step.number)] });
-                    let path = format!("/api/v1/photos/{}", photos[known].id);
-                    let json = [("content-type", "application/json")];
-                    let edited = client.try_ask("PATCH", &path, &json, tag.to_string().as_bytes());
-                    done.push((known, Some(tag), edited.ok()));
-                }
-                let path = format!("/api/v1/files?name=IMG_{:04}.png", photos[photo].number);
-                let sent = client.try_ask("POST", &path, &[], &photos[photo].bytes);
-                done.push((photo, None, sent.ok()));
+        let mut requests = Vec::new();
+        for (nth, &photo) in new.iter().enumerate() {
+            if let Some(known) = known {
+                let tag = json!({ "add_tags": [format!("work/{}-{nth}", step.number)] });
+                requests.push((known, Some(tag)));
             }
-            done
+            requests.push((photo, None));
+        }
+        let (node, client) = self.devices[at].on.as_ref().expect("it is on");
+        let photos = &self.photos;
+        let request = |(photo, tag): &(usize, Option<Value>)| match tag {
+            Some(tag) => {
+                let path = format!("/api/v1/photos/{}", photos[*photo].id);
+                (
+                    "PATCH",
+                    path,
+                    "application/json",
+                    tag.to_string().into_bytes(),
+                )
+            }
+            None => {
+                let path = format!("/api/v1/files?name=IMG_{:04}.png", photos[*photo].number);
+                ("POST", path, "image/png", photos[*photo].bytes.clone())
+            }
         };
-        let done = std::thread::scope(|scope| {
-            let work = scope.spawn(work);
-            std::thread::sleep(wait);
-            node.signal("KILL");
-            work.join().expect("a client that bears it")
-        });
+        let ask = |one| {
+            let (method, path, kind, body) = request(one);
+            client
+                .try_ask(method, &path, &[("content-type", kind)], &body)
+                .ok()
+        };
+        let mut prng = Prng::new(step.roll);
+        let answers: Vec<_> = if house::is_story() {
+            let last = prng.below(requests.len() as u64) as usize;
+            let answers = requests[..last].iter().map(ask).collect();
+            let (method, path, kind, body) = request(&requests[last]);
+            let _unanswered = client.begin(method, &path, &[("content-type", kind)], &body);
+            let_it_work(&mut prng);
+            answers
+        } else {
+            std::thread::scope(|scope| {
+                let work = scope.spawn(|| requests.iter().map(ask).collect());
+                let_it_work(&mut prng);
+                node.signal("KILL");
+                work.join().expect("a client that bears it")
+            })
+        };
         let device = &mut self.devices[at];
         device.on = None;
         device.start();
         let (id, name) = (device.id.clone(), device.name.clone());
         let mut taken = 0;
-        for (photo, tag, answer) in done {
+        for ((photo, tag), answer) in requests.into_iter().zip(answers) {
             let Some(answer) = answer.filter(|answer| matches!(answer.status, 200 | 201)) else {
                 continue;
             };
@@ -502,6 +527,15 @@ impl World {
         }
         self.photos[photo].spoiled_in_backup |= place == Place::Backup;
         path
+    }
+}
+
+/// Lets a random time pass before a device is killed.
+fn let_it_work(prng: &mut Prng) {
+    if house::is_story() {
+        house::pass(Duration::from_millis(prng.below(SIMULATED_WORK_MS_MAX)));
+    } else {
+        std::thread::sleep(Duration::from_millis(prng.below(WORK_MS_MAX)));
     }
 }
 

@@ -275,7 +275,12 @@ impl World {
         self.switch(|_| false);
         self.switch(|at| at != worker);
         self.remove_files(purger, &files, true);
-        self.devices[purger].client().wait_for_worker("Purging");
+        until("the device has had its chance to delete the files", || {
+            let pauses = self.devices[purger]
+                .client()
+                .metric("worker_pauses_total{worker=\"Purging\"}");
+            pauses.is_none().then(String::new)
+        });
         self.expect_kept(&files);
         Some(format!(
             "alone, {worked}; meanwhile, {} purges it",

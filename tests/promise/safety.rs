@@ -112,7 +112,7 @@ impl World {
         {
             return;
         }
-        // The devices keep writing. Bundles are copied first, because they are deleted once the ledger has their edits.
+        // Real devices keep writing. Bundles are copied first, because they are deleted once the ledger has their edits.
         let (disk, image) = (
             self.backup.disk(),
             TempDir::new().expect("a temporary folder"),

@@ -42,6 +42,8 @@ pub enum Kind {
     Off,
     /// A device is switched on.
     On,
+    /// A device is switched off and on, and a photo is changed there at once.
+    Restart,
     /// Those that are on are switched off, and the others on: neither knows what the other does.
     Swap,
     /// A device loses its power.
@@ -102,6 +104,21 @@ pub enum Kind {
     Released(&'static str),
 }
 
+impl Kind {
+    /// Whether it needs a mount, a model or another program, which only a system test has.
+    pub fn needs_system(self) -> bool {
+        matches!(
+            self,
+            Self::Released(_)
+                | Self::InPlace(Fate::Unplugged)
+                | Self::Work(Work::Face)
+                | Self::Race(Work::Face)
+                | Self::Arrive(Way::ImmichServer)
+                | Self::DeliverAndUndo(Way::ImmichServer)
+        )
+    }
+}
+
 /// Defines an enum with the list of its values, so that the plans have them all.
 macro_rules! listed {
     ($(#[$doc:meta])* $name:ident: $($value:ident),+) => {
@@ -151,6 +168,7 @@ pub fn all_kinds() -> Vec<(Kind, u64)> {
         Kind::Recover,
         Kind::Released("72c6356"),
         Kind::Released("088a1b0"),
+        Kind::Released("bbfd3aa"),
     ];
     KINDS
         .into_iter()
@@ -158,6 +176,7 @@ pub fn all_kinds() -> Vec<(Kind, u64)> {
         .chain(work)
         .chain(Fate::ALL.iter().map(|&fate| (Kind::InPlace(fate), 1)))
         .chain(others.map(|kind| (kind, 2)))
+        .chain([(Kind::Restart, 10)])
         .collect()
 }
 

@@ -1,9 +1,10 @@
-//! A small household of real devices, its backup, and what was promised: the three sentences.
+//! A small household, its backup, and what was promised: the three sentences.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use harness::house;
 use harness::http::{Answer, Client};
 use harness::library::{Household, Node, TIMEOUT, ran};
 use harness::program::Program;
@@ -13,6 +14,7 @@ use tempfile::TempDir;
 
 use crate::promises::{Acknowledged, Photo};
 use crate::safety::{Edits, edits_in};
+use crate::searches::Records;
 
 /// A household and what it has promised.
 pub struct World {
@@ -53,6 +55,10 @@ pub struct Device {
     pub copy: Option<PathBuf>,
     /// Its tip and what was pending when its histories were last read.
     pub read: Option<(Value, Value)>,
+    /// The records of its photos when they were last read.
+    pub records: Records,
+    /// Whether they may have changed since.
+    pub has_news: bool,
     /// The edits that it has shown since its library was last put back.
     pub shown: Edits,
     /// Whether it is certain to know the backup.
@@ -160,6 +166,8 @@ impl World {
             height: 0,
             copy: None,
             read: None,
+            records: Records::new(),
+            has_news: true,
             shown: Edits::new(),
             knows_backup: false,
         };
@@ -253,6 +261,7 @@ impl World {
         }
         for at in 0..self.devices.len() {
             self.read_histories(at);
+            self.check_searches(at);
             self.check_safety(at);
             self.check_trash(at);
         }
@@ -276,6 +285,7 @@ impl World {
         if device.read.as_ref() == Some(&state) && !self.photos.iter().any(fresh) {
             return;
         }
+        device.has_news = true;
         device.height = ledger["height"].as_u64().unwrap_or_default();
         for photo in &mut self.photos {
             let history = client.get(&format!("/api/v1/photos/{}/history", photo.id));
@@ -372,15 +382,26 @@ pub fn text(value: &Value) -> String {
 /// A device that was killed keeps its claims on uploads to the backup for two minutes.
 const WAIT_MAX: Duration = TIMEOUT.saturating_add(Duration::from_secs(120));
 
-/// Asks until there is no reason to wait any more.
+/// Lets time pass until there is no reason to wait any more. A random history cannot know how long that takes.
 ///
 /// # Panics
 /// There is one for too long.
 pub fn until(what: &str, mut reason: impl FnMut() -> Option<String>) {
     let mut last = None;
-    harness::poll(WAIT_MAX, || {
+    if house::is_story() {
+        let mut waited = Duration::ZERO;
         last = reason();
-        last.is_none().then_some(())
-    });
+        while last.is_some() && waited < WAIT_MAX {
+            let pause = (waited / 2).max(Duration::from_millis(200));
+            house::pass(pause);
+            waited += pause;
+            last = reason();
+        }
+    } else {
+        harness::poll(WAIT_MAX, || {
+            last = reason();
+            last.is_none().then_some(())
+        });
+    }
     assert_eq!(last, None, "waited in vain until {what}");
 }

@@ -120,7 +120,7 @@ fn every_openapi_example_is_a_valid_request() {
 }
 
 #[test]
-fn every_route_refuses_bad_credentials_also_behind_proxies() {
+fn system_every_route_refuses_bad_credentials_also_behind_proxies() {
     let home = Household::found();
     let node = home.serve_with([("KINFOLIO_TRUSTED_PROXY".to_owned(), "127.0.0.1".to_owned())]);
     let tokens = SCOPES.map(|scope| add_token(&home, scope, scope));

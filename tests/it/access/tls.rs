@@ -62,7 +62,7 @@ pub fn certificate(home: &Household, name: &str, days: i32) -> [String; 2] {
 }
 
 #[test]
-fn beyond_loopback_only_the_admin_token_works_without_tls() {
+fn system_beyond_loopback_only_the_admin_token_works_without_tls() {
     let Some(switch) = Switch::with(2) else {
         return;
     };
@@ -136,7 +136,7 @@ fn beyond_loopback_only_the_admin_token_works_without_tls() {
 }
 
 #[test]
-fn a_given_certificate_is_checked_and_can_be_renewed_without_a_restart() {
+fn system_a_given_certificate_is_checked_and_can_be_renewed_without_a_restart() {
     let home = Household::found();
     let [old, current, next] = [("old", -2), ("current", 30), ("next", 80)]
         .map(|(name, days)| certificate(&home, name, days));

@@ -96,7 +96,7 @@ fn what_cannot_be_sent_is_listed_in_an_export_and_in_a_zip() {
 }
 
 #[test]
-fn a_link_that_is_revoked_during_its_download_sends_no_more() {
+fn system_a_link_that_is_revoked_during_its_download_sends_no_more() {
     // More than all buffers on the way.
     const SIZE: usize = 100 << 20;
     let home = Household::found();
@@ -143,7 +143,7 @@ fn a_link_that_is_revoked_during_its_download_sends_no_more() {
 }
 
 #[test]
-fn a_stick_gets_names_that_it_can_store_and_the_times_of_the_photos() {
+fn system_a_stick_gets_names_that_it_can_store_and_the_times_of_the_photos() {
     let home = Household::found();
     for (name, hue) in [("a?.jpg", 0), ("A*.JPG", 90), ("scan.jpg", 180)] {
         make(

@@ -138,7 +138,7 @@ fn a_link_to_a_person_shows_nobody_else_once_her_photos_are_gone() {
 }
 
 #[test]
-fn after_the_update_a_link_shows_what_it_showed_and_new_photos() {
+fn system_after_the_update_a_link_shows_what_it_showed_and_new_photos() {
     let Some(released) = Program::released("088a1b0") else {
         return;
     };

@@ -1,5 +1,6 @@
 //! Guests and tokens that may only add change nothing but their own photos, by any protocol.
 
+use harness::house;
 use harness::http::Client;
 use harness::library::Household;
 use harness::pictures::{sidecar, small, with_raw_and_video};
@@ -97,9 +98,8 @@ fn uploaders_cannot_change_cover_or_publish_a_photo_of_the_household() {
     assert_eq!(client.send("POST", "/api/v1/edits", &trash).status, 200);
     assert_eq!(state(), before);
     upload(&client, "IMG_E0013.jpg", &other(7));
-    harness::library::eventually("the household's own edit is shown in its place", || {
-        (!state().1).then_some(())
-    });
+    house::settle();
+    assert!(!state().1, "the household's own edit is shown in its place");
 
     // The photo of an undone import is kept for the guest, but not shown.
     let file = home.folder("undone.jpg");

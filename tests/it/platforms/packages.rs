@@ -27,7 +27,7 @@ fn run_silently(installer: &Path) {
 
 #[test]
 #[ignore = "needs Wine"]
-fn the_installed_command_needs_nothing_else_and_uninstalling_keeps_the_library() {
+fn system_the_installed_command_needs_nothing_else_and_uninstalling_keeps_the_library() {
     let installer = project(&format!(
         "target/package-windows/kinfolio-{VERSION}-setup.exe"
     ));
@@ -96,7 +96,7 @@ fn the_installed_command_needs_nothing_else_and_uninstalling_keeps_the_library()
 
 #[test]
 #[ignore = "needs qemu"]
-fn the_server_for_arm_joins_a_household_and_imports_photos() {
+fn system_the_server_for_arm_joins_a_household_and_imports_photos() {
     let pc = Household::found();
     let (unpacked, script) = (pc.folder("package"), pc.folder("kinfolio"));
     let package = project(&format!(

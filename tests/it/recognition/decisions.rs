@@ -44,7 +44,7 @@ fn undo(client: &Client) {
 }
 
 #[test]
-fn a_face_is_named_once_and_the_name_follows_renames_and_rejections() {
+fn system_a_face_is_named_once_and_the_name_follows_renames_and_rejections() {
     let (_home, node) = family();
     let client = node.client();
     decide(
@@ -133,7 +133,7 @@ fn a_face_is_named_once_and_the_name_follows_renames_and_rejections() {
 }
 
 #[test]
-fn every_decision_is_undone_in_one_step() {
+fn system_every_decision_is_undone_in_one_step() {
     let (_home, node) = family();
     let client = node.client();
     let group = |name| face(&client, name)["group"].clone();
@@ -237,7 +237,7 @@ fn every_decision_is_undone_in_one_step() {
 }
 
 #[test]
-fn a_scan_is_analysed_again_when_somebody_turns_it_upright() {
+fn system_a_scan_is_analysed_again_when_somebody_turns_it_upright() {
     let home = Household::found();
     let folder = home.folder("photos");
     copy_faces(&folder, 1, 1);
@@ -261,7 +261,7 @@ fn a_scan_is_analysed_again_when_somebody_turns_it_upright() {
 }
 
 #[test]
-fn exported_regions_name_the_faces_in_another_household() {
+fn system_exported_regions_name_the_faces_in_another_household() {
     let home = Household::found();
     let (folder, exported) = (home.folder("photos"), home.folder("exported"));
     fs::create_dir(&folder).unwrap();

@@ -54,7 +54,7 @@ fn import(home: &Household, source: &Path, name: &str, options: &[&str]) {
 }
 
 #[test]
-fn guesses_stay_apart_from_matches_and_from_what_is_edited() {
+fn system_guesses_stay_apart_from_matches_and_from_what_is_edited() {
     let home = Household::found();
     import(
         &home,
@@ -134,7 +134,7 @@ fn guesses_stay_apart_from_matches_and_from_what_is_edited() {
 }
 
 #[test]
-fn a_minus_also_leaves_out_the_original_of_an_edited_photo() {
+fn system_a_minus_also_leaves_out_the_original_of_an_edited_photo() {
     let home = Household::found();
     let folder = home.folder("photos");
     fs::create_dir_all(&folder).unwrap();
@@ -161,7 +161,7 @@ fn a_minus_also_leaves_out_the_original_of_an_edited_photo() {
 }
 
 #[test]
-fn a_minus_leaves_out_hidden_and_trashed_photos_that_were_never_analysed() {
+fn system_a_minus_leaves_out_hidden_and_trashed_photos_that_were_never_analysed() {
     let home = Household::found();
     for (name, source, option) in [
         ("a1.jpg", "things/cat.jpg", "--hide"),
@@ -182,7 +182,7 @@ fn a_minus_leaves_out_hidden_and_trashed_photos_that_were_never_analysed() {
 }
 
 #[test]
-fn a_model_that_people_have_added_wins_and_a_damaged_built_in_one_is_offered_again() {
+fn system_a_model_that_people_have_added_wins_and_a_damaged_built_in_one_is_offered_again() {
     let home = Household::found();
     RgbImage::from_pixel(64, 64, Rgb([0, 0, 255]))
         .save(home.folder("a1.jpg"))
@@ -230,7 +230,7 @@ fn a_model_that_people_have_added_wins_and_a_damaged_built_in_one_is_offered_aga
 }
 
 #[test]
-fn a_person_is_found_late_in_a_video() {
+fn system_a_person_is_found_late_in_a_video() {
     let home = Household::found();
     let folder = home.folder("photos");
     copy_faces(&folder, 1, 2);
@@ -274,7 +274,7 @@ fn a_person_is_found_late_in_a_video() {
 }
 
 #[test]
-fn the_newest_photos_are_analysed_first() {
+fn system_the_newest_photos_are_analysed_first() {
     let home = Household::found();
     let folder = home.folder("photos");
     fs::create_dir_all(&folder).unwrap();

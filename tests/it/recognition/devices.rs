@@ -47,7 +47,7 @@ fn findings(home: &Household) -> u64 {
 }
 
 #[test]
-fn a_killed_device_returns_and_no_photo_is_analysed_twice() {
+fn system_a_killed_device_returns_and_no_photo_is_analysed_twice() {
     let mut three = at_work();
     three.kill(2);
     three.start(2);
@@ -99,7 +99,7 @@ fn a_killed_device_returns_and_no_photo_is_analysed_twice() {
 }
 
 #[test]
-fn the_others_finish_the_share_of_a_device_that_stays_away() {
+fn system_the_others_finish_the_share_of_a_device_that_stays_away() {
     let mut three = at_work();
     three.kill(2);
     for n in 0..2 {
@@ -116,7 +116,7 @@ fn the_others_finish_the_share_of_a_device_that_stays_away() {
 }
 
 #[test]
-fn a_laptop_waits_for_power_and_a_device_without_models_shows_its_results() {
+fn system_a_laptop_waits_for_power_and_a_device_without_models_shows_its_results() {
     let home = Household::found();
     let node = home.serve();
     let laptop = home.joined("Laptop");

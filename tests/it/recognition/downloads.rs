@@ -3,6 +3,7 @@
 use std::fs;
 
 use harness::disk::{Disk, fill};
+use harness::house;
 use harness::http::Client;
 use harness::hub::{Fault, Hub};
 use harness::library::{Household, Node, eventually, ran};
@@ -43,10 +44,10 @@ fn incomplete_files(home: &Household) -> usize {
 }
 
 #[test]
-fn nothing_is_downloaded_without_consent_and_the_command_gives_it() {
+fn system_nothing_is_downloaded_without_consent_and_the_command_gives_it() {
     let (home, hub) = (lacking_faces(Household::found()), Hub::start(None));
     let node = home.serve_with([hub.variable()]);
-    node.client().wait_for_worker("Downloading");
+    house::settle();
     let offer = download(&node.client());
     assert_eq!(
         [
@@ -80,7 +81,7 @@ fn nothing_is_downloaded_without_consent_and_the_command_gives_it() {
 }
 
 #[test]
-fn a_download_that_is_cut_continues_after_a_restart() {
+fn system_a_download_that_is_cut_continues_after_a_restart() {
     for afterwards in [None, Some(Fault::NoRanges)] {
         let (home, hub) = (
             lacking_faces(Household::found()),
@@ -103,7 +104,7 @@ fn a_download_that_is_cut_continues_after_a_restart() {
 }
 
 #[test]
-fn an_altered_file_is_deleted_and_not_asked_for_again() {
+fn system_an_altered_file_is_deleted_and_not_asked_for_again() {
     let (home, hub) = (
         lacking_faces(Household::found()),
         Hub::start(Some(Fault::Altered)),
@@ -124,7 +125,7 @@ fn an_altered_file_is_deleted_and_not_asked_for_again() {
 }
 
 #[test]
-fn stopping_deletes_what_has_arrived_and_holds_after_a_restart() {
+fn system_stopping_deletes_what_has_arrived_and_holds_after_a_restart() {
     let (home, hub) = (
         lacking_faces(Household::found()),
         Hub::start(Some(Fault::CutAt(CUT))),
@@ -134,13 +135,13 @@ fn stopping_deletes_what_has_arrived_and_holds_after_a_restart() {
     home.run(["recognition", "--stop-download"]).succeeded();
     node.terminate();
     let (asked, node) = (hub.asked(), home.serve_with([hub.variable()]));
-    node.client().wait_for_worker("Downloading");
+    house::settle();
     assert_eq!(download(&node.client())["running"], false);
     assert_eq!((hub.asked(), incomplete_files(&home)), (asked, 0));
 }
 
 #[test]
-fn a_download_waits_while_it_would_fill_the_disk() {
+fn system_a_download_waits_while_it_would_fill_the_disk() {
     let (dir, hub) = (tempfile::tempdir().unwrap(), Hub::start(None));
     let mounted = tempfile::tempdir().unwrap();
     let Some(disk) = Disk::mount(&mounted.path().join("disk"), "200m") else {
@@ -160,7 +161,7 @@ fn a_download_waits_while_it_would_fill_the_disk() {
 }
 
 #[test]
-fn another_device_gets_the_models_from_the_household_by_itself() {
+fn system_another_device_gets_the_models_from_the_household_by_itself() {
     let (home, hub) = (lacking_faces(Household::found()), Hub::start(None));
     install_models(&home, &["faces"]);
     let node = home.serve();
@@ -177,7 +178,7 @@ fn another_device_gets_the_models_from_the_household_by_itself() {
 }
 
 #[test]
-fn a_disk_that_fills_during_a_download_gets_its_space_back() {
+fn system_a_disk_that_fills_during_a_download_gets_its_space_back() {
     let (dir, hub) = (
         tempfile::tempdir().unwrap(),
         Hub::start(Some(Fault::WaitAt(CUT))),

@@ -11,7 +11,7 @@ use serde_json::json;
 use super::{decide, face, finds, found, groups, record, shows};
 
 #[test]
-fn things_text_and_descriptions_are_found_and_stay_apart_from_tags() {
+fn system_things_text_and_descriptions_are_found_and_stay_apart_from_tags() {
     let home = Household::found();
     let folder = home.folder("photos");
     fs::create_dir(&folder).unwrap();
@@ -88,7 +88,7 @@ fn things_text_and_descriptions_are_found_and_stay_apart_from_tags() {
 }
 
 #[test]
-fn a_damaged_model_is_named_and_a_different_one_keeps_the_decisions() {
+fn system_a_damaged_model_is_named_and_a_different_one_keeps_the_decisions() {
     let [(home, node), (laptop, mobile)] = Household::two();
     let folder = home.folder("photos");
     copy_faces(&folder, 1, 5);

@@ -4,6 +4,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use harness::house;
 use harness::http::Client;
 use harness::library::{Household, Node, eventually};
 use harness::three::Three;
@@ -61,9 +62,8 @@ fn stored(sealed: bool) -> Stored {
     write_much(&home);
     let node = home.serve_with(place.set());
     let client = node.client();
-    eventually("a checkpoint is there", || {
-        (stored_by(&home) == 1).then_some(())
-    });
+    house::settle();
+    assert_eq!(stored_by(&home), 1, "a checkpoint is there");
     home.json(["edit", "rating:0", "--rating", "5"]);
     let (key, tip) = (home.recovery_key(), backed_up_tip(&client));
     assert!(node.terminate().success());
@@ -86,10 +86,9 @@ fn is_unproven(home: &Household) -> bool {
 }
 
 fn is_proved(client: &Client) {
-    eventually("it is proved", || {
-        let ledger = client.get("/api/v1/ledger").is(200).json();
-        ledger["proving"].is_null().then_some(())
-    });
+    house::settle();
+    let ledger = client.get("/api/v1/ledger").is(200).json();
+    assert!(ledger["proving"].is_null(), "it is proved");
 }
 
 /// A device made of what is there now; whether of a checkpoint. Either way it is whole.
@@ -147,13 +146,12 @@ fn without(stored: &Stored) {
     let node = new.serve_with(stored.place.set());
     let client = node.client();
     all_is_there(&client);
-    client.wait_for_worker("Checkpoints");
+    house::settle();
     assert_eq!(tip(&client), stored.tip, "nothing is written by itself");
     assert!(!stored.folder.join("checkpoints").exists());
     edits(&new, &client);
-    eventually("a checkpoint is there", || {
-        (stored_by(&new) == 1).then_some(())
-    });
+    house::settle();
+    assert_eq!(stored_by(&new), 1, "a checkpoint is there");
     only(&stored.folder.join("catalogues"));
 }
 

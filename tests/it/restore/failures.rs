@@ -204,7 +204,7 @@ fn a_killed_restore_resumes_where_it_stopped() {
 }
 
 #[test]
-fn no_library_is_created_where_a_restore_was_interrupted() {
+fn system_no_library_is_created_where_a_restore_was_interrupted() {
     let dir = tempfile::tempdir().unwrap();
     let (place, key, last, _home) = stored(&dir.path().join("nas"), 1);
     let Some(slow) = Slow::reading(&dir.path().join("nas"), 200) else {

@@ -56,14 +56,14 @@ fn comes_back(place: &Place) {
 }
 
 #[test]
-fn a_household_is_restored_from_an_encrypted_store_without_conditional_writes() {
+fn system_a_household_is_restored_from_an_encrypted_store_without_conditional_writes() {
     let moto = Emulator::start(Cloud::S3);
     let gateway = Gateway::start(Some(&moto), ignore_conditions);
     comes_back(&behind(&gateway, &moto).encrypted());
 }
 
 #[test]
-fn a_household_is_restored_from_an_exfat_disk() {
+fn system_a_household_is_restored_from_an_exfat_disk() {
     let dir = TempDir::new().unwrap();
     if let Some(disk) = Disk::exfat(&dir.path().join("disk")) {
         comes_back(&Place::folder(&disk.at().join("backup")));
@@ -78,7 +78,7 @@ fn own_segments(gateway: &Gateway) -> Vec<String> {
 }
 
 #[test]
-fn two_devices_write_the_same_segments_without_conditions_and_lose_nothing() {
+fn system_two_devices_write_the_same_segments_without_conditions_and_lose_nothing() {
     let moto = Emulator::start(Cloud::S3);
     // A write of a segment waits a while for the other device's, so that both find the number free.
     let (arrived, another) = (Mutex::new(0_u32), Condvar::new());
@@ -136,7 +136,7 @@ fn two_devices_write_the_same_segments_without_conditions_and_lose_nothing() {
 }
 
 #[test]
-fn a_store_that_refuses_deletes_keeps_everything_and_is_reported() {
+fn system_a_store_that_refuses_deletes_keeps_everything_and_is_reported() {
     let moto = Emulator::start(Cloud::S3);
     let gateway = Gateway::start(Some(&moto), |request: &mut Request| {
         let denied = request.is_deletion();

@@ -4,7 +4,8 @@ use std::fs;
 use std::path::Path;
 
 use harness::disk::{Disk, fill};
-use harness::library::{eventually, flip};
+use harness::house;
+use harness::library::flip;
 
 use super::family::{Family, backed_up, ledger, says};
 
@@ -101,7 +102,7 @@ fn a_disk_that_is_pulled_out_in_a_write_gets_everything_when_it_is_back() {
 }
 
 #[test]
-fn a_full_backup_says_so_and_catches_up() {
+fn system_a_full_backup_says_so_and_catches_up() {
     let family = Family::without_backup();
     fs::remove_dir(&family.folder).unwrap();
     let Some(disk) = Disk::mount(&family.folder, "4m") else {
@@ -155,9 +156,11 @@ fn changes_of_a_pc_that_reappears_after_a_restore_wait_for_confirmation() {
             .contains("the removed device Laptop has left")
     );
     let node = family.start(0);
-    let listed = eventually("the late changes are listed", || {
-        ledger(&node)["bucket"]["late"].get(0).cloned()
-    });
+    house::settle();
+    let listed = ledger(&node)["bucket"]["late"]
+        .get(0)
+        .cloned()
+        .expect("the late changes are listed");
     assert_eq!(
         node.client().get(&format!("/api/v1/photos/{late}")).status,
         404

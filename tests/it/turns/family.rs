@@ -5,7 +5,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use harness::emulator::Emulator;
-use harness::library::{Household, Node, Ran, eventually, ran};
+use harness::house::{self, seconds};
+use harness::library::{Household, Node, Ran, ran};
 use harness::pictures;
 use harness::prng::Prng;
 use harness::program::Program;
@@ -38,34 +39,42 @@ pub(crate) fn ledger(node: &Node) -> Value {
 
 /// Waits until the device says that the backup has everything.
 pub(crate) fn backed_up(node: &Node) {
-    eventually("the backup is up to date", || {
-        let bucket = &ledger(node)["bucket"];
-        (bucket["waiting"] == 0 && bucket["blocks_behind"] == 0).then_some(())
-    });
+    house::advance(seconds(5));
+    let bucket = &ledger(node)["bucket"];
+    assert_eq!(bucket["waiting"], 0, "the backup is up to date");
+    assert_eq!(bucket["blocks_behind"], 0, "the backup is up to date");
 }
 
 /// Waits until the backup's card has these words.
 pub(crate) fn says(node: &Node, words: &str) {
-    eventually(words, || {
+    house::settle();
+    assert!(
         ledger(node)["bucket"]["trouble"]
-            .as_str()?
-            .contains(words)
-            .then_some(())
-    });
+            .as_str()
+            .unwrap()
+            .contains(words),
+        "{}",
+        words
+    );
 }
 
 pub(crate) fn agree(nodes: &[Node; 2]) {
-    eventually(
-        "both vote, and have the same tip and nothing pending",
-        || {
-            let [one, other] = nodes.each_ref().map(ledger);
-            let is_done = |ledger: &Value| {
-                ledger["pending"] == 0
-                    && ledger["quorum"] == true
-                    && ledger["device"]["role"] == "voter"
-            };
-            (one["tip"] == other["tip"] && is_done(&one) && is_done(&other)).then_some(())
-        },
+    house::advance(seconds(5));
+    let [one, other] = nodes.each_ref().map(ledger);
+    let is_done = |ledger: &Value| {
+        ledger["pending"] == 0 && ledger["quorum"] == true && ledger["device"]["role"] == "voter"
+    };
+    assert_eq!(
+        one["tip"], other["tip"],
+        "both vote, and have the same tip and nothing pending"
+    );
+    assert!(
+        is_done(&one),
+        "both vote, and have the same tip and nothing pending"
+    );
+    assert!(
+        is_done(&other),
+        "both vote, and have the same tip and nothing pending"
     );
 }
 
@@ -234,14 +243,19 @@ impl Family {
     pub(crate) fn expect_all(&self, pc: usize, node: &Node) {
         let client = node.client();
         for (id, expected) in &self.photos {
-            eventually(&format!("PC {pc} shows {id} as {expected:?}"), || {
+            house::settle();
+            {
                 let photo = client.get(&format!("/api/v1/photos/{id}")).json();
                 let history = client.get(&format!("/api/v1/photos/{id}/history")).json();
                 let is_right = photo["tags"] == json!(expected.tags)
                     && photo["trashed"] == expected.trashed
-                    && history["entries"].as_array()?.len() == expected.edits + 1;
-                (is_right && self.pcs[pc].blob(id).exists()).then_some(())
-            });
+                    && history["entries"].as_array().unwrap().len() == expected.edits + 1;
+                assert!(is_right, "PC {pc} shows {id} as {expected:?}");
+                assert!(
+                    self.pcs[pc].blob(id).exists(),
+                    "PC {pc} shows {id} as {expected:?}"
+                );
+            }
         }
         self.pcs[pc].finds(
             "",

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use harness::library::eventually;
+use harness::house;
 
 use super::family::{Family, agree, backed_up, ledger};
 
@@ -30,9 +30,11 @@ fn the_photo_survives(does_the_other_keep_it: bool) {
                 "--yes",
             ])
             .succeeded();
-        eventually("the original is dropped", || {
-            (!family.pcs[pc].blob(&id).exists()).then_some(())
-        });
+        house::settle();
+        assert!(
+            !family.pcs[pc].blob(&id).exists(),
+            "the original is dropped"
+        );
     }
     agree(&nodes);
     for node in nodes {
@@ -52,9 +54,12 @@ fn the_photo_survives(does_the_other_keep_it: bool) {
     agree(&nodes);
     family.pcs[purging].finds("", 1);
     let original = format!("/api/v1/photos/{id}/original");
-    eventually("the original can be read", || {
-        (nodes[rescuing].client().get(&original).status == 200).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        nodes[rescuing].client().get(&original).status,
+        200,
+        "the original can be read"
+    );
 }
 
 #[test]

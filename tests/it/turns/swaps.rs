@@ -4,7 +4,7 @@ use std::fs;
 use std::process::Command;
 
 use harness::emulator::{Cloud, Emulator};
-use harness::library::eventually;
+use harness::house::{self, seconds};
 
 use super::family::{Family, backed_up, files};
 
@@ -37,13 +37,15 @@ fn a_folder_rolled_back_while_the_pc_runs_is_refilled() {
     for file in originals.iter().chain(&family.bundles()) {
         fs::remove_file(file).unwrap();
     }
-    eventually("the originals are back", || {
-        originals.iter().all(|file| file.exists()).then_some(())
-    });
+    house::advance(seconds(5));
+    assert!(
+        originals.iter().all(|file| file.exists()),
+        "the originals are back"
+    );
 }
 
 #[test]
-fn a_cloud_with_the_same_name_on_another_server_gets_every_original() {
+fn system_a_cloud_with_the_same_name_on_another_server_gets_every_original() {
     let clouds = [Cloud::S3; 2].map(Emulator::start);
     let mut family = Family::with_cloud(&clouds[0]);
     family.take_turn(0);
@@ -83,7 +85,8 @@ fn a_new_disk_is_used_as_soon_as_it_is_connected() {
     family.import(&node);
     backed_up(&node);
     fs::create_dir(&family.folder).unwrap();
-    eventually("the new disk has the original", || {
-        files(&family.folder.join("originals")).pop()
-    });
+    house::settle();
+    files(&family.folder.join("originals"))
+        .pop()
+        .expect("the new disk has the original");
 }

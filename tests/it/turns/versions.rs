@@ -9,7 +9,7 @@ fn released() -> Option<Family> {
 }
 
 #[test]
-fn an_updated_pc_backs_up_without_meeting_the_other_and_the_old_one_agrees_later() {
+fn system_an_updated_pc_backs_up_without_meeting_the_other_and_the_old_one_agrees_later() {
     let Some(mut family) = released() else { return };
     family.work(&family.start(0));
     family.pcs[0].install(&Program::built());
@@ -20,7 +20,7 @@ fn an_updated_pc_backs_up_without_meeting_the_other_and_the_old_one_agrees_later
 }
 
 #[test]
-fn two_pcs_that_are_updated_and_never_meet_see_each_other() {
+fn system_two_pcs_that_are_updated_and_never_meet_see_each_other() {
     let Some(mut family) = released() else { return };
     family.import(&family.start(1));
     family
