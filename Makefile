@@ -1,4 +1,6 @@
-.PHONY: run quick test shots soak bench check package test-packages test-platforms
+.PHONY: run quick test test-system shots soak bench check package test-packages test-platforms
+# `test` and `test-system` share their build.
+.NOTPARALLEL:
 
 run:   ; @scripts/run
 quick: ; @scripts/quick
@@ -9,5 +11,6 @@ bench: ; @scripts/bench
 check: ; @scripts/check
 
 package:        ; @scripts/package
+test-system:    ; @scripts/test system
 test-packages:  ; @scripts/test-packages
 test-platforms: ; @scripts/test-platforms

@@ -32,7 +32,7 @@ jobs:
           path: ~/.cache/kinfolio
           key: test-${{ hashFiles('Cargo.lock', 'scripts/install') }}
           restore-keys: test-
-      - run: make test
+      - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
