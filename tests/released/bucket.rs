@@ -3,11 +3,17 @@
 use harness::http::Client;
 use harness::library::{Household, eventually, ran};
 use serde_json::{Value, json};
+use tempfile::TempDir;
 
-use crate::records::{all_are_as_released, all_originals_are_whole, on_a_new_device};
+use crate::records::{
+    all_are_as_released, all_are_decided, all_originals_are_whole, on_a_new_device,
+};
 use crate::release::{Release, for_each_release};
 
-for_each_release!(a_released_bucket_restores_completely_and_stays_usable);
+for_each_release!(
+    a_released_bucket_restores_completely,
+    system_a_restored_bucket_stays_usable
+);
 
 /// A device that is made from the bucket and the household's recovery key.
 fn restored(release: &Release, url: &str) -> (Household, Value) {
@@ -32,15 +38,31 @@ fn all_is_there(client: &Client) {
     });
 }
 
-fn a_released_bucket_restores_completely_and_stays_usable(release: &Release) {
+/// The release's bucket in a folder of its own, and its address there.
+fn unpacked(release: &Release) -> (TempDir, String) {
     let dir = tempfile::tempdir().unwrap();
     release.unpack("bucket", dir.path());
     let url = format!("file://{}", dir.path().join("bucket").display());
+    (dir, url)
+}
+
+fn a_released_bucket_restores_completely(release: &Release) {
+    let (_dir, url) = unpacked(release);
     let (home, done) = restored(release, &url);
     assert_eq!(done["originals"], release.records().len());
-    all_are_as_released(release, &home, on_a_new_device);
+    all_are_as_released(release, &home, |before, record| {
+        on_a_new_device(before, record);
+        // The device that had left a file in place is gone.
+        assert_eq!(record["in_place_on"], json!([]));
+        record["in_place_on"] = before["in_place_on"].clone();
+    });
     all_originals_are_whole(release, &home);
     assert_eq!(home.json(["verify", "--deep"])["faults"], json!([]));
+}
+
+fn system_a_restored_bucket_stays_usable(release: &Release) {
+    let (_dir, url) = unpacked(release);
+    let (home, _) = restored(release, &url);
 
     // The household goes on with this device, and with the bucket where it lies now.
     home.run(["household", "--bucket", &url]).succeeded();
@@ -66,5 +88,6 @@ fn a_released_bucket_restores_completely_and_stays_usable(release: &Release) {
         (&tip, &json!(release.records().len() + 3))
     );
     assert_eq!(third.json(["search", "Restored"])["total"], 1);
+    all_are_decided(release, &third);
     all_originals_are_whole(release, &third);
 }

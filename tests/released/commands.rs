@@ -82,7 +82,11 @@ fn typed(usage: &[&str]) -> Vec<String> {
             flag = Some(*word);
             return (*word).to_owned();
         }
-        let value = word.trim_matches(['<', '>', '[', ']', '.']);
+        let mut value = word.trim_matches(['<', '>', '[', ']', '.']);
+        // The ids behind a card are those of its proposals.
+        if value == "ID" && usage.contains(&"[CARD]") {
+            value = "PROPOSAL";
+        }
         example(flag.take(), value)
     });
     words.collect()
@@ -139,11 +143,14 @@ fn example(flag: Option<&str>, value: &str) -> String {
     let example = match (flag, value) {
         (Some("--taken"), _) => "2019-07-12T10:20:30+02:00",
         (Some("--trusted-proxy" | "--advertise" | "--tls-name"), _) => "127.0.0.1",
-        (Some("--otlp"), _) => "http://localhost",
+        (Some("--otlp" | "--from-immich"), _) => "http://localhost",
         (Some("--choice"), _) => "attic",
-        (_, "N" | "S" | "E" | "H" | "C") => "3",
+        (_, "N" | "S" | "E" | "H" | "C" | "MBIT") => "3",
         (_, "BYTES" | "PX") => "64",
         (_, "ID") => "1481ee562d1eed80c5bcbaf2b0b25e9e72aa0376b9049b58849ae84ce33a6806",
+        (_, "ADDRESS") => "127.0.0.1",
+        (_, "CARD") => "copies",
+        (_, "PROPOSAL") => "903427f26335af16",
         (_, "ADDR") => "127.0.0.1:0",
         (_, "TIME") => "30d",
         (_, "LAT,LON") => "48.8583,2.2945",
@@ -199,9 +206,10 @@ fn no_command_has_a_new_required_argument(release: &Release) {
     for (number, (command, help)) in released(release).into_iter().enumerate() {
         // It would measure for a while.
         let is_slow = command == "bench ledger";
-        // Its usage says `[PATH]...`, but only a flag such as `--watch` could take the place of a path.
-        let needs_more = command == "import" && help.least() == Some(Vec::new());
-        if is_slow || needs_more {
+        // A usage does not show that one of several is needed: a path or `--watch`, `--count` or `--mess`.
+        let needs_path = command == "import" && help.least() == Some(Vec::new());
+        let needs_count = command == "sample" && !help.usage.iter().any(|word| word == "--count");
+        if is_slow || needs_path || needs_count {
             continue;
         }
         let Some(rest) = help.least() else { continue };

@@ -10,9 +10,9 @@ use crate::records::are_the_same;
 use crate::release::{NEWEST_LEVEL, Release, for_each_release};
 
 for_each_release!(
-    a_released_device_invites_a_current_device,
-    a_current_device_invites_a_released_device,
-    a_device_is_updated_in_place
+    system_a_released_device_invites_a_current_device,
+    system_a_current_device_invites_a_released_device,
+    system_a_device_is_updated_in_place
 );
 
 /// Photos that each device brings.
@@ -190,19 +190,19 @@ fn live_together(release: &Release, inviting: &Program, joining: &Program, old: 
     pair.are_equal(old);
 }
 
-fn a_released_device_invites_a_current_device(release: &Release) {
+fn system_a_released_device_invites_a_current_device(release: &Release) {
     if let Some(released) = release.program() {
         live_together(release, &released, &Program::built(), 0);
     }
 }
 
-fn a_current_device_invites_a_released_device(release: &Release) {
+fn system_a_current_device_invites_a_released_device(release: &Release) {
     if let Some(released) = release.program() {
         live_together(release, &Program::built(), &released, 1);
     }
 }
 
-fn a_device_is_updated_in_place(release: &Release) {
+fn system_a_device_is_updated_in_place(release: &Release) {
     let Some(released) = release.program() else {
         return;
     };

@@ -11,8 +11,8 @@ use crate::records::{all_are_as_released, all_originals_are_whole};
 use crate::release::{Release, for_each_release};
 
 for_each_release!(
-    an_update_killed_at_any_moment_resumes_at_the_next_start,
-    an_update_can_be_rolled_back_and_repeated
+    system_an_update_killed_at_any_moment_resumes_at_the_next_start,
+    system_an_update_can_be_rolled_back_and_repeated
 );
 
 /// Whether anything was set aside as damaged.
@@ -25,7 +25,7 @@ fn nothing_is_set_aside(home: &Household) {
     assert!(aside.is_empty(), "{aside:?}");
 }
 
-fn an_update_killed_at_any_moment_resumes_at_the_next_start(release: &Release) {
+fn system_an_update_killed_at_any_moment_resumes_at_the_next_start(release: &Release) {
     let home = release.stored();
     for wait_ms in [0, 10, 25, 50, 80, 120, 180, 260, 400] {
         let mut serve = home.command(["serve", "--api", "127.0.0.1:0", "--peer", "127.0.0.1:0"]);
@@ -40,7 +40,7 @@ fn an_update_killed_at_any_moment_resumes_at_the_next_start(release: &Release) {
     nothing_is_set_aside(&home);
 }
 
-fn an_update_can_be_rolled_back_and_repeated(release: &Release) {
+fn system_an_update_can_be_rolled_back_and_repeated(release: &Release) {
     let Some(released) = release.program() else {
         return;
     };

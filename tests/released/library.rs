@@ -9,15 +9,15 @@ use harness::library::{Household, eventually, ran};
 use serde_json::{Value, json};
 
 use crate::records::{
-    all_are_as_released, all_originals_are_whole, differences, is_whole, on_a_new_device,
-    without_what_came_later,
+    all_are_as_released, all_are_decided, all_originals_are_whole, differences, is_whole,
+    on_a_new_device, without_what_came_later,
 };
 use crate::release::{Release, for_each_release};
 
 for_each_release!(
     reading_a_released_library_shows_everything_and_changes_nothing,
     a_released_library_supports_edit_undo_import_and_export,
-    a_released_library_accepts_new_devices
+    system_a_released_library_accepts_new_devices
 );
 
 /// Every file below these folders, with its bytes.
@@ -27,9 +27,10 @@ fn files(folders: &[PathBuf]) -> BTreeMap<PathBuf, Vec<u8>> {
     while let Some(folder) = folders.pop() {
         for entry in fs::read_dir(folder).unwrap() {
             let path = entry.unwrap().path();
-            match path.is_dir() {
-                true => folders.push(path),
-                false => drop(found.insert(path.clone(), fs::read(path).unwrap())),
+            if path.is_dir() {
+                folders.push(path);
+            } else {
+                found.insert(path.clone(), fs::read(path).unwrap());
             }
         }
     }
@@ -45,31 +46,20 @@ fn finds_all(release: &Release, home: &Household) {
     for (query, count) in [("", release.shown)].iter().chain(release.finds) {
         assert_eq!(total(home, query), *count, "{query}");
     }
-    // No release knew continents.
-    assert_eq!(
-        total(home, "place:europe OR place:asia OR place:oceania"),
-        total(home, "has:gps")
-    );
+    // The indexes of the first two releases have no continents.
+    let continents = "place:europe OR place:asia OR place:oceania OR place:\"south america\"";
+    assert_eq!(total(home, continents), total(home, "has:gps"));
 }
 
 fn reading_a_released_library_shows_everything_and_changes_nothing(release: &Release) {
     let home = release.stored();
     let truth = ["ledger", "blobs"].map(|name| home.root().join(name));
     let before = files(&truth);
-    assert!(before.len() > release.records().len());
+    assert!(before.len() >= release.records().len());
 
     all_are_as_released(release, &home, |_, _| ());
     finds_all(release, &home);
-    let verified = home.json(["verify", "--deep"]);
-    let expected = [
-        json!(true),
-        json!(release.blocks),
-        json!(release.edits),
-        json!(release.records().len()),
-        json!([]),
-    ];
-    let told = ["ok", "blocks", "edits", "originals", "faults"].map(|name| verified[name].clone());
-    assert_eq!(told, expected);
+    verifies(release, &home);
     let altered = altered(&before, &truth, |then, now| then == now);
     assert!(altered.is_empty(), "{altered:?}");
 
@@ -79,6 +69,23 @@ fn reading_a_released_library_shows_everything_and_changes_nothing(release: &Rel
     // A node adds to the ledger.
     let altered = self::altered(&before, &truth, |then, now| now.starts_with(then));
     assert!(altered.is_empty(), "{altered:?}");
+}
+
+/// Checks that `verify --deep` finds the whole ledger and every original that is stored for it.
+fn verifies(release: &Release, home: &Household) {
+    let verified = home.run(["verify", "--deep", "--json"]).json();
+    let records = release.records();
+    let stored = records
+        .iter()
+        .filter(|(id, record)| !record["block"].is_null() && release.in_place != Some(id.as_str()));
+    let expected = [release.blocks, release.edits, stored.count() as u64];
+    let told = ["blocks", "edits", "originals"].map(|name| verified[name].clone());
+    assert_eq!(told, expected);
+    // The file in place is not at its old path.
+    let faults = verified["faults"].as_array().unwrap().iter();
+    let places: Vec<_> = faults.map(|fault| fault["where"].clone()).collect();
+    assert_eq!(places, release.in_place.as_slice(), "{verified}");
+    assert_eq!(verified["ok"], release.in_place.is_none());
 }
 
 /// Those of the files before that are not `kept` in these folders.
@@ -93,10 +100,14 @@ fn altered(
     altered.map(|(path, _)| path.clone()).collect()
 }
 
-/// Every record and preview comes over HTTP.
+/// Every record and preview comes over HTTP, except those of hidden photos.
 fn shows_all(release: &Release, client: &Client) {
     for (id, record) in release.records() {
         let path = format!("/api/v1/photos/{id}");
+        if record["hidden"] == true {
+            assert_eq!(client.get(&path).status, 404, "{path}");
+            continue;
+        }
         let shown = client.get(&path).is(200).json();
         assert_eq!(differences(&id, &record, &shown), [""; 0]);
         for size in [256, 1080] {
@@ -108,8 +119,9 @@ fn shows_all(release: &Release, client: &Client) {
 }
 
 fn a_released_library_supports_edit_undo_import_and_export(release: &Release) {
-    let home = release.stored();
-    home.run(["devices", "recover"]).succeeded();
+    let home = release.recovered();
+
+    all_are_decided(release, &home);
 
     let node = home.serve();
     let edited = home.json([
@@ -179,11 +191,10 @@ fn find(folder: &Path, id: &str) -> PathBuf {
     found.unwrap_or_else(|| panic!("{id} was not exported"))
 }
 
-fn a_released_library_accepts_new_devices(release: &Release) {
-    let home = release.stored();
-    home.run(["devices", "recover"]).succeeded();
+fn system_a_released_library_accepts_new_devices(release: &Release) {
+    let home = release.recovered();
     let node = home.serve();
-    let second = home.joined("Laptop");
+    let second = home.joined("New laptop");
     let laptop = second.serve();
     eventually("all is there, and it votes", || {
         let ledger = laptop.client().get("/api/v1/ledger").json();

@@ -3,6 +3,7 @@
 //! Each release has an entry in `release.rs`, and a folder that is named for its commit. That holds a library and its
 //! bucket, the records that its photos had, what commands answered, the OpenAPI document and the texts of `--help`.
 //! The tests with devices of two versions also need the released program, which is not part of this repository.
+//! Their names begin with `system_`, and so do those of the tests that kill a device or wait for one.
 
 #![allow(
     clippy::unwrap_used,
@@ -13,9 +14,11 @@
 mod answers;
 mod bucket;
 mod commands;
+mod comparison;
 mod household;
 mod http_api;
 mod interrupted;
+mod level_three;
 mod level_two;
 mod library;
 mod records;

@@ -94,9 +94,26 @@ pub fn all_are_as_released(
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
-/// Takes out of a record what later blocks and devices add: its height, and who else holds the original.
+/// Checks that no edit of these photos is pending, as some were in the release's library.
+pub fn all_are_decided(release: &Release, home: &Household) {
+    for id in release.records().keys() {
+        assert_eq!(home.json(["show", id])["state"], "committed", "{id}");
+    }
+}
+
+/// Takes out of a record what later blocks and devices add: its height, who else holds the original, and the decision
+/// on a pending edit.
 pub fn without_what_came_later(before: &Value, record: &mut Value) {
     record["as_of"] = before["as_of"].clone();
+    if before["state"] == "pending" {
+        record["state"] = before["state"].clone();
+    }
+    // The photo itself was pending. These values come from the block that adds it.
+    if before["block"].is_null() {
+        for name in ["block", "added_at", "replicas"] {
+            record[name] = before[name].clone();
+        }
+    }
     let known = |one: &Value| {
         let mut replicas = before["replicas"].as_array().unwrap().iter();
         replicas.any(|then| then["device"] == one["device"])
@@ -112,10 +129,14 @@ pub fn on_a_new_device(before: &Value, record: &mut Value) {
     }
 }
 
-/// Checks that every original is kept, with the bytes that it is named for.
+/// Checks that every original is kept, with the bytes that it is named for. Only the device that left a file in place
+/// has that file beside its library.
 pub fn all_originals_are_whole(release: &Release, home: &Household) {
-    for id in release.records().keys() {
-        assert!(is_whole(&home.blob(id), id), "{id} is not what it was");
+    for (id, record) in release.records() {
+        let name = record["name"].as_str().unwrap();
+        let places = [home.blob(&id), home.folder("in-place").join(name)];
+        let is_kept = places.iter().any(|path| is_whole(path, &id));
+        assert!(is_kept, "{id} is not what it was");
     }
 }
 

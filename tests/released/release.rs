@@ -18,12 +18,14 @@ pub struct Release {
     /// Blocks and edits in its ledger.
     pub blocks: u64,
     pub edits: u64,
-    /// Photos that are not in the trash.
+    /// Photos that are not in the trash, with hidden ones.
     pub shown: u32,
     /// Queries, and how many photos they find.
     pub finds: &'static [(&'static str, u32)],
     /// A photo whose only tag is `journey/scotland`.
     pub photo: &'static str,
+    /// A photo whose original was left in place. Its file is in the archive's folder `in-place`.
+    pub in_place: Option<&'static str>,
 }
 
 pub const FIRST: Release = Release {
@@ -44,6 +46,7 @@ pub const FIRST: Release = Release {
         ("note.txt", 1),
     ],
     photo: "1481ee562d1eed80c5bcbaf2b0b25e9e72aa0376b9049b58849ae84ce33a6806",
+    in_place: None,
 };
 
 /// Its pictures are generated, one of them with a drawn face. Its bucket is encrypted.
@@ -63,6 +66,34 @@ pub const SECOND: Release = Release {
         ("note.txt", 1),
     ],
     photo: "d657273bbe8e8ab2c61a5b20dad4f1243f23c3f5cc9c9688be4a8bac9887ba32",
+    in_place: None,
+};
+
+/// Its pictures are generated. Its bucket is encrypted, and its recovery key was replaced once. A second voter is off,
+/// so a photo from there and a caption from here are pending, in the library and in the bucket.
+pub const THIRD: Release = Release {
+    commit: "bbfd3aa",
+    level: 3,
+    blocks: 64,
+    edits: 80,
+    shown: 12,
+    finds: &[
+        ("is:trashed", 1),
+        ("is:hidden", 1),
+        ("is:archived", 1),
+        ("tag:journey", 7),
+        ("tag:from-laptop", 1),
+        ("album:Tuscany", 3),
+        ("person:\"Anna Miller\"", 1),
+        ("place:\"Holiday home\"", 1),
+        ("field.Box:>3", 3),
+        ("taken:1965", 1),
+        ("\"At the lake\"", 1),
+        ("\"Written alone\"", 1),
+        ("note.txt", 1),
+    ],
+    photo: "93bb9881d8786d5b2893b5608cbb1ee940025264fce463138d2d7f0670d092b0",
+    in_place: Some("aece4ab64a7d08d750012bd097a15375718cfabb4cf0ffd3d09da37c2371e6d3"),
 };
 
 /// Makes a test for each release of each function that takes one.
@@ -76,6 +107,10 @@ macro_rules! for_each_release {
             #[test]
             fn second() {
                 super::$test(&crate::release::SECOND);
+            }
+            #[test]
+            fn third() {
+                super::$test(&crate::release::THIRD);
             }
         })*
     };
@@ -106,19 +141,40 @@ impl Release {
         std::fs::read_to_string(self.file(name)).unwrap()
     }
 
+    /// A password, token or link of its household. They open nothing else.
+    pub fn secret(&self, name: &str) -> String {
+        let access: Value = serde_json::from_str(&self.text("access.json")).unwrap();
+        access[name].as_str().unwrap().to_owned()
+    }
+
     /// What `kinfolio show ID --json` said of each photo, by id.
     pub fn records(&self) -> BTreeMap<String, Value> {
         serde_json::from_str(&self.text("records.json")).unwrap()
     }
 
-    /// Its library in a folder of its own. As it was made elsewhere, it counts as moved.
+    /// Its library in a folder of its own. As it was made elsewhere, it counts as moved, and a file in place is not
+    /// where the library expects it.
     pub fn stored(&self) -> Household {
         let home = Household::nowhere().on_another_machine();
         self.unpack("library", &home.folder(""));
+        if self.in_place.is_some() {
+            self.unpack("in-place", &home.folder(""));
+        }
         home
     }
 
-    /// Unpacks one of the two folders of `library.tar.gz`.
+    /// The same after what people do once they have moved it: it takes changes, and finds its file in place.
+    pub fn recovered(&self) -> Household {
+        let home = self.stored();
+        home.run(["devices", "recover"]).succeeded();
+        if self.in_place.is_some() {
+            let mut import = home.command(["import", "--in-place"]);
+            ran(import.arg(home.folder("in-place"))).succeeded();
+        }
+        home
+    }
+
+    /// Unpacks one of the folders of `library.tar.gz`.
     pub fn unpack(&self, folder: &str, to: &Path) {
         let mut tar = Command::new("tar");
         tar.arg("-xzf").arg(self.file("library.tar.gz"));

@@ -68,7 +68,7 @@ fn household(released: &Program) -> (Three, BTreeSet<String>) {
 }
 
 #[test]
-fn improved_dates_reach_all_devices_once_and_can_be_undone() {
+fn system_improved_dates_reach_all_devices_once_and_can_be_undone() {
     let Some(released) = FIRST.program() else {
         return;
     };
@@ -125,7 +125,11 @@ fn improved_dates_reach_all_devices_once_and_can_be_undone() {
     three.kill(writer);
     three.start(writer);
     three.settle();
-    three.client(writer).wait_for_worker("Rereading");
+    eventually("it has looked for files to read again", || {
+        three
+            .client(writer)
+            .metric("worker_pauses_total{worker=\"Rereading\"}")
+    });
     three.settle();
     for n in 0..3 {
         let now = [MESSAGE, BARCODE].map(|name| taken(&three, n, name));

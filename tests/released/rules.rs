@@ -49,7 +49,7 @@ fn update(three: &mut Three, n: usize) {
 }
 
 #[test]
-fn a_changed_merge_rule_holds_once_all_devices_know_it() {
+fn system_a_changed_merge_rule_holds_once_all_devices_know_it() {
     let Some(released) = FIRST.program() else {
         return;
     };

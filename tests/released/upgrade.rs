@@ -15,8 +15,8 @@ use crate::records::are_the_same;
 use crate::release::{NEWEST_LEVEL, Release, for_each_release};
 
 for_each_release!(
-    edits_continue_during_a_rolling_upgrade,
-    a_long_offline_device_rejoins_updated_devices_and_is_updated
+    system_edits_continue_during_a_rolling_upgrade,
+    system_a_long_offline_device_rejoins_updated_devices_and_is_updated
 );
 
 /// Files whose captions are edited.
@@ -188,7 +188,7 @@ fn is_updated(three: &Three, edits: &Edits, longest_start: Duration) {
     );
 }
 
-fn edits_continue_during_a_rolling_upgrade(release: &Release) {
+fn system_edits_continue_during_a_rolling_upgrade(release: &Release) {
     let Some(released) = release.program() else {
         return;
     };
@@ -215,7 +215,7 @@ fn let_silence_pass(home: &Household, other: &str) {
     fs::write(&file, lines.join("\n") + "\n").unwrap();
 }
 
-fn a_long_offline_device_rejoins_updated_devices_and_is_updated(release: &Release) {
+fn system_a_long_offline_device_rejoins_updated_devices_and_is_updated(release: &Release) {
     let Some(released) = release.program() else {
         return;
     };
