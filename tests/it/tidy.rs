@@ -65,6 +65,9 @@ const TESTS: [&str; 4] = [
     "kinfolio-fuzz",
 ];
 
+/// Calls of `eventually` in the whole project.
+const EVENTUALLY_MAX: usize = 100;
+
 /// Lines of a source file.
 const FILE_LINES_MAX: usize = 500;
 
@@ -295,6 +298,70 @@ fn files_and_lines_are_not_too_long() {
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+/// A story cannot poll at all. This keeps the system tests from growing a habit of it.
+#[test]
+fn few_tests_wait_for_a_condition() {
+    let texts = sources()
+        .into_iter()
+        .map(|path| fs::read_to_string(path).unwrap());
+    let call = ["eventually", "("].concat();
+    let calls: usize = texts.map(|text| text.matches(&call).count()).sum();
+    assert!(calls <= EVENTUALLY_MAX, "{calls} calls: use house::settle");
+}
+
+/// Clippy forbids the system's clock in the product's crates. This covers tokio's clock, and the stories.
+#[test]
+fn only_system_tests_wait_on_the_real_clock() {
+    let mut faults = Vec::new();
+    for path in sources().iter().filter(|path| !has_only_system_tests(path)) {
+        let text = fs::read_to_string(path).unwrap();
+        for (head, body) in tests_in(&text) {
+            let is_exempt = [
+                "fn system_",
+                "fn smoke_",
+                "fn soak",
+                "start_paused",
+                "#[ignore",
+            ];
+            let waits = ["sleep", "timeout", "timeout_at"].map(|name| format!("{name}("));
+            if waits.iter().any(|call| body.contains(call))
+                && !is_exempt.iter().any(|mark| head.contains(mark))
+            {
+                faults.push(format!("{}: {head}", path.display()));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+/// The groups that `SYSTEM_TESTS` in `scripts/env` names.
+fn has_only_system_tests(path: &Path) -> bool {
+    let groups = [
+        "tests/desktop",
+        "tests/journeys",
+        "src-tauri/crates/node/tests",
+        "src-tauri/crates/transport/src/tests",
+        "src-tauri/crates/bucket/tests/it/clouds",
+        "src-tauri/crates/vision/tests",
+    ];
+    let module = path.with_extension("");
+    groups
+        .iter()
+        .any(|group| module.starts_with(root().join(group)))
+}
+
+/// The attributes and signature of each test in a formatted file, and its body.
+fn tests_in(text: &str) -> impl Iterator<Item = (&str, &str)> {
+    let starts = text
+        .match_indices("#[test]\n")
+        .chain(text.match_indices("#[tokio::test"));
+    starts.filter_map(|(start, _)| {
+        let indent = &text[text[..start].rfind('\n')? + 1..start];
+        let (head, rest) = text[start..].split_once("{\n")?;
+        Some((head, rest.split_once(&format!("\n{indent}}}\n"))?.0))
+    })
 }
 
 /// On Windows and macOS, the import of `grid.svelte` would find `Grid.svelte` before `grid.svelte.ts`.

@@ -26,3 +26,5 @@ mod release;
 mod reread;
 mod rules;
 mod upgrade;
+
+harness::link_kinfolio!();
