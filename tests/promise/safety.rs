@@ -125,7 +125,7 @@ impl World {
         promised.extend(device.shown.iter().cloned());
         expect_edits(
             "a device that is made from the backup",
-            &node.client(),
+            &node.client().with_hidden(),
             promised,
         );
     }

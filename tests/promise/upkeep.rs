@@ -59,7 +59,7 @@ impl World {
         let restored = self.restore(&self.backup.mounted, "Trial");
         expect_edits(
             "a device from the second disk",
-            &restored.serve_unfound([]).client(),
+            &restored.serve_unfound([]).client().with_hidden(),
             &self.devices[0].shown,
         );
         self.settle();
