@@ -5,13 +5,10 @@ mod routes;
 pub mod tls;
 
 use std::fs;
-use std::io::Write;
-use std::process::Stdio;
-use std::time::{Duration, Instant};
 
-use harness::house;
+use harness::house::{self, seconds};
 use harness::http::{Answer, Client};
-use harness::library::{Household, Node, eventually};
+use harness::library::{Household, Node, ran_with_input};
 use serde_json::{Value, json};
 
 const PASSWORD: &str = "Grüße aus dem Garten";
@@ -74,30 +71,19 @@ fn scope(node: &Node, cookie: &str) -> Value {
 
 fn set_password(home: &Household, password: &str) -> bool {
     let mut command = home.command(["password", "set"]);
-    let mut child = command
-        .stdin(Stdio::piped())
-        .stdout(Stdio::null())
-        .spawn()
-        .unwrap();
-    writeln!(child.stdin.take().unwrap(), "{password}").unwrap();
-    child.wait().unwrap().success()
+    ran_with_input(&mut command, format!("{password}\n").as_bytes()).code == Some(0)
 }
 
 #[test]
 fn tokens_and_the_password_belong_to_the_household() {
     let [(first, one), (second, other)] = Household::two();
-    let token = eventually("both devices have said what they support", || {
-        let added = first.run([
-            "tokens",
-            "add",
-            "Frame",
-            "--scope",
-            "read",
-            "--expires",
-            "90d",
-        ]);
-        (added.code == Some(0)).then(|| added.stdout.trim().to_owned())
-    });
+    let add = "tokens add Frame --scope read --expires 90d";
+    let token = first
+        .run(add.split(' '))
+        .succeeded()
+        .stdout
+        .trim()
+        .to_owned();
     assert_eq!(token.len(), "kf_".len() + 64);
     house::settle();
     assert_eq!(status(&other, &token), 200, "the other accepts it");
@@ -124,9 +110,9 @@ fn tokens_and_the_password_belong_to_the_household() {
 
     assert!(!set_password(&first, "short"));
     assert!(set_password(&first, PASSWORD));
-    eventually("the other has the password", || {
-        (other.client().get("/api/v1/session").json()["has_password"] == true).then_some(())
-    });
+    house::settle();
+    let state = other.client().get("/api/v1/session").json();
+    assert_eq!(state["has_password"], true);
     // Another keyboard writes the umlaut as two characters.
     let cookie = session(
         &other,
@@ -134,13 +120,8 @@ fn tokens_and_the_password_belong_to_the_household() {
     );
     assert_eq!(scope(&other, &cookie), "edit");
     let root = one.stranger().get("/kinfolio-ca.crt").is(200).body;
-    eventually("the other has the same root", || {
-        // A device that is asked before the root has arrived makes its own.
-        fs::read_to_string(second.root().join("secrets.json"))
-            .unwrap()
-            .find("root-certificate")?;
-        (other.stranger().get("/kinfolio-ca.crt").body == root).then_some(())
-    });
+    house::settle();
+    assert_eq!(other.stranger().get("/kinfolio-ca.crt").body, root);
 
     // Without a majority, changes apply on this device only, also after a crash.
     assert!(other.terminate().success());
@@ -162,10 +143,12 @@ fn tokens_and_the_password_belong_to_the_household() {
     assert_eq!((status(&one, pending), status(&one, &token)), (200, 401));
     assert_eq!(first.json(["tokens"])["tokens"][0]["state"], "pending");
     let other = second.serve();
-    eventually("the other follows", || {
-        let is_known = status(&other, pending) == 200 && status(&other, &token) == 401;
-        (is_known && scope(&other, &cookie).is_null()).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        (status(&other, pending), status(&other, &token)),
+        (200, 401)
+    );
+    assert_eq!(scope(&other, &cookie), Value::Null);
     for secret in [&token, pending, PASSWORD, "$argon2"] {
         assert!(
             !is_recorded(&first, secret) && !is_recorded(&second, secret),
@@ -254,23 +237,24 @@ fn wrong_tokens_and_passwords_are_slowed_down_and_logged() {
     let home = Household::found();
     let node = home.serve();
     assert!(set_password(&home, PASSWORD));
-    let began = Instant::now();
+    let began = house::now_ms();
     for _ in 0..6 {
         assert_eq!(status(&node, "not-the-right-token"), 401);
     }
-    assert!(began.elapsed() >= Duration::from_millis(875));
+    assert!(house::now_ms() - began >= 875);
     assert_eq!(status(&node, node.token()), 200);
 
     let wrong = json!({ "token": "not the password", "password": "not the password" });
-    let refused = eventually("attempts are refused", || {
-        Some(sign_in(&node, &wrong)).filter(|one| one.status != 401)
-    });
+    for _ in 0..4 {
+        assert_eq!(sign_in(&node, &wrong).status, 401);
+    }
+    let refused = sign_in(&node, &wrong);
     refused.is_problem(429, "too_many_attempts");
-    assert!(refused.header("retry-after").parse::<u32>().unwrap() >= 1);
+    let wait_s: u64 = refused.header("retry-after").parse().unwrap();
+    assert!(wait_s >= 1);
     let right = json!({ "token": PASSWORD, "password": PASSWORD });
-    eventually("the wait ends", || {
-        (sign_in(&node, &right).status == 204).then_some(())
-    });
+    house::pass(seconds(wait_s));
+    assert_eq!(sign_in(&node, &right).status, 204);
     assert!(node.terminate().success());
     let log = log(&home);
     for what in ["token", "password"] {

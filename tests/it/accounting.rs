@@ -195,9 +195,8 @@ fn a_watched_folder_follows_links_and_lists_the_rest() {
     }
     ran(home.command(["import", "--watch"]).arg(folder)).succeeded();
     house::advance(seconds(5));
-    let status = Some(home.json(["import", "--watch"])["folders"][0].take())
-        .filter(|status| status["added"] == 1)
-        .expect("the linked photo");
+    let status = home.json(["import", "--watch"])["folders"][0].take();
+    assert_eq!(status["added"], 1, "{status}");
     assert_eq!(
         names(&status["left_out"]),
         ["a.pdf", "b.photoslibrary", "loop", "own"]
@@ -205,7 +204,7 @@ fn a_watched_folder_follows_links_and_lists_the_rest() {
 }
 
 #[test]
-fn a_reader_that_leaves_early_does_not_turn_a_failure_into_a_success() {
+fn smoke_a_reader_that_leaves_early_does_not_turn_a_failure_into_a_success() {
     let (home, card) = (Household::found(), tempfile::tempdir().unwrap());
     put(&card.path().join("empty.jpg"), b"");
     for words in ["import", "import --json", "check", "check --json"] {

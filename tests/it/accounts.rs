@@ -6,7 +6,8 @@ use std::os::unix::process::CommandExt;
 use std::path::Path;
 use std::process::Command;
 
-use harness::library::{Household, Ran, eventually, ran};
+use harness::house;
+use harness::library::{Household, Ran, ran};
 
 /// The account `nobody`.
 const NOBODY: u32 = 65534;
@@ -73,10 +74,9 @@ fn system_a_library_created_in_an_existing_folder_is_private() {
 
     let url = format!("file://{}", bucket.display());
     first.json(["household", "--bucket", &url]);
-    eventually("the bucket holds the ledger and the photo", || {
-        let told = node.client().get("/api/v1/tasks").json()["bucket"].clone();
-        (told["originals"] == 1 && told["blocks_behind"] == 0).then_some(())
-    });
+    house::settle();
+    let told = node.client().get("/api/v1/tasks").json()["bucket"].take();
+    assert_eq!([&told["originals"], &told["blocks_behind"]], [1, 0]);
     let third = with_open_folder();
     let key = first.recovery_key();
     let mut restore = third.command(["restore", &url, "--device", "New", "--key"]);

@@ -69,14 +69,8 @@ fn an_edit_looks_the_same_in_preview_viewer_and_export_on_all_devices_until_it_i
         );
         let adjusted = clients[0].get(&at("")).json()["adjustments"].clone();
         house::settle();
-        let there = clients[1].get(&at(""));
-        let has_original = clients[1].get(&at("/original")).status == 200;
-        assert!(has_original, "the other device has it");
-        assert_eq!(
-            there.json()["adjustments"],
-            adjusted,
-            "the other device has it"
-        );
+        assert_eq!(clients[1].get(&at("/original")).status, 200);
+        assert_eq!(clients[1].get(&at("")).json()["adjustments"], adjusted);
     };
     let tone = clients[0].get(&at("/improvement")).is(200).json();
     let turned =

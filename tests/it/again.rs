@@ -57,13 +57,11 @@ fn reimporting_a_card_repairs_damaged_originals() {
     );
 }
 
-/// Asks until there is one: its original may just be looked at.
+/// The small preview, once the device has finished looking at its original.
 fn preview(node: &Node, id: &str) -> Vec<u8> {
     let path = format!("/api/v1/photos/{id}/thumbnail?size=256");
     house::settle();
-    let answer = node.client().get(&path);
-    assert_eq!(answer.status, 200, "there is a preview");
-    answer.body
+    node.client().get(&path).is(200).body
 }
 
 #[test]
@@ -115,7 +113,7 @@ fn import_by_api(home: &Household, paths: &[PathBuf]) -> Value {
     );
     house::settle();
     let job = client.get(&path).is(200).json();
-    assert_eq!(job["state"], "done", "the import is over");
+    assert_eq!(job["state"], "done", "{job}");
     job
 }
 

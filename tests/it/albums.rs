@@ -76,19 +76,12 @@ fn orders_and_settings_reach_other_devices_and_follow_a_rename_and_its_undo() {
         house::settle();
         let albums = there.get("/api/v1/albums").json();
         let album = &albums["albums"][0];
-        let is_set = album["name"] == name
-            && album["folder"] == "Holidays"
-            && album["cover"]["id"] == b.as_str();
-        assert!(is_set, "the other device has the album");
-        assert!(
-            albums["albums"][1].is_null(),
-            "the other device has the album"
-        );
         assert_eq!(
-            letters(&there, name),
-            "cbad",
-            "the other device has the album"
+            [&album["name"], &album["folder"], &album["cover"]["id"]],
+            [name, "Holidays", b.as_str()]
         );
+        assert!(albums["albums"][1].is_null(), "{albums}");
+        assert_eq!(letters(&there, name), "cbad");
     };
     expect_there("Trip");
     assert_eq!(

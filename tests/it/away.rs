@@ -3,8 +3,8 @@
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Instant;
 
+use harness::house;
 use harness::http::Client;
-use harness::library::eventually;
 use harness::size;
 use harness::three::Three;
 use serde_json::{Value, json};
@@ -55,7 +55,7 @@ fn total(client: &Client, query: &str) -> u64 {
 }
 
 #[test]
-fn a_returning_laptop_syncs_its_edits_and_conflicts_show_both_values() {
+fn system_a_returning_laptop_syncs_its_edits_and_conflicts_show_both_values() {
     let mut three = Three::found();
     let count = edits();
     let photos = count.div_ceil(5);
@@ -96,26 +96,25 @@ fn a_returning_laptop_syncs_its_edits_and_conflicts_show_both_values() {
         three.start(n);
     }
     let began = Instant::now();
-    eventually("nothing is pending and all have one tip", || {
-        let ledgers: Vec<_> = (0..3).map(|n| three.ledger(n)).collect();
-        let same = |one: &Value| one["pending"] == 0 && one["tip"] == ledgers[0]["tip"];
-        ledgers.iter().all(same).then_some(())
-    });
+    three.settle();
     let one_chain = began.elapsed();
-    let rounds = count / photos;
+    house::settle();
+    let at_rest = began.elapsed();
+    let last = count / photos - 1;
     for n in 0..3 {
         let client = three.client(n);
-        eventually("each shows all of it", || {
-            let shows = |query: &str| total(&client, query) == photos as u64;
-            let last = rounds - 1;
-            let tags = ["home", "away"].map(|side| format!("tag:{side}/{last}"));
-            (shows("has:conflict") && tags.iter().all(|tag| shows(tag))).then_some(())
-        });
+        for query in [
+            "has:conflict",
+            &format!("tag:home/{last}"),
+            &format!("tag:away/{last}"),
+        ] {
+            assert_eq!(total(&client, query), photos as u64, "{query}");
+        }
     }
     eprintln!(
-        "one chain {} ms after the others were back, one state {} ms",
+        "one chain {} ms after the others were back, all at rest after {} ms",
         one_chain.as_millis(),
-        began.elapsed().as_millis()
+        at_rest.as_millis()
     );
     for n in 0..3 {
         let client = three.client(n);
@@ -131,8 +130,6 @@ fn a_returning_laptop_syncs_its_edits_and_conflicts_show_both_values() {
         }
     }
     for home in &three.homes {
-        eventually("nothing is wrong, and every original has come", || {
-            (home.run(["verify"]).code == Some(0)).then_some(())
-        });
+        home.run(["verify"]).succeeded();
     }
 }

@@ -8,8 +8,10 @@ use harness::emulator::{Cloud, Emulator};
 use harness::gateway::{Gateway, refuse_conditions};
 use harness::house;
 use harness::http::Answer;
-use harness::library::{Household, Node, eventually, ran};
+use harness::library::{Household, Node, ran};
 use serde_json::{Value, json};
+
+use crate::bucket::{is_complete, wait_for_trouble, wait_until_complete};
 
 const CREDENTIALS: &str = "backup-credentials.json";
 
@@ -22,22 +24,23 @@ fn status(node: &Node) -> Value {
     node.client().get("/api/v1/tasks").json()["bucket"].clone()
 }
 
-/// Adds a file, and waits until the backup has the whole ledger and `count` originals.
-fn backs_up(node: &Node, count: u8) {
+fn add_file(node: &Node, number: u8) {
+    let path = "/api/v1/files?name=a.txt";
     drop(
         node.client()
-            .ask("POST", "/api/v1/files?name=a.txt", &[], &[b'a', count])
+            .ask("POST", path, &[], &[b'a', number])
             .is(201),
     );
-    house::settle();
-    let told = status(node);
-    assert_eq!(told["originals"], count, "the backup has all");
-    assert_eq!(told["blocks_behind"], 0, "the backup has all");
-    assert!(told["trouble"].is_null(), "the backup has all");
+}
+
+/// Adds a file to a real program, and waits until the backup has the whole ledger and `count` originals.
+fn backs_up(node: &Node, count: u8) {
+    add_file(node, count);
+    wait_until_complete(&node.client(), count.into());
 }
 
 #[test]
-fn a_plain_path_is_backed_up_to_and_restored_from() {
+fn smoke_a_plain_path_is_backed_up_to_and_restored_from() {
     let home = Household::found();
     let (node, name) = (home.serve(), "Fotos #2 für 100%");
     fs::create_dir(home.folder(name)).unwrap();
@@ -66,7 +69,7 @@ fn a_plain_path_is_backed_up_to_and_restored_from() {
 }
 
 #[test]
-fn the_command_takes_relative_paths_and_warns_of_the_librarys_disk() {
+fn system_the_command_takes_relative_paths_and_warns_of_the_librarys_disk() {
     let home = Household::found();
     let other_disk = harness::disk::other_disk();
     let set = |text| {
@@ -123,7 +126,9 @@ fn a_connected_disk_is_offered_and_gets_a_folder() {
             .send("PATCH", "/api/v1/household", &location)
             .is(200),
     );
-    backs_up(&node, 1);
+    add_file(&node, 1);
+    house::settle();
+    assert!(is_complete(&status(&node), 1), "{}", status(&node));
     assert_eq!(disks()[0]["has_backup"], true);
     // What remains of an unplugged disk is an empty folder.
     fs::remove_file(mounts.join("USB")).unwrap();
@@ -151,12 +156,8 @@ fn system_credentials_work_at_once_and_stay_on_their_device() {
         drop(post(&one, "prepare", &location).is(200));
         first.json(["household", "--bucket", &url, "--encrypt-bucket", "yes"]);
         backs_up(&one, 1);
-        eventually("the second device asks for its own", || {
-            status(&two)["trouble"]
-                .as_str()?
-                .contains("no credentials")
-                .then_some(())
-        });
+        let trouble = wait_for_trouble(&two.client());
+        assert!(trouble.contains("no credentials"), "{trouble}");
         assert_eq!(files_with_secret(&second), "");
         let tested = post(&two, "prepare", &location).is(200).json();
         assert_eq!(tested, json!({ "has_backup": true, "can_vote": true }));

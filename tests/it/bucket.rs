@@ -4,7 +4,7 @@
 use std::fs;
 
 use harness::emulator::{Cloud, Emulator};
-use harness::house;
+use harness::house::{self, seconds};
 use harness::http::Client;
 use harness::library::{Household, Node, eventually};
 use serde_json::{Value, json};
@@ -41,19 +41,32 @@ fn verified_at(client: &Client, id: &str) -> Option<String> {
     Some(replica["verified_at"].as_str().unwrap().to_owned())
 }
 
-fn all_recorded(client: &Client, ids: &[String]) {
-    house::settle();
-    let all = ids.iter().all(|id| verified_at(client, id).is_some());
-    assert!(all, "the bucket holds all");
+/// Whether this status of a bucket says that it has the whole ledger and `count` originals, and all is well.
+pub(crate) fn is_complete(status: &Value, count: usize) -> bool {
+    status["originals"] == count
+        && status["waiting"] == 0
+        && status["blocks_behind"] == 0
+        && status["trouble"].is_null()
 }
 
-/// Waits until the bucket is in trouble; in which.
-fn trouble(client: &Client) -> String {
-    house::settle();
-    bucket(client)["trouble"]
-        .as_str()
-        .map(str::to_owned)
-        .expect("the trouble is told")
+/// Waits for that with a real program. Settling is not enough, because it may pause for seconds between attempts.
+pub(crate) fn wait_until_complete(client: &Client, count: usize) {
+    eventually("the bucket holds all", || {
+        is_complete(&bucket(client), count).then_some(())
+    });
+}
+
+/// Waits until a real program has recorded all these originals as stored.
+fn all_recorded(client: &Client, ids: &[String]) {
+    wait_until_complete(client, ids.len());
+    assert!(ids.iter().all(|id| verified_at(client, id).is_some()));
+}
+
+/// Waits until a real program reports trouble with its bucket, and returns that. It keeps trying, so it may not settle.
+pub(crate) fn wait_for_trouble(client: &Client) -> String {
+    eventually("the trouble is told", || {
+        bucket(client)["trouble"].as_str().map(str::to_owned)
+    })
 }
 
 fn log(home: &Household) -> String {
@@ -87,10 +100,7 @@ fn system_an_original_goes_to_the_bucket_once_and_comes_back_byte_for_byte() {
                 .filter(|put| !put.contains("comp=block&") && !put.contains("partNumber"));
             assert!(whole.count() <= 1, "{puts:?}");
         }
-        let told = eventually("nothing waits any more", || {
-            let told = bucket(&client);
-            (told["waiting"] == 0).then_some(told)
-        });
+        let told = bucket(&client);
         assert_eq!(told["bucket"], emulator.url("home"));
         assert_eq!(told["trouble"], json!(null));
         assert_eq!((&told["stored"], &told["failed"]), (&json!(6), &json!(0)));
@@ -119,10 +129,8 @@ fn system_an_original_goes_to_the_bucket_once_and_comes_back_byte_for_byte() {
         // Another start finds nothing to do, and writes nothing.
         let node = home.serve_with(with_bucket(&emulator));
         let client = node.client();
-        eventually("the bucket was reached", || {
-            let list = emulator.requests("GET", "reach");
-            (list.len() >= 2).then_some(())
-        });
+        house::settle();
+        assert!(emulator.requests("GET", "reach").len() >= 2);
         assert_eq!(bucket(&client)["stored"], 0);
         assert_eq!(client.get("/api/v1/ledger").json()["height"], height);
         let text = client.get("/metrics").is(200).body;
@@ -160,10 +168,11 @@ fn system_claims_are_listed_while_they_are_held() {
             .is_some_and(|until| until.ends_with('Z'))
     );
     all_recorded(&client, &ids);
-    eventually("what is done is held no more", || {
-        let tasks = client.get("/api/v1/tasks").is(200).json();
-        tasks["tasks"].as_array().unwrap().is_empty().then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        client.get("/api/v1/tasks").is(200).json()["tasks"],
+        json!([])
+    );
 }
 
 /// What every start of a node that was killed has to bring about.
@@ -221,11 +230,8 @@ fn system_two_devices_store_each_original_once_between_them() {
     let second = first.joined("Laptop");
     let nodes = [alone, second.serve()];
     let ids = import(&first, PHOTOS);
-    for id in &ids {
-        eventually("both have the originals, and reason to store them", || {
-            second.blob(id).exists().then_some(())
-        });
-    }
+    house::settle();
+    assert!(ids.iter().all(|id| second.blob(id).exists()));
     for node in nodes {
         assert!(node.terminate().success());
     }
@@ -259,7 +265,7 @@ fn system_an_unreachable_bucket_is_reported_and_everything_else_keeps_working() 
     let home = Household::found();
     let node = home.serve_with(variables);
     let client = node.client();
-    let told = trouble(&client);
+    let told = wait_for_trouble(&client);
     assert!(
         told.contains(&url) && told.contains("does not answer"),
         "{told}"
@@ -302,7 +308,7 @@ fn system_wrong_credentials_and_buckets_are_reported_without_leaking_secrets() {
         let home = Household::found();
         let node = home.serve_with(set(url, variables.clone()));
         let client = node.client();
-        let told = trouble(&client);
+        let told = wait_for_trouble(&client);
         assert!(told.contains(url) && told.contains(says), "{told}");
         assert_eq!(import(&home, 1).len(), 1);
         // The log is complete once the program has ended.
@@ -316,13 +322,13 @@ fn system_wrong_credentials_and_buckets_are_reported_without_leaking_secrets() {
     drop(emulator);
     let home = Household::found();
     let node = home.serve_with(set(&url, expired));
-    let told = trouble(&node.client());
+    let told = wait_for_trouble(&node.client());
     assert!(told.contains("does not answer"), "{told}");
     assert!(!log(&home).contains("sig="));
 
     let home = Household::found();
     let node = home.serve_with(set("https://me:hunter2@host/c?sig=hunter2", right));
-    let told = trouble(&node.client());
+    let told = wait_for_trouble(&node.client());
     assert!(told.contains("KINFOLIO_BUCKET_URL"), "{told}");
     assert!(!told.contains("hunter2") && !log(&home).contains("hunter2"));
 }
@@ -335,13 +341,14 @@ fn a_folder_that_is_mounted_later_is_used_from_then_on() {
     let url = format!("file://{}", folder.display());
     let node = home.serve_with(set(&url, Vec::new()));
     let client = node.client();
-    assert!(trouble(&client).contains("is not mounted"));
+    house::settle();
+    let trouble = bucket(&client)["trouble"].to_string();
+    assert!(trouble.contains("is not mounted"), "{trouble}");
     fs::create_dir(&folder).unwrap();
-    all_recorded(&client, &ids);
-    house::settle();
-    assert!(bucket(&client)["trouble"].is_null(), "all is well");
-    house::settle();
-    assert!(log(&home).contains("works again"), "the log says so");
+    house::advance(seconds(10));
+    assert!(is_complete(&bucket(&client), 3), "{}", bucket(&client));
+    assert!(ids.iter().all(|id| verified_at(&client, id).is_some()));
+    assert!(log(&home).contains("works again"));
     stored_as_it_was(&home, &node, &folder.join("originals"), &ids);
 }
 

@@ -26,11 +26,10 @@ fn originals_held_by_only_one_device_are_counted() {
         assert_eq!(client.send("PATCH", &path, &change).status, 200);
     };
     let sole = |count: u64| {
+        house::settle();
         for client in [node.client(), other.client()] {
-            house::settle();
             let here = member(&client, "Here");
-            assert_eq!(here["originals"], 3, "counted");
-            assert_eq!(here["sole_originals"], count, "counted");
+            assert_eq!([&here["originals"], &here["sole_originals"]], [3, count]);
         }
     };
     keep("on-demand");
@@ -51,18 +50,12 @@ fn pending_edits_held_originals_and_free_space_are_reported_to_all_devices() {
     let three = third.serve();
     let folder = first.sample("photos", 3);
     first.json(["import".as_ref(), folder.as_os_str()]);
+    house::settle();
     for client in [one.client(), two.client(), three.client()] {
         for name in ["Here", "Laptop", "Attic"] {
-            house::settle();
-            {
-                let member = member(&client, name);
-                let told = member["originals"] == 3 && member["pending"] == 0;
-                assert!(told, "all hold all, and say how much room they have");
-                assert!(
-                    member["free_bytes"].as_u64().unwrap() > 0,
-                    "all hold all, and say how much room they have"
-                );
-            }
+            let member = member(&client, name);
+            assert_eq!([&member["originals"], &member["pending"]], [3, 0], "{name}");
+            assert!(member["free_bytes"].as_u64() > Some(0), "{member}");
         }
     }
     let said = first.run(["status"]).succeeded().stdout;
@@ -83,10 +76,8 @@ fn pending_edits_held_originals_and_free_space_are_reported_to_all_devices() {
         .run(["edit", "-is:trashed", "--add-tag", "waits"])
         .succeeded();
     house::settle();
-    let waiting = member(&two.client(), "Here")["pending"]
-        .as_u64()
-        .filter(|waiting| *waiting > 0)
-        .expect("the observer hears of it");
+    let waiting = member(&two.client(), "Here")["pending"].take();
+    assert!(waiting.as_u64() > Some(0), "the observer hears of it");
     assert_eq!(
         one.client().get("/api/v1/ledger").json()["pending"],
         waiting
@@ -112,8 +103,8 @@ fn originals_in_the_bucket_are_counted() {
     home.json(["household", "--bucket", &bucket]);
     house::settle();
     let told = node.client().get("/api/v1/tasks").json()["bucket"].clone();
-    assert_eq!(told["originals"], 4, "all are stored, and counted");
-    assert_eq!(told["blocks_behind"], 0, "all are stored, and counted");
+    assert_eq!(told["originals"], 4);
+    assert_eq!(told["blocks_behind"], 0);
 }
 
 #[test]

@@ -202,7 +202,7 @@ fn alike(field: &str, expected: &Value, actual: &Value) -> bool {
 }
 
 #[test]
-fn the_comparison_with_exiftool_lists_the_differences() {
+fn system_the_comparison_with_exiftool_lists_the_differences() {
     let home = Household::found();
     let folder = home.sample("photos", 3);
     let compare = || {

@@ -46,7 +46,7 @@ fn log_of(home: &Household) -> String {
     texts.collect()
 }
 
-/// Waits until all devices that run agree, vote, and have nothing pending.
+/// Settles, and expects that all devices that run agree, vote, and have nothing pending.
 fn well(three: &Three) {
     house::settle();
     let all = (0..3).filter(|&n| three.nodes[n].is_some());
@@ -54,7 +54,7 @@ fn well(three: &Three) {
     let good = |one: &Value| {
         one["standing"] == "good" && one["pending"] == 0 && one["tip"] == all[0]["tip"]
     };
-    assert!(all.iter().all(good), "all is well");
+    assert!(all.iter().all(good), "{all:?}");
 }
 
 #[test]
@@ -84,14 +84,8 @@ fn a_rolled_back_folder_is_detected_without_any_peer_online() {
     three.start(0);
     house::settle();
     let members = three.ledger(2)["members"].clone();
-    let seen = |one: &&Value| one["name"] == "Here" && one["reachable"] == true;
-    members
-        .as_array()
-        .unwrap()
-        .iter()
-        .find(seen)
-        .map(|_| ())
-        .expect("they see each other");
+    let seen = |one: &Value| one["name"] == "Here" && one["reachable"] == true;
+    assert!(members.as_array().unwrap().iter().any(seen), "{members}");
     let height = ledger(three.node(0))["height"].clone();
     assert_eq!(write(three.node(0), "two-of-three")["state"], "pending");
     assert_eq!(ledger(three.node(0))["height"], height);
@@ -99,7 +93,6 @@ fn a_rolled_back_folder_is_detected_without_any_peer_online() {
     // With both it goes on, has everything, and votes again.
     three.start(1);
     well(&three);
-    house::settle();
     assert_eq!(three.found_by(2, "after"), 5, "it finds all");
     three.kill(1);
     let voted = write(three.node(0), "with-its-vote");
@@ -107,12 +100,7 @@ fn a_rolled_back_folder_is_detected_without_any_peer_online() {
     three.start(1);
     well(&three);
     for home in &three.homes {
-        house::settle();
-        assert_eq!(
-            home.run(["verify"]).code,
-            Some(0),
-            "nothing is wrong, and every original has come"
-        );
+        home.run(["verify"]).succeeded();
     }
 }
 
@@ -159,10 +147,10 @@ fn system_a_rolled_back_folder_catches_up_with_the_other_devices() {
             three.node(n).signal("CONT");
         }
     });
+    // While it heals it has no quorum, and would seem to be at rest.
+    three.settle();
     well(&three);
-    eventually("it finds all", || {
-        (three.found_by(1, "") == 4 + 16).then_some(())
-    });
+    assert_eq!(three.found_by(1, ""), 4 + 16);
     assert!(log_of(&three.homes[1]).contains("restored from a backup"));
 }
 
@@ -204,7 +192,6 @@ fn a_device_and_its_copy_cannot_both_continue() {
     three.kill(2);
     three.start(2);
     well(&three);
-    house::settle();
     assert_eq!(three.found_by(2, "rating:2"), 1, "it finds what was done");
 }
 
@@ -229,20 +216,11 @@ fn a_running_device_is_warned_when_its_copy_starts() {
     copy(other.root(), twin.root());
     let copied = twin.serve();
     house::settle();
-    {
-        let told = ledger(&attic);
-        assert_eq!(
-            told["standing"], "superseded",
-            "the first one is told, and counts on nobody"
-        );
-        assert_eq!(
-            told["quorum"], false,
-            "the first one is told, and counts on nobody"
-        );
-    }
+    // The first one is told, and counts on nobody.
+    assert_eq!(ledger(&attic)["standing"], "superseded");
+    assert_eq!(ledger(&attic)["quorum"], false);
     let told = other.run(["status"]).succeeded().stdout;
     assert!(told.contains("stop one of the two"), "{told}");
-    house::settle();
     assert_eq!(ledger(&copied)["standing"], "good", "the copy goes on");
     let written = write(&here, "after");
     here.client().wait_for_commit(&written);
@@ -316,8 +294,8 @@ fn a_lone_copied_or_rolled_back_folder_waits_for_confirmation() {
     home.run(["devices", "recover"]).succeeded();
     house::settle();
     let told = ledger(&node);
-    assert_eq!(told["standing"], "good", "it goes on");
-    assert_eq!(told["pending"], 0, "it goes on");
+    assert_eq!(told["standing"], "good");
+    assert_eq!(told["pending"], 0);
     assert_eq!(write(&node, "afterwards")["state"], "committed");
     assert!(node.terminate().success());
     // Somebody else who has no note of it may look, and it is started as ever afterwards.

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use harness::house::{self, seconds};
 use harness::http::Client;
-use harness::library::{Household, Node, eventually, flip};
+use harness::library::{Household, Node, flip};
 
 fn below(folder: &Path, id: &str) -> PathBuf {
     folder.join(&id[..2]).join(&id[2..4]).join(id)
@@ -34,14 +34,12 @@ fn copies(client: &Client, id: &str) -> usize {
 }
 
 fn all_have(nodes: &[&Node], originals: &BTreeMap<String, Vec<u8>>, count: usize) {
+    house::settle();
     for node in nodes {
         let client = node.client();
-        house::settle();
-        let mut ids = originals.keys();
-        assert!(
-            ids.all(|id| copies(&client, id) == count),
-            "the copies are known of"
-        );
+        for id in originals.keys() {
+            assert_eq!(copies(&client, id), count, "{id}");
+        }
     }
 }
 
@@ -111,7 +109,7 @@ fn a_silently_lost_bucket_copy_is_uploaded_again_before_the_local_copy_is_droppe
     fs::remove_file(below(&stored, ids[0])).unwrap();
     flip(&below(&stored, ids[1]));
     fs::rename(&away, &folder).unwrap();
-    house::settle();
+    house::advance(seconds(60));
     assert_eq!(kept(&home, &originals), 0, "nothing is kept here");
     assert!(whole(&folder.join("originals"), &originals));
     all_have(&[&node], &originals, 1);
@@ -132,15 +130,14 @@ fn an_unrepairable_copy_does_not_count_until_it_is_intact_again() {
     let url = format!("/api/v1/photos/{id}/original");
     let damaged = other.client().get(&url).is(503).json();
     assert_eq!(damaged["code"], "original_damaged");
+    house::settle();
     for node in [&one, &other] {
-        let client = node.client();
-        eventually("no good copy is known of", || {
-            (copies(&client, id) == 0).then_some(())
-        });
+        assert_eq!(copies(&node.client(), id), 0);
     }
     // Somebody finds it on an old disk.
     fs::remove_file(first.blob(id)).unwrap();
     fs::write(first.blob(id), &originals[id]).unwrap();
+    house::advance(seconds(60));
     all_have(&[&one, &other], &originals, 2);
     assert!(whole(&second.root().join("blobs"), &originals));
     assert!(other.client().get(&url).is(200).body == originals[id]);
@@ -153,21 +150,18 @@ fn originals_lost_with_their_only_holder_are_reported_and_restored_by_reimport()
     let originals = import(&laptop, 3);
     let client = node.client();
     let lost = || client.get("/api/v1/ledger").is(200).json()["lost"].as_u64();
-    let tell = |count| {
-        house::settle();
-        assert_eq!(lost(), Some(count), "how many are lost is told");
-    };
     all_have(&[&node], &originals, 1);
-    tell(0);
+    assert_eq!(lost(), Some(0));
     home.run(["devices", "remove", "Laptop"]).succeeded();
     other.kill();
-    tell(3);
+    house::settle();
+    assert_eq!(lost(), Some(3));
     let said = home.run(["status"]).succeeded().stdout;
     assert!(said.contains("3 originals are on no device"), "{said}");
     let files = laptop.folder("photos 3");
     let receipt = home.json(["import".as_ref(), files.as_os_str()]);
     assert_eq!(receipt["duplicate"], 3, "{receipt}");
     all_have(&[&node], &originals, 1);
-    tell(0);
+    assert_eq!(lost(), Some(0));
     assert_eq!(kept(&home, &originals), 3);
 }

@@ -5,11 +5,15 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::time::Duration;
 
 use harness::house::{self, seconds};
 use harness::http::Client;
 use harness::library::{Household, eventually, flip, ran};
 use serde_json::{Value, json};
+
+/// Time enough to notice another disk. A device looks at least every ten seconds.
+const NOTICE: Duration = seconds(15);
 
 /// A household whose backup lies where disks are mounted.
 struct Backup {
@@ -90,27 +94,23 @@ fn told(client: &Client) -> Value {
 }
 
 fn trouble_with(client: &Client, words: &str) -> String {
-    house::settle();
+    house::advance(NOTICE);
     let trouble = told(client)["trouble"].as_str().unwrap().to_owned();
-    assert!(trouble.contains(words), "{}", words);
+    assert!(trouble.contains(words), "{trouble}");
     trouble
 }
 
-/// Waits until the disk that is connected holds every original and every block.
+/// Gives the device time to notice the connected disk, and expects that this holds every original and every block.
 fn all_is_there(client: &Client) {
-    house::advance(seconds(5));
+    house::advance(NOTICE);
     let told = told(client);
     // What is told may be of the disk before. The released version tells of none.
     let disks = told["disks"].as_array();
     let here = disks.is_none_or(|disks| disks.iter().any(|disk| disk["here"] == true));
-    let all = here && told["waiting"] == 0 && told["blocks_behind"] == 0;
+    assert!(here, "{told}");
+    assert_eq!([&told["waiting"], &told["blocks_behind"]], [0, 0], "{told}");
     let height = client.get("/api/v1/ledger").json()["height"].as_u64();
-    assert!(all, "the disk holds all");
-    assert_eq!(
-        told["blocks"].as_u64(),
-        height.map(|height| height + 1),
-        "the disk holds all"
-    );
+    assert_eq!(told["blocks"].as_u64(), height.map(|height| height + 1));
 }
 
 fn holds(folder: &Path, originals: &BTreeMap<String, Vec<u8>>) -> bool {
@@ -145,18 +145,18 @@ fn an_empty_mount_point_is_not_a_backup_and_causes_no_original_to_be_dropped() {
         let said = trouble_with(&client, "is empty");
         assert!(said.contains("--add-disk"), "what to do: {said}");
         assert_eq!(told(&client)["refused"], "empty");
-        house::settle();
+        house::advance(seconds(30));
         assert_eq!(kept(home, &originals), originals.len());
         // Neither does another start take it for the old one.
         assert!(node.terminate().success());
         let node = home.serve();
         let client = node.client();
         trouble_with(&client, "is empty");
-        house::settle();
+        house::advance(seconds(30));
         assert_eq!(kept(home, &originals), originals.len());
 
         backup.plug_in("drawer");
-        house::advance(seconds(15));
+        house::advance(seconds(30));
         assert_eq!(
             kept(home, &originals),
             0,
@@ -192,7 +192,6 @@ fn an_empty_mount_point_does_not_replace_a_disk_that_was_unplugged_before_the_fi
 #[test]
 fn the_other_pc_does_not_take_its_empty_mount_point_for_a_disk_that_was_just_chosen() {
     let [(home, first), (laptop, second)] = Household::two();
-    house::settle();
     assert!(
         home.json(["status"])["feature_level"].as_u64() > Some(2),
         "both know each other's version"
@@ -238,18 +237,10 @@ fn each_of_two_alternating_disks_restores_the_household() {
         // The other one is as old as its last visit, and says so.
         backup.unplug("second");
         backup.plug_in("first");
-        house::advance(seconds(5));
-        let disks = {
-            let told = told(&client);
-            let disks = told["disks"].as_array().unwrap().clone();
-            assert!(
-                disks
-                    .iter()
-                    .any(|disk| disk["disk"] == "first" && disk["here"] == true),
-                "the first disk is known again"
-            );
-            disks
-        };
+        house::advance(NOTICE);
+        let disks = told(&client)["disks"].as_array().unwrap().clone();
+        let is_first = |disk: &Value| disk["disk"] == "first" && disk["here"] == true;
+        assert!(disks.iter().any(is_first), "{disks:?}");
         assert_eq!(disks.len(), 2, "{disks:?}");
         all_is_there(&client);
         assert!(
@@ -318,7 +309,7 @@ fn an_older_disk_reports_its_age_and_the_originals_that_only_the_other_disk_hold
 
 #[test]
 fn a_backup_replaced_by_a_year_old_copy_is_detected_and_completed() {
-    for running in [false, true] {
+    for is_running in [false, true] {
         let backup = Backup::new(false);
         let home = &backup.home;
         let node = home.serve();
@@ -328,7 +319,7 @@ fn a_backup_replaced_by_a_year_old_copy_is_detected_and_completed() {
         let new = import(home, 5);
         home.json(["edit", "rating:0", "--caption", "this year"]);
         all_is_there(&node.client());
-        let running = if running {
+        let running = if is_running {
             Some(node)
         } else {
             assert!(node.terminate().success());
@@ -338,12 +329,14 @@ fn a_backup_replaced_by_a_year_old_copy_is_detected_and_completed() {
         backup.plug_in("last year");
         let node = running.unwrap_or_else(|| home.serve());
         let client = node.client();
-        let said = trouble_with(&client, "older copy");
+        // After a start, the report lasts only until the first look at the ledger, five seconds later.
+        house::advance(if is_running { NOTICE } else { Duration::ZERO });
+        let said = told(&client)["trouble"].to_string();
+        assert!(said.contains("older copy"), "{said}");
         assert!(said.contains("stored again"), "{said}");
-        house::settle();
-        assert!(holds(&backup.mount, &old), "it holds everything again");
-        assert!(holds(&backup.mount, &new), "it holds everything again");
         all_is_there(&client);
+        assert!(holds(&backup.mount, &old));
+        assert!(holds(&backup.mount, &new));
         let tip = client.get("/api/v1/ledger").json()["tip"].clone();
         assert!(node.terminate().success());
         let (_, told) = backup.restored();
@@ -368,14 +361,13 @@ fn an_import_on_a_restored_device_waits_for_the_backup() {
     let client = node.client();
     let job = || client.get("/api/v1/imports").json()["imports"][0].clone();
     house::settle();
-    assert!(job()["waiting_for"] != json!([]), "it waits");
+    assert_ne!(job()["waiting_for"], json!([]));
     let status = new.run(["status"]).succeeded().stdout;
     assert!(status.contains("import     waits for "), "{status}");
     backup.plug_in("drawer");
-    house::settle();
-    let done = Some(job())
-        .filter(|job| job["state"] == "done")
-        .expect("it is done");
+    house::advance(NOTICE);
+    let done = job();
+    assert_eq!(done["state"], "done", "{done}");
     let told = [&done["found"], &done["added"], &done["duplicate"]];
     assert_eq!(told, [5, 2, 3], "{done}");
     assert_eq!(new.json(["verify", "--deep"])["ok"], true);
@@ -431,7 +423,6 @@ fn backups_without_a_marker_are_adopted_based_on_their_contents() {
     let node = home.serve();
     house::settle();
     assert!(mark.exists(), "it has a mark again");
-    house::settle();
     assert!(holds(&backup.mount, &originals), "it was checked");
     all_is_there(&node.client());
     assert!(node.terminate().success());
@@ -468,7 +459,7 @@ fn a_damaged_marker_is_reported_and_the_disk_can_be_added_again() {
     all_is_there(&node.client());
     flip(&backup.mount.join("kinfolio-backup"));
     fs::write(backup.mount.join("kinfolio-backup"), "{").unwrap();
-    house::advance(seconds(5));
+    house::advance(NOTICE);
     let text = fs::read_to_string(backup.mount.join("kinfolio-backup")).unwrap();
     assert!(text.len() > 10, "it is in use again");
     all_is_there(&node.client());
@@ -491,14 +482,15 @@ fn system_people_search_and_edit_while_a_slow_disk_is_busy() {
     let stored = backup
         .mount
         .join(format!("originals/{}/{}/{id}", &id[..2], &id[2..4]));
-    eventually("the original is written", || stored.exists().then_some(()));
+    // The disk is shown as connected, and still lacks the original.
+    let is_busy = || {
+        let status = told(&node.client());
+        status["disks"][0]["here"] == true && status["waiting"] == 1
+    };
+    eventually("the original is read back", || {
+        (stored.exists() && is_busy()).then_some(())
+    });
     home.json(["edit", id, "--caption", "meanwhile"]);
     home.finds("meanwhile", 1);
-    eventually(
-        "the disk is shown as connected, and still lacks the original",
-        || {
-            let status = told(&node.client());
-            (status["disks"][0]["here"] == true && status["waiting"] == 1).then_some(())
-        },
-    );
+    assert!(is_busy(), "{}", told(&node.client()));
 }

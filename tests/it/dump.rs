@@ -59,8 +59,8 @@ fn with_long_history() -> Household {
     home.json(["household", "--bucket", &url]);
     house::settle();
     let told = home.ask_node("/api/v1/tasks")["bucket"].clone();
-    assert_eq!(told["originals"], 1, "the backup holds all");
-    assert_eq!(told["blocks_behind"], 0, "the backup holds all");
+    assert_eq!(told["originals"], 1);
+    assert_eq!(told["blocks_behind"], 0);
     // A node that runs does not disturb it.
     check(&home, &dump(&home)).succeeded();
     assert!(node.terminate().success());

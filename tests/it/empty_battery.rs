@@ -1,11 +1,9 @@
 //! A computer whose battery is empty: its clock starts again in 1970.
 
 use std::fs;
-use std::process::Stdio;
 
-use harness::house;
-use harness::library::{Household, eventually};
-use serde_json::json;
+use harness::library::Household;
+use serde_json::{Value, json};
 
 #[test]
 fn a_clock_in_1970_loses_nothing_and_is_reported() {
@@ -33,33 +31,28 @@ fn a_clock_in_1970_loses_nothing_and_is_reported() {
     // Later is later, whatever the clock says.
     home.run(["edit", "-is:trashed", "--caption", "during"])
         .succeeded();
-    house::settle();
-    assert_eq!(
-        home.json(["search", "during"])["total"],
-        4,
-        "the last change is found"
-    );
+    home.finds("during", 4);
 
     // An import that is killed then goes on when the clock is right. Three of its photos are known.
     let card = home.large_sample("card", 60);
-    let mut import = home.command(["import", card.to_str().unwrap()]);
-    let mut import = import
-        .stdout(Stdio::null())
-        .stderr(Stdio::null())
-        .spawn()
-        .unwrap();
-    eventually("it has begun", || {
-        (home.json(["status"])["photos"].as_u64()? > 6).then_some(())
+    let client = home.at_socket();
+    let begin = || {
+        drop(
+            client
+                .send("POST", "/api/v1/imports", &json!({ "paths": [card] }))
+                .is(202),
+        )
+    };
+    client.listen(begin, |name, _| {
+        name == "photos" && home.ask_node("/api/v1/ledger")["photos"].as_u64() > Some(6)
     });
+    let jobs = home.ask_node("/api/v1/imports")["imports"].take();
+    let is_running = |job: &Value| job["state"] == "running";
+    assert!(jobs.as_array().unwrap().iter().any(is_running), "{jobs}");
     node.kill();
-    let _ = import.wait();
     let _node = home.serve();
-    eventually("all is there", || {
-        (home.json(["search", ""])["total"] == json!(61)).then_some(())
-    });
-    eventually("the last change still stands", || {
-        (home.json(["search", "during"])["total"] == 4).then_some(())
-    });
+    home.finds("", 61);
+    home.finds("during", 4);
     assert_eq!(home.json(["verify", "--deep"])["ok"], true);
     let said = home.run(["status"]).succeeded().stdout;
     assert!(!said.contains("the clock"), "{said}");

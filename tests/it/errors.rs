@@ -6,6 +6,7 @@ use std::fs;
 use std::path::Path;
 use std::thread;
 
+use harness::house;
 use harness::http::Client;
 use harness::library::{Household, Node, eventually};
 use harness::three::Three;
@@ -262,18 +263,13 @@ fn the_api_says_what_happened_and_what_to_do() {
     );
     let laptop = home.joined("Laptop");
     let other = laptop.serve();
-    eventually("both vote", || {
-        let ledger = client.get("/api/v1/ledger").json();
-        let members = ledger["members"].as_array()?;
-        let good = |one: &Value| one["role"] == "voter" && one["reachable"] == true;
-        (members.len() == 2 && members.iter().all(good)).then_some(())
-    });
+    house::settle();
+    let members = client.get("/api/v1/ledger").json()["members"].take();
+    assert_eq!([&members[0]["role"], &members[1]["role"]], ["voter"; 2]);
+    assert_eq!(unreachable(&client), 0);
     assert!(other.terminate().success());
-    eventually("the other is gone", || {
-        let ledger = client.get("/api/v1/ledger").json();
-        let mut members = ledger["members"].as_array()?.iter();
-        members.any(|one| one["reachable"] == false).then_some(())
-    });
+    house::settle();
+    assert_eq!(unreachable(&client), 1);
     told += "\nWhile the other device is off\n\n";
     told += &answers(&client, LEFT_ALONE, &names);
     told += &full(&client, "/api/v1/invitations", |_| json!({}));
@@ -305,13 +301,8 @@ fn system_errors_of_several_devices_say_what_to_do() {
     three.kill(2);
     let laptop = three.homes[1].json(["status"])["device"]["id"].clone();
     let path = format!("/api/v1/devices/{}", laptop.as_str().unwrap());
-    eventually("the third is gone", || {
-        let members = three.ledger(0)["members"].as_array()?.clone();
-        members
-            .iter()
-            .any(|one| one["reachable"] == false)
-            .then_some(())
-    });
+    house::settle();
+    assert_eq!(unreachable(&client), 1);
     told += &answer(
         "PATCH /api/v1/devices/{laptop} {\"role\":\"observer\"} while the third is off",
         &client.send("PATCH", &path, &json!({"role": "observer"})),
@@ -335,6 +326,13 @@ fn system_errors_of_several_devices_say_what_to_do() {
     let code = refused[0].json()["code"].clone();
     assert!(code == "recovering" || code == "quorum", "{answers:?}");
     assert_snapshot!("several", told);
+}
+
+/// How many members a device cannot reach.
+fn unreachable(client: &Client) -> usize {
+    let ledger = client.get("/api/v1/ledger").json();
+    let members = ledger["members"].as_array().unwrap().iter();
+    members.filter(|one| one["reachable"] == false).count()
 }
 
 /// What the API says to those who may not do something.

@@ -448,12 +448,12 @@ fn a_broken_sidecar_is_reported_and_a_takeout_without_json_is_imported() {
     assert!(warned[0].contains(".xmp"), "{warned:?}");
 }
 
-/// Waits until an export is over.
+/// An export as it is when the device has finished.
 fn ended(client: &Client, job: &Value) -> Value {
     let path = format!("/api/v1/exports/{}", job["id"].as_str().unwrap());
     house::settle();
     let job = client.get(&path).is(200).json();
-    assert!(job["state"] != "running", "the export ends");
+    assert_ne!(job["state"], "running");
     job
 }
 
@@ -544,14 +544,6 @@ fn the_api_exports_as_a_job_and_reports_progress() {
         (&but_one["found"], &but_one["exported"]),
         (&json!(5), &json!(5))
     );
-    // The command line gives the job to the node that runs, which finds the folder from elsewhere.
-    let near = home.folder("near");
-    let mut command = home.command(["export", &all[0], "--to", "near/by", "--json"]);
-    let ran = ran(command.current_dir(near.parent().unwrap())).succeeded();
-    assert_eq!(ran.json()["exported"], 1);
-    assert_eq!(files(&near.join("by")).len(), 1);
-    let listed = client.get("/api/v1/exports").is(200).json();
-    assert_eq!(listed["exports"].as_array().unwrap().len(), 4, "{listed}");
 
     let refused = |body: Value, status, code| export(body).is_problem(status, code);
     refused(json!({ "query": "nope:x", "to": to }), 400, "bad_query");
@@ -575,7 +567,21 @@ fn the_api_exports_as_a_job_and_reports_progress() {
 }
 
 #[test]
-fn a_cancelled_export_leaves_only_complete_files() {
+fn system_the_command_gives_an_export_with_a_relative_path_to_the_running_node() {
+    let home = Household::found();
+    import(&home, &home.sample("sample", 2));
+    let id = ids(&home, "").remove(0);
+    let _node = home.serve();
+    let mut command = home.command(["export", &id, "--to", "near/by", "--json"]);
+    let ran = ran(command.current_dir(home.folder(""))).succeeded();
+    assert_eq!(ran.json()["exported"], 1);
+    assert_eq!(files(&home.folder("near/by")).len(), 1);
+    let listed = home.ask_node("/api/v1/exports");
+    assert_eq!(listed["exports"].as_array().unwrap().len(), 1, "{listed}");
+}
+
+#[test]
+fn system_a_cancelled_export_leaves_only_complete_files() {
     let home = Household::found();
     let folder = home.sample("sample", 2);
     // Large enough to be met on its way.

@@ -1,12 +1,12 @@
 //! How programs follow a library and change it safely: changes, events, webhooks and conditional requests.
 
 use std::io::{BufRead, BufReader, Read, Write};
-use std::net::{TcpListener, TcpStream};
+use std::net::TcpListener;
 use std::process::Command;
-use std::thread;
 
 use harness::house;
-use harness::library::{Household, Node, TIMEOUT, eventually, ran};
+use harness::http::Answer;
+use harness::library::{Household, Node, eventually, ran};
 use harness::tools::tool;
 use serde_json::{Value, json};
 
@@ -21,8 +21,7 @@ fn add(node: &Node, content: &str) -> String {
 
 /// The lines of an event stream.
 fn events(node: &Node, token: &str, header: &str) -> impl Iterator<Item = String> + use<> {
-    let mut stream = TcpStream::connect(node.api()).unwrap();
-    stream.set_read_timeout(Some(TIMEOUT)).unwrap();
+    let mut stream = node.stranger().connect();
     write!(
         stream,
         "GET /api/v1/events HTTP/1.0\r\nauthorization: Bearer {token}\r\n{header}\r\n"
@@ -87,21 +86,17 @@ fn only_one_of_several_changes_to_the_same_version_is_written() {
     let path = format!("/api/v1/photos/{}", add(&node, "photo"));
     let tag = node.client().get(&path).is(200).header("etag").to_owned();
     add(&node, "another photo changes the height, and not the tag");
-    let change = |tag: &str, n: u8| {
+    let begin = |tag: &str, n: u8| {
         let headers = [("if-match", tag), ("content-type", "application/json")];
-        node.client().ask(
+        node.client().begin(
             "PATCH",
             &path,
             &headers,
             json!({ "rating": n }).to_string().as_bytes(),
         )
     };
-    let mut answers = thread::scope(|scope| {
-        let (change, tag) = (&change, &tag);
-        [1, 2, 3, 4]
-            .map(|n| scope.spawn(move || change(tag, n)))
-            .map(|one| one.join().unwrap())
-    });
+    let changes = [1, 2, 3, 4].map(|n| begin(&tag, n));
+    let mut answers = changes.map(|mut change| Answer::read_from(&mut *change));
     answers.sort_by_key(|answer| answer.status);
     for refused in &answers[1..] {
         refused.is_problem(412, "record_changed");
@@ -109,7 +104,7 @@ fn only_one_of_several_changes_to_the_same_version_is_written() {
     let now = node.client().get(&path).is(200);
     assert_eq!(now.json()["rating"], answers[0].json()["photo"]["rating"]);
     assert_eq!(now.header("etag"), answers[0].header("etag"));
-    let _ = change(now.header("etag"), 5).is(200);
+    let _ = Answer::read_from(&mut *begin(now.header("etag"), 5)).is(200);
 
     let original = format!("{path}/original");
     let whole = node.client().get(&original).is(200);
@@ -149,7 +144,7 @@ fn receive(listener: &TcpListener, status: u16) -> (Value, String) {
 }
 
 #[test]
-fn a_webhook_is_signed_and_repeated_until_it_is_received() {
+fn system_a_webhook_is_signed_and_repeated_until_it_is_received() {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     listener.set_nonblocking(true).unwrap();
     let url = format!("http://{}/secret-path", listener.local_addr().unwrap());
@@ -163,9 +158,8 @@ fn a_webhook_is_signed_and_repeated_until_it_is_received() {
     let id = add(&node, "after");
     receive(&listener, 500);
     house::settle();
-    let listed = Some(home.run(["webhooks"]).stdout)
-        .filter(|listed| listed.contains("answered 500"))
-        .expect("the failure is shown");
+    let listed = home.run(["webhooks"]).succeeded().stdout;
+    assert!(listed.contains("answered 500"), "{listed}");
     assert!(!listed.contains("secret-path"), "{listed}");
     node.kill();
     while listener.accept().is_ok() {}

@@ -1,8 +1,8 @@
-//! What would be lost is told before it is decided: with the real program and its API.
+//! What would be lost is told before it is decided, by the commands and by the API.
 
 use harness::house;
 use harness::http::Client;
-use harness::library::{Household, eventually};
+use harness::library::Household;
 use harness::three::Three;
 use serde_json::{Value, json};
 
@@ -13,13 +13,13 @@ fn import(home: &Household, count: u32) -> Vec<String> {
     ids.map(|id| id.as_str().unwrap().to_owned()).collect()
 }
 
-/// Waits until a device is said to have so many originals of a sort.
+/// Settles, and expects that a device is said to have so many originals of a sort.
 fn counted(client: &Client, device: &str, field: &str, count: u64) {
     house::settle();
     let devices = client.get("/api/v1/devices").is(200).json();
     let mut devices = devices.as_array().unwrap().iter();
     let device = devices.find(|one| one["name"] == device).unwrap();
-    assert_eq!(device[field], count, "the originals are counted");
+    assert_eq!(device[field], count, "{device}");
 }
 
 fn undoing(client: &Client) -> Value {
@@ -33,7 +33,6 @@ fn removing_the_only_holder_of_originals_needs_confirmation() {
     let ids = import(&laptop, 3);
     let client = node.client();
     counted(&client, "Laptop", "sole_originals", 3);
-    house::settle();
     let path = format!("/api/v1/photos/{}", ids[0]);
     assert_eq!(client.get(&path).status, 200, "it is known here");
     home.json(["edit", &ids[0], "--trash", "on"]);
@@ -150,8 +149,8 @@ fn a_device_needed_for_the_quorum_cannot_be_removed() {
     house::settle();
     assert_eq!(three.ledger(0)["pending"], 0, "all is committed");
     three.start(2);
-    eventually("it is let go", || {
-        let removed = three.homes[0].run(["devices", "remove", "Laptop"]);
-        (removed.code == Some(0)).then_some(())
-    });
+    house::settle();
+    three.homes[0]
+        .run(["devices", "remove", "Laptop"])
+        .succeeded();
 }

@@ -105,7 +105,7 @@ fn open(root: &Path, listener: TcpListener, other: (DeviceId, &TcpListener)) -> 
 
 /// Nobody asks it for anything, so that only the report of its room opens its ledger again.
 #[tokio::test(flavor = "multi_thread")]
-async fn an_idle_voter_does_not_count_while_its_disk_is_full_and_votes_once_it_has_room() {
+async fn system_an_idle_voter_does_not_count_while_its_disk_is_full_and_votes_once_it_has_room() {
     let dir = TempDir::new().unwrap();
     let Some(disk) = Disk::mount(&dir.path().join("disk"), "2m") else {
         return;
@@ -130,7 +130,11 @@ async fn an_idle_voter_does_not_count_while_its_disk_is_full_and_votes_once_it_h
         let members = one.status().members;
         members.iter().any(|it| it.id == ids[1] && it.reachable)
     };
-    eventually("they meet", || reaches().then_some(()));
+    let wait_until_present = |is_present: bool| {
+        let what = format!("its presence is {is_present}");
+        eventually(&what, || (reaches() == is_present).then_some(()));
+    };
+    wait_until_present(true);
     let submit = |text: Vec<u8>| one.submit(vec![text.into()]);
     let receipt = submit(b"before".to_vec()).await.unwrap();
     assert_eq!(receipt.state, EditState::Committed);
@@ -139,9 +143,7 @@ async fn an_idle_voter_does_not_count_while_its_disk_is_full_and_votes_once_it_h
     fill(&filling, 0);
     let receipt = submit(vec![b'x'; 100_000]).await.unwrap();
     assert_eq!(receipt.state, EditState::Pending);
-    eventually("it does not count as present", || {
-        (!reaches()).then_some(())
-    });
+    wait_until_present(false);
     std::fs::remove_file(&filling).unwrap();
 
     // Opening the ledger again would write to it.

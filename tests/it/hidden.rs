@@ -1,8 +1,9 @@
-//! Hidden and archived photos with the real program: imports, commands, the backup and older devices.
+//! Hidden and archived photos: imports, commands, the backup and older devices.
 
 use std::path::{Path, PathBuf};
 
-use harness::library::{Household, Node, eventually, ran};
+use harness::house;
+use harness::library::{Household, Node, ran};
 use harness::pictures::{put, small, with_raw_and_video};
 use harness::prng::Prng;
 use harness::program::Program;
@@ -145,12 +146,9 @@ fn system_a_released_device_is_named_and_hides_the_photo_after_its_update() {
 
     let updated = laptop.updated(old, &Program::built());
     assert_eq!(on_timeline(&updated), 0);
-    eventually("the warning ends", || {
-        home.run(["edit", &id, "--hide", "on"])
-            .stderr
-            .is_empty()
-            .then_some(())
-    });
+    house::settle();
+    let again = home.run(["edit", &id, "--hide", "on"]).succeeded();
+    assert_eq!(again.stderr, "");
 }
 
 #[test]

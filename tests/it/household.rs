@@ -1,11 +1,10 @@
 //! Several devices, one library: what one does, all have.
 
 use std::fs;
-use std::time::Instant;
 
 use harness::house;
 use harness::http::Client;
-use harness::library::{Household, eventually};
+use harness::library::Household;
 use harness::three::Three;
 use serde_json::json;
 
@@ -24,15 +23,10 @@ fn changes_on_one_device_reach_all_devices() {
     house::settle();
     assert_eq!(three.found_by(1, "tag:greece"), 12, "the second finds them");
     let change = json!({ "query": "tag:greece", "change": { "add_tags": ["beach"] } });
-    let began = Instant::now();
     let edited = three.client(1).send("POST", "/api/v1/edits", &change);
     three.client(1).wait_for_commit(&edited.is(200).json());
     house::settle();
     assert_eq!(three.found_by(2, "tag:beach"), 12, "the third finds them");
-    eprintln!(
-        "tagged on one device, found on another after {} ms",
-        began.elapsed().as_millis()
-    );
     three.agree();
 
     // The third is asked for what the first has, before or after it came by itself.
@@ -64,15 +58,8 @@ fn changes_on_one_device_reach_all_devices() {
         "the first finds what was done without it"
     );
     three.agree();
-    for n in 0..3 {
-        house::settle();
-        let report = three.homes[n].run(["verify", "--deep", "--json"]);
-        assert_eq!(report.code, Some(0), "every original is on every device");
-        assert_eq!(
-            report.json()["originals"],
-            12,
-            "every original is on every device"
-        );
+    for home in &three.homes {
+        assert_eq!(home.json(["verify", "--deep"])["originals"], 12);
     }
     // What a device lost comes back when it is asked for.
     let id = ids[3].as_str().unwrap();
@@ -203,9 +190,8 @@ fn a_newcomer_shows_the_library_before_it_has_the_ledger() {
         let answer = client.get(&format!("/api/v1/search?q={query}")).json();
         answer["total"].as_u64().unwrap()
     };
-    eventually("it finds them", || {
-        (found(&client, "tag:holiday") == 8).then_some(())
-    });
+    house::settle();
+    assert_eq!(found(&client, "tag:holiday"), 8);
     let photos = client.get("/api/v1/search?q=&limit=2").json();
     let id = photos["photos"][0]["id"].as_str().unwrap().to_owned();
     let change = json!({ "remove_tags": ["holiday/crete"], "add_tags": ["garden"] });
@@ -221,25 +207,22 @@ fn a_newcomer_shows_the_library_before_it_has_the_ledger() {
     assert_eq!(photo["tags"], json!(["garden"]), "{photo}");
 
     let serving = first.serve();
-    let ledger = eventually("it is proved and votes", || {
-        let ledger = client.get("/api/v1/ledger").json();
-        let done = ledger["proving"].is_null() && ledger["device"]["role"] == "voter";
-        (done && ledger["pending"] == 0).then_some(ledger)
-    });
+    house::settle();
+    let ledger = client.get("/api/v1/ledger").json();
+    assert!(ledger["proving"].is_null(), "{ledger}");
+    assert_eq!(ledger["device"]["role"], "voter");
+    assert_eq!(ledger["pending"], 0);
     for client in [&client, &serving.client()] {
-        let photo = eventually("the edit came", || {
-            let photo = client.get(&path).json();
-            (photo["tags"] == json!(["garden"]) && photo["state"] == "committed").then_some(photo)
-        });
+        let photo = client.get(&path).json();
+        assert_eq!(photo["tags"], json!(["garden"]));
+        assert_eq!(photo["state"], "committed");
         assert_eq!(
             photo["conflicts"].as_array().map_or(0, Vec::len),
             0,
             "{photo}"
         );
-        eventually("it is found as it is now", || {
-            let right = found(client, "tag:holiday") == 7 && found(client, "tag:garden") == 1;
-            right.then_some(())
-        });
+        assert_eq!(found(client, "tag:holiday"), 7);
+        assert_eq!(found(client, "tag:garden"), 1);
     }
     assert!(!second.root().join("catalog/proof").exists(), "{ledger}");
     assert!(!second.root().join("catalog/unproven").exists(), "{ledger}");

@@ -1,15 +1,13 @@
 //! Requests that are ambiguous, too large, or name files outside the UI.
 
 use std::io::{Read, Write};
-use std::net::TcpStream;
 use std::thread;
 
-use harness::library::{Household, Node, TIMEOUT};
+use harness::library::{Household, Node};
 
 /// Everything that the node answers on one connection.
 fn exchange(node: &Node, request: &str) -> String {
-    let mut stream = TcpStream::connect(node.api()).unwrap();
-    stream.set_read_timeout(Some(TIMEOUT)).unwrap();
+    let mut stream = node.stranger().connect();
     stream.write_all(request.as_bytes()).unwrap();
     let mut answer = Vec::new();
     // The node may close the connection before it has read everything.
@@ -64,7 +62,7 @@ fn request_smuggling_and_path_traversal_are_rejected() {
 }
 
 #[test]
-fn large_bodies_are_rejected_or_queued() {
+fn smoke_large_bodies_are_rejected_or_queued() {
     let home = Household::found();
     let node = home.serve();
     let json = [("content-type", "application/json")];

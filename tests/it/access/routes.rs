@@ -198,7 +198,8 @@ fn system_every_route_refuses_bad_credentials_also_behind_proxies() {
         };
         good[1].listen(upload, |name, _| name == "photos");
     }
-    for (proxy, from) in proxies.iter().zip(["127.0.0.7", "127.0.0.8"]) {
+    let clients = ["127.0.0.7", "127.0.0.8"];
+    for (proxy, from) in proxies.iter().zip(clients) {
         let origin = format!("https://{}", proxy.tls);
         let sign_in = |token: &str| {
             let mut curl = curl(&home.folder("proxy.crt"));
@@ -226,13 +227,14 @@ fn system_every_route_refuses_bad_credentials_also_behind_proxies() {
             "{signed_in}"
         );
         assert!(sign_in("wrong").contains("unauthorized"));
-        eventually("the client is logged", || {
-            log(&home)
-                .contains(&format!(r#""client.ip":"{from}""#))
-                .then_some(())
-        });
     }
-    assert!(!log(&home).contains("192.0.2.1"));
+    // The log is complete once the program has ended.
+    assert!(node.terminate().success());
+    let log = log(&home);
+    for from in clients {
+        assert!(log.contains(&format!(r#""client.ip":"{from}""#)), "{from}");
+    }
+    assert!(!log.contains("192.0.2.1"));
 }
 
 /// A proxy with the documented configuration, at two addresses of loopback.

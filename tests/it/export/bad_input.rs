@@ -24,7 +24,7 @@ fn codes(listed: &Value) -> Value {
 }
 
 #[test]
-fn what_cannot_be_sent_is_listed_in_an_export_and_in_a_zip() {
+fn system_what_cannot_be_sent_is_listed_in_an_export_and_in_a_zip() {
     let home = Household::found();
     for name in ["good.jpg", "lost.png", "hidden.gif", "film.mp4"] {
         make(&home.folder("in").join(name), "-frames:v 1");
