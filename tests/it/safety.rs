@@ -7,7 +7,7 @@ use harness::disk::Disk;
 use harness::emulator::{Cloud, Emulator};
 use harness::house::{self, seconds};
 use harness::http::Client;
-use harness::library::{Household, Node, eventually, flip};
+use harness::library::{Household, Node, flip};
 use harness::pictures;
 use harness::prng::Prng;
 use serde_json::{Value, json};
@@ -35,11 +35,6 @@ fn back_up_to(home: &Household, folder: &Path) {
 }
 
 fn expect_safety(home: &Household, node: &Node, [safe, one_copy, lost]: [u64; 3]) {
-    let expected =
-        json!({"photos": safe + one_copy + lost, "safe": safe, "one_copy": one_copy, "lost": lost});
-    eventually(&expected.to_string(), || {
-        (ledger(node)["safety"] == expected).then_some(())
-    });
     for (query, count) in [
         ("is:safe", safe),
         ("is:only-copy", one_copy),
@@ -48,6 +43,11 @@ fn expect_safety(home: &Household, node: &Node, [safe, one_copy, lost]: [u64; 3]
     ] {
         home.finds(query, count);
     }
+    house::settle();
+    assert_eq!(
+        ledger(node)["safety"],
+        json!({"photos": safe + one_copy + lost, "safe": safe, "one_copy": one_copy, "lost": lost})
+    );
 }
 
 #[test]
@@ -64,9 +64,8 @@ fn system_only_a_backup_on_another_file_system_makes_a_photo_safe() {
     fs::remove_file(home.blob(&lost)).unwrap();
     node.client().get(&format!("/api/v1/photos/{lost}"));
     back_up_to(&home, &home.folder("same-disk"));
-    eventually("one is stored", || {
-        (ledger(&node)["bucket"]["originals"] == 1).then_some(())
-    });
+    house::settle();
+    assert_eq!(ledger(&node)["bucket"]["originals"], 1);
     expect_safety(&home, &node, [0, 1, 1]);
     assert!(
         home.run(["status"])
@@ -105,7 +104,7 @@ fn the_scrub_finds_missing_and_damaged_originals_in_the_backup() {
     scrub["since_ms"] = json!(scrub["since_ms"].as_i64().unwrap() - 31 * 86_400_000);
     fs::write(path, scrub.to_string()).unwrap();
     let _node = home.serve();
-    house::advance(seconds(5));
+    house::advance(seconds(10));
     assert_eq!(contents(), before, "both are stored again");
 }
 
@@ -197,7 +196,6 @@ fn a_phone_is_asked_again_for_a_photo_whose_only_copy_is_gone() {
     house::settle();
     let asset = synced(&phone, "AssetV2").expect("the photo is listed");
     let sha1 = &asset["data"]["checksum"];
-    house::settle();
     assert_eq!(
         answers(&phone, &id, sha1),
         [true; 4],
@@ -239,9 +237,12 @@ fn system_a_backup_on_the_disk_of_the_other_pc_does_not_make_its_photos_safe() {
     }
     back_up_to(&home, &home.folder("shared"));
     import(&nodes[0], 1);
-    eventually("the laptop knows of both copies", || {
-        (ledger(&nodes[1])["bucket"]["originals"] == 1).then_some(())
-    });
+    house::settle();
     nodes.iter().for_each(backed_up);
+    assert_eq!(
+        ledger(&nodes[1])["bucket"]["originals"],
+        1,
+        "the laptop knows of both copies"
+    );
     expect_safety(&laptop, &nodes[1], [0, 1, 0]);
 }

@@ -17,11 +17,12 @@ fn preview(home: &Household, id: &str) -> PathBuf {
     home.root().join(path)
 }
 
+/// The result of the scrub that begins a few seconds after the start.
 fn scrubbed(node: &Node) -> Value {
-    house::advance(seconds(5));
+    house::advance(seconds(10));
     let scrub = node.client().get("/api/v1/ledger").json()["scrub"].clone();
-    assert_eq!(scrub["running"], false, "everything was looked at");
-    assert!(scrub["checked"] != 0, "everything was looked at");
+    assert_eq!(scrub["running"], false, "{scrub}");
+    assert_ne!(scrub["checked"], 0, "{scrub}");
     scrub
 }
 
@@ -51,17 +52,15 @@ fn damage_on_one_device_is_reported_and_repaired_from_the_other() {
     let ids = receipt["ids"].as_array().unwrap().iter();
     let ids: Vec<_> = ids.map(|id| id.as_str().unwrap()).collect();
     let (mine, theirs) = (device(&first), device(&second));
+    let mut both = [mine, theirs.clone()];
+    both.sort();
+    house::settle();
     for id in &ids {
         // Each knows of the other's copy, and since when it is good.
         for node in [&one, &other] {
-            house::settle();
-            {
-                let mut holders = holders(node, id);
-                holders.sort();
-                let mut both = [mine.clone(), theirs.clone()];
-                both.sort();
-                assert_eq!(holders, both, "both are known to hold it");
-            }
+            let mut holders = holders(node, id);
+            holders.sort();
+            assert_eq!(holders, both);
         }
     }
 
@@ -103,9 +102,7 @@ fn damage_on_one_device_is_reported_and_repaired_from_the_other() {
         assert!(fs::read(second.blob(id)).unwrap() == fs::read(first.blob(id)).unwrap());
     }
     assert!(fs::read(preview(&second, faded)).unwrap() == good);
-    house::settle();
-    let report = second.run(["verify", "--deep", "--json"]);
-    assert_eq!(report.code, Some(0), "all is whole again");
+    second.run(["verify", "--deep", "--json"]).succeeded();
     let mut log = String::new();
     for entry in fs::read_dir(second.root().join("logs")).unwrap() {
         log.push_str(&fs::read_to_string(entry.unwrap().path()).unwrap());
@@ -127,10 +124,9 @@ fn damage_on_one_device_is_reported_and_repaired_from_the_other() {
     assert_eq!(scrub["missing"], 1, "{scrub}");
     let other = second.serve();
     house::settle();
-    let left = [theirs.clone()];
-    let known = |node| holders(node, altered) == left;
-    assert!(known(&one), "both know that one copy is left");
-    assert!(known(&other), "both know that one copy is left");
+    for node in [&one, &other] {
+        assert_eq!(holders(node, altered), [theirs.as_str()]);
+    }
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use std::fs;
 
+use harness::http::Answer;
 use harness::library::{Household, Node, kinfolio, ran};
 use serde_json::json;
 
@@ -19,7 +20,7 @@ fn with_photos(count: u32) -> (Household, Node, Vec<String>) {
 }
 
 #[test]
-fn the_server_reports_readiness_and_shuts_down_on_a_signal() {
+fn smoke_the_server_reports_readiness_and_shuts_down_on_a_signal() {
     let home = Household::found();
     let node = home.serve();
     let device = home.json(["status"])["device"]["id"]
@@ -414,23 +415,13 @@ fn uploads() {
         .is_problem(404, "no_preview");
     assert!(!home.folder("evil.html").exists());
     // Many at once: the same bytes are added once.
-    let added: usize = std::thread::scope(|scope| {
-        let sending: Vec<_> = (0..8)
-            .map(|i| {
-                let client = node.client();
-                scope.spawn(move || {
-                    let path = format!("/api/v1/files?name=same-{i}.bin");
-                    client.ask("POST", &path, &[], &[7; 100_000]).status
-                })
-            })
-            .collect();
-        sending
-            .into_iter()
-            .filter_map(|one| one.join().ok())
-            .filter(|&status| status == 201)
-            .count()
+    let sending: [_; 8] = std::array::from_fn(|n| {
+        let path = format!("/api/v1/files?name=same-{n}.bin");
+        client.begin("POST", &path, &[], &[7; 100_000])
     });
-    assert_eq!(added, 1);
+    let mut statuses = sending.map(|mut stream| Answer::read_from(&mut *stream).status);
+    statuses.sort_unstable();
+    assert_eq!(statuses, [200, 200, 200, 200, 200, 200, 200, 201]);
     assert_eq!(home.json(["verify", "--deep"])["originals"], 3);
 }
 

@@ -58,11 +58,7 @@ fn settings_apply_on_all_devices_and_invalid_ones_are_rejected() {
     assert_eq!(changed["scrub_every"], "2d");
     assert_eq!(changed["prune_after"], "90d");
     house::settle();
-    let agreed = {
-        let agreed = other.client().get("/api/v1/household").is(200).json();
-        assert_eq!(agreed["scrub_every"], "2d", "the other one has heard");
-        agreed
-    };
+    let agreed = other.client().get("/api/v1/household").is(200).json();
     assert_eq!(agreed, changed);
     let placed = agreed["placements"].as_array().unwrap();
     let placed = placed.iter().find(|one| one["device"] == laptop.as_str());
@@ -70,13 +66,12 @@ fn settings_apply_on_all_devices_and_invalid_ones_are_rejected() {
 
     // Nothing was started again, and the bucket is in use on both.
     let ids = import(&first, 3);
+    house::settle();
     for node in [&one, &other] {
         let client = node.client();
-        house::settle();
         let told = client.get("/api/v1/tasks").json()["bucket"].clone();
-        assert_eq!(told["bucket"], bucket.as_str(), "the bucket holds all");
+        assert_eq!(told["bucket"], bucket.as_str());
         assert_eq!(told["waiting"], 0, "the bucket holds all");
-        house::settle();
         assert!(
             ids.iter().all(|id| copies(&client, id) == 3),
             "all copies are known of"
@@ -92,13 +87,15 @@ fn settings_apply_on_all_devices_and_invalid_ones_are_rejected() {
         .is(200);
     house::settle();
     let agreed = one.client().get("/api/v1/household").json();
-    let none = agreed["bucket"].is_null() && agreed["prune_after"] == "never";
-    let none = none && agreed["scrub_every"] == "3d";
+    assert_eq!(agreed["bucket"], Value::Null);
+    assert_eq!(
+        [&agreed["prune_after"], &agreed["scrub_every"]],
+        ["never", "3d"]
+    );
     let placed = agreed["placements"].as_array().unwrap();
-    assert!(none, "the first has heard");
     assert!(
         placed.iter().all(|one| one["placement"] == "all"),
-        "the first has heard"
+        "{agreed}"
     );
     assert!(one.client().get("/api/v1/tasks").json()["bucket"].is_null());
 
@@ -131,7 +128,7 @@ fn settings_apply_on_all_devices_and_invalid_ones_are_rejected() {
 
 /// As on a server that runs in UTC.
 #[test]
-fn the_household_time_zone_is_used_when_no_other_is_known() {
+fn system_the_household_time_zone_is_used_when_no_other_is_known() {
     let home = Household::found();
     let import = |name: &str| {
         let path = home.folder(name);
@@ -159,9 +156,9 @@ fn the_household_time_zone_is_used_when_no_other_is_known() {
 fn a_device_drops_originals_that_another_holds_but_one_copy_always_remains() {
     let [(first, one), (second, other)] = Household::two();
     let ids = import(&first, 6);
+    house::settle();
     for node in [&one, &other] {
         let client = node.client();
-        house::settle();
         assert!(
             ids.iter().all(|id| copies(&client, id) == 2),
             "both are known to hold all"
@@ -189,7 +186,6 @@ fn a_device_drops_originals_that_another_holds_but_one_copy_always_remains() {
         assert!(first.blob(id).exists() != second.blob(id).exists(), "{id}");
         for node in [&one, &other] {
             let client = node.client();
-            house::settle();
             assert_eq!(copies(&client, id), 1, "the ledger says so");
             // What is not here comes from where it is, and is lent for a while.
             let got = client.get(&format!("/api/v1/photos/{id}/original")).is(200);
@@ -204,18 +200,17 @@ fn a_device_drops_originals_that_another_holds_but_one_copy_always_remains() {
         .send("PATCH", "/api/v1/household", &all)
         .is(200);
     house::settle();
-    let whole = second.run(["verify", "--deep", "--json"]);
     assert_eq!(kept(&second), ids.len(), "the other one has all again");
-    assert_eq!(whole.code, Some(0), "the other one has all again");
+    second.run(["verify", "--deep", "--json"]).succeeded();
     // Favourites come back.
     first.json(["household", "--placement", "Here=recent:1"]);
     house::settle();
     assert!(first.blob(&ids[0]).exists(), "the favourite is here");
     // What comes back to the device that had added it is known of as well.
     first.json(["household", "--placement", "Here=all"]);
+    house::settle();
     for node in [&one, &other] {
         let client = node.client();
-        house::settle();
         assert!(
             ids.iter().all(|id| copies(&client, id) == 2),
             "both are known to hold all again"
@@ -247,15 +242,14 @@ fn a_purge_deletes_on_all_devices_and_a_last_copy_must_be_named_explicitly() {
         (&purged["photos"], &purged["state"]),
         (&json!(1), &json!("committed"))
     );
+    house::settle();
     for (home, node) in [(&first, &one), (&second, &other)] {
         let client = node.client();
-        house::settle();
-        {
-            let gone = ids[..2].iter().all(|id| !home.blob(id).exists());
-            let found = client.get("/api/v1/search?q=is%3Atrashed").json()["total"] == 0;
-            assert!(gone, "they are gone");
-            assert!(found, "they are gone");
-        }
+        assert!(ids[..2].iter().all(|id| !home.blob(id).exists()));
+        assert_eq!(
+            client.get("/api/v1/search?q=is%3Atrashed").json()["total"],
+            0
+        );
         assert_eq!(client.get("/api/v1/search").json()["total"], 2);
         let record = client
             .get(&format!("/api/v1/photos/{}", ids[0]))

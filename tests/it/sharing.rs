@@ -8,7 +8,7 @@ use harness::library::Household;
 use serde_json::json;
 
 #[test]
-fn commands_are_sent_to_the_node_that_owns_the_library() {
+fn smoke_commands_are_sent_to_the_node_that_owns_the_library() {
     let home = Household::found();
     let folder = home.sample("photos", 5);
     let node = home.serve();
@@ -65,7 +65,7 @@ fn commands_are_sent_to_the_node_that_owns_the_library() {
 }
 
 #[test]
-fn commands_without_a_node_wait_for_each_other() {
+fn system_commands_without_a_node_wait_for_each_other() {
     let home = Household::found();
     let folder = home.sample("photos", 12);
     std::thread::scope(|scope| {

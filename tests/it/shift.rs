@@ -1,5 +1,6 @@
 //! Correcting a camera clock that was wrong.
 
+use harness::http::Answer;
 use harness::library::Household;
 use serde_json::json;
 
@@ -70,11 +71,13 @@ fn times_move_together_across_daylight_saving_and_one_undo_brings_them_back() {
     );
     assert_eq!(times(), before);
 
-    std::thread::scope(|threads| {
-        for _ in 0..4 {
-            threads.spawn(|| shift(&ids[2..3], -60).is(200));
-        }
-    });
+    // Four at once: each starts from the result of another.
+    let body = json!({ "ids": [ids[2]], "seconds": -60 }).to_string();
+    let headers = [("content-type", "application/json")];
+    let shifts = [(); 4].map(|()| client.begin("POST", "/api/v1/shift", &headers, body.as_bytes()));
+    for mut stream in shifts {
+        let _ = Answer::read_from(&mut *stream).is(200);
+    }
     assert_eq!(times()[2], "2020-12-31T23:26:00-05:00");
 }
 

@@ -8,11 +8,12 @@ use harness::library::{Household, Node, eventually};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-/// What `status` says of the bucket, once that is so.
+/// What `status` says of the bucket when the device has finished, which must be as described.
+#[track_caller]
 fn bucket(home: &Household, what: &str, is_so: impl Fn(&Value) -> bool) -> Value {
     house::settle();
     let told = home.json(["status"])["bucket"].clone();
-    assert!(is_so(&told), "{}", what);
+    assert!(is_so(&told), "{what}: {told}");
     told
 }
 
@@ -112,8 +113,6 @@ fn encryption_cannot_be_switched_on_a_non_empty_bucket() {
             let trouble = told["trouble"].as_str().unwrap_or_default();
             trouble.contains("empty location")
         });
-        // Another worker may still report that the folder was away.
-        house::settle();
         let said = home.run(["status"]).succeeded().stdout;
         assert!(
             said.contains(told["trouble"].as_str().unwrap()),
@@ -144,23 +143,24 @@ fn system_a_full_disk_is_reported_on_every_device() {
     let _one = first.serve();
     let tiny = first.joined_in("Tiny", dir, disk.at().join("library"));
     let _two = tiny.serve();
-    let total = |home: &Household| home.json(["search", ""])["total"].clone();
     // What is refused below is refused of this one, whatever came before the disk was full.
     import(&first, "before", 1);
-    eventually("it has come", || (total(&tiny) == 1).then_some(()));
+    tiny.finds("", 1);
     let filling = disk.at().join("filling");
     fill(&filling, 0);
     import(&first, "photos", 12);
-    let is_full = |home: &Household| {
-        let members = home.json(["status"])["members"].clone();
-        let mut members = members.as_array().unwrap().iter();
-        let tiny = members.find(|one| one["name"] == "Tiny").unwrap();
-        tiny["disk_full"] == true
+    let wait_until_full_is = |home: &Household, is_full: bool| {
+        eventually(&format!("disk_full is {is_full}"), || {
+            let members = home.json(["status"])["members"].clone();
+            let tiny = members
+                .as_array()?
+                .iter()
+                .find(|one| one["name"] == "Tiny")?;
+            ((tiny["disk_full"] == true) == is_full).then_some(())
+        });
     };
     for home in [&first, &tiny] {
-        eventually("it is told whose disk is full", || {
-            is_full(home).then_some(())
-        });
+        wait_until_full_is(home, true);
         for command in ["status", "devices"] {
             let said = home.run([command]).succeeded().stdout;
             assert!(said.contains("Tiny: the disk is full"), "{said}");
@@ -179,11 +179,9 @@ fn system_a_full_disk_is_reported_on_every_device() {
     assert!(is_refused != is_unknown, "{said}");
     fs::remove_file(&filling).unwrap();
     for home in [&first, &tiny] {
-        eventually("there is room again", || (!is_full(home)).then_some(()));
+        wait_until_full_is(home, false);
     }
-    eventually("what came meanwhile shows", || {
-        (total(&tiny) == total(&first)).then_some(())
-    });
+    tiny.finds("", first.json(["search", ""])["total"].as_u64().unwrap());
     for home in [&first, &tiny] {
         let refused = home.json(["search", "tag:refused"])["total"].clone();
         assert!(is_unknown || refused == 0, "{refused}");

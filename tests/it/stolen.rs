@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::time::Duration;
 
 use harness::emulator::{Cloud, Emulator};
 use harness::house::{self, seconds};
@@ -12,6 +13,7 @@ use harness::three::Three;
 use serde_json::{Value, json};
 
 use crate::dump::{check, dump};
+use crate::turns::family::{agree, expect_after};
 
 const THEFT: &str = "/api/v1/household/theft";
 const KEY: &str = "/api/v1/household/recovery-key";
@@ -56,13 +58,15 @@ fn import(home: &Household, number: u64) {
     home.json(["import", folder]);
 }
 
+#[track_caller]
 fn backed_up(home: &Household, originals: u64) {
-    house::settle();
-    let tasks = home.ask_node("/api/v1/tasks");
-    let bucket = &tasks["bucket"];
-    assert_eq!(bucket["originals"], originals, "the backup has everything");
-    assert_eq!(bucket["blocks_behind"], 0, "the backup has everything");
-    assert_eq!(tasks["tasks"], json!([]), "the backup has everything");
+    expect_after(Duration::ZERO, "the backup has everything", || {
+        let tasks = home.ask_node("/api/v1/tasks");
+        let bucket = &tasks["bucket"];
+        bucket["originals"] == originals
+            && bucket["blocks_behind"] == 0
+            && tasks["tasks"] == json!([])
+    });
 }
 
 /// Imports the household's photo with this number, and waits for the backup.
@@ -116,14 +120,12 @@ fn key_ids(backup: &Path) -> Vec<(String, Vec<u8>)> {
     files.lines().filter_map(id).collect()
 }
 
-/// An admin's token that is made on `home`, once `other` accepts it.
+/// An admin's token that is made on `home`, and that `other` accepts.
 fn token(home: &Household, name: &str, other: &Node) -> String {
-    let token = eventually("all devices know of tokens", || {
-        let made = home.run(["tokens", "add", name, "--scope", "admin"]);
-        (made.code == Some(0)).then(|| made.stdout.trim().to_owned())
-    });
+    let made = home.run(["tokens", "add", name, "--scope", "admin"]);
+    let token = made.succeeded().stdout.trim().to_owned();
     house::settle();
-    assert!(accepts(other, &token), "the token is accepted");
+    assert!(accepts(other, &token));
     token
 }
 
@@ -138,10 +140,11 @@ fn is_signed_in(node: &Node, header: (&str, &str)) -> bool {
         == 200
 }
 
-fn until(home: &Household, path: &str, field: &str, value: impl Into<Value>) {
-    let value = value.into();
+/// The device answers this when it has had the time to notice who is there.
+#[track_caller]
+fn shows(home: &Household, path: &str, field: &str, value: impl Into<Value>) {
     house::advance(seconds(5));
-    assert_eq!(home.ask_node(path)[field], value, "{field} is {value}");
+    assert_eq!(home.ask_node(path)[field], value.into(), "{field}");
 }
 
 #[test]
@@ -236,12 +239,8 @@ fn a_stolen_laptop_gets_nothing_new_and_a_device_that_was_off_goes_on() {
     let certificate = |node: &Node| node.stranger().get("/kinfolio-ca.crt").is(200).body;
     let old_certificate = certificate(&node);
     house::settle();
-    assert!(opens_link(&node), "the others know all that");
-    assert!(opens_link(&off), "the others know all that");
-    assert!(
-        home.json(["webhooks"])["webhooks"][1].is_object(),
-        "the others know all that"
-    );
+    assert!(opens_link(&node) && opens_link(&off));
+    assert!(home.json(["webhooks"])["webhooks"][1].is_object());
     assert!(is_signed_in(&off, cookie));
     backed_up(&home, 1);
     off.kill();
@@ -249,11 +248,11 @@ fn a_stolen_laptop_gets_nothing_new_and_a_device_that_was_off_goes_on() {
     let older_disk = home.folder("older disk");
     copy(&backup, &older_disk);
 
-    until(&home, "/api/v1/ledger", "quorum", false);
+    shows(&home, "/api/v1/ledger", "quorum", false);
     let _ = home.run(STOLEN).exited(3);
     assert!(!accepts(&node, &theirs) && !opens_link(&node));
     home.json(["devices", "recover"]);
-    until(&home, THEFT, "removing", false);
+    shows(&home, THEFT, "removing", false);
     let id = home.ask_node(THEFT)["id"].as_str().unwrap().to_owned();
     let again = format!("/api/v1/devices/{id}?stolen=true");
     let _ = home.at_socket().send("DELETE", &again, &json!({})).is(200);
@@ -282,18 +281,18 @@ fn a_stolen_laptop_gets_nothing_new_and_a_device_that_was_off_goes_on() {
     // The NAS meets nobody. It finds the key and the ledger in the backup.
     let back = nas.serve();
     import(&nas, 3);
-    house::settle();
+    house::advance(seconds(10));
     assert_eq!(key(&nas), new, "the NAS has the new key");
     nas.finds("", 3);
     assert!(!accepts(&back, &theirs) && !opens_link(&back));
     let _node = home.serve();
-    until(&nas, THEFT, "device", "Laptop");
+    shows(&nas, THEFT, "device", "Laptop");
     assert!(!is_signed_in(&back, cookie) && certificate(&back) != old_certificate);
     backed_up(&home, 3);
 
     // The laptop can still reach the backup and the others.
     let _stolen = laptop.serve();
-    until(&laptop, "/api/v1/ledger", "standing", "removed");
+    shows(&laptop, "/api/v1/ledger", "standing", "removed");
     assert_eq!(
         (key(&laptop), &laptop.json(["search", ""])["total"]),
         (old.clone(), &json!(1))
@@ -308,9 +307,8 @@ fn a_stolen_laptop_gets_nothing_new_and_a_device_that_was_off_goes_on() {
     restores(&backup, new, 3);
     restores(&older_disk, new, 1);
     let later = start_backup(&home, "later", "yes");
-    eventually("the new backup is begun", || {
-        later.join("encrypted").exists().then_some(())
-    });
+    house::settle();
+    assert!(later.join("encrypted").exists());
     backed_up(&home, 3);
     is_refused(&later, &old);
     assert!(key_ids(&later).iter().all(|(_, id)| *id != old_id));
@@ -355,7 +353,7 @@ fn the_removal_waits_for_a_device_that_has_the_last_photo_of_the_stolen_one() {
             .contains("NOT removed")
     );
     three.start(2);
-    until(&three.homes[0], THEFT, "removing", false);
+    shows(&three.homes[0], THEFT, "removing", false);
     three.homes[0].finds("", 1);
 }
 
@@ -370,8 +368,9 @@ const STEPS: [(&str, &str); 6] = [
 ];
 
 #[test]
-fn after_a_kill_at_each_step_the_saved_key_restores_everything_and_the_command_goes_on() {
+fn system_after_a_kill_at_each_step_the_saved_key_restores_everything_and_the_command_goes_on() {
     let [(home, mut node), (laptop, stolen)] = Household::two();
+    house::settle();
     let (backup, theirs, old) = (
         start_backup(&home, "backup", "yes"),
         token(&laptop, "Frame", &node),
@@ -379,7 +378,8 @@ fn after_a_kill_at_each_step_the_saved_key_restores_everything_and_the_command_g
     );
     add(&home, 1);
     stolen.kill();
-    until(&home, "/api/v1/ledger", "quorum", false);
+    house::settle();
+    assert_eq!(home.ask_node("/api/v1/ledger")["quorum"], false);
     let (printed, mut saved) = (home.root().join("../printed"), old.clone());
     for (file, text) in STEPS {
         let out = fs::File::options()
@@ -490,8 +490,9 @@ fn two_devices_that_each_go_on_alone_end_with_a_key_that_opens_what_both_have_st
         nodes,
     } = Three::found();
     let backup = start_backup(&home, "backup", "yes");
+    house::advance(seconds(5));
     for device in [&home, &nas] {
-        until(device, THEFT, "outdated", json!([]));
+        assert_eq!(device.ask_node(THEFT)["outdated"], json!([]));
         backed_up(device, 0);
     }
     nodes.into_iter().flatten().for_each(Node::kill);
@@ -520,7 +521,7 @@ fn two_devices_that_each_go_on_alone_end_with_a_key_that_opens_what_both_have_st
 #[test]
 fn secrets_that_only_a_device_that_was_off_shares_with_the_laptop_are_replaced_when_it_returns() {
     let mut three = Three::found();
-    until(&three.homes[0], THEFT, "outdated", json!([]));
+    shows(&three.homes[0], THEFT, "outdated", json!([]));
     three.kill(0);
     let certificate = |three: &Three| three.client(2).get("/kinfolio-ca.crt").is(200).body;
     let (old, password) = (
@@ -537,8 +538,7 @@ fn secrets_that_only_a_device_that_was_off_shares_with_the_laptop_are_replaced_w
     assert_eq!(three.homes[0].json(STOLEN)["needs_password"], false);
     three.start(0);
     three.start(2);
-    until(&three.homes[0], THEFT, "needs_password", true);
-    house::settle();
+    shows(&three.homes[0], THEFT, "needs_password", true);
     assert!(certificate(&three) != old, "the root is replaced");
 }
 
@@ -553,36 +553,40 @@ fn system_tokens_of_a_released_version_end_at_once_and_the_key_waits_for_its_upd
     } = Three::found_with(&released);
     let mut nodes = nodes.into_iter().flatten();
     let [node, stolen, other] = [(); 3].map(|()| nodes.next().unwrap());
-    let (backup, theirs, old) = (
-        start_backup(&home, "backup", "yes"),
-        token(&laptop, "Frame", &other),
-        key(&home),
-    );
+    let (backup, old) = (start_backup(&home, "backup", "yes"), key(&home));
+    let theirs = eventually("all devices know of tokens", || {
+        let made = laptop.run(["tokens", "add", "Frame", "--scope", "admin"]);
+        (made.code == Some(0)).then(|| made.stdout.trim().to_owned())
+    });
+    let wait_until_the_older_device_accepts = |is_accepted: bool| {
+        eventually(&format!("the token is accepted: {is_accepted}"), || {
+            (accepts(&other, &theirs) == is_accepted).then_some(())
+        });
+    };
+    wait_until_the_older_device_accepts(true);
     add(&home, 1);
     stolen.kill();
     let node = home.updated(node, &Program::built());
-    until(&home, "/api/v1/ledger", "quorum", true);
+    agree([&node, &other]);
     let said = home.run(STOLEN).exited(3).stdout;
     assert!(
         said.contains("Frame") && said.contains("Update and start Kinfolio on NAS"),
         "{said}"
     );
     assert!(!accepts(&node, &theirs));
-    eventually("the older device refuses it too", || {
-        (!accepts(&other, &theirs)).then_some(())
-    });
+    wait_until_the_older_device_accepts(false);
     let _ = home.run(REPLACE).exited(1);
     assert_eq!(key(&home), old);
 
     let other = nas.updated(other, &Program::built());
-    until(&home, THEFT, "outdated", json!([]));
+    house::settle();
+    assert_eq!(home.ask_node(THEFT)["outdated"], json!([]));
     let new = home.json(REPLACE)["recovery_key"]
         .as_str()
         .unwrap()
         .to_owned();
-    eventually("the NAS has the new key", || {
-        (key(&nas) == new).then_some(())
-    });
+    house::settle();
+    assert_eq!(key(&nas), new);
     fs::write(nas.root().join("identity/recovery.key"), "damaged").unwrap();
     assert_eq!(nas.ask_node(KEY)["recovery_key"], new);
     add(&nas, 2);
@@ -612,14 +616,7 @@ fn system_a_device_that_was_off_goes_on_with_the_vote_of_a_cloud() {
     let node = home.serve_with(cloud.variables());
     let nas = home.joined("NAS");
     let off = nas.serve_with(cloud.variables());
-    eventually("both vote", || {
-        let members = home.ask_node("/api/v1/devices");
-        members
-            .as_array()?
-            .iter()
-            .all(|one| one["role"] == "voter")
-            .then_some(())
-    });
+    agree([&node, &off]);
     home.json([
         "household",
         "--bucket",
@@ -629,16 +626,19 @@ fn system_a_device_that_was_off_goes_on_with_the_vote_of_a_cloud() {
         "--bucket-voter",
         "on",
     ]);
-    until(&home, THEFT, "outdated", json!([]));
+    house::settle();
+    assert_eq!(home.ask_node(THEFT)["outdated"], json!([]));
     add(&home, 1);
     off.kill();
     let new = home.json(REPLACE)["recovery_key"].clone();
-    eventually("the key is replaced", || (new == key(&home)).then_some(()));
+    agree([&node]);
+    house::settle();
+    assert_eq!(new, key(&home));
     add(&home, 2);
     node.kill();
-    let _back = nas.serve_with(cloud.variables());
+    let back = nas.serve_with(cloud.variables());
     import(&nas, 3);
     nas.finds("", 3);
-    until(&nas, "/api/v1/ledger", "pending", 0);
+    agree([&back]);
     assert_eq!(new, key(&nas));
 }

@@ -16,6 +16,8 @@ use harness::three::Three;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
+use crate::trouble::wait_for_originals;
+
 /// Uploads at a time, and readers on each device.
 const UPLOADERS: usize = 6;
 
@@ -176,16 +178,9 @@ fn system_all_devices_import_photos_concurrently_while_serving_reads() {
     let (took, reads) = storm(&three, &files, 1);
     eprintln!("{count} photos in {} ms, {reads} reads", took.as_millis());
     three.agree();
-    for n in 0..3 {
-        eventually("each device finds each photo", || {
-            (three.found_by(n, "") == u64::from(count)).then_some(())
-        });
-    }
     for home in &three.homes {
-        eventually("each device holds each original, whole", || {
-            let report = home.run(["verify", "--deep", "--json"]);
-            (report.code == Some(0) && report.json()["originals"] == count).then_some(())
-        });
+        home.finds("", count.into());
+        wait_for_originals(home, count);
     }
 }
 
@@ -214,10 +209,8 @@ fn system_soak() {
     let mut tally = BTreeMap::<&str, u64>::new();
     loop {
         let tip = three.agree();
-        for n in 0..3 {
-            eventually("each device finds each photo", || {
-                (three.found_by(n, "") == u64::from(count)).then_some(())
-            });
+        for home in &three.homes {
+            home.finds("", count.into());
         }
         *tally.entry("times that all agreed").or_default() += 1;
         if Instant::now() >= until {

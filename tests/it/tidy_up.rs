@@ -4,7 +4,8 @@ mod accuracy;
 
 use std::path::Path;
 
-use harness::library::{Household, eventually};
+use harness::house;
+use harness::library::Household;
 use harness::pictures::{put, small};
 use harness::prng::Prng;
 use serde_json::{Value, json};
@@ -153,21 +154,12 @@ fn an_answer_is_refused_if_the_proposals_have_changed_or_a_link_would_show_more(
 #[test]
 fn two_pcs_that_answer_while_apart_get_one_album_and_keep_a_persons_date() {
     let [(one, first), (other, second)] = Household::two();
-    eventually("both devices support proposals", || {
-        one.command(["tidy", "clutter", "--dismiss"])
-            .output()
-            .unwrap()
-            .status
-            .success()
-            .then_some(())
-    });
     import(&one, &[("Backup/a.png", 1), ("Zoo/b.png", 2)]);
     import(&one, &[("Wedding 1985/a.png", 1)]);
     one.json(["tidy", "clutter", "--dismiss"]);
     let agree = || {
-        eventually("the proposals are the same", || {
-            (one.json(["tidy"]) == other.json(["tidy"])).then_some(())
-        });
+        house::settle();
+        assert_eq!(one.json(["tidy"]), other.json(["tidy"]));
     };
     agree();
     let [wedding, zoo] = [0, 1].map(|at| {

@@ -97,30 +97,22 @@ fn a_photo_rescued_offline_survives_a_concurrent_purge() {
         three.homes[0].json(["edit", id, "--trash", "on"]);
     }
     three.agree();
-    for (n, home) in three.homes.iter().enumerate() {
-        house::settle();
-        let here = [&rescued, &gone].iter().all(|id| home.blob(id).exists());
-        assert!(here, "every device has both originals");
+    for home in &three.homes {
+        assert!(home.blob(&rescued).exists() && home.blob(&gone).exists());
     }
-    house::settle();
     let copies = |id| shown(&three, 0, id)["replicas"].as_array().unwrap().len();
-    assert!(
-        [&rescued, &gone].iter().all(|id| copies(id) == 3),
-        "that is known"
-    );
+    assert_eq!([copies(&rescued), copies(&gone)], [3, 3]);
     apart(
         &mut three,
         |home| {
             home.run(["purge", &rescued, &gone]).succeeded();
             house::settle();
-            let left = [&rescued, &gone].iter().any(|id| home.blob(id).exists());
-            assert!(!left, "they are deleted there");
+            assert!(!home.blob(&rescued).exists() && !home.blob(&gone).exists());
         },
         |home| {
             home.json(["edit", &rescued, "--trash", "off", "--caption", "Oma"]);
         },
     );
-    house::settle();
     let back = |n: usize| three.homes[n].blob(&rescued).exists();
     assert!((0..3).all(back), "the photo is back on all devices");
     stands(

@@ -5,7 +5,7 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, UNIX_EPOCH};
 
-use harness::house;
+use harness::house::{self, seconds};
 use harness::library::Household;
 use harness::prng::Prng;
 use harness::size;
@@ -92,7 +92,7 @@ fn the_first_photo_of_a_new_library_is_not_read_again() {
     import(&home, &home.sample("photos", 1));
     let before = home.json(["verify"])["edits"].clone();
     let node = home.serve();
-    house::advance(house::seconds(10));
+    house::advance(seconds(10));
     house::switch_off(node);
     assert_eq!(home.json(["verify"])["edits"], before);
 }

@@ -16,6 +16,8 @@ use kinfolio_transport::{Dialer, Hello, Identity, LinkEvent, PeerMessage, Protoc
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
+use crate::turns::family::agree;
+
 fn write(node: &Node, text: &str) -> Value {
     let path = format!("/api/v1/files?name={text}.txt");
     let written = node.client().ask("POST", &path, &[], text.as_bytes());
@@ -30,19 +32,16 @@ fn member(home: &Household, name: &str) -> Value {
     members.find(|one| one["name"] == name).unwrap().clone()
 }
 
-fn agree(nodes: &[&Node]) {
-    eventually("one tip, nothing pending", || {
-        let ledgers = nodes
-            .iter()
-            .map(|node| node.client().get("/api/v1/ledger").json());
-        let ledgers: Vec<_> = ledgers.collect();
-        let same = |one: &Value| one["pending"] == 0 && one["tip"] == ledgers[0]["tip"];
-        ledgers.iter().all(same).then_some(())
+/// Waits until a real device has this many originals, all whole. Downloads that failed are repeated only after a pause.
+pub(crate) fn wait_for_originals(home: &Household, count: u32) {
+    eventually("it has every original", || {
+        let report = home.run(["verify", "--deep", "--json"]);
+        (report.code == Some(0) && report.json()["originals"] == count).then_some(())
     });
 }
 
 #[test]
-fn a_device_of_another_version_is_reported_and_the_others_continue() {
+fn system_a_device_of_another_version_is_reported_and_the_others_continue() {
     let mut three = Three::found();
     three.kill(2);
     let text = fs::read_to_string(three.homes[2].root().join("identity/device.key")).unwrap();
@@ -100,13 +99,10 @@ fn a_device_of_another_version_is_reported_and_the_others_continue() {
     // Each of the two is told which one to update.
     assert!(told.contains("runs an older version"), "{told}");
     assert!(told.ends_with("update Kinfolio there"), "{told}");
-    eventually("it is shown with the device", || {
-        let trouble = member(&three.homes[0], "NAS")["trouble"].clone();
-        let is_told = trouble
-            .as_str()?
-            .ends_with("update Kinfolio on this device");
-        is_told.then_some(())
-    });
+    house::settle();
+    let nas = member(&three.homes[0], "NAS");
+    let trouble = nas["trouble"].as_str().unwrap_or_default();
+    assert!(trouble.ends_with("update Kinfolio on this device"), "{nas}");
     let shown = three.homes[0].run(["devices"]).succeeded().stdout;
     let version = format!("(protocol {later} there, {} here)", Protocol::OWN);
     assert!(shown.contains(&version), "{shown}");
@@ -115,10 +111,12 @@ fn a_device_of_another_version_is_reported_and_the_others_continue() {
         .wait_for_commit(&write(three.node(1), "meanwhile"));
     // Once it is brought up to date there is no trouble any more.
     three.start(2);
-    eventually("nothing is wrong any more", || {
-        let one = member(&three.homes[0], "NAS");
-        (one["trouble"].is_null() && one["reachable"] == true).then_some(())
-    });
+    house::settle();
+    let nas = member(&three.homes[0], "NAS");
+    assert!(
+        nas["trouble"].is_null() && nas["reachable"] == true,
+        "{nas}"
+    );
     three.agree();
 }
 
@@ -134,11 +132,8 @@ fn system_a_full_disk_on_one_device_stops_that_one_only() {
     let two = second.serve();
     let third = first.joined_in("Full", dir, disk.at().join("library"));
     let three = third.serve();
-    eventually("all vote", || {
-        let members = first.json(["status"])["members"].clone();
-        let votes = |one: &Value| one["role"] == "voter" && one["reachable"] == true;
-        members.as_array()?.iter().all(votes).then_some(())
-    });
+    agree([&one, &two, &three]);
+    house::settle();
     let filling: PathBuf = disk.at().join("filling");
     fill(&filling, 0);
     let bytes = vec![7; 300_000];
@@ -158,16 +153,13 @@ fn system_a_full_disk_on_one_device_stops_that_one_only() {
         let stored = client.ask("POST", &path, &[], &[n as u8; 200_000]);
         client.wait_for_commit(&stored.is(201).json());
     }
-    agree(&[&one, &two]);
+    agree([&one, &two]);
     let looked = three.client().get("/api/v1/search?q=");
     assert!(matches!(looked.status, 200 | 507), "{looked:?}");
     // With room again it catches up.
     fs::remove_file(&filling).unwrap();
-    agree(&[&one, &two, &three]);
-    eventually("it has every original", || {
-        let report = third.run(["verify", "--deep", "--json"]);
-        (report.code == Some(0) && report.json()["originals"] == 20).then_some(())
-    });
+    agree([&one, &two, &three]);
+    wait_for_originals(&third, 20);
 }
 
 #[test]
@@ -175,7 +167,7 @@ fn a_clock_that_is_a_year_off_loses_nothing_and_blocks_no_device() {
     let mut three = Three::found();
     write(three.node(0), "before");
     for (text, way) in [("ahead", 1), ("behind", -1)] {
-        let wrong = harness::house::now_ms() / 1000 + way * 365 * 24 * 3600;
+        let wrong = house::now_ms() / 1000 + way * 365 * 24 * 3600;
         three.nodes[2].take().unwrap().terminate();
         let Some(node) = three.homes[2].serve_at_time(wrong) else {
             return;
@@ -183,21 +175,13 @@ fn a_clock_that_is_a_year_off_loses_nothing_and_blocks_no_device() {
         three.nodes[2] = Some(node);
         house::settle();
         let one = member(&three.homes[0], "NAS");
-        assert_eq!(one["reachable"], true, "it takes part");
-        assert_eq!(three.ledger(2)["quorum"], true, "it takes part");
+        assert_eq!(one["reachable"], true);
+        assert_eq!(three.ledger(2)["quorum"], true);
         for home in &three.homes {
-            house::settle();
             let told = |name| member(home, name)["clock_ahead_seconds"].as_i64();
             let days = told("NAS").unwrap() * way / 86_400;
-            let others = told("Here").or(told("Laptop"));
-            assert!(
-                (364..=367).contains(&days),
-                "whose clock it is, is told on each device"
-            );
-            assert!(
-                others.is_none(),
-                "whose clock it is, is told on each device"
-            );
+            assert!((364..=367).contains(&days), "{days}");
+            assert_eq!([told("Here"), told("Laptop")], [None, None]);
             let said = home.run(["status"]).succeeded().stdout;
             assert!(said.contains("the clock of NAS is 36"), "{said}");
         }
@@ -219,17 +203,9 @@ fn a_clock_that_is_a_year_off_loses_nothing_and_blocks_no_device() {
         three.start(1);
         three.agree();
     }
-    for home in &three.homes {
-        house::settle();
-        assert_eq!(
-            home.run(["verify"]).code,
-            Some(0),
-            "nothing is wrong, and every original has come"
-        );
-    }
-    for n in 0..3 {
-        house::settle();
-        assert_eq!(three.found_by(n, ""), 5, "all is there");
+    for (n, home) in three.homes.iter().enumerate() {
+        home.run(["verify"]).succeeded();
+        assert_eq!(three.found_by(n, ""), 5);
     }
 }
 
@@ -270,20 +246,16 @@ fn an_address_that_is_in_use_is_named_with_the_option_that_changes_it() {
 }
 
 #[test]
-fn an_invalid_bucket_url_is_reported_at_startup() {
+fn system_an_invalid_bucket_url_is_reported_at_startup() {
     let home = Household::found();
     let said = home.folder("said");
     let mut serve = home.command(["serve", "--api", "127.0.0.1:0", "--peer", "127.0.0.1:0"]);
     serve.env("KINFOLIO_BUCKET_URL", "ftp://nowhere");
-    serve.stdout(std::process::Stdio::null());
     serve.stderr(fs::File::create(&said).unwrap());
-    let mut child = serve.spawn().unwrap();
-    eventually("it is said", || {
-        let text = fs::read_to_string(&said).unwrap();
-        text.contains("KINFOLIO_BUCKET_URL").then_some(())
-    });
-    child.kill().unwrap();
-    child.wait().unwrap();
+    let _node = home.serving(&mut serve);
+    house::settle();
+    let text = fs::read_to_string(&said).unwrap();
+    assert!(text.contains("KINFOLIO_BUCKET_URL"), "{text}");
 }
 
 #[test]

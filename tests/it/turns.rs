@@ -8,10 +8,10 @@ mod swaps;
 mod versions;
 
 use std::fs;
+use std::time::Duration;
 
 use harness::emulator::{Cloud, Emulator};
-use harness::house;
-use harness::library::eventually;
+use harness::house::{self, seconds};
 use serde_json::json;
 
 use family::{Family, backed_up, ledger};
@@ -20,57 +20,62 @@ fn rounds() -> usize {
     std::env::var("KINFOLIO_ROUNDS").map_or(2, |rounds| rounds.parse().unwrap())
 }
 
-/// Plays the turns with one kind of backup, and in `make soak` with the other too.
-fn after_turns(is_cloud: bool, ending: impl Fn(&mut Family) + Sync) {
-    std::thread::scope(|scope| {
-        for is_cloud in harness::combined([false, true], is_cloud) {
-            let ending = &ending;
-            scope.spawn(move || {
-                let cloud = is_cloud.then(|| Emulator::start(Cloud::S3));
-                let mut family = cloud
-                    .as_ref()
-                    .map_or_else(Family::with_folder, Family::with_cloud);
-                (0..2 * rounds()).for_each(|turn| family.take_turn(turn % 2));
-                ending(&mut family);
-            });
-        }
-    });
+fn after_turns(mut family: Family) -> Family {
+    (0..2 * rounds()).for_each(|turn| family.take_turn(turn % 2));
+    family
+}
+
+fn destroy_both(mut family: Family) {
+    family.pcs[0] = family.restore();
+    let node = family.start(0);
+    family.expect_all(0, &node);
+    family.work(&node);
+    family.expect_decided(0, &node);
+    backed_up(&node);
+    node.kill();
+    family.pcs[1] = family.restore();
+    family.expect_decided(1, &family.start(1));
+}
+
+fn give_up_the_laptop(family: &Family) {
+    let mut remove = family.pcs[0].command(["devices", "remove", "Laptop", "--gone", "--yes"]);
+    harness::library::ran(remove.envs(family.variables.clone())).succeeded();
+    let node = family.start(0);
+    family.expect_decided(0, &node);
+    assert_eq!(ledger(&node)["members"].as_array().unwrap().len(), 1);
 }
 
 #[test]
 fn both_pcs_commit_the_state_that_they_showed_once_both_are_online() {
-    after_turns(false, |family| {
-        let _nodes = family.meet();
-        eventually("the bundles have left the backup", || {
-            family.bundles().is_empty().then_some(())
-        });
-    });
+    let family = after_turns(Family::with_folder());
+    let _nodes = family.meet();
+    house::advance(seconds(10));
+    let left = family.bundles();
+    assert!(left.is_empty(), "{left:?}");
 }
 
 #[test]
 fn a_restore_has_every_photo_and_edit_after_both_pcs_are_destroyed() {
-    after_turns(true, |family| {
-        family.pcs[0] = family.restore();
-        let node = family.start(0);
-        family.expect_all(0, &node);
-        family.work(&node);
-        family.expect_decided(0, &node);
-        backed_up(&node);
-        node.kill();
-        family.pcs[1] = family.restore();
-        family.expect_decided(1, &family.start(1));
-    });
+    destroy_both(after_turns(Family::with_folder()));
 }
 
 #[test]
 fn the_last_edits_of_a_destroyed_pc_are_kept_by_the_other() {
-    after_turns(false, |family| {
-        let mut remove = family.pcs[0].command(["devices", "remove", "Laptop", "--gone", "--yes"]);
-        harness::library::ran(remove.envs(family.variables.clone())).succeeded();
-        let node = family.start(0);
-        family.expect_decided(0, &node);
-        assert_eq!(ledger(&node)["members"].as_array().unwrap().len(), 1);
-    });
+    give_up_the_laptop(&after_turns(Family::with_folder()));
+}
+
+/// `make soak` also plays the other two endings with a cloud.
+#[test]
+fn system_a_restore_from_a_cloud_has_every_photo_and_edit_after_both_pcs_are_destroyed() {
+    let with_cloud = |ending: fn(Family)| {
+        let cloud = Emulator::start(Cloud::S3);
+        ending(after_turns(Family::with_cloud(&cloud)));
+    };
+    with_cloud(destroy_both);
+    if harness::size(false, true) {
+        with_cloud(|family| drop(family.meet()));
+        with_cloud(|family| give_up_the_laptop(&family));
+    }
 }
 
 #[test]
@@ -103,7 +108,6 @@ fn a_pc_that_was_given_up_and_returns_applies_nothing_twice_and_gets_its_token()
     assert_eq!(status(&node), 401);
     node.terminate();
     let [node, _laptop] = family.meet();
-    house::settle();
     assert_eq!(status(&node), 200, "the token works");
 }
 
@@ -190,7 +194,6 @@ fn a_reachable_device_gets_pending_photos_without_a_backup() {
     family.expect_all(1, &other);
     family.work(&other);
     family.expect_all(0, &node);
-    house::settle();
     assert_eq!(
         ledger(&node)["safety"]["one_copy"],
         0,
@@ -238,21 +241,15 @@ fn a_pc_without_originals_gets_previews_from_the_backup_and_a_purge_deletes_them
     };
     assert_eq!(files_of(&purged), 2, "a pending purge deletes nothing");
     let _node = family.start(0);
+    // At no moment may the purge leave the backup without the file that was imported again.
+    for _ in 0..250 {
+        house::pass(Duration::from_millis(20));
+        assert!(files_of(&again) > 0);
+    }
     house::settle();
-    assert!(files_of(&again) > 0);
     assert_eq!(
-        files_of(&purged),
-        0,
-        "only the new copy of the second file is left"
-    );
-    assert_eq!(
-        files_of(&again),
-        1,
-        "only the new copy of the second file is left"
-    );
-    assert_eq!(
-        files_of(&format!("{again}-")),
-        1,
+        [&purged, &again, &format!("{again}-")].map(|name| files_of(name)),
+        [0, 1, 1],
         "only the new copy of the second file is left"
     );
 }

@@ -1,5 +1,5 @@
 //! Cards, disks and folders that are taken away before everything was imported: the import waits, says so,
-//! and goes on by itself.
+//! and goes on by itself. Only a real import takes time, so that its source can go in the middle.
 
 use std::ffi::OsStr;
 use std::fs;
@@ -12,6 +12,8 @@ use harness::pictures::put;
 use serde_json::{Value, json};
 
 use crate::accounting::picture;
+use crate::turns::family::ledger;
+use crate::watched::wait_for_blobs;
 
 const PHOTOS: u32 = 70;
 
@@ -22,11 +24,9 @@ fn job(home: &Household) -> Value {
 }
 
 fn waits(home: &Household, card: &Path) -> Value {
-    let job = eventually("it waits", || {
-        let job = job(home);
-        assert_ne!(job["state"], "done", "{job}");
-        (job["waiting_for"] == json!([card])).then_some(job)
-    });
+    house::settle();
+    let job = job(home);
+    assert_eq!(job["waiting_for"], json!([card]), "{job}");
     // Programs that know nothing of waiting see an import that is not over.
     assert!(["scanning", "running"].contains(&job["state"].as_str().unwrap()));
     assert_eq!(job["rejected"], json!([]));
@@ -36,13 +36,22 @@ fn waits(home: &Household, card: &Path) -> Value {
 }
 
 fn done(home: &Household) -> Value {
-    let job = eventually("it is done", || {
-        Some(job(home)).filter(|job| job["state"] == "done")
-    });
+    let job = home.at_socket().receipt(&job(home));
     let told = [&job["found"], &job["added"], &job["rejected_count"]];
     assert_eq!(told, [&json!(PHOTOS), &json!(PHOTOS), &json!(0)], "{job}");
     assert_eq!(home.json(["verify", "--deep"])["ok"], true);
     job
+}
+
+fn photos(node: &Node) -> u64 {
+    ledger(node)["photos"].as_u64().unwrap()
+}
+
+/// Returns as soon as the library has this many photos, while the import goes on.
+fn wait_for_photos(node: &Node, count: u64) {
+    eventually("the photos are there", || {
+        (photos(node) >= count).then_some(())
+    });
 }
 
 /// Begins to import, and comes back once the first photos are there.
@@ -50,14 +59,11 @@ fn begun(home: &Household, node: &Node, card: &Path) {
     let mut import = home.command([OsStr::new("import"), card.as_os_str()]);
     let import = import.stdout(Stdio::null()).stderr(Stdio::null());
     drop(import.spawn().unwrap());
-    let client = node.client();
-    eventually("the first photos are there", || {
-        (client.get("/api/v1/timeline").json()["total"].as_u64() >= Some(3)).then_some(())
-    });
+    wait_for_photos(node, 3);
 }
 
 #[test]
-fn a_killed_import_waits_for_its_card_and_resumes() {
+fn system_a_killed_import_waits_for_its_card_and_resumes() {
     let home = Household::found();
     let (card, away) = (home.large_sample("card", PHOTOS), home.folder("away"));
     let node = home.serve();
@@ -85,7 +91,7 @@ fn a_killed_import_waits_for_its_card_and_resumes() {
 }
 
 #[test]
-fn a_card_that_is_taken_out_in_the_middle_is_waited_for() {
+fn system_a_card_that_is_taken_out_in_the_middle_is_waited_for() {
     let home = Household::found();
     let (card, away) = (home.large_sample("card", PHOTOS), home.folder("away"));
     let node = home.serve();
@@ -99,7 +105,7 @@ fn a_card_that_is_taken_out_in_the_middle_is_waited_for() {
 }
 
 #[test]
-fn a_waiting_import_can_be_cancelled() {
+fn system_a_waiting_import_can_be_cancelled() {
     let home = Household::found();
     let card = home.large_sample("card", PHOTOS);
     let node = home.serve();
@@ -121,16 +127,14 @@ fn a_waiting_import_can_be_cancelled() {
 
     // The same of one that an earlier process left, without a node.
     let card = home.large_sample("other", PHOTOS);
-    let before = home.json(["status"])["photos"].as_u64().unwrap();
+    let before = photos(&node);
     let mut import = home.command([OsStr::new("import"), card.as_os_str()]);
     let mut import = import
         .stdout(Stdio::null())
         .stderr(Stdio::null())
         .spawn()
         .unwrap();
-    eventually("it has begun", || {
-        (home.json(["status"])["photos"].as_u64()? > before).then_some(())
-    });
+    wait_for_photos(&node, before + 1);
     node.kill();
     let _ = import.wait();
     fs::remove_dir_all(&card).unwrap();
@@ -142,7 +146,7 @@ fn a_waiting_import_can_be_cancelled() {
 }
 
 #[test]
-fn the_command_says_what_happened_and_does_not_hang() {
+fn system_the_command_says_what_happened_and_does_not_hang() {
     let home = Household::found();
     let (card, away) = (home.large_sample("card", PHOTOS), home.folder("away"));
     let mut import = home.command([OsStr::new("import"), card.as_os_str(), "--json".as_ref()]);
@@ -151,10 +155,7 @@ fn the_command_says_what_happened_and_does_not_hang() {
         .stderr(Stdio::piped())
         .spawn()
         .unwrap();
-    let blobs = home.root().join("blobs");
-    eventually("the first originals are there", || {
-        (fs::read_dir(&blobs).ok()?.count() > 4).then_some(())
-    });
+    wait_for_blobs(&home, 5);
     fs::rename(&card, &away).unwrap();
     let ended = import.wait_with_output().unwrap();
     let stderr = String::from_utf8_lossy(&ended.stderr).into_owned();
@@ -169,7 +170,7 @@ fn the_command_says_what_happened_and_does_not_hang() {
 }
 
 #[test]
-fn a_different_card_at_the_same_path_does_not_end_a_waiting_import() {
+fn system_a_different_card_at_the_same_path_does_not_end_a_waiting_import() {
     let home = Household::found();
     let (card, first) = (home.large_sample("card", PHOTOS), home.folder("first"));
     let node = home.serve();
@@ -193,7 +194,7 @@ fn a_different_card_at_the_same_path_does_not_end_a_waiting_import() {
 }
 
 #[test]
-fn a_card_that_was_read_completely_is_not_waited_for() {
+fn system_a_card_that_was_read_completely_is_not_waited_for() {
     let home = Household::found();
     let (small, card) = (
         home.large_sample("small", 1),
@@ -204,22 +205,20 @@ fn a_card_that_was_read_completely_is_not_waited_for() {
     let paths = json!({ "paths": [small, card] });
     let client = home.at_socket();
     assert!(client.send("POST", "/api/v1/imports", &paths).status < 300);
-    house::settle();
-    let total = node.client().get("/api/v1/timeline").json()["total"].as_u64();
-    assert!(total >= Some(5), "the first photos are there");
+    wait_for_photos(&node, 5);
     fs::rename(&small, &done_with).unwrap();
     fs::rename(&card, &away).unwrap();
     waits(&home, &card);
     fs::rename(&away, &card).unwrap();
-    eventually("the other card is read to its end", || {
-        let job = job(&home);
-        (job["waiting_for"] != json!([card]) && job["found"].as_u64() >= Some(PHOTOS.into()))
-            .then_some(())
-    });
+    wait_for_photos(&node, PHOTOS.into());
+    house::settle();
+    let job = job(&home);
+    assert_ne!(job["waiting_for"], json!([card]), "{job}");
+    assert!(job["found"].as_u64() >= Some(PHOTOS.into()), "{job}");
 }
 
 #[test]
-fn a_disk_that_returns_while_another_one_is_read_is_read_too() {
+fn system_a_disk_that_returns_while_another_one_is_read_is_read_too() {
     let home = Household::found();
     let (card, disk) = (home.large_sample("card", PHOTOS), home.folder("disk"));
     put(&disk.join("a.png"), &picture(1));
@@ -236,18 +235,13 @@ fn a_disk_that_returns_while_another_one_is_read_is_read_too() {
     for path in [&card, &disk] {
         fs::rename(path, away(path)).unwrap();
     }
-    let _node = home.serve();
-    let both = json!([card, disk]);
-    eventually("it waits for both", || {
-        (job(&home)["waiting_for"] == both).then_some(())
-    });
+    let node = home.serve();
+    house::settle();
+    assert_eq!(job(&home)["waiting_for"], json!([card, disk]));
+    let before = photos(&node);
     fs::rename(away(&card), &card).unwrap();
-    eventually("it reads the card", || {
-        (job(&home)["added"] != 0).then_some(())
-    });
+    wait_for_photos(&node, before + 1);
     fs::rename(away(&disk), &disk).unwrap();
-    let job = eventually("it is done", || {
-        Some(job(&home)).filter(|job| job["state"] == "done")
-    });
+    let job = home.at_socket().receipt(&job(&home));
     assert_eq!(job["added"], PHOTOS + 1, "{job}");
 }

@@ -48,16 +48,11 @@ fn the_folder_follows_changes_and_touches_only_its_own_unchanged_files() {
         let _ = node.client().send("POST", "/api/v1/edits", &edit).is(200);
     }
     house::settle();
-    let has_caption = fs::read_to_string(out.join("Zoo/a (2).png.xmp"))
-        .ok()
-        .unwrap()
-        .contains("Lions");
-    let gone = ["a.png", "a.png.xmp", "b.png.xmp", "c.png", "c.png.xmp"];
-    assert!(has_caption, "the folder follows");
-    assert!(
-        gone.iter().all(|name| !out.join(name).exists()),
-        "the folder follows"
-    );
+    let sidecar = fs::read_to_string(out.join("Zoo/a (2).png.xmp")).unwrap();
+    assert!(sidecar.contains("Lions"), "{sidecar}");
+    for gone in ["a.png", "a.png.xmp", "b.png.xmp", "c.png", "c.png.xmp"] {
+        assert!(!out.join(gone).exists(), "{gone}");
+    }
     assert_eq!(
         fs::read(out.join("Best/a.png")).unwrap(),
         small(&mut Prng::new(1))
@@ -115,10 +110,8 @@ fn the_folder_waits_for_its_disk_and_keeps_the_last_copy_of_a_lost_original() {
     fs::create_dir(&out).unwrap();
     let _node = home.serve();
     house::settle();
-    home.ask_node("/api/v1/exports/folders")["folders"][0]["trouble"]
-        .as_str()
-        .map(drop)
-        .expect("the disk is missed");
+    let folder = &home.ask_node("/api/v1/exports/folders")["folders"][0];
+    assert!(folder["trouble"].is_string(), "{folder}");
     fs::remove_dir(&out).expect("nothing was written in its place");
     fs::rename(&away, &out).unwrap();
     keep();

@@ -2,12 +2,12 @@
 
 use std::fs;
 use std::io::Write;
-use std::net::TcpStream;
 use std::process::Command;
 
 use harness::disk::{Disk, fill};
-use harness::http::Answer;
-use harness::library::{Household, Node, eventually, ran};
+use harness::house;
+use harness::http::{Answer, Stream};
+use harness::library::{Household, Node, ran};
 use harness::tools::{project, tool};
 use serde_json::Value;
 use sha2::{Digest, Sha256};
@@ -48,8 +48,14 @@ fn offset(node: &Node, path: &str) -> usize {
 }
 
 /// Sends some bytes of a longer request, and leaves its connection open.
-fn stall(home: &Household, node: &Node, path: &str, offset: usize, bytes: &[u8]) -> TcpStream {
-    let (mut stream, token) = (TcpStream::connect(node.api()).unwrap(), node.token());
+fn stall(
+    home: &Household,
+    node: &Node,
+    path: &str,
+    offset: usize,
+    bytes: &[u8],
+) -> Box<dyn Stream> {
+    let (mut stream, token) = (node.client().connect(), node.token());
     let headers = [TUS, PIECE]
         .map(|(name, value)| format!("{name}: {value}\r\n"))
         .concat();
@@ -64,9 +70,11 @@ fn stall(home: &Household, node: &Node, path: &str, offset: usize, bytes: &[u8])
     let part = home
         .root()
         .join(format!("uploads/{}.part", path.rsplit('/').next().unwrap()));
-    eventually("the bytes arrive", || {
-        (part.metadata().ok()?.len() as usize == offset + bytes.len()).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        part.metadata().unwrap().len() as usize,
+        offset + bytes.len()
+    );
     stream
 }
 
@@ -169,7 +177,7 @@ fn system_an_upload_continues_after_the_disk_was_full() {
 }
 
 #[test]
-fn tus_js_client_delivers_each_photo_once_although_it_is_interrupted() {
+fn system_tus_js_client_delivers_each_photo_once_although_it_is_interrupted() {
     let home = Household::found();
     let (photos, node) = (home.large_sample("photos", 24), home.serve());
     let mut upload = Command::new("node");
@@ -190,7 +198,7 @@ fn tus_js_client_delivers_each_photo_once_although_it_is_interrupted() {
 }
 
 #[test]
-fn system_a_form_is_unpacked() {
+fn smoke_a_form_is_unpacked() {
     let home = Household::found();
     let node = home.serve();
     let files = [

@@ -29,10 +29,12 @@ fn with_video(home: &Household, seconds: u32) -> (PathBuf, String) {
     (path, format!("/api/v1/photos/{id}/video"))
 }
 
-fn until_ready(client: &Client, video: &str) {
+/// Asks for the converted video, which is ready when the devices have finished.
+fn convert(client: &Client, video: &str) {
+    let prepare = || client.send("POST", video, &json!({})).is(200).json();
+    prepare();
     house::settle();
-    let prepared = client.send("POST", video, &json!({})).is(200).json();
-    assert_eq!(prepared["state"], "ready", "the video is converted");
+    assert_eq!(prepare()["state"], "ready");
 }
 
 /// A folder with a program `ffmpeg` that does what `script` says.
@@ -57,7 +59,7 @@ fn a_video_is_watched_while_it_is_converted_and_has_ranges_afterwards() {
     assert_eq!(streamed.body[4..8], *b"ftyp");
     assert!(streamed.body.windows(4).any(|name| name == b"moof"));
 
-    until_ready(&client, &video);
+    convert(&client, &video);
     let whole = client.get(&video).is(200);
     let size = whole.body.len();
     let part = client
@@ -77,7 +79,7 @@ fn a_video_is_watched_while_it_is_converted_and_has_ranges_afterwards() {
 }
 
 #[test]
-fn a_missing_or_broken_ffmpeg_is_reported_with_advice() {
+fn system_a_missing_or_broken_ffmpeg_is_reported_with_advice() {
     let home = Household::found();
     let (_, video) = with_video(&home, 1);
     let check = |script: Option<&str>, code: &str, advice: &str| {
@@ -131,11 +133,11 @@ fn a_truncated_video_is_kept_and_marked_incomplete() {
 }
 
 #[test]
-fn the_household_converts_a_video_once() {
+fn system_the_household_converts_a_video_once() {
     let first = Household::found();
     let (_, video) = with_video(&first, 2);
     let one = first.serve();
-    until_ready(&one.client(), &video);
+    convert(&one.client(), &video);
     let second = first.joined("Laptop");
     let nothing = second.folder("no programs").display().to_string();
     let other = second.serve_with([("PATH".to_owned(), nothing)]);
@@ -147,7 +149,7 @@ fn the_household_converts_a_video_once() {
         members.iter().all(|one| one["reachable"] == true),
         "the devices see each other"
     );
-    until_ready(&client, &video);
+    convert(&client, &video);
     let [here, there] = [&client, &one.client()].map(|client| client.get(&video).is(200).body);
     assert_eq!(here, there);
 }
@@ -194,11 +196,9 @@ fn rare_sound_is_recognised_and_visitors_get_it_converted() {
         }
     }
     let visitor = Visitor::of(&node, &link(&home, &node, json!({})).0, None);
+    house::settle();
     for (name, id) in rare {
-        house::settle();
-        let video = Some(visitor.photo(&id, "screen"))
-            .filter(|answer| answer.status == 200)
-            .expect("the video is shared");
+        let video = visitor.photo(&id, "screen").is(200);
         assert!(has_picture_and_sound(&video.body), "{name}");
     }
 }

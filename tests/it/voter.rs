@@ -7,9 +7,12 @@ use std::thread;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use harness::emulator::{Cloud, Emulator};
+use harness::house;
 use harness::http::Client;
-use harness::library::{Household, Node, eventually, ran};
+use harness::library::{Household, eventually, ran};
 use serde_json::{Value, json};
+
+use crate::turns::family::agree;
 
 fn with_bucket(emulator: &Emulator) -> Vec<(String, String)> {
     let url = ("KINFOLIO_BUCKET_URL".to_owned(), emulator.url("home"));
@@ -76,17 +79,6 @@ fn sees(client: &Client, texts: &[String]) {
     });
 }
 
-fn together(nodes: [&Node; 2]) {
-    eventually("both have one tip, and nothing waits", || {
-        let both = nodes.map(|node| ledger(&node.client()));
-        let reached = |one: &Value| {
-            let mut members = one["members"].as_array().unwrap().iter();
-            one["pending"] == 0 && members.all(|one| one["reachable"] == true)
-        };
-        (both[0]["tip"] == both[1]["tip"] && both.iter().all(reached)).then_some(())
-    });
-}
-
 #[test]
 fn system_either_of_two_devices_commits_with_the_bucket_and_they_never_diverge() {
     for cloud in [Cloud::Azure, Cloud::S3] {
@@ -96,12 +88,8 @@ fn system_either_of_two_devices_commits_with_the_bucket_and_they_never_diverge()
         let one = first.serve_with(bucket());
         let second = first.joined("Laptop");
         let other = second.serve_with(bucket());
-        eventually("both vote", || {
-            let voters = members(&other.client());
-            let voters = voters.iter().filter(|one| one["role"] == "voter");
-            (voters.count() == 2).then_some(())
-        });
-        together([&one, &other]);
+        agree([&one, &other]);
+        house::settle();
         let agreed = first.json(["household", "--bucket-voter", "on"]);
         assert_eq!(agreed["bucket_voter"], true);
         assert_eq!(agreed["placements"].as_array().unwrap().len(), 2);
@@ -155,7 +143,10 @@ fn system_either_of_two_devices_commits_with_the_bucket_and_they_never_diverge()
 
         // They meet again.
         let (one, other) = (first.serve_with(bucket()), second.serve_with(bucket()));
-        together([&one, &other]);
+        has_bucket(&one.client());
+        has_bucket(&other.client());
+        agree([&one, &other]);
+        house::settle();
         let found = entries(&one.client());
         assert_eq!(found, entries(&other.client()));
         for text in &said {
@@ -212,19 +203,20 @@ fn system_a_bucket_that_cannot_vote_is_rejected_and_a_voting_bucket_cannot_be_re
     // Its card and its line among the members count what is stored there.
     let stored = client.ask("POST", "/api/v1/files?name=a.txt", &[], b"a file");
     client.wait_for_commit(&stored.is(201).json());
-    eventually("what it holds is told of it as a member, too", || {
-        let ledger = ledger(&client);
-        let mut members = ledger["members"].as_array().unwrap().iter();
-        let member = members.find(|one| one["role"] == "bucket")?;
-        let bucket = &ledger["bucket"];
-        let one = member["originals"] == 1 && bucket["originals"] == 1;
-        (one && bucket["votes"] == true && bucket["waiting"] == 0).then_some(())
-    });
+    house::settle();
+    let bucket = ledger(&client)["bucket"].clone();
+    assert!(
+        bucket["originals"] == 1 && bucket["votes"] == true && bucket["waiting"] == 0,
+        "{bucket}"
+    );
+    let member = members(&client)
+        .into_iter()
+        .find(|one| one["role"] == "bucket")
+        .unwrap();
+    assert_eq!(member["originals"], 1);
     let left = change(json!({ "bucket": emulator.url("elsewhere") }));
     left.is_problem(409, "bucket_votes");
-    let id = members(&client);
-    let id = id.iter().find(|one| one["role"] == "bucket").unwrap()["id"].clone();
-    let path = format!("/api/v1/devices/{}", id.as_str().unwrap());
+    let path = format!("/api/v1/devices/{}", member["id"].as_str().unwrap());
     let role = client.send("PATCH", &path, &json!({ "role": "observer" }));
     role.is_problem(409, "bucket_role");
     // Another backup is set on this device only.

@@ -29,6 +29,17 @@ fn watch(home: &Household, folder: &Path) {
         .succeeded();
 }
 
+/// Returns as soon as a real import has stored about this many originals, while it goes on.
+pub(crate) fn wait_for_blobs(home: &Household, count: usize) {
+    eventually("the originals are stored", || {
+        let folders = home.root().join("blobs").read_dir().ok()?.flatten();
+        let stored = folders
+            .flat_map(|folder| folder.path().read_dir())
+            .flatten();
+        (stored.count() >= count).then_some(())
+    });
+}
+
 #[test]
 fn a_photo_whose_import_was_undone_comes_back_without_its_shared_album() {
     let home = Household::found();
@@ -50,6 +61,7 @@ fn a_photo_whose_import_was_undone_comes_back_without_its_shared_album() {
     home.finds("", 1);
 
     watch(&home, &home.folder("drop"));
+    house::advance(seconds(5));
     home.finds("", 2);
     assert_eq!(total(&home, "album:Trip"), 1);
     import("drop/private.png", 2);
@@ -57,7 +69,7 @@ fn a_photo_whose_import_was_undone_comes_back_without_its_shared_album() {
 }
 
 #[test]
-fn many_files_arrive_once_and_whole_while_the_program_is_killed() {
+fn system_many_files_arrive_once_and_whole_while_the_program_is_killed() {
     let files = size(500, 5000);
     let home = Household::found();
     let folder = home.folder("drop");
@@ -70,13 +82,6 @@ fn many_files_arrive_once_and_whole_while_the_program_is_killed() {
         // It says that it watches.
         std::io::Read::read_exact(child.stderr.as_mut().unwrap(), &mut [0]).unwrap();
         child
-    };
-    let stored = || {
-        let folders = home.root().join("blobs").read_dir().unwrap().flatten();
-        folders
-            .flat_map(|folder| folder.path().read_dir())
-            .flatten()
-            .count()
     };
     let (wave, mut stalled) = (files / 4, Vec::new());
     for first in (0..files).step_by(wave) {
@@ -97,9 +102,7 @@ fn many_files_arrive_once_and_whole_while_the_program_is_killed() {
                 _ => fs::write(path, photo).unwrap(),
             }
         }
-        eventually("some of these photos are stored", || {
-            (stored() > first + wave / 4).then_some(())
-        });
+        wait_for_blobs(&home, first + wave / 4 + 1);
         child.kill().unwrap();
         child.wait().unwrap();
     }
@@ -109,9 +112,8 @@ fn many_files_arrive_once_and_whole_while_the_program_is_killed() {
         file.write_all(rest).unwrap();
     }
     home.finds("", files as u64);
-    eventually("nothing waits", || {
-        (status(&home)["waiting"] == 0).then_some(())
-    });
+    house::settle();
+    assert_eq!(status(&home)["waiting"], 0);
     let found = home.json(["search", "", "--limit", "20000"]);
     let found: BTreeSet<_> = found["photos"]
         .as_array()
@@ -156,7 +158,7 @@ fn deleted_photos_stay_deleted_and_a_share_that_disappears_is_waited_for() {
     fs::write(share.join("bill.pdf"), "%PDF-1.4").unwrap();
     watch(&home, &share);
     house::advance(seconds(5));
-    assert_eq!(status(&home)["added"], 3, "three photos");
+    assert_eq!(status(&home)["added"], 3);
     for name in ["trashed.png", "purged.png"] {
         home.run(["edit", name, "--trash", "on"]).succeeded();
     }
@@ -166,8 +168,8 @@ fn deleted_photos_stay_deleted_and_a_share_that_disappears_is_waited_for() {
     home.run(["edit", "kept.png", "--rating", "5"]).succeeded();
 
     fs::rename(&share, &away).unwrap();
-    house::settle();
-    assert_eq!(status(&home)["missing"], true, "it is missed");
+    house::advance(seconds(5));
+    assert_eq!(status(&home)["missing"], true);
     assert!(
         home.run(["import", "--watch"])
             .succeeded()
@@ -181,9 +183,8 @@ fn deleted_photos_stay_deleted_and_a_share_that_disappears_is_waited_for() {
     fs::write(away.join("sorted/new.png"), small(&mut prng)).unwrap();
     fs::rename(&away, &share).unwrap();
     house::advance(seconds(5));
-    Some(status(&home))
-        .filter(|now| now["added"] == 4 && now["waiting"] == 0)
-        .expect("the new photo");
+    let now = status(&home);
+    assert_eq!([&now["added"], &now["waiting"]], [4, 0]);
     assert_eq!((total(&home, ""), total(&home, "is:trashed")), (2, 1));
     // The arrival is no action, so this is the rating.
     home.run(["undo"]).succeeded();
@@ -218,16 +219,14 @@ fn a_video_that_was_imported_in_part_is_replaced_by_the_whole_one() {
         }
         watch(&home, &folder);
         house::advance(seconds(5));
-        assert_eq!(status(&home)["added"], added, "the videos");
+        assert_eq!(status(&home)["added"], added);
     };
     write([&cut[..70_000], &reserved, &video(4)[..70_000]], 3);
     write([&cut, &zeros, &other], 6);
 
     let id = |bytes: &[u8]| hex::encode(Sha256::digest(bytes));
-    house::settle();
-    let found = home.json(["search", "is:trashed"]);
-    assert_eq!(found["total"], 2, "two are in the trash");
-    let trashed = found;
+    let trashed = home.json(["search", "is:trashed"]);
+    assert_eq!(trashed["total"], 2);
     let trashed = trashed["photos"].as_array().unwrap().iter();
     let trashed: BTreeSet<_> = trashed
         .map(|photo| photo["id"].as_str().unwrap().to_owned())

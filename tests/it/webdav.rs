@@ -7,7 +7,7 @@ use std::process::Command;
 
 use harness::house;
 use harness::http::Client;
-use harness::library::{Household, Node, Ran, eventually, ran};
+use harness::library::{Household, Node, Ran, ran};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
@@ -39,7 +39,7 @@ fn total(home: &Household) -> u64 {
 }
 
 #[test]
-fn litmus_passes() {
+fn system_litmus_passes() {
     let home = Household::found();
     let node = home.serve();
     let (token, url) = (
@@ -63,7 +63,7 @@ fn litmus_passes() {
 }
 
 #[test]
-fn rclone_sends_each_photo_once_to_any_device_and_deletes_none() {
+fn system_rclone_sends_each_photo_once_to_any_device_and_deletes_none() {
     let [(home, one), (_other, two)] = Household::two();
     let (token, folder) = (connect(&home, "Phone"), home.folder("DCIM"));
     fs::create_dir_all(folder.join("Camera")).unwrap();
@@ -92,12 +92,8 @@ fn rclone_sends_each_photo_once_to_any_device_and_deletes_none() {
             .ask("PROPFIND", "/dav/Inbox/DCIM/a.jpg", &[("depth", "0")], b"")
             .status
     };
-    let height = home.ask_node("/api/v1/ledger")["height"].as_u64();
-    eventually("the other device lists them", || {
-        (two.client().get("/api/v1/ledger").json()["height"].as_u64() >= height
-            && listed(&two) == 207)
-            .then_some(())
-    });
+    house::settle();
+    assert_eq!(listed(&two), 207);
     let again = copy(&two);
     assert!(
         !again.contains("a.jpg") && !again.contains("Brot"),
@@ -155,7 +151,7 @@ fn rclone_sends_each_photo_once_to_any_device_and_deletes_none() {
 }
 
 #[test]
-fn the_library_is_read_as_folders_and_cannot_be_changed() {
+fn system_the_library_is_read_as_folders_and_cannot_be_changed() {
     let home = Household::found();
     let node = home.serve();
     home.run(["phones", "on"]).succeeded();
@@ -242,7 +238,7 @@ fn write_private(path: &Path, text: &str) {
 }
 
 #[test]
-fn cadaver_uploads_lists_and_deletes() {
+fn system_cadaver_uploads_lists_and_deletes() {
     let home = Household::found();
     let node = home.serve();
     let (token, folder) = (connect(&home, "Phone"), home.folder("user"));
@@ -268,7 +264,7 @@ fn cadaver_uploads_lists_and_deletes() {
 }
 
 #[test]
-fn davfs2_mounts_the_inbox() {
+fn system_davfs2_mounts_the_inbox() {
     let home = Household::found();
     let node = home.serve();
     let (token, url) = (

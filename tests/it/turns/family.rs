@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use harness::emulator::Emulator;
 use harness::house::{self, seconds};
-use harness::library::{Household, Node, Ran, ran};
+use harness::library::{Household, Node, Ran, eventually, ran};
 use harness::pictures;
 use harness::prng::Prng;
 use harness::program::Program;
@@ -37,45 +38,48 @@ pub(crate) fn ledger(node: &Node) -> Value {
     node.client().get("/api/v1/ledger").is(200).json()
 }
 
-/// Waits until the device says that the backup has everything.
-pub(crate) fn backed_up(node: &Node) {
-    house::advance(seconds(5));
-    let bucket = &ledger(node)["bucket"];
-    assert_eq!(bucket["waiting"], 0, "the backup is up to date");
-    assert_eq!(bucket["blocks_behind"], 0, "the backup is up to date");
+/// A story checks this after `time`. Real programs are asked until it is true, because released ones cannot settle, and
+/// a backup has timers that settling does not wait for.
+#[track_caller]
+pub(crate) fn expect_after(time: Duration, what: &str, mut is_true: impl FnMut() -> bool) {
+    if house::is_story() {
+        house::advance(time);
+        assert!(is_true(), "it is not true that {what}");
+    } else {
+        eventually(what, || is_true().then_some(()));
+    }
 }
 
-/// Waits until the backup's card has these words.
+/// The device says that the backup has everything. With a real program, this returns as soon as it does.
+#[track_caller]
+pub(crate) fn backed_up(node: &Node) {
+    expect_after(seconds(5), "the backup is up to date", || {
+        let bucket = &ledger(node)["bucket"];
+        bucket["waiting"] == 0 && bucket["blocks_behind"] == 0
+    });
+}
+
+/// The backup's card has these words when the devices have finished.
+#[track_caller]
 pub(crate) fn says(node: &Node, words: &str) {
     house::settle();
+    let trouble = &ledger(node)["bucket"]["trouble"];
     assert!(
-        ledger(node)["bucket"]["trouble"]
-            .as_str()
-            .unwrap()
-            .contains(words),
-        "{}",
-        words
+        trouble.as_str().is_some_and(|text| text.contains(words)),
+        "{trouble}"
     );
 }
 
-pub(crate) fn agree(nodes: &[Node; 2]) {
-    house::advance(seconds(5));
-    let [one, other] = nodes.each_ref().map(ledger);
-    let is_done = |ledger: &Value| {
-        ledger["pending"] == 0 && ledger["quorum"] == true && ledger["device"]["role"] == "voter"
-    };
-    assert_eq!(
-        one["tip"], other["tip"],
-        "both vote, and have the same tip and nothing pending"
-    );
-    assert!(
-        is_done(&one),
-        "both vote, and have the same tip and nothing pending"
-    );
-    assert!(
-        is_done(&other),
-        "both vote, and have the same tip and nothing pending"
-    );
+/// All these devices vote, and have a quorum, the same tip and nothing pending.
+#[track_caller]
+pub(crate) fn agree<'a>(nodes: impl IntoIterator<Item = &'a Node> + Copy) {
+    expect_after(seconds(5), "the devices agree", || {
+        let ledgers: Vec<_> = nodes.into_iter().map(ledger).collect();
+        ledgers.iter().all(|one| {
+            let votes = one["quorum"] == true && one["device"]["role"] == "voter";
+            votes && one["pending"] == 0 && one["tip"] == ledgers[0]["tip"]
+        })
+    });
 }
 
 /// The files below a folder, sorted.
@@ -187,7 +191,7 @@ impl Family {
         nodes
     }
 
-    /// The PC loses power as soon as it says that the backup is up to date.
+    /// The PC loses power once it says that the backup is up to date.
     pub(crate) fn take_turn(&mut self, pc: usize) {
         let node = self.start(pc);
         self.expect_all(pc, &node);
@@ -239,24 +243,19 @@ impl Family {
         expected
     }
 
-    /// Waits until the PC has every original, and shows every edit once.
+    /// The PC has every original, and shows every edit once.
     pub(crate) fn expect_all(&self, pc: usize, node: &Node) {
         let client = node.client();
-        for (id, expected) in &self.photos {
-            house::settle();
-            {
-                let photo = client.get(&format!("/api/v1/photos/{id}")).json();
-                let history = client.get(&format!("/api/v1/photos/{id}/history")).json();
-                let is_right = photo["tags"] == json!(expected.tags)
-                    && photo["trashed"] == expected.trashed
-                    && history["entries"].as_array().unwrap().len() == expected.edits + 1;
-                assert!(is_right, "PC {pc} shows {id} as {expected:?}");
-                assert!(
-                    self.pcs[pc].blob(id).exists(),
-                    "PC {pc} shows {id} as {expected:?}"
-                );
-            }
-        }
+        let is_right = |(id, expected): (&String, &Expected)| {
+            let photo = client.get(&format!("/api/v1/photos/{id}")).json();
+            let history = client.get(&format!("/api/v1/photos/{id}/history")).json();
+            photo["tags"] == json!(expected.tags)
+                && photo["trashed"] == expected.trashed
+                && history["entries"].as_array().map(Vec::len) == Some(expected.edits + 1)
+                && self.pcs[pc].blob(id).exists()
+        };
+        let what = format!("PC {pc} shows {:?}", self.photos);
+        expect_after(Duration::ZERO, &what, || self.photos.iter().all(is_right));
         self.pcs[pc].finds(
             "",
             self.photos.values().filter(|photo| !photo.trashed).count() as u64,

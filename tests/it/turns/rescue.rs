@@ -54,7 +54,6 @@ fn the_photo_survives(does_the_other_keep_it: bool) {
     agree(&nodes);
     family.pcs[purging].finds("", 1);
     let original = format!("/api/v1/photos/{id}/original");
-    house::settle();
     assert_eq!(
         nodes[rescuing].client().get(&original).status,
         200,

@@ -8,8 +8,9 @@ use harness::house::{self, seconds};
 
 use super::family::{Family, backed_up, files};
 
+/// A real program, so that it is killed in the moment in which it claims to be up to date.
 #[test]
-fn an_older_copy_is_not_up_to_date_before_it_has_every_original() {
+fn system_an_older_copy_is_not_up_to_date_before_it_has_every_original() {
     let mut family = Family::with_folder();
     let older = family.folder.with_file_name("older");
     assert!(
@@ -55,7 +56,7 @@ fn system_a_cloud_with_the_same_name_on_another_server_gets_every_original() {
 }
 
 #[test]
-fn two_disks_that_were_set_up_at_one_path_are_not_taken_for_each_other() {
+fn system_two_disks_that_were_set_up_at_one_path_are_not_taken_for_each_other() {
     let mut family = Family::without_backup();
     let disks = ["first", "second"].map(|name| family.folder.with_file_name(name));
     for (pc, disk) in disks.iter().enumerate() {
@@ -86,7 +87,5 @@ fn a_new_disk_is_used_as_soon_as_it_is_connected() {
     backed_up(&node);
     fs::create_dir(&family.folder).unwrap();
     house::settle();
-    files(&family.folder.join("originals"))
-        .pop()
-        .expect("the new disk has the original");
+    assert_eq!(files(&family.folder.join("originals")).len(), 1);
 }
