@@ -5,7 +5,7 @@ use std::process::Command;
 
 use harness::house;
 use harness::http::{Answer, Client};
-use harness::library::{Household, Node, eventually, ran};
+use harness::library::{Household, Node, ran};
 use harness::tools::tool;
 use serde_json::{Value, json};
 
@@ -203,13 +203,7 @@ fn the_app_signs_in_backs_up_and_continues_at_another_device() {
 
     // Photos from before the switch get their SHA-1 in the background.
     house::settle();
-    let sha1 = two
-        .client()
-        .get(&format!("/api/v1/photos/{old}"))
-        .json()
-        .get("sha1")
-        .cloned()
-        .expect("the SHA-1");
+    let sha1 = two.client().get(&format!("/api/v1/photos/{old}")).json()["sha1"].clone();
     fs::write(home.folder("old.jpg"), gradient(10)).unwrap();
     assert!(
         ran(Command::new("sha1sum").arg(home.folder("old.jpg")))
@@ -239,7 +233,6 @@ fn the_app_signs_in_backs_up_and_continues_at_another_device() {
     );
     home.finds("IMG_1 is:favorite taken:<2090", 1);
     let height = one.client().get("/api/v1/ledger").json()["height"].as_u64();
-    house::settle();
     assert!(
         two.client().get("/api/v1/ledger").json()["height"].as_u64() >= height,
         "the other device follows"
@@ -247,7 +240,8 @@ fn the_app_signs_in_backs_up_and_continues_at_another_device() {
     assert_eq!(sync(&there), Vec::<Value>::new());
 
     home.run(["edit", "IMG_1.JPG", "--trash", "on"]).succeeded();
-    let changed = eventually("the change", || sync(&there).pop());
+    house::settle();
+    let changed = sync(&there).pop().expect("a change");
     assert!(changed["id"] == new["id"] && changed["deletedAt"].is_string());
     home.run(["purge", &id, "--yes", "--last-copy", &id])
         .succeeded();
@@ -289,12 +283,13 @@ fn the_app_is_reset_once_for_each_loss_and_never_told_to_delete_the_last_copy() 
         let app = App::at(&node, &session);
         assert!(send(&app, "lost.jpg", &gradient(10)).status < 300);
         assert!(names(&app).contains(&json!("lost.jpg")));
+        assert!(sync(&app).is_empty(), "it is listed only once");
 
         fs::remove_file(home.blob(&lost)).unwrap();
         // Reading it makes the device notice the loss.
         node.client()
             .get(&format!("/api/v1/photos/{lost}/original"));
-        harness::house::settle();
+        house::settle();
         expect_reset(&app);
         assert_eq!(names(&app), ["kept.jpg"]);
 
@@ -311,7 +306,7 @@ fn the_app_is_reset_once_for_each_loss_and_never_told_to_delete_the_last_copy() 
 }
 
 #[test]
-fn the_cli_uploads_a_folder_with_albums_and_skips_duplicates_on_a_second_run() {
+fn system_the_cli_uploads_a_folder_with_albums_and_skips_duplicates_on_a_second_run() {
     let home = Household::found();
     let node = home.serve();
     home.run(["phones", "on"]).succeeded();
@@ -356,7 +351,7 @@ fn the_cli_uploads_a_folder_with_albums_and_skips_duplicates_on_a_second_run() {
 }
 
 #[test]
-fn the_app_gets_its_own_thumbnails_and_albums_and_a_websocket() {
+fn system_the_app_gets_its_own_thumbnails_and_albums_and_a_websocket() {
     let home = Household::found();
     let node = home.serve();
     let [app, other] = ["Phone", "Tablet"].map(|name| App::sign_in(&node, &connect(&home, name)));

@@ -58,8 +58,11 @@ pub(crate) async fn stream(
         sender: sender.id,
         number: session,
     };
-    if ASSETS.iter().any(is_wanted) && app.needs_reset(&library).await? {
-        return Ok(answer(line(RESET, 0, &json!({})).into()));
+    if ASSETS.iter().any(is_wanted) {
+        if app.needs_reset(&library).await? {
+            return Ok(answer(line(RESET, 0, &json!({})).into()));
+        }
+        app.note_returned_photos(&library).await?;
     }
     let user = account::about(&library, sender);
     let mut first: String = USERS

@@ -40,8 +40,39 @@ impl AppSession {
     /// The ledger cannot write.
     pub async fn confirm_reset(self, library: &Library) -> Result<()> {
         let lost = self.unreported_losses(library).await?;
-        let mut notes = vec![UploadNote::Synced(self.sender, self.number, 0)];
+        let mut notes = vec![
+            UploadNote::Synced(self.sender, self.number, 0),
+            UploadNote::Synced(self.sender, self.reset_key(), 1),
+        ];
         notes.extend(lost.iter().map(|id| self.note(id, true)));
+        record(library, &notes).await
+    }
+
+    /// Call this before the app gets its changes. A new copy is no change of its photo, so the app would never hear
+    /// that a forgotten photo is back, and would send it again and again. Noting its upload once more is a change.
+    ///
+    /// # Errors
+    /// The ledger cannot write.
+    pub async fn note_returned_photos(self, library: &Library) -> Result<()> {
+        let places = Places::of(library);
+        let read = move |view: &View| {
+            let mut notes = Vec::new();
+            if view.synced(self.sender, self.reset_key())?.is_none() {
+                return Ok(notes);
+            }
+            let last_upload_ms = view.last_upload(self.sender)?.unwrap_or_default();
+            for id in view.uploads(self.sender)? {
+                if self.has_forgotten(view, &id)?
+                    && view.contains_unpurged(&id)?
+                    && !view.is_hidden(&id)?
+                    && !places.lacks_copy(view, &id)?
+                {
+                    notes.push(UploadNote::Received(self.sender, id, last_upload_ms));
+                }
+            }
+            Ok(notes)
+        };
+        let notes: Vec<UploadNote> = library.with_hidden().read(read).await?;
         record(library, &notes).await
     }
 
@@ -101,6 +132,11 @@ impl AppSession {
     /// It has the form of a session's position, which devices of all versions store. Its height is 1 or 0.
     fn note(self, photo: &PhotoId, is_forgotten: bool) -> UploadNote {
         UploadNote::Synced(self.sender, self.key(photo), is_forgotten.into())
+    }
+
+    /// Marks a session that was ever reset, so that the others need not go through their uploads.
+    fn reset_key(self) -> u64 {
+        !self.number
     }
 
     /// Ids are hashes, so this is as unlikely to be the number of a session as another random number.
