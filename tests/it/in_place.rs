@@ -14,6 +14,8 @@ use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use tempfile::TempDir;
 
+use crate::platforms::backed_up;
+
 /// A picture in a person's folder.
 struct Picture {
     path: PathBuf,
@@ -51,15 +53,16 @@ fn record(node: &Node, picture: &Picture) -> Answer {
         .get(&format!("/api/v1/photos/{}", picture.id))
 }
 
-/// Waits until so many photos are safe, have one copy, and are lost.
+/// How many photos are safe, have one copy, and are lost.
+fn safety(node: &Node) -> [u64; 3] {
+    let safety = node.client().get("/api/v1/ledger").json()["safety"].clone();
+    ["safe", "one_copy", "lost"].map(|name| safety[name].as_u64().unwrap())
+}
+
+#[track_caller]
 fn counts(node: &Node, expected: [u64; 3]) {
     house::settle();
-    let safety = node.client().get("/api/v1/ledger").json()["safety"].clone();
-    assert_eq!(
-        ["safe", "one_copy", "lost"].map(|name| safety[name].as_u64()),
-        expected.map(Some),
-        "the counts are {expected:?}"
-    );
+    assert_eq!(safety(node), expected);
 }
 
 fn with_backup(home: &Household) -> TempDir {
@@ -68,14 +71,11 @@ fn with_backup(home: &Household) -> TempDir {
     disk
 }
 
-fn wait_for_backup(node: &Node, originals: u64) {
+#[track_caller]
+fn backup_has(node: &Node, originals: u64) {
     house::settle();
     let bucket = node.client().get("/api/v1/ledger").json()["bucket"].clone();
-    assert_eq!(
-        bucket["originals"], originals,
-        "the backup has the originals"
-    );
-    assert_eq!(bucket["waiting"], 0, "the backup has the originals");
+    assert_eq!([&bucket["originals"], &bucket["waiting"]], [originals, 0]);
 }
 
 fn check(home: &Household, folder: &Path, code: i32) -> Value {
@@ -135,10 +135,10 @@ fn a_file_in_place_is_no_copy_until_it_is_imported_as_one() {
     leave(&home, &folder);
     fs::write(home.root().join("scrub.json"), r#"{"since_ms":0}"#).unwrap();
     let node = home.serve();
-    wait_for_backup(&node, 3);
+    backup_has(&node, 3);
     house::advance(seconds(5));
     let scrub = node.client().get("/api/v1/ledger").json()["scrub"].clone();
-    assert_eq!(scrub["running"], false, "the scrub has hashed them");
+    assert_eq!(scrub["running"], false);
     assert_eq!(scrub["checked"], 3, "the scrub has hashed them");
     counts(&node, [0, 3, 0]);
     assert_eq!(
@@ -163,11 +163,21 @@ fn system_other_devices_take_real_copies_and_no_version_counts_the_file() {
         let node = home.serve();
         let other = home.joined_with("Laptop", &program);
         let laptop = other.serve();
-        for one in &leave(&home, &home.folder("own/Photos")) {
-            eventually("the other device has a copy", || {
-                let known = record(&node, one).json()["replicas"].as_array()?.len();
-                (known == 1 && fs::read(other.blob(&one.id)).ok()? == one.bytes).then_some(())
-            });
+        let pictures = leave(&home, &home.folder("own/Photos"));
+        eventually(
+            "the copies of the other device are known and counted",
+            || {
+                let is_known = |one| {
+                    record(&node, one).json()["replicas"]
+                        .as_array()
+                        .map(Vec::len)
+                        == Some(1)
+                };
+                (pictures.iter().all(is_known) && safety(&node) == [0, 3, 0]).then_some(())
+            },
+        );
+        for one in &pictures {
+            assert_eq!(fs::read(other.blob(&one.id)).unwrap(), one.bytes);
             let shown = record(&laptop, one).json();
             let holders = shown["replicas"].as_array().unwrap();
             assert!(
@@ -176,7 +186,6 @@ fn system_other_devices_take_real_copies_and_no_version_counts_the_file() {
             );
             assert!(!home.blob(&one.id).exists());
         }
-        counts(&node, [0, 3, 0]);
     }
 }
 
@@ -213,20 +222,16 @@ fn changed_and_deleted_files_come_back_and_a_new_version_stays_hidden() {
     let [changed, deleted, kept] = leave(&home, &home.folder("own/Photos"));
     home.json(["edit", &changed.id, "--hide", "on"]);
     let node = home.serve();
-    wait_for_backup(&node, 3);
+    backup_has(&node, 3);
     assert!(node.terminate().success());
     let version = picture(changed.path.clone(), 4);
     fs::remove_file(&deleted.path).unwrap();
     let node = home.serve();
+    house::settle();
     for one in [&changed, &deleted] {
-        house::settle();
-        assert_eq!(
-            fs::read(home.blob(&one.id)).ok().unwrap(),
-            one.bytes,
-            "the original is back"
-        );
+        assert_eq!(fs::read(home.blob(&one.id)).unwrap(), one.bytes);
     }
-    wait_for_backup(&node, 4);
+    backup_has(&node, 4);
     counts(&node, [2, 2, 0]);
     let shown = record(&node, &version).json();
     assert_eq!(
@@ -270,11 +275,12 @@ fn system_a_disk_that_is_unplugged_is_waited_for() {
     home.run(["verify"]).succeeded();
     let _backup = with_backup(&home);
     let node = home.serve();
-    house::settle();
     counts(&node, [0, 3, 0]);
     original(&node, &one).is_problem(503, "in_place_away");
     let _disk = Disk::plug(content.path(), &at);
-    wait_for_backup(&node, 3);
+    // The disk is looked for only now and then.
+    backed_up(&node, 3);
+    backup_has(&node, 3);
     assert!(!home.blob(&one.id).exists());
 }
 

@@ -51,10 +51,10 @@ fn total(client: &Client, path: &str) -> u64 {
     client.get(path).is(200).json()["total"].as_u64().unwrap()
 }
 
-/// Searches follow an edit within half a second.
+#[track_caller]
 fn finds(client: &Client, search: &str, expect: u64) {
     house::settle();
-    assert_eq!(total(client, search), expect, "{}", search);
+    assert_eq!(total(client, search), expect, "{search}");
 }
 
 const FILES: &str = "/api/v1/search?q=";
@@ -111,7 +111,7 @@ fn a_photo_and_its_video_are_one_item_when_grouped_and_two_files_otherwise() {
         .send("POST", "/api/v1/exports", &body)
         .is(202);
     house::settle();
-    let files = fs::read_dir(&to).ok().unwrap().flatten();
+    let files = fs::read_dir(&to).unwrap().flatten();
     let names = files.filter(|file| !file.file_name().as_encoded_bytes().starts_with(b"."));
     assert_eq!(names.count(), 2, "both files are exported");
 
@@ -136,8 +136,8 @@ fn a_photo_and_its_video_count_once_and_are_only_as_safe_as_the_video() {
         let expected = json!({"photos": 2, "safe": 0, "one_copy": one_copy, "lost": lost});
         house::settle();
         let ledger = client.get("/api/v1/ledger").json();
-        assert_eq!(ledger["safety"], expected, "{}", expected.to_string());
-        assert_eq!(ledger["other_files"], 1, "{}", expected.to_string());
+        assert_eq!(ledger["safety"], expected);
+        assert_eq!(ledger["other_files"], 1);
     };
     counts(2, 0);
     fs::remove_file(home.blob(video)).unwrap();

@@ -1,7 +1,9 @@
 //! Situations in which a photo or somebody's work must stay. `tests/promise` has more.
 
-use harness::house;
-use harness::library::{Household, Node, flip, ran};
+use std::path::Path;
+
+use harness::house::{self, seconds};
+use harness::library::{Household, Node, eventually, flip, ran};
 use harness::pictures::{put, sidecar, with_raw_and_video};
 use harness::prng::Prng;
 use harness::program::Program;
@@ -9,6 +11,7 @@ use serde_json::{Value, json};
 
 use crate::accounting::picture;
 use crate::adjustments::upload;
+use crate::networks::until_exists;
 
 fn observer(home: &Household, program: &Program) -> (Household, Node) {
     let (mut other, invitation) = (
@@ -23,9 +26,10 @@ fn observer(home: &Household, program: &Program) -> (Household, Node) {
     (other, node)
 }
 
-fn until(what: &str, holds: impl Fn() -> bool) {
-    house::settle();
-    assert!(holds(), "{}", what);
+#[track_caller]
+pub(crate) fn until_gone(path: &Path) {
+    let what = format!("{} is gone", path.display());
+    eventually(&what, || (!path.exists()).then_some(()));
 }
 
 fn purge(home: &Household, id: &str) -> Value {
@@ -38,23 +42,22 @@ fn a_purge_waits_for_a_device_that_keeps_no_originals() {
     let home = Household::found();
     let node = home.serve();
     let (laptop, other) = observer(&home, &Program::built());
+    house::settle();
     laptop.json(["household", "--placement", "Laptop=on-demand", "--yes"]);
     let [wanted, unwanted] = [1, 2].map(|seed| upload(&node.client(), "a.png", &picture(seed)));
-    until("the laptop shows both", || {
-        laptop.json(["search", "type:photo"])["total"] == 2
-    });
+    laptop.finds("type:photo", 2);
     other.terminate();
     laptop.json(["edit", &wanted, "--caption", "Keep this"]);
     for id in [&wanted, &unwanted] {
         assert_eq!(purge(&home, id)["state"], "committed");
     }
     node.terminate();
-    let node = home.serve();
-    house::settle();
+    let _node = home.serve();
+    house::advance(seconds(30));
     let _other = laptop.serve();
-    until("one is back and the other deleted", || {
-        home.json(["search", "keep"])["total"] == 1 && !home.blob(&unwanted).exists()
-    });
+    house::advance(seconds(30));
+    home.finds("keep", 1);
+    assert!(!home.blob(&unwanted).exists());
     assert!(home.blob(&wanted).exists());
 }
 
@@ -69,14 +72,13 @@ fn system_a_purge_that_was_held_back_for_an_older_device_is_carried_out_when_tha
         observer(&home, &released),
         upload(&node.client(), "a.png", &picture(1)),
     );
-    until("it has a copy", || nas.blob(&id).exists());
+    until_exists(&nas.blob(&id));
     other.terminate();
     node.terminate();
     assert_eq!(purge(&home, &id)["state"], "pending");
     let _nodes = [home.serve(), nas.serve()];
-    until("both have deleted it", || {
-        !nas.blob(&id).exists() && !home.blob(&id).exists()
-    });
+    until_gone(&nas.blob(&id));
+    until_gone(&home.blob(&id));
 }
 
 #[test]
@@ -92,12 +94,14 @@ fn the_moves_of_two_devices_in_one_album_all_count() {
             &json!({ "ids": ids, "change": { "add_albums": ["Book"] } }),
         )
         .is(200);
-    let shows = |home: &Household, order: [usize; 5]| {
-        until("the order", || {
-            let album = home.at_socket().get("/api/v1/albums/Book/photos").json();
-            (0..5).all(|at| album["photos"][at]["id"] == ids[order[at]])
-                && home.json(["status"])["feature_level"].as_u64() > Some(2)
-        });
+    let both_show = |order: [usize; 5]| {
+        house::settle();
+        for home in [&home, &laptop] {
+            let album = home.ask_node("/api/v1/albums/Book/photos");
+            let shown = [0, 1, 2, 3, 4].map(|at| album["photos"][at]["id"].clone());
+            assert_eq!(shown, order.map(|at| ids[at].as_str()));
+            assert!(home.json(["status"])["feature_level"].as_u64() > Some(2));
+        }
     };
     let reorder = |node: &Node, moved: usize, before: usize| {
         drop(
@@ -110,9 +114,7 @@ fn the_moves_of_two_devices_in_one_album_all_count() {
                 .is(200),
         );
     };
-    for home in [&home, &laptop] {
-        shows(home, [0, 1, 2, 3, 4]);
-    }
+    both_show([0, 1, 2, 3, 4]);
     first.terminate();
     reorder(&second, 4, 3);
     second.terminate();
@@ -120,18 +122,16 @@ fn the_moves_of_two_devices_in_one_album_all_count() {
     reorder(&first, 1, 0);
     reorder(&first, 2, 0);
     let _second = laptop.serve();
-    for home in [&home, &laptop] {
-        shows(home, [1, 2, 0, 4, 3]);
-    }
+    both_show([1, 2, 0, 4, 3]);
 }
 
 #[test]
 fn only_a_short_video_belongs_to_a_photo() {
     let home = Household::found();
     let _node = home.serve();
-    for seconds in [3, 600] {
-        for (ending, bytes) in with_raw_and_video(&mut Prng::new(seconds.into()), seconds) {
-            put(&home.folder(&format!("photos/{seconds}.{ending}")), &bytes);
+    for length in [3, 600] {
+        for (ending, bytes) in with_raw_and_video(&mut Prng::new(length.into()), length) {
+            put(&home.folder(&format!("photos/{length}.{ending}")), &bytes);
         }
     }
     ran(home.command(["import"]).arg(home.folder("photos"))).succeeded();
@@ -317,17 +317,14 @@ fn the_last_copy_of_a_wanted_photo_outlasts_a_purge_although_it_is_damaged() {
     let node = home.serve();
     let (laptop, other) = observer(&home, &Program::built());
     let id = upload(&node.client(), "a.png", &picture(1));
-    until("the laptop has a copy", || {
-        home.json(["search", "is:safe"])["total"] == 1
-    });
+    home.finds("is:safe", 1);
     other.terminate();
     laptop.json(["edit", &id, "--caption", "Keep this"]);
     flip(&laptop.blob(&id));
     purge(&home, &id);
-    until("the other copy is deleted", || !home.blob(&id).exists());
+    house::settle();
+    assert!(!home.blob(&id).exists());
     let _other = laptop.serve();
-    until("the photo is back", || {
-        home.json(["search", "keep"])["total"] == 1
-    });
+    home.finds("keep", 1);
     assert!(laptop.blob(&id).exists());
 }

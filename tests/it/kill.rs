@@ -4,6 +4,7 @@ use std::ffi::OsStr;
 use std::process::Stdio;
 use std::time::Duration;
 
+use harness::house;
 use harness::library::{Household, eventually};
 use harness::prng::Prng;
 use harness::size;
@@ -90,20 +91,16 @@ fn system_a_killed_node_resumes_its_import() {
 
     let node = home.serve();
     let client = node.client();
-    let job = eventually("the import is over", || {
-        let jobs = client.get("/api/v1/imports").is(200).json();
-        let job = jobs["imports"].as_array().unwrap().first().cloned();
-        job.filter(|job| job["state"] == "done")
-    });
+    house::settle();
+    let job = client.get("/api/v1/imports").is(200).json()["imports"][0].clone();
+    assert_eq!(job["state"], "done", "{job}");
     // What the killed process had added counts as added by this import.
     assert_eq!(
         (&job["found"], &job["added"]),
         (&json!(PHOTOS), &json!(PHOTOS)),
         "{job}"
     );
-    eventually("all are found", || {
-        (client.get("/api/v1/search").json()["total"] == PHOTOS).then_some(())
-    });
+    assert_eq!(client.get("/api/v1/search").json()["total"], PHOTOS);
     assert!(node.terminate().success());
     let left = std::fs::read_dir(home.root().join("imports"))
         .unwrap()

@@ -77,7 +77,9 @@ fn an_import_ends_with_the_real_previews_and_the_other_device_gets_them() {
     assert_eq!(import(&home).succeeded().json()["warned"], json!([]));
     for id in &ids {
         assert!(has_previews(&home, id) && is_drawn(&node.client(), id));
-        house::settle();
+    }
+    house::settle();
+    for id in &ids {
         assert!(has_previews(&laptop, id), "the laptop has the previews");
         for client in [node.client(), other.client()] {
             assert_eq!(colour(&client, id, PLACEHOLDER), Some("red"));
@@ -99,7 +101,7 @@ fn a_photo_gets_its_real_preview_after_a_kill() {
         fs::remove_dir_all(home.folder("card")).unwrap();
         let node = home.serve();
         house::settle();
-        assert!(is_drawn(&node.client(), &id), "it is drawn");
+        assert!(is_drawn(&node.client(), &id));
         assert_eq!(colour(&node.client(), &id, PLACEHOLDER), Some("red"));
     }
 }
@@ -127,7 +129,7 @@ fn another_device_shows_no_placeholder_and_draws_if_the_first_one_is_lost() {
     assert_eq!(colour(&other.client(), &id, PLACEHOLDER), Some("red"));
     node.kill();
     house::settle();
-    assert!(is_drawn(&other.client(), &id), "it is drawn");
+    assert!(is_drawn(&other.client(), &id));
 }
 
 #[test]

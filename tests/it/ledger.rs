@@ -34,18 +34,18 @@ fn experiment(nodes: u32, entries: u32, more: &[&str]) -> Value {
 }
 
 #[test]
-fn three_processes_agree_on_one_chain() {
+fn system_three_processes_agree_on_one_chain() {
     experiment(3, harness::size(2_000, 9_000), &[]);
 }
 
 #[test]
-fn five_and_seven_processes_agree_on_one_chain() {
+fn system_five_and_seven_processes_agree_on_one_chain() {
     experiment(5, harness::size(1_000, 5_000), &[]);
     experiment(7, harness::size(1_000, 5_000), &[]);
 }
 
 #[test]
-fn a_killed_and_restarted_process_reaches_the_same_chain() {
+fn system_a_killed_and_restarted_process_reaches_the_same_chain() {
     experiment(3, 9_000, &["--kill-one"]);
 }
 

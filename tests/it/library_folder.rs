@@ -57,7 +57,7 @@ fn system_a_library_stays_where_it_is_if_the_disk_is_too_small() {
 }
 
 #[test]
-fn only_the_admin_creates_a_household_on_the_welcome_page() {
+fn smoke_only_the_admin_creates_a_household_on_the_welcome_page() {
     let (home, api) = (Household::nowhere(), free_address());
     assert_eq!(home.run(["serve"]).code, Some(1));
     let mut serve = home.command(["serve", "--welcome", "--api", &api, "--peer", "127.0.0.1:0"]);

@@ -2,11 +2,12 @@
 
 use std::fs;
 use std::io::{BufRead, BufReader, Write};
-use std::net::TcpStream;
 use std::process::Command;
 
 use harness::disk::Disk;
-use harness::library::{Household, Node, TIMEOUT, eventually, ran};
+use harness::house;
+use harness::http::Stream;
+use harness::library::{Household, Node, ran};
 use harness::pictures;
 use harness::prng::Prng;
 use harness::tools::project;
@@ -15,12 +16,11 @@ use serde_json::json;
 use crate::adjustments::{change, upload};
 
 /// A request whose body is not sent yet.
-struct Announced(BufReader<TcpStream>);
+struct Announced(BufReader<Box<dyn Stream>>);
 
 impl Announced {
     fn new(node: &Node, head: &str, length: u64) -> Self {
-        let mut stream = TcpStream::connect(node.api()).unwrap();
-        stream.set_read_timeout(Some(TIMEOUT)).unwrap();
+        let mut stream = node.stranger().connect();
         let host = node.api();
         write!(
             stream,
@@ -119,13 +119,16 @@ fn system_uploads_at_the_same_time_cannot_count_on_the_same_space() {
         [100, 507, 100, 413, 100]
     );
     drop(running);
-    eventually("ended uploads give their space back", || {
-        (begin(&second, 1).0 == 100).then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        begin(&second, 1).0,
+        100,
+        "ended uploads give their space back"
+    );
 }
 
 #[test]
-fn soak_stalled_uploads_end_in_each_protocol() {
+fn stalled_uploads_end_in_each_protocol() {
     let home = Household::found();
     let node = home.serve();
     home.run(["phones", "on"]).succeeded();
@@ -155,7 +158,7 @@ fn soak_stalled_uploads_end_in_each_protocol() {
 }
 
 #[test]
-fn archives_and_databases_that_describe_too_much_are_refused_in_little_memory() {
+fn system_archives_and_databases_that_describe_too_much_are_refused_in_little_memory() {
     let home = Household::found();
     let folder = home.folder("sources");
     fs::create_dir(&folder).unwrap();
@@ -226,7 +229,7 @@ fn a_change_takes_a_thousand_tags_and_no_more() {
 }
 
 #[test]
-fn csv_has_control_characters_in_a_file_and_none_on_a_terminal() {
+fn system_csv_has_control_characters_in_a_file_and_none_on_a_terminal() {
     let home = Household::found();
     let node = home.serve();
     let caption = "lake\u{1b}[31m\u{9b}2Jü";

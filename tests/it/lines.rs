@@ -1,13 +1,16 @@
-//! The bucket where the household's history has several lines, and where it loses a part of it: with
-//! the real program and a folder.
+//! The bucket where the household's history has several lines, and where it loses a part of it.
 
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use harness::house::{self, seconds};
-use harness::http::Client;
-use harness::library::{Household, Node, Ran, eventually, ran};
+use harness::http::{Answer, Client};
+use harness::library::{Household, Node, Ran, ran};
 use serde_json::{Value, json};
+
+/// How often a device looks for other branches in the bucket.
+const BRANCH_CHECK: Duration = seconds(15);
 
 /// A folder that is the household's bucket.
 struct Place(PathBuf);
@@ -61,13 +64,18 @@ fn bucket(client: &Client) -> Value {
     client.get("/api/v1/tasks").is(200).json()["bucket"].clone()
 }
 
+#[track_caller]
 fn all_is_there(client: &Client) {
     house::settle();
     let told = bucket(client);
-    let height = client.get("/api/v1/ledger").json()["height"].as_u64();
-    let all = told["blocks"].as_u64() == height.map(|height| height + 1);
-    assert!(all, "the bucket holds all blocks");
-    assert_eq!(told["waiting"], 0, "the bucket holds all blocks");
+    let height = client.get("/api/v1/ledger").json()["height"]
+        .as_u64()
+        .unwrap();
+    assert_eq!(
+        [&told["blocks"], &told["waiting"]],
+        [height + 1, 0],
+        "{told}"
+    );
 }
 
 /// Two of three devices are lost after they have put blocks into the bucket that the third has never
@@ -154,14 +162,9 @@ fn a_partitioned_survivor_has_its_own_branch_in_the_bucket() {
     assert_eq!(ledger["quorum"], true, "the two are together");
     caption(&first, "we are not lost");
     all_is_there(&clients[0]);
-    house::settle();
-    let told = bucket(&clients[0])["trouble"].as_str().unwrap().to_owned();
-    let named = told.contains("“Attic” continues separately");
-    assert!(named, "they are told of the third, and how to go with it");
-    assert!(
-        told.contains("kinfolio devices follow "),
-        "they are told of the third, and how to go with it"
-    );
+    let told = bucket(&clients[0])["trouble"].to_string();
+    assert!(told.contains("“Attic” continues separately"), "{told}");
+    assert!(told.contains("kinfolio devices follow "), "{told}");
     assert!(place.segments().len() > before.len());
 }
 
@@ -196,9 +199,9 @@ fn a_ledger_that_diverges_from_the_restored_one_is_reported() {
 
     // Neither hears of the other but from the bucket.
     let told = |client: &Client, says: &str| {
-        house::advance(seconds(5));
+        house::advance(BRANCH_CHECK);
         let trouble = bucket(client)["trouble"].as_str().unwrap().to_owned();
-        assert!(trouble.contains(says), "the other ledger is told of");
+        assert!(trouble.contains(says), "{trouble}");
         trouble
     };
     let says = told(&old.client(), "“Desk” continues separately");
@@ -238,12 +241,13 @@ fn only_one_of_two_devices_restored_from_the_same_bucket_continues() {
     let names = ["Desk", "Sofa"];
     let restored = names.map(|name| place.restore(name, &key).0);
     let nodes = restored.each_ref().map(|home| home.serve_with(place.set()));
-    let wrote = std::thread::scope(|scope| {
-        let edits = restored
-            .each_ref()
-            .map(|home| scope.spawn(|| edit(home, "mine").code == Some(0)));
-        edits.map(|edit| edit.join().unwrap())
+    let mine = json!({ "query": "rating:0", "change": { "caption": "mine" } }).to_string();
+    let headers = [("content-type", "application/json")];
+    let edits = restored.each_ref().map(|home| {
+        home.at_socket()
+            .begin("POST", "/api/v1/edits", &headers, mine.as_bytes())
     });
+    let wrote = edits.map(|mut edit| Answer::read_from(&mut *edit).status == 200);
     assert_ne!(wrote[0], wrote[1], "one of them goes on, and one only");
     let winner = usize::from(wrote[1]);
     let loser = 1 - winner;
@@ -252,19 +256,17 @@ fn only_one_of_two_devices_restored_from_the_same_bucket_continues() {
     let last = tip(&client);
     // However often it is tried, and with nobody there to ask but the bucket.
     let before = tip(&nodes[loser].client());
+    let says = format!("already continues on another device, “{}”", names[winner]);
     for _ in 0..2 {
         let refused = edit(&restored[loser], "mine, too").exited(1).stderr;
-        let says = format!("already continues on another device, “{}”", names[winner]);
         assert!(refused.contains(&says), "{refused}");
         assert!(refused.contains("kinfolio join"), "{refused}");
     }
     assert_eq!(tip(&nodes[loser].client()), before);
     // And before it is tried.
-    eventually("it shows who goes on", || {
-        let trouble = bucket(&nodes[loser].client())["trouble"].clone();
-        let says = format!("already continues on another device, “{}”", names[winner]);
-        trouble.as_str()?.contains(&says).then_some(())
-    });
+    house::advance(BRANCH_CHECK);
+    let trouble = bucket(&nodes[loser].client())["trouble"].to_string();
+    assert!(trouble.contains(&says), "{trouble}");
     assert_eq!(edit(&restored[winner], "again").succeeded().stderr, "");
     all_is_there(&client);
     assert_ne!(tip(&client), last);
@@ -323,19 +325,16 @@ fn ledger_data_lost_from_the_bucket_is_reported_and_uploaded_again() {
         }
         let node = home.serve_with(place.set());
         let client = node.client();
-        house::advance(seconds(5));
-        let told = bucket(&client)["trouble"]
-            .as_str()
-            .map(str::to_owned)
-            .expect("it is told");
+        // The last segment is checked at the start, and the others after five seconds.
+        house::pass(seconds(if case == "a hole" { 7 } else { 3 }));
+        let told = bucket(&client)["trouble"].to_string();
         let says = "a part of the household's ledger is missing";
         assert!(told.contains(says), "{case}: {told}");
         assert!(told.contains(&place.url()), "{told}");
         let metrics = String::from_utf8(client.get("/metrics").is(200).body).unwrap();
         assert!(metrics.contains("ledger is missing"), "{metrics}");
-        house::settle();
-        assert!(lost[0].exists(), "it is there again");
         all_is_there(&client);
+        assert!(lost[0].exists(), "it is there again");
         assert!(node.terminate().success());
         // Background work may have added blocks since.
         let restored = place.restore("New", &key).1;

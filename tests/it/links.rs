@@ -6,11 +6,10 @@ mod warnings;
 
 use std::fs;
 use std::io::{Read, Write};
-use std::net::TcpStream;
 
-use harness::house;
+use harness::house::{self, seconds};
 use harness::http::{Answer, Client};
-use harness::library::{Household, Node, TIMEOUT};
+use harness::library::{Household, Node};
 use serde_json::{Value, json};
 
 use crate::adjustments::{change, gradient, upload};
@@ -148,7 +147,6 @@ fn a_link_shows_its_album_on_every_device_and_nothing_else_until_it_is_revoked()
         !listed.contains("Annabel") && !listed.contains("43.77"),
         "{listed}"
     );
-    house::settle();
     assert_eq!(
         visitor.photo(&shared, "download").body,
         gradient(10),
@@ -228,12 +226,8 @@ fn a_link_gives_copies_by_default_follows_its_album_and_expires() {
     let client = node.client();
     let id = add_to(&client, "Lake", 10);
     let (brief, _) = link(&home, &node, json!({ "expires": "1s" }));
-    house::settle();
-    assert_eq!(
-        open(&node, &brief, None).json()["code"],
-        "link_expired",
-        "it expires"
-    );
+    house::advance(seconds(2));
+    assert_eq!(open(&node, &brief, None).json()["code"], "link_expired");
 
     let (secret, _) = link(&home, &node, json!({}));
     let visitor = Visitor::of(&node, &secret, None);
@@ -275,8 +269,7 @@ fn guests_can_add_photos_but_not_other_files_or_five_gigabyte_files() {
         .is_problem(400, "not_a_photo");
 
     // The answer comes before the file is sent.
-    let mut stream = TcpStream::connect(node.api()).unwrap();
-    stream.set_read_timeout(Some(TIMEOUT)).unwrap();
+    let mut stream = node.stranger().connect();
     let head = format!(
         "POST {}/files?name=a.mp4 HTTP/1.1\r\nhost: localhost\r\ncookie: {}",
         guest.base, guest.cookie

@@ -77,7 +77,7 @@ fn a_withdrawn_invitation_is_rejected() {
 }
 
 #[test]
-fn a_newcomer_waits_until_somebody_has_compared_the_check_words() {
+fn system_a_newcomer_waits_until_somebody_has_compared_the_check_words() {
     let home = Household::found();
     let node = home.serve();
     let client = node.client();

@@ -1,6 +1,7 @@
 //! Logs, metrics and traces, as Prometheus and an OpenTelemetry collector take them.
 
 use std::fs::{self, File};
+use std::io::{BufRead, BufReader};
 use std::process::Command;
 
 use harness::house;
@@ -16,7 +17,7 @@ fn promtool() -> Command {
 }
 
 #[test]
-fn promtool_accepts_metrics_rules_and_the_dashboard() {
+fn system_promtool_accepts_metrics_rules_and_the_dashboard() {
     let home = Household::found();
     let backup = home.folder("backup");
     fs::create_dir(&backup).unwrap();
@@ -56,19 +57,17 @@ fn promtool_accepts_metrics_rules_and_the_dashboard() {
         .filter(|word| word.starts_with("kinfolio_") && !word.contains("timestamp"))
         .collect();
     house::settle();
-    let text = String::from_utf8(
-        Client::new(node.api(), Some(&token))
-            .get("/metrics")
-            .is(200)
-            .body,
-    )
-    .unwrap();
-    assert!(
-        used.iter()
-            .all(|name| text.contains(&format!("# TYPE {name} "))),
-        "every metric that is used exists"
-    );
-    let metrics = text;
+    let metrics = Client::new(node.api(), Some(&token))
+        .get("/metrics")
+        .is(200)
+        .body;
+    let metrics = String::from_utf8(metrics).unwrap();
+    for name in used {
+        assert!(
+            metrics.contains(&format!("# TYPE {name} ")),
+            "{name} is missing"
+        );
+    }
     assert!(metrics.contains("\nkinfolio_quorum 1\n"), "{metrics}");
     fs::write(home.folder("metrics"), metrics).unwrap();
     let checked = promtool()
@@ -159,7 +158,7 @@ fn system_a_collector_gets_logs_metrics_and_spans() {
 }
 
 #[test]
-fn system_the_log_goes_to_stdout_if_configured() {
+fn smoke_the_log_goes_to_stdout_if_configured() {
     let (home, address) = (Household::found(), free_address());
     let mut serve = home.command([
         "serve",
@@ -169,16 +168,16 @@ fn system_the_log_goes_to_stdout_if_configured() {
         "--peer",
         "127.0.0.1:0",
     ]);
-    let _node = Server::start(
-        serve.stdout(File::create(home.folder("stdout")).unwrap()),
-        &address,
-    );
-    eventually("both lines are there", || {
-        let text = fs::read_to_string(home.folder("stdout")).unwrap();
-        let is_logged = |line: &str| {
-            serde_json::from_str::<Value>(line).is_ok_and(|line| line["message"] == "serving")
-        };
-        (text.lines().any(is_logged) && text.lines().any(|line| line.starts_with("ready api=")))
-            .then_some(())
-    });
+    let (printed, stdout) = std::io::pipe().unwrap();
+    let _node = Server::start(serve.stdout(stdout), &address);
+    // The pipe must end if the program does.
+    drop(serve);
+    let mut lines = BufReader::new(printed).lines();
+    let (mut is_logged, mut is_ready) = (false, false);
+    while !(is_logged && is_ready) {
+        let line = lines.next().expect("both lines come").unwrap();
+        is_ready |= line.starts_with("ready api=");
+        is_logged |=
+            serde_json::from_str::<Value>(&line).is_ok_and(|line| line["message"] == "serving");
+    }
 }

@@ -1,5 +1,5 @@
-//! The name of an imported file means that file, and nothing else that its words fit: with the real program,
-//! at a terminal and without one.
+//! The name of an imported file means that file, and nothing else that its words fit, at a terminal and
+//! without one.
 
 use std::fs;
 use std::io::Write;
@@ -210,7 +210,7 @@ fn an_unknown_file_name_changes_no_photo() {
 }
 
 #[test]
-fn an_edit_by_search_words_asks_for_confirmation_only_at_a_terminal() {
+fn system_an_edit_by_search_words_asks_for_confirmation_only_at_a_terminal() {
     let (home, _) = library(&["Canon.jpg"]);
     let many = format!("{PHOTOS} photos");
     let edit = ["edit", "canon", "--trash", "on"];

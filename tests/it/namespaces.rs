@@ -2,10 +2,13 @@
 
 use std::time::Instant;
 
+use harness::house;
 use harness::library::{Household, Node, eventually};
 use harness::network::Switch;
 use harness::prng::Prng;
 use serde_json::{Value, json};
+
+use crate::networks::until_exists;
 
 /// Devices of one household, each on a machine of its own.
 struct Machines {
@@ -40,33 +43,47 @@ impl Machines {
     }
 
     fn all_vote(&self) {
+        self.agree();
         for home in &self.homes {
-            eventually("everyone votes and sees everyone", || {
-                let members = home.json(["status"])["members"].as_array()?.clone();
-                let good = |one: &Value| one["role"] == "voter" && one["reachable"] == true;
-                (members.len() == self.homes.len() && members.iter().all(good)).then_some(())
-            });
+            let status = home.json(["status"]);
+            let members = status["members"].as_array().unwrap();
+            let good = |one: &Value| one["role"] == "voter" && one["reachable"] == true;
+            assert!(
+                members.len() == self.homes.len() && members.iter().all(good),
+                "{status}"
+            );
         }
     }
 
     /// Waits until nothing is pending anywhere and all have one tip.
     fn agree(&self) {
-        eventually("one tip, nothing pending", || {
-            let each = self.homes.iter().map(|home| home.json(["status"]));
-            let each: Vec<_> = each.collect();
-            let same = |one: &Value| one["tip"] == each[0]["tip"] && one["pending"] == 0;
-            each.iter().all(same).then_some(())
-        });
+        house::settle();
+        let each = Vec::from_iter(self.homes.iter().map(|home| home.json(["status"])));
+        for one in &each {
+            assert!(
+                one["tip"] == each[0]["tip"] && one["pending"] == 0,
+                "{each:?}"
+            );
+        }
+    }
+
+    /// Waits until a device has noticed that it cannot reach the other one, and returns its status.
+    fn alone(&self, n: usize) -> Value {
+        eventually("it is alone", || {
+            let status = self.homes[n].json(["status"]);
+            let mut members = status["members"].as_array()?.iter();
+            let is_alone = members.any(|one| one["reachable"] == false);
+            (is_alone && status["quorum"] == false).then_some(status)
+        })
     }
 
     /// Photos that every device has, as their ids.
     fn photos(&self, count: u32) -> Vec<String> {
         let folder = self.homes[0].sample("photos", count);
         let receipt = self.homes[0].json(["import".as_ref(), folder.as_os_str()]);
+        house::settle();
         for home in &self.homes {
-            eventually("every device has the photos", || {
-                (home.json(["search", ""])["total"] == count).then_some(())
-            });
+            assert_eq!(home.json(["search", ""])["total"], count);
         }
         let ids = receipt["ids"].as_array().unwrap().iter();
         ids.map(|id| id.as_str().unwrap().to_owned()).collect()
@@ -104,16 +121,13 @@ fn system_both_sides_of_a_partition_continue_and_converge_when_it_heals() {
     let healed = Instant::now();
     machines.agree();
     eprintln!(
-        "one tip {} ms after the cut was healed",
+        "at rest {} ms after the cut was healed",
         healed.elapsed().as_millis()
     );
     for home in &machines.homes {
         let show = |id: &String| home.json(["show", id]);
-        eventually("every edit is on every device", || {
-            let tags = |id| show(id)["tags"].clone();
-            let tagged = tags(&ids[1]) == json!(["near"]) && tags(&ids[2]) == json!(["far"]);
-            tagged.then_some(())
-        });
+        assert_eq!(show(&ids[1])["tags"], json!(["near"]));
+        assert_eq!(show(&ids[2])["tags"], json!(["far"]));
         let photo = show(&ids[0]);
         assert_eq!(
             photo["caption"], "by the lonely one",
@@ -139,17 +153,12 @@ fn system_edits_written_while_one_of_two_devices_sleeps_are_committed_when_it_wa
     sleeper.signal("STOP");
     let alone = machines.edit(0, &ids[0], ["--add-tag", "alone"]);
     assert_eq!(alone["state"], "pending");
-    eventually("it is seen to be away", || {
-        let status = machines.homes[0].json(["status"]);
-        (status["quorum"] == false && status["pending"] == 1).then_some(())
-    });
+    assert_eq!(machines.alone(0)["pending"], 1);
     sleeper.signal("CONT");
     let wakeup = Instant::now();
     machines.agree();
-    eprintln!("decided {} ms after it woke", wakeup.elapsed().as_millis());
-    eventually("it has the edit, too", || {
-        (machines.homes[1].json(["search", "tag:alone"])["total"] == 1).then_some(())
-    });
+    eprintln!("at rest {} ms after it woke", wakeup.elapsed().as_millis());
+    assert_eq!(machines.homes[1].json(["search", "tag:alone"])["total"], 1);
 }
 
 #[test]
@@ -161,17 +170,14 @@ fn system_devices_find_each_other_after_both_change_address() {
     machines.switch.move_to(0, "10.77.0.101");
     machines.switch.move_to(1, "10.77.0.102");
     let moved = Instant::now();
-    let mut tags = (0..).map(|n| format!("moved {n}"));
-    eventually("they agree on something again", || {
-        let tag = tags.next()?;
-        (machines.edit(1, &ids[0], ["--add-tag", &tag])["state"] == "committed").then_some(())
-    });
+    let edit = machines.edit(1, &ids[0], ["--add-tag", "moved"]);
+    machines.homes[1].at_socket().wait_for_commit(&edit);
     eprintln!(
         "agreed again {} ms after both had moved",
         moved.elapsed().as_millis()
     );
     machines.all_vote();
-    machines.agree();
+    assert_eq!(machines.homes[0].json(["search", "tag:moved"])["total"], 1);
 }
 
 #[test]
@@ -207,15 +213,10 @@ fn system_no_acknowledged_edit_is_lost_or_duplicated_when_any_device_is_killed_o
     machines.agree();
     tags.sort();
     for home in &machines.homes {
-        eventually("every acknowledged tag is there", || {
-            let mut found: Vec<_> = home.json(["show", &ids[0]])["tags"]
-                .as_array()?
-                .iter()
-                .map(|tag| tag.as_str().unwrap().to_owned())
-                .collect();
-            found.sort();
-            (found == tags).then_some(())
-        });
+        let photo = home.json(["show", &ids[0]]);
+        let mut found: Vec<String> = serde_json::from_value(photo["tags"].clone()).unwrap();
+        found.sort();
+        assert_eq!(found, tags);
         home.run(["verify", "--deep"]).succeeded();
     }
     // Each stands in the photo's history once, whichever way it went.
@@ -232,18 +233,14 @@ fn system_devices_with_much_to_tell_meet_on_a_slow_network_without_multicast() {
         return;
     };
     let ids = machines.photos(1);
-    machines.agree();
     for n in 0..2 {
         machines.switch.pull(n);
         machines.switch.weaken(n);
         machines.switch.move_to(n, &format!("10.77.0.10{n}"));
     }
     // Each has half a megabyte of edits, so that a block takes longer than any timeout of the ledger.
-    for home in &machines.homes {
-        eventually("it is alone", || {
-            let members = home.json(["status"])["members"].as_array()?.clone();
-            members.into_iter().find(|one| one["reachable"] == false)
-        });
+    for (device, home) in machines.homes.iter().enumerate() {
+        machines.alone(device);
         for n in 0..50 {
             home.json(["edit", &ids[0], "--caption", &format!("{n:0>10000}")]);
         }
@@ -257,5 +254,5 @@ fn system_devices_with_much_to_tell_meet_on_a_slow_network_without_multicast() {
     machines.agree();
     eprintln!("agreed after {} s", plugged.elapsed().as_secs());
     let original = machines.homes[1].blob(added["ids"][0].as_str().unwrap());
-    eventually("the original arrives", || original.exists().then_some(()));
+    until_exists(&original);
 }

@@ -1,11 +1,11 @@
-//! Firewalls, slow networks and wrong clocks, with real devices on loopback.
+//! Firewalls, slow networks and wrong clocks.
 
 use std::io::{self, Read};
 use std::net::{Shutdown, TcpListener, TcpStream};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::{fs, thread};
 
-use harness::house;
+use harness::house::{self, seconds};
 use harness::library::{Household, Node, eventually, flip, ran};
 use serde_json::{Value, json};
 
@@ -25,16 +25,23 @@ fn add(home: &Household, bytes: usize) -> String {
         .to_owned()
 }
 
-fn until_holds(home: &Household, id: &str) {
-    eventually("the original arrives", || {
-        home.blob(id).exists().then_some(())
-    });
+/// For real programs that are released, emulated, cut off or about to be killed, and so cannot settle.
+#[track_caller]
+pub(crate) fn until_exists(path: &Path) {
+    let what = format!("{} exists", path.display());
+    eventually(&what, || path.exists().then_some(()));
 }
 
-fn until_says(home: &Household, text: &str) {
-    eventually(text, || {
-        home.run(["status"]).stdout.contains(text).then_some(())
-    });
+#[track_caller]
+fn gets(home: &Household, id: &str) {
+    house::settle();
+    assert!(home.blob(id).exists(), "the original has not arrived");
+}
+
+#[track_caller]
+fn says(home: &Household, text: &str) {
+    let status = home.run(["status"]).stdout;
+    assert!(status.contains(text), "{status}");
 }
 
 fn partial(home: &Household, id: &str) -> PathBuf {
@@ -47,8 +54,8 @@ fn originals_repairs_and_secrets_leave_a_device_behind_a_firewall() {
     open.terminate();
     let closed = laptop.serve_behind_firewall();
     let (there, back) = (add(&desktop, 1000), add(&laptop, 2000));
-    until_holds(&laptop, &there);
-    until_holds(&desktop, &back);
+    gets(&laptop, &there);
+    gets(&desktop, &back);
     flip(&desktop.blob(&back));
     let repaired = node
         .client()
@@ -57,11 +64,8 @@ fn originals_repairs_and_secrets_leave_a_device_behind_a_firewall() {
     assert_eq!(repaired.body, fs::read(laptop.blob(&back)).unwrap());
     assert_eq!(closed.client().get("/kinfolio-ca.crt").status, 200);
     house::settle();
-    fs::read_to_string(desktop.root().join("secrets.json"))
-        .ok()
-        .unwrap()
-        .find("root-certificate")
-        .expect("the secret arrives");
+    let secrets = fs::read_to_string(desktop.root().join("secrets.json")).unwrap();
+    assert!(secrets.contains("root-certificate"));
 }
 
 #[test]
@@ -71,13 +75,14 @@ fn devices_that_cannot_find_each_other_say_so_and_meet_at_an_entered_address() {
     other.terminate();
     let address = harness::tools::free_address();
     let _desktop = desktop.serve_at(&address);
-    let advertised = [("KINFOLIO_ADVERTISE".to_owned(), "localhost:1".to_owned())];
-    let _laptop = laptop.serve_unfound(advertised);
-    until_says(
+    let serve = ["serve", "--api", "127.0.0.1:0", "--peer", "127.0.0.1:0"];
+    let _laptop = laptop.serving(laptop.command(serve).args(["--advertise", "localhost:1"]));
+    house::advance(seconds(60));
+    says(
         &laptop,
         "allow Kinfolio in the firewall of one of them, or enter its address",
     );
-    until_says(&desktop, "this PC is not in a network");
+    says(&desktop, "this PC is not in a network");
     assert!(desktop.run(["invite"]).stderr.contains("not in a network"));
     assert_eq!(laptop.json(["invite"])["no_network"], false);
     for wrong in ["1.2.3", "0.0.0.0", "localhost:0", "http://localhost"] {
@@ -92,7 +97,7 @@ fn devices_that_cannot_find_each_other_say_so_and_meet_at_an_entered_address() {
     laptop
         .run(["devices", "address", "Here", &address])
         .succeeded();
-    until_holds(&desktop, &add(&laptop, 1000));
+    gets(&desktop, &add(&laptop, 1000));
 }
 
 #[test]
@@ -103,15 +108,14 @@ fn a_paused_download_continues_after_a_restart_even_if_its_bytes_are_wrong() {
             .run(["transfers", "--upload-limit", "0.5"])
             .succeeded();
         let id = add(&desktop, 12_000_000);
-        until_says(&laptop, "Mbit/s");
-        eventually("the sender knows the time left", || {
-            desktop.json(["transfers"])["sending"]["seconds_left"].as_u64()
-        });
+        house::pass(seconds(15));
+        says(&laptop, "Mbit/s");
+        let transfers = desktop.json(["transfers"]);
+        assert!(transfers["sending"]["seconds_left"].is_u64(), "{transfers}");
         laptop.run(["transfers", "--pause"]).succeeded();
-        until_says(&desktop, "Laptop is paused");
-        eventually("the part is kept", || {
-            partial(&laptop, &id).exists().then_some(())
-        });
+        house::settle();
+        says(&desktop, "Laptop is paused");
+        assert!(partial(&laptop, &id).exists(), "the part is kept");
         node.kill();
         // The sender's beginning is spoiled, so only a download that continues can succeed.
         if is_damaged {
@@ -128,7 +132,7 @@ fn a_paused_download_continues_after_a_restart_even_if_its_bytes_are_wrong() {
             .run(["transfers", "--upload-limit", "none"])
             .succeeded();
         laptop.run(["transfers", "--resume"]).succeeded();
-        until_holds(&laptop, &id);
+        gets(&laptop, &id);
         assert!(
             fs::read(laptop.blob(&id)).unwrap() == fs::read(desktop.folder("file.bin")).unwrap()
         );
@@ -159,7 +163,7 @@ fn relay_that_cuts(target: String, bytes: u64) -> String {
 }
 
 #[test]
-fn an_original_arrives_although_no_connection_lasts_for_a_quarter_of_it() {
+fn system_an_original_arrives_although_no_connection_lasts_for_a_quarter_of_it() {
     let [(desktop, one), (laptop, other)] = Household::two();
     one.terminate();
     other.terminate();
@@ -172,7 +176,7 @@ fn an_original_arrives_although_no_connection_lasts_for_a_quarter_of_it() {
         .run(["devices", "address", "Here", &relay])
         .succeeded();
     let id = add(&desktop, 12_000_000);
-    until_holds(&laptop, &id);
+    until_exists(&laptop.blob(&id));
     assert!(fs::read(laptop.blob(&id)).unwrap() == fs::read(desktop.blob(&id)).unwrap());
 }
 
@@ -184,7 +188,7 @@ fn a_pause_holds_back_copies_but_not_edits_or_the_photo_that_someone_opens() {
     assert_eq!(change(json!({ "paused": true })).json()["paused"], true);
     let (opened, other) = (add(&desktop, 1000), add(&desktop, 2000));
     laptop.finds("", 2);
-    until_says(&laptop, "gets none from the device that is paused");
+    says(&laptop, "gets none from the device that is paused");
     assert_eq!(
         node.client()
             .get(&format!("/api/v1/photos/{opened}/original"))
@@ -195,7 +199,7 @@ fn a_pause_holds_back_copies_but_not_edits_or_the_photo_that_someone_opens() {
     );
     assert!(!laptop.blob(&other).exists());
     change(json!({ "paused": false }));
-    until_holds(&laptop, &other);
+    gets(&laptop, &other);
 }
 
 #[test]
@@ -213,7 +217,7 @@ fn system_a_clock_that_jumps_never_replaces_the_root_that_phones_trust() {
     let installed = root(&node);
     node.terminate();
     for years in [10, -10] {
-        let second = harness::house::now_ms() / 1000 + years * 365 * 24 * 3600;
+        let second = house::now_ms() / 1000 + years * 365 * 24 * 3600;
         assert_eq!(root(&home.serve_at_time(second).unwrap()), installed);
     }
     trusts(&home.serve(), &installed);

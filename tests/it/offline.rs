@@ -2,11 +2,10 @@
 //! at once and reaches the other once, what both did is told apart, and undo reaches everywhere.
 
 use std::fs;
-use std::net::TcpListener;
 
 use harness::house::{self, seconds};
 use harness::http::Client;
-use harness::library::{Household, Node, eventually};
+use harness::library::{Household, Node};
 use harness::tools::free_address;
 use kinfolio_node::{DeviceId, Founder};
 use serde_json::{Value, json};
@@ -33,8 +32,7 @@ impl Couple {
         founder
             .found_together(homes[0].root(), &[homes[1].root()])
             .unwrap();
-        let listeners = [(); 2].map(|()| TcpListener::bind(free_address()).unwrap());
-        let addresses = listeners.map(|one| one.local_addr().unwrap().to_string());
+        let addresses = [(); 2].map(|()| free_address());
         let couple = Self { homes, addresses };
         let devices = [0, 1].map(|one| couple.device(one));
         for (me, other) in [(0, 1), (1, 0)] {
@@ -104,21 +102,24 @@ fn undo(client: &Client) -> (u64, u64) {
     (count("undone"), count("skipped"))
 }
 
-/// Waits until both devices reach each other and agree.
+/// Gives both devices the time to find each other, and checks that they agree.
+#[track_caller]
 fn together(clients: &[&Client; 2]) {
     house::advance(seconds(5));
     let ledgers = clients.map(|client| client.get("/api/v1/ledger").is(200).json());
-    let settled = |ledger: &Value| ledger["quorum"] == true && ledger["pending"] == 0;
-    let agree = ledgers[0]["tip"] == ledgers[1]["tip"];
-    assert!(agree, "both agree and nothing waits");
-    assert!(ledgers.iter().all(settled), "both agree and nothing waits");
+    assert_eq!(ledgers[0]["tip"], ledgers[1]["tip"]);
+    for ledger in ledgers {
+        assert!(
+            ledger["quorum"] == true && ledger["pending"] == 0,
+            "{ledger}"
+        );
+    }
 }
 
+#[track_caller]
 fn shows(client: &Client, id: &str, field: &str, value: &Value) {
     house::settle();
-    let answer = client.get(&format!("/api/v1/photos/{id}"));
-    assert_eq!(answer.status, 200, "{field} is {value}");
-    assert_eq!(answer.json()[field], *value, "{field} is {value}");
+    assert_eq!(photo(client, id)[field], *value, "{field}");
 }
 
 #[test]
@@ -178,9 +179,9 @@ fn offline_edits_show_immediately_and_are_applied_once() {
         let rows = month["rows"].as_array().unwrap();
         assert!(rows.iter().all(|row| row["state"] == "pending"), "{rows:?}");
         house::settle();
-        let all = found(here, "is:pending") == 2 && found(here, "tag:train") == 1;
-        assert!(all, "searches follow");
-        assert_eq!(found(here, "rating:4"), 1, "searches follow");
+        assert_eq!(found(here, "is:pending"), 2);
+        assert_eq!(found(here, "tag:train"), 1);
+        assert_eq!(found(here, "rating:4"), 1);
         let history = history(here, &old);
         assert_eq!(history.len(), 2);
         assert_eq!(
@@ -221,9 +222,8 @@ fn offline_edits_show_immediately_and_are_applied_once() {
             .map(|one| one["what"].clone())
             .collect();
         assert_eq!(what, ["added", "changed", "changed", "undone"]);
-        house::settle();
-        assert_eq!(found(client, "is:pending"), 0, "searches follow");
-        assert_eq!(found(client, "tag:train"), 1, "searches follow");
+        assert_eq!(found(client, "is:pending"), 0);
+        assert_eq!(found(client, "tag:train"), 1);
     }
 }
 
@@ -245,14 +245,12 @@ fn conflicts_are_reported_and_undo_reaches_every_device() {
     let here = first.client();
     together(&[&here, &there]);
     for client in [&here, &there] {
-        house::settle();
         let conflicts = photo(client, &id)["conflicts"].clone();
         assert_eq!(
             conflicts.as_array().unwrap().len(),
             1,
             "the conflict is told"
         );
-        house::settle();
         assert_eq!(found(client, "has:conflict"), 1, "it is found");
     }
     let conflict = photo(&here, &id)["conflicts"][0].clone();
@@ -285,7 +283,6 @@ fn conflicts_are_reported_and_undo_reaches_every_device() {
     for client in [&here, &there] {
         shows(client, &id, "conflicts", &json!([]));
         shows(client, &id, "caption", &json!(other));
-        house::settle();
         assert_eq!(found(client, "has:conflict"), 0, "it is settled");
     }
 
@@ -371,7 +368,6 @@ fn a_device_continues_after_losing_the_other_device() {
         assert_eq!(history(client, &old).len(), 3, "once");
         assert_eq!(client.get("/api/v1/timeline").is(200).json()["total"], 3);
     }
-    house::settle();
     let members = here.get("/api/v1/devices").is(200).json();
     let members = members.as_array().unwrap().clone();
     assert!(
@@ -397,10 +393,8 @@ fn a_user_chooses_which_of_two_diverged_devices_follows_the_other() {
     let old = upload(&here, "old")["id"].as_str().unwrap().to_owned();
     shows(&there, &old, "state", &json!("committed"));
     first.kill();
-    eventually("it can go on alone", || {
-        let recovered = couple.homes[1].run(["devices", "recover"]);
-        (recovered.code == Some(0)).then_some(())
-    });
+    house::advance(seconds(5));
+    couple.homes[1].run(["devices", "recover"]).succeeded();
     let theirs = upload(&there, "theirs");
     assert_eq!(theirs["state"], "committed");
     let theirs = theirs["id"].as_str().unwrap().to_owned();
@@ -414,8 +408,8 @@ fn a_user_chooses_which_of_two_diverged_devices_follows_the_other() {
     let ours = ours["id"].as_str().unwrap().to_owned();
     let second = couple.serve(1);
     let there = second.client();
+    house::advance(seconds(5));
     for home in &couple.homes {
-        house::settle();
         let devices = home.json(["devices"])["devices"].clone();
         let devices = devices.as_array().unwrap();
         assert!(
@@ -431,22 +425,14 @@ fn a_user_chooses_which_of_two_diverged_devices_follows_the_other() {
     let device = device.as_str().unwrap();
     let followed = couple.homes[1].json(["devices", "follow", device]);
     assert_eq!(followed, json!({ "follows": device }));
+    together(&[&here, &there]);
     for client in [&here, &there] {
         for id in [&old, &ours, &theirs] {
-            house::settle();
-            let photo = client.get(&format!("/api/v1/photos/{id}"));
-            assert_eq!(photo.status, 200, "all of it is there");
-            assert_eq!(photo.json()["state"], "committed", "all of it is there");
+            assert_eq!(photo(client, id)["state"], "committed");
         }
         assert_eq!(client.get("/api/v1/timeline").is(200).json()["total"], 3);
     }
-    let tips = || [&here, &there].map(|one| one.get("/api/v1/ledger").json()["tip"].clone());
-    house::settle();
-    let [one, other] = tips();
-    assert_eq!(one, other, "one tip");
     for home in &couple.homes {
-        house::settle();
-        let verified = home.run(["verify", "--deep"]);
-        assert_eq!(verified.code, Some(0), "each holds all of it, whole");
+        home.run(["verify", "--deep"]).succeeded();
     }
 }

@@ -148,8 +148,9 @@ impl Case {
     }
 }
 
+/// Some cases need the time zone of the machine, which only a real program takes from `TZ`.
 #[test]
-fn old_archives_come_in_right() {
+fn system_old_archives_come_in_right() {
     let table: BTreeMap<String, Case> =
         toml_edit::de::from_str(include_str!("old_archives/table.toml")).unwrap();
     let home = Household::found();

@@ -5,7 +5,7 @@ use std::fs;
 
 use harness::house;
 use harness::http::{Answer, Client};
-use harness::library::{Household, Node, eventually};
+use harness::library::{Household, Node};
 use harness::size;
 use serde_json::{Value, json};
 
@@ -37,10 +37,10 @@ fn found(client: &Client, query: &str) -> u64 {
     answer.json()["total"].as_u64().unwrap()
 }
 
-/// Waits until a search finds as many.
+#[track_caller]
 fn finds(client: &Client, query: &str, expect: u64) {
     house::settle();
-    assert_eq!(found(client, query), expect, "{expect} of {query}");
+    assert_eq!(found(client, query), expect, "{query}");
 }
 
 fn blocks_and_edits(client: &Client) -> (u64, u64) {
@@ -123,25 +123,37 @@ fn devices_converge_after_an_edit_concurrent_with_a_rename() {
     );
     finds(&two, "tag:beech", 1);
     // Both at once: one corrects the name, the other uses the wrong one again.
-    let rename = |list: &str, from: &str, to: &str| {
-        let path = format!("/api/v1/{list}/{from}");
-        ok(one.send("PATCH", &path, &json!({ "name": to })));
+    let begin = |client: &Client, method: &str, path: &str, body: Value| {
+        let headers = [("content-type", "application/json")];
+        client.begin(method, path, &headers, body.to_string().as_bytes())
     };
-    std::thread::scope(|scope| {
-        scope.spawn(|| {
-            rename("tags", "beech", "beach");
-            rename("albums", "Sumer", "Summer");
-        });
-        scope.spawn(|| {
-            let change = json!({ "add_tags": ["beech/sand"], "add_albums": ["Sumer"] });
-            edit(&two, &[&ids[1]], &change);
-        });
-    });
+    let change = json!({ "add_tags": ["beech/sand"], "add_albums": ["Sumer"] });
+    for mut request in [
+        begin(
+            &one,
+            "PATCH",
+            "/api/v1/tags/beech",
+            json!({ "name": "beach" }),
+        ),
+        begin(
+            &one,
+            "PATCH",
+            "/api/v1/albums/Sumer",
+            json!({ "name": "Summer" }),
+        ),
+        begin(
+            &two,
+            "POST",
+            "/api/v1/edits",
+            json!({ "ids": [ids[1]], "change": change }),
+        ),
+    ] {
+        ok(Answer::read_from(&mut *request));
+    }
     // Whichever came first, both devices say the same, and nothing is lost.
     let told = |client: &Client| (counts(client, "tags"), counts(client, "albums"));
-    eventually("the same on both", || {
-        (told(&one) == told(&two)).then_some(())
-    });
+    house::settle();
+    assert_eq!(told(&one), told(&two));
     let photos: u64 = told(&one).0.iter().map(|(_, count)| count).sum();
     assert_eq!(photos, 2, "{:?}", told(&one));
 }

@@ -49,7 +49,7 @@ fn human_readable_output_matches_the_snapshots() {
 }
 
 #[test]
-fn a_slow_reader_of_the_output_does_not_keep_the_library_open() {
+fn smoke_a_slow_reader_of_the_output_does_not_keep_the_library_open() {
     let home = Household::found();
     home.json(["import".as_ref(), home.sample("photos", 8).as_os_str()]);
     // The results are longer than a pipe can hold.

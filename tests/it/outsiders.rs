@@ -8,7 +8,8 @@ use std::sync::mpsc;
 use std::time::Duration;
 
 use ed25519_dalek::SigningKey;
-use harness::library::{Household, Node, eventually};
+use harness::house;
+use harness::library::{Household, Node};
 use kinfolio_node::{FileRef, Invitation, Newcomer};
 use kinfolio_transport::{FetchError, FileClient, Identity};
 use serde_json::Value;
@@ -62,7 +63,7 @@ fn recorder(to: SocketAddr) -> (SocketAddr, mpsc::Receiver<Vec<u8>>) {
 }
 
 #[test]
-fn a_replayed_join_is_rejected() {
+fn system_a_replayed_join_is_rejected() {
     let home = Household::found();
     let node = home.serve();
     let text = home.run(["invite"]).succeeded().stdout;
@@ -94,7 +95,8 @@ fn a_replayed_join_is_rejected() {
         !answer.windows(4).any(|part| part == b"Test"),
         "no name goes out"
     );
-    eventually("it is counted", || (rejected(&node) > before).then_some(()));
+    house::settle();
+    assert!(rejected(&node) > before, "it is counted");
     assert_eq!(members(&home).len(), 1);
     assert_eq!(home.json(["status"])["tip"], tip);
     let log = log_of(&home);
@@ -118,7 +120,7 @@ fn fetched(key: &SigningKey, home: &Household, node: &Node, id: &str) -> Result<
 }
 
 #[test]
-fn unknown_and_removed_devices_get_no_files_and_are_logged() {
+fn system_unknown_and_removed_devices_get_no_files_and_are_logged() {
     let home = Household::found();
     let node = home.serve();
     let upload = node

@@ -6,8 +6,9 @@ use std::net::{SocketAddr, TcpStream};
 use std::sync::Arc;
 
 use ed25519_dalek::SigningKey;
+use harness::house;
 use harness::http::Client;
-use harness::library::{Household, TIMEOUT, eventually};
+use harness::library::{Household, TIMEOUT};
 use kinfolio_transport::{Dialer, Identity, LinkEvent, PeerMessage, RefusalCode};
 
 fn append(node: &Client, text: &str) {
@@ -16,7 +17,7 @@ fn append(node: &Client, text: &str) {
 }
 
 #[test]
-fn garbage_on_the_peer_port_is_counted_and_the_node_keeps_serving() {
+fn system_garbage_on_the_peer_port_is_counted_and_the_node_keeps_serving() {
     let home = Household::found();
     let serving = home.serve();
     let node = serving.client();
@@ -29,9 +30,8 @@ fn garbage_on_the_peer_port_is_counted_and_the_node_keeps_serving() {
         let _ = socket.write_all(nonsense);
         let _ = socket.read_to_end(&mut Vec::new());
     }
-    eventually("both are counted", || {
-        (node.metric("rejected_total").unwrap() == 2).then_some(())
-    });
+    house::settle();
+    assert_eq!(node.metric("rejected_total").unwrap(), 2);
     assert_eq!(node.metric("refused_total").unwrap(), 0);
     append(&node, "after the nonsense");
     assert!(serving.terminate().success());
@@ -39,7 +39,7 @@ fn garbage_on_the_peer_port_is_counted_and_the_node_keeps_serving() {
 
 /// A person who copies a device's folder can show its key, to that very device too.
 #[test]
-fn a_copy_of_this_device_is_rejected_notified_and_counted() {
+fn system_a_copy_of_this_device_is_rejected_notified_and_counted() {
     let home = Household::found();
     let serving = home.serve();
     let node = serving.client();

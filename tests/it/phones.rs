@@ -1,9 +1,7 @@
 //! The switch for phones, their port, their name on the network, and what their tokens allow.
 
 use std::fs;
-use std::net::TcpStream;
 use std::process::Command;
-use std::time::Instant;
 
 use harness::house;
 use harness::http::Client;
@@ -29,13 +27,8 @@ pub(crate) fn connect(home: &Household, name: &str) -> String {
 
 fn port(home: &Household) -> String {
     house::settle();
-    Some(
-        home.json(["phones"])["addresses"][0]["url"]
-            .as_str()
-            .unwrap()
-            .replace("https://", ""),
-    )
-    .expect("it listens")
+    let url = home.json(["phones"])["addresses"][0]["url"].clone();
+    url.as_str().expect("it listens").replace("https://", "")
 }
 
 #[test]
@@ -111,9 +104,8 @@ fn the_switch_opens_a_port_on_which_a_phone_can_only_upload() {
 
     home.run(["phones", "off"]).succeeded();
     house::settle();
-    TcpStream::connect(&address)
-        .err()
-        .expect("the port is closed");
+    let refused = Client::new(&address, None).try_ask("GET", "/", &[], b"");
+    assert!(refused.is_err(), "the port is closed: {refused:?}");
     expect_refused(&elsewhere);
     let tus = [("tus-resumable", "1.0.0"), ("upload-length", "5")];
     elsewhere
@@ -134,14 +126,13 @@ fn the_cookie_of_a_family_phone_opens_the_app_at_every_device_and_nothing_else_d
     );
     let connected = home.json(["phones", "add", "Kitchen", "--family"]);
     let token = connected["token"].as_str().unwrap();
-    let [here, there] = [&home, &laptop].map(|home| {
-        house::settle();
-        home.json(["phones"])["addresses"]
-            .get(1)
-            .map(drop)
-            .expect("both listen");
-        port(home)
-    });
+    let [here, there] = [&home, &laptop].map(port);
+    for home in [&home, &laptop] {
+        assert!(
+            home.json(["phones"])["addresses"][1].is_object(),
+            "both listen"
+        );
+    }
     let listed = home.json(["phones"])["phones"].clone();
     assert_eq!(
         json!([listed[0]["family"], listed[1]["family"]]),
@@ -167,7 +158,6 @@ fn the_cookie_of_a_family_phone_opens_the_app_at_every_device_and_nothing_else_d
         };
         browser.ask(method, path, &headers, body.as_bytes())
     };
-    house::settle();
     assert_eq!(
         ask(cookie, "GET", &photo).status,
         200,
@@ -312,14 +302,9 @@ fn a_revoked_phone_is_refused_at_once_here_and_by_the_others_when_they_learn_of_
     assert!((0..3).all(|n| status(&three, n) == 200), "all accept it");
     three.kill(2);
     three.homes[0].run(["phones", "revoke", "Lost"]).succeeded();
-    let revoked = Instant::now();
     assert_eq!(status(&three, 0), 401);
     house::settle();
     assert_eq!(status(&three, 1), 401, "the reachable device refuses it");
-    eprintln!(
-        "refused by a reachable device after {:?}",
-        revoked.elapsed()
-    );
     three.kill(0);
     three.start(2);
     house::settle();
@@ -370,13 +355,12 @@ fn system_a_phone_finds_the_device_that_is_awake_by_one_name_and_one_certificate
     let _one = first.serve_on(&switch, 0);
     let second = first.joined_from("Laptop", &switch, 1);
     let _two = second.serve_on(&switch, 1);
-    eventually("both vote", || {
-        (first.json(["status"])["members"][1]["role"] == "voter").then_some(())
-    });
+    house::settle();
+    assert_eq!(first.json(["status"])["members"][1]["role"], "voter");
     first.run(["phones", "on"]).succeeded();
-    eventually("the addresses of both", || {
-        first.json(["phones"])["addresses"][2].as_object().map(drop)
-    });
+    house::settle();
+    let phones = first.json(["phones"]);
+    assert!(phones["addresses"][2].is_object(), "{phones}");
     let connected = first.json(["phones", "add", "Kitchen"]);
     let (link, token) = (
         connected["links"][0]["url"].as_str().unwrap(),

@@ -1,4 +1,4 @@
-//! What goes wrong on Windows. `make test` runs these with the program for Linux under Windows' rules, and
+//! What goes wrong on Windows. These run with the program for Linux under Windows' rules, and in
 //! `make test-platforms` with the program for Windows. Only the latter runs the ignored tests.
 
 mod packages;
@@ -30,7 +30,8 @@ fn wine_prefix() -> PathBuf {
         .into()
 }
 
-fn backed_up(node: &Node, originals: u64) {
+/// Polls, because a program under Wine cannot settle.
+pub(crate) fn backed_up(node: &Node, originals: u64) {
     eventually("the backup has everything", || {
         let bucket = &node.client().get("/api/v1/tasks").json()["bucket"];
         (bucket["originals"] == originals && bucket["blocks_behind"] == 0).then_some(())

@@ -1,9 +1,11 @@
 //! Proofs over HTTP, checked by the verifier that shares no code with what makes them.
 
-use harness::http::Client;
+use harness::http::{Answer, Client};
 use harness::library::{Household, Node};
 use kinfolio_proof::{ConsistencyProof, InclusionProof};
 use serde_json::Value;
+
+const ENTRIES: &str = "/api/v1/ledger/entries";
 
 /// A tip: its height and its hash.
 type Tip = (u64, [u8; 32]);
@@ -26,18 +28,16 @@ impl Chain {
         // One after another each is a block of its own; at once they share blocks.
         entries.extend((0..13).map(|n| append(&node, format!("alone {n}"))));
         let old = tip(&node);
-        let together = std::thread::scope(|scope| {
-            let writers: Vec<_> = (0..8)
-                .map(|writer| {
-                    let node = serving.client();
-                    let texts = (0..5).map(move |n| format!("together {writer}.{n}"));
-                    scope.spawn(move || texts.map(|text| append(&node, text)).collect::<Vec<_>>())
-                })
-                .collect();
-            let receipts = writers.into_iter().map(|writer| writer.join().unwrap());
-            receipts.flatten().collect::<Vec<_>>()
-        });
-        entries.extend(together);
+        for round in 0..5 {
+            let begin = |writer| {
+                let text = format!("together {writer}.{round}");
+                let request = node.begin("POST", ENTRIES, &[], text.as_bytes());
+                (text, request)
+            };
+            for (text, mut request) in Vec::from_iter((0..8).map(begin)) {
+                entries.push((text, committed(Answer::read_from(&mut *request))));
+            }
+        }
         let new = tip(&node);
         Self {
             _home: home,
@@ -50,10 +50,14 @@ impl Chain {
 }
 
 fn append(node: &Client, text: String) -> (String, Value) {
-    let receipt = node.ask("POST", "/api/v1/ledger/entries", &[], text.as_bytes());
-    let receipt = receipt.is(200).json();
-    assert_eq!(receipt["state"], "committed");
+    let receipt = committed(node.ask("POST", ENTRIES, &[], text.as_bytes()));
     (text, receipt)
+}
+
+fn committed(answer: Answer) -> Value {
+    let receipt = answer.is(200).json();
+    assert_eq!(receipt["state"], "committed");
+    receipt
 }
 
 fn tip(node: &Client) -> Tip {

@@ -1,5 +1,4 @@
-//! What is purged is gone from the bucket, too, and what is imported again stays there: with the real
-//! program and a folder.
+//! What is purged is gone from the bucket, too, and what is imported again stays there.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -90,7 +89,6 @@ fn one_device_deletes_a_purged_original_from_the_bucket_and_a_reimport_restores_
     }
     // Of each lot one device says that it has done it.
     let of = format!("delete purged originals from {url}");
-    house::settle();
     let all = said(&clients[1], &of);
     let (done, claimed): (Vec<_>, Vec<_>) = all.iter().partition(|one| one.starts_with("has done"));
     let name = |said: &&String| {
@@ -102,8 +100,8 @@ fn one_device_deletes_a_purged_original_from_the_bucket_and_a_reimport_restores_
             .map(str::to_owned)
     };
     let lots: BTreeSet<_> = claimed.iter().map(name).collect();
-    assert_eq!(lots.len(), done.len(), "it is done");
-    assert!(!lots.is_empty(), "it is done");
+    assert_eq!(lots.len(), done.len(), "{all:?}");
+    assert!(!lots.is_empty());
 
     // The same bytes come again: the bucket gets them once more, and gives them back.
     let again = import(&second, &folder);
@@ -113,8 +111,6 @@ fn one_device_deletes_a_purged_original_from_the_bucket_and_a_reimport_restores_
     let mut original = Vec::new();
     for home in [&first, &second] {
         let blob = home.root().join("blobs").join(&id[..2]).join(&id[2..4]);
-        house::settle();
-        assert!(blob.join(id).exists(), "both have it");
         original = fs::read(blob.join(id)).unwrap();
         fs::remove_file(blob.join(id)).unwrap();
     }
@@ -147,16 +143,12 @@ fn a_bucket_that_was_offline_catches_up_with_purges_and_reimports() {
     let client = node.client();
     purge(&home, &client, &ids[..2]);
     house::settle();
-    {
-        let tasks = client.get("/api/v1/tasks").is(200).json();
-        let told = tasks["bucket"]["trouble"].as_str().unwrap().to_owned();
-        assert!(told.contains("not mounted"), "that it is away is told");
-    }
+    let told = client.get("/api/v1/tasks").is(200).json()["bucket"]["trouble"].to_string();
+    assert!(told.contains("not mounted"), "{told}");
     assert!(!in_bucket(&client, &ids[0]) && !in_bucket(&client, &ids[1]));
     // The one comes again by itself.
     let blobs = home.root().join("blobs");
     let blob = |id: &str| blobs.join(&id[..2]).join(&id[2..4]).join(id);
-    house::settle();
     assert!(!blob(&ids[1]).exists(), "it is gone here");
     let bytes = fs::read(stored(&away, &ids[1]).pop().unwrap()).unwrap();
     let sent = client.ask("POST", "/api/v1/files?name=again.jpg", &[], &bytes);
@@ -166,19 +158,14 @@ fn a_bucket_that_was_offline_catches_up_with_purges_and_reimports() {
     let client = node.client();
     fs::rename(&away, &nas).unwrap();
     all_stored(&client, &ids[1..]);
-    house::settle();
-    let gone = stored(&nas, &ids[0]).is_empty() && stored(&nas, &ids[1]).len() == 1;
-    assert!(gone, "what was purged is gone, and only that");
+    assert!(stored(&nas, &ids[0]).is_empty());
+    assert_eq!(stored(&nas, &ids[1]).len(), 1);
     let copy = stored(&nas, &ids[1]).pop().unwrap();
     assert!(!copy.ends_with(&ids[1]), "{copy:?}");
     assert_eq!(fs::read(copy).unwrap(), bytes);
-    house::settle();
-    {
-        let tasks = client.get("/api/v1/tasks").is(200).json();
-        let idle = tasks["tasks"].as_array().unwrap().is_empty();
-        assert!(tasks["bucket"]["trouble"].is_null(), "all is well");
-        assert!(idle, "all is well");
-    }
+    let tasks = client.get("/api/v1/tasks").is(200).json();
+    assert_eq!(tasks["bucket"]["trouble"], Value::Null);
+    assert_eq!(tasks["tasks"], json!([]));
     // What is stored is there, also after another start.
     let height = client.get("/api/v1/ledger").json()["height"].clone();
     assert!(node.terminate().success());

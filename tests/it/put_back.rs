@@ -5,7 +5,7 @@ use std::path::Path;
 use std::process::Command;
 
 use harness::house;
-use harness::library::{Household, Node, eventually};
+use harness::library::{Household, Node};
 use serde_json::{Value, json};
 
 fn copy(from: &Path, to: &Path) {
@@ -52,9 +52,8 @@ fn system_a_library_continues_after_a_backup_is_copied_over_it_while_it_runs() {
     assert_eq!(status["standing"], json!("healing"));
     home.json(["devices", "recover"]);
     home.json(["edit", &id, "--caption", "after"]);
-    eventually("it is shown", || {
-        (caption(&node, &id) == "after").then_some(())
-    });
+    house::settle();
+    assert_eq!(caption(&node, &id), "after");
     assert_eq!(home.json(["status"])["photos"], json!(3));
 }
 
@@ -73,13 +72,13 @@ fn a_backup_from_before_the_others_joined_catches_up_with_them() {
     let other = laptop.serve();
     laptop.json(["edit", &id, "--caption", "since"]);
     house::settle();
-    {
-        let ledger = node.client().get("/api/v1/ledger").is(200).json();
-        let votes = |one: &Value| one["role"] == "voter";
-        let all = ledger["members"].as_array().unwrap().iter().all(votes);
-        assert!(all, "both have it, and vote");
-        assert_eq!(caption(&node, &id), "since", "both have it, and vote");
-    }
+    let ledger = node.client().get("/api/v1/ledger").is(200).json();
+    let votes = |one: &Value| one["role"] == "voter";
+    assert!(
+        ledger["members"].as_array().unwrap().iter().all(votes),
+        "{ledger}"
+    );
+    assert_eq!(caption(&node, &id), "since");
     node.terminate();
     std::fs::remove_dir_all(home.root()).expect("deleted");
     std::fs::create_dir(home.root()).expect("made");
@@ -88,8 +87,8 @@ fn a_backup_from_before_the_others_joined_catches_up_with_them() {
     let node = home.serve();
     house::settle();
     let status = home.json(["status"]);
-    assert_eq!(status["standing"], "good", "it knows all again, and votes");
-    assert_eq!(status["quorum"], true, "it knows all again, and votes");
+    assert_eq!(status["standing"], "good");
+    assert_eq!(status["quorum"], true);
     assert_eq!(caption(&node, &id), "since");
     drop(other);
 }

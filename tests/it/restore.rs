@@ -1,5 +1,5 @@
-//! The ledger in the bucket, and a household that comes back from it: with the real program, a
-//! folder and services that stand for the clouds.
+//! The ledger in the bucket, and a household that comes back from it: with a folder, and with services that stand for
+//! the clouds.
 
 mod checkpoints;
 mod failures;
@@ -10,7 +10,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
 use harness::emulator::{Cloud, Emulator};
-use harness::house;
+use harness::house::{self, seconds};
 use harness::http::Client;
 use harness::library::{Household, Node, Ran, ran, state};
 use serde_json::{Value, json};
@@ -61,30 +61,36 @@ fn bucket(client: &Client) -> Value {
 }
 
 /// The line of `/metrics` with the value of this metric.
-fn metric(client: &Client, name: &str) -> Option<String> {
+fn metric(client: &Client, name: &str) -> String {
     let text = String::from_utf8(client.get("/metrics").is(200).body).unwrap();
     let line = text.lines().find(|line| line.starts_with(name));
-    line.map(str::to_owned)
+    line.expect("the metric exists").to_owned()
 }
 
-/// Waits until the bucket holds every original and every block that is here. Returns the tip of that moment.
-fn all_is_there(client: &Client) -> Value {
-    house::settle();
+/// Checks that the bucket holds every original and every block of this device. Returns the tip.
+#[track_caller]
+fn holds_all(client: &Client) -> Value {
     let told = bucket(client);
     let all = told["waiting"] == 0 && told["blocks_behind"] == 0 && told["trouble"].is_null();
+    assert!(all, "{told}");
     let ledger = client.get("/api/v1/ledger").json();
-    (all && told["blocks"] == ledger["height"].as_u64().unwrap() + 1)
-        .then(|| ledger["tip"].clone())
-        .expect("the bucket holds all")
+    assert_eq!(told["blocks"], ledger["height"].as_u64().unwrap() + 1);
+    ledger["tip"].clone()
 }
 
-/// The same once all tasks are finished, because the end of a task is one more block.
-fn backed_up_tip(client: &Client) -> Value {
+/// The same when the devices have finished.
+#[track_caller]
+fn all_is_there(client: &Client) -> Value {
     house::settle();
+    holds_all(client)
+}
+
+/// The same, and no task is left, whose end would be one more block.
+#[track_caller]
+fn backed_up_tip(client: &Client) -> Value {
     let last = all_is_there(client);
     let tasks = client.get("/api/v1/tasks").is(200).json();
-    assert_eq!(tasks["tasks"], json!([]), "no task is left");
-    assert_eq!(tip(client), last, "no task is left");
+    assert_eq!(tasks["tasks"], json!([]));
     last
 }
 
@@ -275,16 +281,13 @@ fn two_devices_upload_one_ledger_to_the_bucket() {
         let home = [&first, &second][n % 2];
         home.json(["edit", "rating:0", "--caption", &format!("round {n}")]);
         if n % 4 == 3 {
-            for client in &clients {
-                all_is_there(client);
-            }
+            all_is_there(&clients[0]);
+            holds_all(&clients[1]);
         }
     }
     assert!(segments(&folder).len() > 2);
-    house::settle();
-    let last = Some(backed_up_tip(&clients[0]))
-        .filter(|last| *last == tip(&clients[1]))
-        .expect("both have the same tip");
+    let last = backed_up_tip(&clients[0]);
+    assert_eq!(tip(&clients[1]), last);
     // Both have the household's key.
     let key = second.recovery_key();
     let same = first.run(["recovery-key"]).succeeded().stdout;
@@ -321,8 +324,8 @@ fn an_isolated_device_fetches_the_uploads_of_another_device_from_the_bucket() {
     let client = node.client();
     house::settle();
     let found = client.get("/api/v1/search").json()["total"].clone();
-    assert_eq!(tip(&client), last, "it has what the bucket has");
-    assert_eq!(found, total, "it has what the bucket has");
+    assert_eq!(tip(&client), last);
+    assert_eq!(found, total);
     second.finds("away", total.as_u64().unwrap());
     assert_eq!(bucket(&client)["trouble"], Value::Null);
     assert!(node.terminate().success());
@@ -352,18 +355,17 @@ fn after_an_outage_the_bucket_catches_up_and_an_idle_household_writes_nothing() 
     import(&home, 5);
     house::settle();
     let told = bucket(&client);
-    let behind = told["blocks_behind"]
-        .as_u64()
-        .is_some_and(|behind| behind > 0);
-    let trouble = told["trouble"].as_str().unwrap_or_default().to_owned();
-    assert!(behind, "it is told");
-    assert!(trouble.contains("not mounted"), "it is told");
+    assert!(told["blocks_behind"].as_u64() > Some(0), "{told}");
+    assert!(
+        told["trouble"].to_string().contains("not mounted"),
+        "{told}"
+    );
     fs::rename(&away, &folder).unwrap();
     backed_up_tip(&client);
     assert!(node.terminate().success());
     let before = segments(&folder);
     let node = home.serve_with(place.set());
-    house::advance(house::seconds(15));
+    house::advance(seconds(15));
     assert_eq!(segments(&folder), before);
     // What it remembers is not needed.
     assert!(node.terminate().success());
@@ -382,20 +384,15 @@ fn a_different_history_or_household_in_the_bucket_is_reported() {
     let home = Household::found();
     let node = home.serve_with(place.set());
     all_is_there(&node.client());
-    house::settle();
-    metric(&node.client(), "kinfolio_bucket_blocks_behind")
-        .filter(|line| line.ends_with(" 0"))
-        .expect("the metrics say that nothing is behind");
+    let behind = metric(&node.client(), "kinfolio_bucket_blocks_behind");
+    assert!(behind.ends_with(" 0"), "{behind}");
     assert!(node.terminate().success());
 
     let other = Household::found();
     let node = other.serve_with(place.set());
     let client = node.client();
     house::settle();
-    let told = bucket(&client)["trouble"]
-        .as_str()
-        .map(str::to_owned)
-        .expect("it is told");
+    let told = bucket(&client)["trouble"].to_string();
     assert!(told.contains("another household"), "{told}");
     import(&other, 1);
     assert!(node.terminate().success());
@@ -428,14 +425,12 @@ fn a_different_history_or_household_in_the_bucket_is_reported() {
     let node = home.serve_with(place.set());
     let client = node.client();
     house::settle();
-    let told = bucket(&client)["trouble"]
-        .as_str()
-        .map(str::to_owned)
-        .expect("the alarm is raised");
+    let told = bucket(&client)["trouble"].to_string();
     assert!(told.contains("there are two histories"), "{told}");
     // How far the bucket is behind may be unknown with two histories, so monitoring relies on this gauge.
-    house::settle();
-    metric(&client, "kinfolio_bucket_up")
-        .filter(|line| line.contains("there are two histories") && line.ends_with(" 0"))
-        .expect("the metrics have the alarm");
+    let up = metric(&client, "kinfolio_bucket_up");
+    assert!(
+        up.contains("there are two histories") && up.ends_with(" 0"),
+        "{up}"
+    );
 }

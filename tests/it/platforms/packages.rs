@@ -5,13 +5,15 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use harness::library::{Household, eventually, ran};
+use harness::library::{Household, ran};
 use harness::program::Program;
 use harness::tools::project;
 use harness::videos::film;
 use harness::vision::{copy_faces, wait_for_job};
 
 use super::{import, wine_prefix};
+use crate::keeping::until_gone;
+use crate::networks::until_exists;
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
@@ -79,9 +81,7 @@ fn system_the_installed_command_needs_nothing_else_and_uninstalling_keeps_the_li
     ran(program.command().args(["init", "--name", "Default folder"])).succeeded();
     ran(program.command().arg("import").arg(&folder)).succeeded();
     run_silently(&installed.join("uninstall.exe"));
-    eventually("the program's folder is gone", || {
-        (!installed.exists()).then_some(())
-    });
+    until_gone(&installed);
     let kept = |args: &[&str]| {
         ran(Program::windows()
             .command()
@@ -126,9 +126,7 @@ fn system_the_server_for_arm_joins_a_household_and_imports_photos() {
         "{receipt}"
     );
     for id in receipt["ids"].as_array().unwrap() {
-        eventually("the PC has the original", || {
-            pc.blob(id.as_str().unwrap()).exists().then_some(())
-        });
+        until_exists(&pc.blob(id.as_str().unwrap()));
     }
     pc.finds("", 3);
     pc.json(["edit", "type:photo", "--add-tag", "arrived"]);

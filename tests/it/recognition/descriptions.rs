@@ -4,8 +4,9 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use harness::house;
 use harness::http::Client;
-use harness::library::{Household, eventually, ran};
+use harness::library::{Household, ran};
 use harness::tools::installed;
 use harness::vision::{self, copy_faces, install_models, job, picture, wait_for_job};
 use image::{Rgb, RgbImage};
@@ -128,9 +129,8 @@ fn system_guesses_stay_apart_from_matches_and_from_what_is_edited() {
     // Deleting the findings must not bring back what an album leaves out.
     assert_eq!(search(&client, "-about:cat", "")["total"], 4);
     home.run(["recognition", "--things", "off"]).succeeded();
-    eventually("nothing is known to show no cat", || {
-        (search(&client, "-about:cat", "")["total"] == 0).then_some(())
-    });
+    house::settle();
+    assert_eq!(search(&client, "-about:cat", "")["total"], 0);
 }
 
 #[test]
@@ -212,7 +212,8 @@ fn system_a_model_that_people_have_added_wins_and_a_damaged_built_in_one_is_offe
             .to_string()
             .contains("scenes")
     };
-    eventually("the damage is noticed", || offered().then_some(()));
+    house::settle();
+    assert!(offered(), "the damage is noticed");
     let problem = job(&client, "scenes")["problem"].to_string();
     assert!(
         problem.contains("model.safetensors") && problem.contains("damaged"),

@@ -1,8 +1,8 @@
 //! Several devices share the work and its results.
 
 use std::fs;
-use std::time::Instant;
 
+use harness::house;
 use harness::library::{Household, eventually};
 use harness::three::Three;
 use harness::vision::{copy_faces, install_models, job, wait_for_job};
@@ -42,6 +42,15 @@ fn processed(three: &Three, n: usize) -> u64 {
         .unwrap()
 }
 
+#[track_caller]
+fn have_equal_groups(three: &Three) {
+    house::settle();
+    let [first, second, third] = [0, 1, 2].map(|n| groups(&three.client(n)));
+    assert!(first.len() >= people() as usize, "{first:?}");
+    assert_eq!(first, second);
+    assert_eq!(first, third);
+}
+
 fn findings(home: &Household) -> u64 {
     fs::metadata(home.root().join("recognised/findings")).map_or(0, |file| file.len())
 }
@@ -70,30 +79,24 @@ fn system_a_killed_device_returns_and_no_photo_is_analysed_twice() {
     let all: std::collections::BTreeSet<_> = three.homes.iter().flat_map(stored).collect();
     assert_eq!(all.len() as u64, photos());
     assert!((0..3).all(|n| processed(&three, n) > 0));
-    eventually("equal groups", || {
-        let all = [0, 1, 2].map(|n| groups(&three.client(n)));
-        (all[0].len() >= people() as usize && all[0] == all[1] && all[0] == all[2]).then_some(())
-    });
+    have_equal_groups(&three);
 
     let naming = json!({ "action": "name", "groups": [face(&three.client(2), "p1n1")["group"]], "name": "Anna" });
-    let began = Instant::now();
     decide(&three.client(2), &naming);
+    house::settle();
     for n in 0..3 {
-        eventually("the name", || {
-            summary(&three.client(n)).starts_with("Anna:").then_some(())
-        });
+        let shown = summary(&three.client(n));
+        assert!(shown.starts_with("Anna:"), "{shown}");
     }
-    println!("the name was on all devices after {:?}", began.elapsed());
 
     three.kill(1);
     three.homes[0]
         .run(["recognition", "--faces", "off"])
         .succeeded();
     three.start(1);
+    house::settle();
     for (n, home) in three.homes.iter().enumerate() {
-        eventually("the embeddings are deleted", || {
-            (findings(home) == 8).then_some(())
-        });
+        assert_eq!(findings(home), 8, "the embeddings are deleted");
         assert_eq!(groups(&three.client(n)).len(), 1);
     }
 }
@@ -109,10 +112,7 @@ fn system_the_others_finish_the_share_of_a_device_that_stays_away() {
     three.start(2);
     wait_for_job(&three.client(2), "faces", photos());
     assert_eq!(processed(&three, 2), 0);
-    eventually("equal groups", || {
-        let all = [0, 1, 2].map(|n| groups(&three.client(n)));
-        (all[0].len() >= people() as usize && all[0] == all[1] && all[0] == all[2]).then_some(())
-    });
+    have_equal_groups(&three);
 }
 
 #[test]
@@ -129,10 +129,11 @@ fn system_a_laptop_waits_for_power_and_a_device_without_models_shows_its_results
     let mobile = laptop.serve_with([("KINFOLIO_POWER_SUPPLY".to_owned(), supplies)]);
     copy_faces(&folder, 1, 5);
     home.run(["import", folder.to_str().unwrap()]).succeeded();
-    eventually("it waits", || {
-        (mobile.client().get("/api/v1/recognition").json()["waiting_for"] == "battery")
-            .then_some(())
-    });
+    house::settle();
+    assert_eq!(
+        mobile.client().get("/api/v1/recognition").json()["waiting_for"],
+        "battery"
+    );
     let pauses = || {
         mobile
             .client()
@@ -143,9 +144,8 @@ fn system_a_laptop_waits_for_power_and_a_device_without_models_shows_its_results
         .client()
         .send("POST", "/api/v1/tags", &json!({"name": "wakes the worker"}))
         .is(200);
-    eventually("the worker has had another turn", || {
-        (pauses() > before).then_some(())
-    });
+    house::settle();
+    assert!(pauses() > before, "the worker has had another turn");
     assert_eq!(job(&mobile.client(), "faces")["done"], 0);
 
     fs::write(battery.join("status"), "Charging\n").unwrap();
@@ -174,7 +174,6 @@ fn system_a_laptop_waits_for_power_and_a_device_without_models_shows_its_results
             &json!({ "ids": ids, "last_copies": ids }),
         )
         .is(200);
-    eventually("fewer findings", || {
-        (findings(&laptop) < before && findings(&home) < before).then_some(())
-    });
+    house::settle();
+    assert!(findings(&laptop) < before && findings(&home) < before);
 }

@@ -168,9 +168,9 @@ fn system_another_device_gets_the_models_from_the_household_by_itself() {
     let laptop = home.joined("Laptop");
     install_models(&laptop, &[]);
     let mobile = laptop.serve_with([hub.variable()]);
-    let model = eventually("a model", || {
-        Some(job(&mobile.client(), "faces")["model"].clone()).filter(Value::is_string)
-    });
+    house::settle();
+    let model = job(&mobile.client(), "faces")["model"].clone();
+    assert!(model.is_string());
     assert_eq!(
         (model, hub.asked()),
         (job(&node.client(), "faces")["model"].clone(), vec![])

@@ -2,7 +2,8 @@
 
 use std::fs;
 
-use harness::library::{Household, eventually};
+use harness::house;
+use harness::library::Household;
 use harness::tools::installed;
 use harness::vision::{copy_faces, install_models, job, picture, wait_for_job};
 use image::{Rgb, RgbImage};
@@ -134,11 +135,8 @@ fn system_a_damaged_model_is_named_and_a_different_one_keeps_the_decisions() {
     fs::write(models.join("embed.onnx"), other).unwrap();
     wait_for_job(&mobile.client(), "faces", 5);
     assert_eq!(job(&mobile.client(), "faces")["processed_here"], 5);
-    eventually("the other model is named", || {
-        (job(&node.client(), "faces")["other_models"] != json!([])).then_some(())
-    });
+    house::settle();
+    assert_ne!(job(&node.client(), "faces")["other_models"], json!([]));
     shows(&mobile.client(), "Anna:4");
-    eventually("equal groups", || {
-        (groups(&node.client()) == groups(&mobile.client())).then_some(())
-    });
+    assert_eq!(groups(&node.client()), groups(&mobile.client()));
 }

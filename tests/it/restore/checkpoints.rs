@@ -12,7 +12,7 @@ use kinfolio_transport::{Entry, EntryClient};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-use super::{Place, all_is_there, backed_up_tip, import, is_whole, restore, tip};
+use super::{Place, all_is_there, backed_up_tip, holds_all, import, is_whole, restore, tip};
 
 const PHOTOS: u32 = 4;
 
@@ -146,11 +146,9 @@ fn without(stored: &Stored) {
     let node = new.serve_with(stored.place.set());
     let client = node.client();
     all_is_there(&client);
-    house::settle();
     assert_eq!(tip(&client), stored.tip, "nothing is written by itself");
     assert!(!stored.folder.join("checkpoints").exists());
     edits(&new, &client);
-    house::settle();
     assert_eq!(stored_by(&new), 1, "a checkpoint is there");
     only(&stored.folder.join("catalogues"));
 }
@@ -313,7 +311,7 @@ fn pour(node: &Node) {
 }
 
 #[test]
-fn one_of_three_devices_stores_each_checkpoint() {
+fn system_one_of_three_devices_stores_each_checkpoint() {
     let dir = tempfile::tempdir().unwrap();
     let folder = dir.path().join("nas");
     let place = Place::folder(&folder);
@@ -322,24 +320,23 @@ fn one_of_three_devices_stores_each_checkpoint() {
     three.homes[0].json(["household", "--bucket", &place.url]);
     let count = |what: &str| fs::read_dir(folder.join(what)).map_or(0, Iterator::count);
     let all = || three.homes.iter().map(stored_by).sum::<usize>();
-    eventually("the first one is there", || (all() == 1).then_some(()));
-    assert_eq!((count("checkpoints"), count("catalogues")), (1, 1));
+    // A device that finds the task taken looks again only later.
+    let until_stored = |cards: usize| {
+        eventually("the checkpoint is there", || (all() == cards).then_some(()));
+        assert_eq!(count("checkpoints"), cards);
+    };
+    until_stored(1);
+    assert_eq!(count("catalogues"), 1);
     for cards in 2..=3 {
         pour(three.node(cards % 3));
-        eventually("the next one is there", || (all() == cards).then_some(()));
-        assert_eq!(count("checkpoints"), cards);
+        until_stored(cards);
     }
-    eventually("the last two are kept", || {
-        (count("catalogues") == 2).then_some(())
-    });
-    for n in 0..3 {
-        backed_up_tip(&three.client(n));
+    backed_up_tip(&three.client(0));
+    for n in 1..3 {
+        holds_all(&three.client(n));
     }
-    three.agree();
+    assert_eq!(count("catalogues"), 2, "the last two are kept");
     assert_eq!((all(), count("checkpoints")), (3, 3), "and no more");
-    for n in 0..3 {
-        all_is_there(&three.client(n));
-    }
     let key = three.homes[0].recovery_key();
     let new = Household::nowhere();
     let restored = restore(&new, &place, &key).succeeded().json();

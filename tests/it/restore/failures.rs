@@ -5,12 +5,14 @@ use std::path::{Path, PathBuf};
 use std::process::Stdio;
 
 use harness::disk::Slow;
-use harness::library::{Household, eventually, ran};
+use harness::house::{self, seconds};
+use harness::library::{Household, eventually, ran, ran_with_input};
 use serde_json::{Value, json};
 
 use super::{
     Place, all_is_there, backed_up_tip, bucket, caption, import, is_whole, restore, segments,
 };
+use crate::networks::until_exists;
 
 /// A household with several segments in a folder, and its key.
 fn in_segments(folder: &Path) -> (Place, PathBuf, Household) {
@@ -152,13 +154,7 @@ fn a_wrong_address_key_or_folder_is_reported_without_echoing_the_key() {
     // The key may come through a pipe.
     let new = Household::nowhere();
     let args = ["restore", &place.url, "--key", "-"];
-    let mut child = new
-        .command(args)
-        .stdin(fs::File::open(&right).unwrap())
-        .stdout(Stdio::null())
-        .spawn()
-        .unwrap();
-    assert!(harness::library::wait(&mut child).success());
+    ran_with_input(&mut new.command(args), text.as_bytes()).succeeded();
 }
 
 /// A household with photos whose bucket in `folder` has all of them, its key and its tip.
@@ -175,7 +171,7 @@ fn stored(folder: &Path, photos: u32) -> (Place, PathBuf, Value, Household) {
 }
 
 #[test]
-fn a_killed_restore_resumes_where_it_stopped() {
+fn system_a_killed_restore_resumes_where_it_stopped() {
     const PHOTOS: u32 = 60;
     let dir = tempfile::tempdir().unwrap();
     let (place, key, last, _home) = stored(&dir.path().join("nas"), PHOTOS);
@@ -213,9 +209,7 @@ fn system_no_library_is_created_where_a_restore_was_interrupted() {
     let new = Household::nowhere();
     let mut restoring = new.command(["restore", &place.url, "--key"]);
     let mut child = restoring.arg(&key).spawn().unwrap();
-    eventually("it has begun", || {
-        new.root().join("restoring").exists().then_some(())
-    });
+    until_exists(&new.root().join("restoring"));
     child.kill().unwrap();
     child.wait().unwrap();
     for args in [&["init", "--name", "Test"][..], &["status"]] {
@@ -254,12 +248,11 @@ fn a_restored_library_is_usable_before_its_originals_are_downloaded() {
     // A device reports what its own bucket lacks, even if the household does not know that bucket.
     let node = new.serve_with(place.set());
     let client = node.client();
-    let all: Vec<_> = missing.iter().map(|one| one["id"].clone()).collect();
-    let told = eventually("it says what the bucket lacks", || {
-        let first = all[0].as_str().unwrap();
-        client.get(&format!("/api/v1/photos/{first}/original"));
-        bucket(&client)["trouble"].as_str().map(str::to_owned)
-    });
+    house::settle();
+    let first = missing[0]["id"].as_str().unwrap();
+    client.get(&format!("/api/v1/photos/{first}/original"));
+    house::settle();
+    let told = bucket(&client)["trouble"].to_string();
     assert!(
         told.contains("originals that the household had stored are missing"),
         "{told}"
@@ -283,10 +276,8 @@ fn a_restored_library_is_usable_before_its_originals_are_downloaded() {
     fs::rename(&away, &originals).unwrap();
     // A command that only reads does not wait for the others.
     let _ = client.get(&preview).is(200);
-    eventually("all originals have come", || {
-        let coming = client.get("/api/v1/ledger").json()["coming"].clone();
-        (coming == 0).then_some(())
-    });
+    house::advance(seconds(60));
+    assert_eq!(client.get("/api/v1/ledger").json()["coming"], 0);
     let photos = client.get("/api/v1/search").json()["photos"].clone();
     for photo in photos.as_array().unwrap() {
         let id = photo["id"].as_str().unwrap();

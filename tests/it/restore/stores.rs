@@ -13,7 +13,8 @@ use harness::library::{Household, Node, Ran, eventually, ran};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use super::{Place, all_is_there, bucket, import, restore, tip};
+use super::{Place, all_is_there, bucket, holds_all, import, restore, tip};
+use crate::platforms::backed_up;
 
 fn behind(gateway: &Gateway, emulator: &Emulator) -> Place {
     Place {
@@ -43,16 +44,19 @@ fn comes_back(place: &Place) {
     let home = Household::found();
     import(&home, 2);
     let key = home.recovery_key();
-    let backed_up = |home: &Household| {
+    let lose_and_restore = |home: &Household| {
         let node = home.serve_with(place.set());
         let last = tip(&node.client());
         all_is_there(&node.client());
         node.kill();
         restored(place, &key, &last)
     };
-    let second = backed_up(&home);
+    let second = lose_and_restore(&home);
     rate(&second, place).succeeded();
-    assert_eq!(backed_up(&second).json(["search", "rating:5"])["total"], 2);
+    assert_eq!(
+        lose_and_restore(&second).json(["search", "rating:5"])["total"],
+        2
+    );
 }
 
 #[test]
@@ -111,11 +115,8 @@ fn system_two_devices_write_the_same_segments_without_conditions_and_lose_nothin
         (names.len() >= numbers.collect::<BTreeSet<_>>().len() + 3).then_some(())
     });
     home.json(["edit", "rating:0", "--caption", "last"]);
-    let last = eventually("both have the same tip in the backup", || {
-        clients.iter().for_each(|client| drop(all_is_there(client)));
-        let [one, other] = [tip(&clients[0]), tip(&clients[1])];
-        (one == other).then_some(one)
-    });
+    let last = all_is_there(&clients[0]);
+    assert_eq!(holds_all(&clients[1]), last);
     let names = own_segments(&gateway);
     assert_eq!(names.iter().collect::<BTreeSet<_>>().len(), names.len());
 
@@ -146,10 +147,8 @@ fn system_a_store_that_refuses_deletes_keeps_everything_and_is_reported() {
     let home = Household::found();
     import(&home, 2);
     let node = home.serve_with(place.set());
-    let told = eventually("the backup holds all", || {
-        let told = bucket(&node.client());
-        (told["originals"] == 2 && told["blocks_behind"] == 0).then_some(told)
-    });
+    backed_up(&node, 2);
+    let told = bucket(&node.client());
     let trouble = told["trouble"].as_str().unwrap();
     assert!(trouble.contains("does not permit deleting"), "{trouble}");
     let restored = restore(&Household::nowhere(), &place, &home.recovery_key());
