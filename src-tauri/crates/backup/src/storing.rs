@@ -57,6 +57,8 @@ pub(crate) struct Storing {
     waiting: UploadQueue,
     /// How many originals had been downloaded or had come back at the last look.
     downloaded: u64,
+    /// How many had been repaired.
+    repaired: u64,
 }
 
 impl Storing {
@@ -65,6 +67,7 @@ impl Storing {
             files,
             waiting: UploadQueue::default(),
             downloaded: 0,
+            repaired: 0,
         }
     }
 }
@@ -78,6 +81,7 @@ impl Worker<Backup> for Storing {
         Change::BackupDisk,
         Change::Household,
         Change::InPlace,
+        Change::Repair,
     ];
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
@@ -90,6 +94,10 @@ impl Worker<Backup> for Storing {
             && std::mem::replace(&mut self.downloaded, downloaded) != downloaded
         {
             self.waiting.look_again();
+        }
+        let repaired = *backup.suspect_copies().repairs().borrow();
+        if std::mem::replace(&mut self.repaired, repaired) != repaired {
+            self.waiting.retry_failed();
         }
         // At first it is unknown whether the bucket is there.
         let after_trouble = is_new || link.has_trouble(Work::Originals);
@@ -277,9 +285,9 @@ async fn store(
                 held.retain(|other| other.id != one.id);
             }
             Err(error) => {
-                tracing::error!(%error, "an original was not stored in the bucket; the next start tries again");
+                tracing::error!(%error, "an original was not stored in the bucket; it is tried again after a repair or a restart");
                 backup.link().note(|status| status.failed += 1);
-                waiting.forget(one.id);
+                waiting.fail(one.id);
                 held.retain(|other| other.id != one.id);
             }
         }

@@ -24,6 +24,8 @@ pub(crate) struct UploadQueue {
     /// From where on originals were left out because they were not here.
     skipped: Option<Cursor>,
     originals: BTreeMap<PhotoId, Original>,
+    /// Those that could not be stored. They do not count as waiting.
+    failed: BTreeMap<PhotoId, Original>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -131,7 +133,17 @@ impl UploadQueue {
         self.skipped = Some(Cursor::default());
     }
 
-    /// Removes an original: it is stored, or cannot be stored.
+    /// Removes an original that could not be stored, until [`UploadQueue::retry_failed`].
+    pub(crate) fn fail(&mut self, id: PhotoId) {
+        self.failed.extend(self.originals.remove_entry(&id));
+    }
+
+    /// Lets those originals wait again. One that was damaged may have been repaired.
+    pub(crate) fn retry_failed(&mut self) {
+        self.originals.append(&mut self.failed);
+    }
+
+    /// Removes an original.
     pub(crate) fn forget(&mut self, id: PhotoId) {
         self.originals.remove(&id);
     }

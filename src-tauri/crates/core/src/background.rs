@@ -109,6 +109,8 @@ pub enum Change {
     BackupDisk,
     /// A copy may be missing or damaged.
     SuspectCopy,
+    /// Such a copy on this device is whole again.
+    Repair,
     /// Files in place were added or are back.
     InPlace,
 }
@@ -123,6 +125,7 @@ impl Change {
             Self::Household => watched(core.node().watch_household(), Some(self)),
             Self::BackupDisk => watched(core.backup_place().disk_changes(), Some(self)),
             Self::SuspectCopy => watched(core.suspect_copies().watch(), Some(self)),
+            Self::Repair => watched(core.suspect_copies().repairs(), Some(self)),
             Self::InPlace => watched(core.in_place().arrivals(), Some(self)),
         }
     }

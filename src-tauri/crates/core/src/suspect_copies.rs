@@ -14,6 +14,7 @@ pub const DOUBTS_MAX: usize = PHOTOS_PER_PAYLOAD;
 #[derive(Debug, Default)]
 pub struct SuspectCopies {
     reported: watch::Sender<Reported>,
+    repairs: watch::Sender<u64>,
 }
 
 /// The reported originals, by the place of the copy.
@@ -51,6 +52,16 @@ impl SuspectCopies {
             let copies = of(reported);
             copies.len() < DOUBTS_MAX && copies.insert(id)
         });
+    }
+
+    /// Notes that a reported copy on this device is whole again.
+    pub fn note_repair(&self) {
+        self.repairs.send_modify(|count| *count += 1);
+    }
+
+    /// How often that has happened.
+    pub fn repairs(&self) -> watch::Receiver<u64> {
+        self.repairs.subscribe()
     }
 
     /// Changes with each new report.

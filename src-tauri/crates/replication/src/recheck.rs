@@ -153,6 +153,9 @@ impl Named {
                 // The function that failed has logged the error.
                 Err(_) => false,
             };
+            if whole {
+                replication.suspect_copies().note_repair();
+            }
             match (whole, held) {
                 (true, true) => drop(self.here.remove(&id)),
                 (true, false) => back.push(photo),
