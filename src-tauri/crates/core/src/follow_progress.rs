@@ -13,7 +13,7 @@ use crate::error::{Code, LibraryError, Result};
 const PROBE_BYTES: usize = 256 << 10;
 
 /// The progress of a follower of the chain.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Followed {
     /// The height that it shows. `None` if it shows nothing yet.
     pub(crate) height: Option<u64>,
@@ -23,7 +23,7 @@ pub struct Followed {
     trouble: Option<Trouble>,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 enum Trouble {
     DiskFull,
     Other(Arc<str>),

@@ -48,9 +48,10 @@ impl Core {
     pub(crate) fn notify_shown(&self) -> u64 {
         let now = Followed::at(&self.inner.shown.view());
         let height = now.height.unwrap_or(0);
-        // Another task that looked later may have notified them first.
+        // Another task that looked later may have notified them first. Without news nobody is notified, or a worker
+        // that brings the view up to date would keep waking itself.
         self.inner.showing.send_if_modified(|told| {
-            let later = told.revision <= now.revision;
+            let later = told.revision <= now.revision && *told != now;
             if later {
                 *told = now;
             }
