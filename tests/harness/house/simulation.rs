@@ -24,6 +24,14 @@ use crate::prng::Prng;
 /// The variable with which a command asks for another time on its clock, in seconds since 1970.
 pub(crate) const CLOCK_VARIABLE: &str = "SIMULATED_CLOCK";
 
+/// Variables that stand for options. The command line's parser takes them from the real process.
+const OPTION_VARIABLES: [&str; 4] = [
+    "KINFOLIO_API",
+    "KINFOLIO_DATA",
+    "KINFOLIO_TRUSTED_PROXY",
+    "KINFOLIO_WEB_TOKEN_FILE",
+];
+
 /// The length of a turn while messages travel. That is their latency.
 const TURN_MIN: Duration = Duration::from_millis(1);
 
@@ -37,7 +45,7 @@ const QUIET: Duration = Duration::from_millis(1100);
 const WAIT_MAX: Duration = Duration::from_mins(10);
 
 /// How many rounds one kind of worker may take to come to rest.
-const ROUNDS_MAX: u64 = 20_000;
+const ROUNDS_MAX: u64 = 5_000;
 
 /// Times up to this are played completely.
 const PLAYED_MAX: Duration = Duration::from_mins(2);
@@ -242,6 +250,10 @@ impl Running {
             command.get_current_dir().is_none(),
             "only a real program has a folder of its own"
         );
+        for (name, _) in command.get_envs().filter(|(_, value)| value.is_some()) {
+            let is_option = OPTION_VARIABLES.iter().any(|option| name == *option);
+            assert!(!is_option, "a story gives {name:?} as a flag");
+        }
         let linked = inventory::iter::<Linked>.into_iter().next();
         let linked = linked.expect("a story needs link_kinfolio!() in its main.rs");
         let words = ["kinfolio".into()].into_iter();

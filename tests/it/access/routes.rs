@@ -68,7 +68,8 @@ impl Operation {
             .and_then(|content| content.iter().next())
             .map(|(kind, media)| {
                 assert!(!media["example"].is_null(), "{path} has no example");
-                let example = text(&media["example"]);
+                // The example of a webhook must not lead to a program of this machine.
+                let example = text(&media["example"]).replace("localhost:8123", &free_address());
 let (kind, body) = match kind.as_str() {
 "multipart/form-data" => (format!("{kind}; boundary=b"), format!("--b\r\ncontent-disposition: form-data; filename=\"a.zip\"\r\n\r\n{example}\r\n--b--")),
 _ => (kind.clone(), example),

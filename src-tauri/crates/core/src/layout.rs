@@ -206,6 +206,10 @@ pub fn device_name() -> String {
 
 /// The default location of a library: in the user's data folder.
 pub fn default_folder() -> Option<PathBuf> {
+    // A test must never find the library of the person who runs it.
+    if kinfolio_environment::is_simulated() {
+        return None;
+    }
     Some(folder_among(
         &dirs::data_local_dir()?,
         &dirs::data_dir()?,
