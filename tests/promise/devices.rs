@@ -7,7 +7,7 @@ use std::process::Command;
 use harness::library::ran;
 use serde_json::{Value, json};
 
-use crate::photos::{change, refused};
+use crate::photos::refused;
 use crate::promises::Photo;
 use crate::step::{Kind, PlannedStep, choose};
 use crate::world::{Device, World, is_good, stored, text, until};
@@ -166,16 +166,6 @@ impl World {
         let at = self.at(number);
         self.devices[at].start();
         Some(format!("{} is switched on", self.devices[at].name))
-    }
-
-    fn restart(&mut self, step: &PlannedStep) -> Option<String> {
-        let at = self.one_that_is_on(step.roll)?;
-        let photo = self.one_photo(step.photo)?;
-        let device = &mut self.devices[at];
-        harness::house::switch_off(device.on.take()?.0);
-        device.start();
-        let edited = self.edit(at, photo, &change(step));
-        Some(format!("after a restart, {edited}"))
     }
 
     fn firewall(&mut self) -> Option<String> {

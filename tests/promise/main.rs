@@ -136,6 +136,11 @@ fn keeping_the_best_and_changing_the_backup_lose_nothing() {
 }
 
 #[test]
+fn searches_stay_right_when_commands_and_the_app_take_turns() {
+    plays(0, [Kind::Restart; 8]);
+}
+
+#[test]
 fn accepted_proposals_outlast_the_loss_of_all_devices() {
     plays(1, [Kind::TidyUp, Kind::Backup, Kind::Settle, Kind::Burn]);
 }
@@ -165,15 +170,12 @@ fn system_steps_with_a_mount_a_model_or_a_server_lose_nothing() {
 
 #[test]
 fn system_released_versions_delete_nothing_that_the_household_keeps() {
-    let commits = ["72c6356", "088a1b0", "bbfd3aa"]
-        .into_iter()
-        .filter(|commit| harness::program::Program::released(commit).is_some());
-    plays(
-        0,
-        [Kind::Observe]
-            .into_iter()
-            .chain(commits.map(Kind::Released)),
-    );
+    // A household has room for two of them.
+    for commits in [&["72c6356", "088a1b0"][..], &["bbfd3aa"]] {
+        let is_here = |commit: &&str| harness::program::Program::released(commit).is_some();
+        let joins = commits.iter().copied().filter(is_here).map(Kind::Released);
+        plays(0, [Kind::Observe].into_iter().chain(joins));
+    }
 }
 
 /// Plays one seed, of which `KINFOLIO_STEPS` may name the only steps to take.

@@ -2,9 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use harness::house;
 use harness::http::Client;
+use harness::library::ran;
+use harness::pictures::put;
 use serde_json::Value;
 
+use crate::photos::change;
+use crate::step::PlannedStep;
+use crate::ways::import;
 use crate::world::{World, text, until};
 
 /// The record of each photo that a device knows, by id.
@@ -24,7 +30,49 @@ const QUESTIONS: [Question; 4] = [
     }),
 ];
 
+/// Photos of the import before a restart.
+const RESTART_PHOTOS: usize = 8;
+
 impl World {
+    /// Short commands end while the index still merges, so the next start finds that work undone.
+    pub fn restart(&mut self, step: &PlannedStep) -> Option<String> {
+        let at = self.one_that_is_on(step.roll)?;
+        let folder = self.dir.path().join(format!("restart {}", step.number));
+        let photos: Vec<_> = (0..RESTART_PHOTOS)
+            .map(|nth| self.new_picture(step, nth))
+            .collect();
+        for &photo in &photos {
+            put(
+                &folder.join(format!("{photo}.png")),
+                &self.photos[photo].bytes,
+            );
+        }
+        import(&self.devices[at], &folder)?;
+        let device = &mut self.devices[at];
+        device.owes = true;
+        for &photo in &photos {
+            self.photos[photo].safe = true;
+            self.photos[photo].imported_on.insert(device.id.clone());
+        }
+        self.check_searches(at);
+
+        let device = &mut self.devices[at];
+        house::switch_off(device.on.take()?.0);
+        let (tagged, others) = photos.split_at(RESTART_PHOTOS / 2);
+        let ids = tagged.iter().map(|&photo| &self.photos[photo].id);
+        ran(device
+            .home
+            .command(["edit", "--add-tag", "restart"])
+            .args(ids))
+        .succeeded();
+        device.home.run(["search", "tag:restart"]).succeeded();
+        device.start();
+        let edited = self.edit(at, others[0], &change(step));
+        Some(format!(
+            "after an import, short commands and a restart, {edited}"
+        ))
+    }
+
     /// The index follows the catalogue a moment later, so only a difference that stays is a fault.
     pub fn check_searches(&mut self, at: usize) {
         let device = &mut self.devices[at];

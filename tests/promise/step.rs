@@ -42,7 +42,7 @@ pub enum Kind {
     Off,
     /// A device is switched on.
     On,
-    /// A device is switched off and on, and a photo is changed there at once.
+    /// A device is switched off, short commands work on its library, and it changes a photo as soon as it is on again.
     Restart,
     /// Those that are on are switched off, and the others on: neither knows what the other does.
     Swap,
@@ -176,7 +176,7 @@ pub fn all_kinds() -> Vec<(Kind, u64)> {
         .chain(work)
         .chain(Fate::ALL.iter().map(|&fate| (Kind::InPlace(fate), 1)))
         .chain(others.map(|kind| (kind, 2)))
-        .chain([(Kind::Restart, 10)])
+        .chain([(Kind::Restart, 6)])
         .collect()
 }
 
