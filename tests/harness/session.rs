@@ -382,6 +382,23 @@ pub fn touch_screen(page: &Page, width: u32, height: u32) -> Result<(), Failure>
     devtools(page, "Emulation.setDeviceMetricsOverride", &metrics).map(drop)
 }
 
+/// Keeps a finger on this point until `wait` returns. A busy browser may handle the end of a touch before a timer that
+/// is due, so no fixed time is long enough.
+///
+/// # Errors
+/// It is no Chromium, or `wait` fails.
+pub fn long_press(
+    page: &Page,
+    (x, y): (f64, f64),
+    wait: impl FnOnce() -> Result<(), Failure>,
+) -> Result<(), Failure> {
+    let down = json!({ "type": "touchStart", "touchPoints": [{ "x": x, "y": y }] });
+    devtools(page, "Input.dispatchTouchEvent", &down)?;
+    wait()?;
+    let up = json!({ "type": "touchEnd", "touchPoints": [] });
+    devtools(page, "Input.dispatchTouchEvent", &up).map(drop)
+}
+
 /// Cuts the browser's network, or limits its uploads; -1 means no limit.
 ///
 /// # Errors

@@ -2,7 +2,7 @@
 
 use harness::desktop::{ENTER, Failure, Page};
 use harness::library::Household;
-use harness::session::{Kind, Preferences, UiSession, resize, touch_screen};
+use harness::session::{Kind, Preferences, UiSession, long_press, resize, touch_screen};
 use harness::vision::{self, copy_faces, install_models, wait_for_job};
 use image::{RgbImage, imageops};
 
@@ -118,8 +118,9 @@ fn a_long_press_begins_a_selection_of_faces() -> Result<(), Failure> {
         .filter((tick) => getComputedStyle(tick).visibility === 'visible').length";
     assert_eq!(page.eval(ticks)?, 0);
     let face = |photos| page.middle(&page.wait(&format!("{} .face", card_of(photos)))?);
-    page.touch(&[&[face(8)?; 16]])?;
-    until_said(page, "face-selection", "1")?;
+    long_press(page, face(8)?, || {
+        until_said(page, "face-selection", "1").map(drop)
+    })?;
     assert_eq!(page.eval(ticks)?, 2);
     page.touch(&[&[face(5)?]])?;
     until_said(page, "face-selection", "2")?;

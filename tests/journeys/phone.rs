@@ -1,7 +1,7 @@
 //! Kinfolio on a phone and a tablet, with fingers.
 
 use harness::desktop::{Failure, Page};
-use harness::session::{Kind, Preferences, UiSession, touch_screen};
+use harness::session::{Kind, Preferences, UiSession, long_press, touch_screen};
 
 use crate::looks::{faults, organised, until_shown};
 use crate::steps::{
@@ -117,8 +117,9 @@ fn touch_gestures_swipe_pinch_and_select() -> Result<(), Failure> {
     page.touch(&[&[(200.0, 300.0), (200.0, 400.0), (205.0, 550.0)]])?;
     until_gone(page, "viewer")?;
 
-    page.touch(&[&[tile(0)?; 16]])?;
-    until_attribute(page, &named("bulk-count"), "data-count", "1")?;
+    long_press(page, tile(0)?, || {
+        until_attribute(page, &named("bulk-count"), "data-count", "1").map(drop)
+    })?;
     page.touch(&[&[tile(1)?]])?;
     until_attribute(page, &named("bulk-count"), "data-count", "2")?;
     click(page, "bulk-favorite")?;
