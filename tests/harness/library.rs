@@ -300,6 +300,12 @@ impl Household {
         self.at_socket().get(path).is(200).json()
     }
 
+    /// Where it listens for the other devices. It stays there: two that moved at once would not find each other on
+    /// loopback.
+    pub fn peer_address(&self) -> &str {
+        self.peer.get_or_init(free_address)
+    }
+
     /// Serves on a free port until the node is stopped or dropped.
     #[must_use]
     pub fn serve(&self) -> Node {
@@ -323,9 +329,7 @@ impl Household {
         api: &str,
         variables: impl IntoIterator<Item = (String, String)>,
     ) -> Node {
-        // It stays there: two that moved at once would not find each other on loopback.
-        let peer = self.peer.get_or_init(free_address);
-        let serve = ["serve", "--api", api, "--peer", peer];
+        let serve = ["serve", "--api", api, "--peer", self.peer_address()];
         self.serving(self.command(serve).envs(variables))
     }
 

@@ -37,11 +37,8 @@ fn a_clock_in_1970_loses_nothing_and_is_reported() {
     let card = home.large_sample("card", 60);
     let client = home.at_socket();
     let begin = || {
-        drop(
-            client
-                .send("POST", "/api/v1/imports", &json!({ "paths": [card] }))
-                .is(202),
-        )
+        let request = json!({ "paths": [card] });
+        drop(client.send("POST", "/api/v1/imports", &request).is(202));
     };
     client.listen(begin, |name, _| {
         name == "photos" && home.ask_node("/api/v1/ledger")["photos"].as_u64() > Some(6)

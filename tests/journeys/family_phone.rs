@@ -18,6 +18,7 @@ use crate::steps::{
 fn start(home: &Household, ip: &str) -> Result<(App, Desktop), Failure> {
     let variables = [
         ("XDG_STATE_HOME", state().display().to_string()),
+        ("KINFOLIO_PEER", home.peer_address().to_owned()),
         ("KINFOLIO_PHONES", format!("{ip}:0")),
     ];
     let desktop = Desktop::start()?;

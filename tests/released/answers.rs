@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::release::{Release, for_each_release};
 
-for_each_release!(command_output_keeps_all_released_fields);
+for_each_release!(system_command_output_keeps_all_released_fields);
 
 /// Fields of `released` that `today` lacks, or that hold something of another type.
 fn lost(at: &str, released: &Value, today: &Value) -> Vec<String> {
@@ -36,7 +36,7 @@ fn lost(at: &str, released: &Value, today: &Value) -> Vec<String> {
     }
 }
 
-fn command_output_keeps_all_released_fields(release: &Release) {
+fn system_command_output_keeps_all_released_fields(release: &Release) {
     let home = release.stored();
     let session: Value = serde_json::from_str(&release.text("answers.json")).unwrap();
     let mut faults = Vec::new();

@@ -11,7 +11,7 @@ use crate::release::{Release, for_each_release};
 
 for_each_release!(
     every_command_flag_and_value_is_still_accepted,
-    no_command_has_a_new_required_argument
+    system_no_command_has_a_new_required_argument
 );
 
 /// What the release says of a command.
@@ -201,7 +201,7 @@ fn every_command_flag_and_value_is_still_accepted(release: &Release) {
 }
 
 /// No flag or argument is needed now that was not before.
-fn no_command_has_a_new_required_argument(release: &Release) {
+fn system_no_command_has_a_new_required_argument(release: &Release) {
     let dir = tempfile::tempdir().unwrap();
     for (number, (command, help)) in released(release).into_iter().enumerate() {
         // It would measure for a while.
