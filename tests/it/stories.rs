@@ -126,6 +126,27 @@ fn two_pcs_that_both_have_a_damaged_original_come_to_rest_and_try_again_later() 
 }
 
 #[test]
+fn a_photo_that_was_only_viewed_on_the_laptop_is_not_lost_with_the_pc() {
+    let [(pc, at_pc), (laptop, at_laptop)] = Household::two();
+    let photo = import(&pc);
+    let device = ledger(&at_laptop)["device"]["id"].clone();
+    let path = format!("/api/v1/devices/{}", device.as_str().unwrap());
+    let change = json!({ "placement": "on-demand" });
+    assert_eq!(at_pc.client().send("PATCH", &path, &change).status, 200);
+    house::advance(seconds(60));
+    assert!(!laptop.blob(&photo).exists());
+
+    let path = format!("/api/v1/photos/{photo}/original");
+    assert_eq!(at_laptop.client().get(&path).status, 200);
+    house::settle();
+    at_pc.kill();
+    house::settle();
+    laptop.json(["devices", "remove", "Here", "--gone", "--yes"]);
+    house::advance(seconds(60));
+    assert_eq!(found(&at_laptop, "is:lost"), 0);
+}
+
+#[test]
 fn a_write_without_a_majority_waits_one_second_on_the_clock_of_the_story() {
     let [(pc, at_pc), (_laptop, at_laptop)] = Household::two();
     let photo = import(&pc);

@@ -190,7 +190,9 @@ impl KeptOriginals {
             .await?;
         let (mut ask, mut unheld) = (Vec::new(), Vec::new());
         for (id, copy_locations) in copy_locations(replication, due).await? {
-            if copy_locations.purged || replication.state.recently_used.holds(&id) {
+            // One that is in use stays anyway. But if it is the last copy, the ledger must learn of it.
+            let has_copy = copy_locations.held || copy_locations.held_elsewhere;
+            if copy_locations.purged || has_copy && replication.state.recently_used.holds(&id) {
                 continue;
             }
             match (copy_locations.held_elsewhere, copy_locations.held) {
