@@ -153,8 +153,8 @@ impl Display for Failed {
         let numbers: Vec<_> = numbers.collect();
         write!(
             to,
-            "{}\n{}\n\nReplay it with\nKINFOLIO_SEED={} KINFOLIO_STEPS={} cargo test -p kinfolio-tests \
-             --test promise -- --nocapture --ignored --exact {}replay",
+            "{}\n{}\n\nReplay it with\nKINFOLIO_WINDOWS_RULES=on KINFOLIO_SEED={} KINFOLIO_STEPS={} \
+             cargo test -p kinfolio-tests --test promise -- --nocapture --ignored --exact {}replay",
             self.story,
             self.fault,
             self.history.seed,

@@ -98,7 +98,8 @@ fn the_least_recently_used_videos_are_evicted() {
     let ids = [1, 2, 3, 4].map(|number| PhotoId([number; 32]));
     for (age, id) in ids.iter().enumerate() {
         fs::write(videos.path(id), [0; 100]).unwrap();
-        let used = SystemTime::now() - Duration::from_secs(1000 * (age as u64 + 1));
+        let used = SystemTime::from(kinfolio_environment::now())
+            - Duration::from_secs(1000 * (age as u64 + 1));
         let file = File::options().append(true).open(videos.path(id));
         file.unwrap().set_modified(used).unwrap();
     }

@@ -1,4 +1,9 @@
 //! Tests of imports with real files, through the public API.
+
+#![allow(
+    clippy::disallowed_methods,
+    reason = "these tests run the pipeline on plain threads"
+)]
 #![allow(
     clippy::unwrap_used,
     reason = "fixtures are tests, too: they fail where they are called"
