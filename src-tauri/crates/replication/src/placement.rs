@@ -26,6 +26,7 @@ use kinfolio_core::error::Result;
 use kinfolio_core::settings::placement;
 use kinfolio_core::submit::CommitState;
 use kinfolio_environment::now_ms;
+use kinfolio_node::DeviceId;
 use tokio::time::{Instant, sleep};
 
 use crate::Replication;
@@ -66,6 +67,8 @@ pub(crate) struct KeptOriginals {
     confirmed: Confirmed,
     /// Whether some of them cannot be deleted now, for a reason that passes by itself.
     hindered: bool,
+    /// The members of the household in the last round.
+    members: BTreeSet<DeviceId>,
 }
 
 impl Worker<Replication> for KeptOriginals {
@@ -80,12 +83,17 @@ impl Worker<Replication> for KeptOriginals {
         }
         let looked_at = self.looked_at_all;
         let is_due = looked_at.is_none_or(|at| at.elapsed() > LOOK_AT_ALL_EVERY);
-        if is_due || self.placement != Some(placement) {
+        // An original that was only downloaded for viewing may be the last copy once a device is removed.
+        let members = replication.node().status().members;
+        let members: BTreeSet<_> = members.iter().map(|member| member.id).collect();
+        let has_lost_one = !self.members.is_subset(&members);
+        if is_due || has_lost_one || self.placement != Some(placement) {
             *self = Self {
                 placement: Some(placement),
                 ..Self::default()
             };
         }
+        self.members = members;
         self.update(replication, placement).await?;
         sleep(PAUSE).await;
         let pause = match self.hindered {
