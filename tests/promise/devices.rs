@@ -407,7 +407,8 @@ fn not_up_to_date(ledger: &Value, first: &Value, has_backup: bool) -> Option<Str
         return Some(format!("{} originals are coming", ledger["coming"]));
     }
     let backup = &ledger["bucket"];
-    let stored =
-        backup["trouble"].is_null() && backup["waiting"] == 0 && backup["blocks_behind"] == 0;
+    // Before its first change, a restored device does not record the originals that it finds in the backup.
+    let is_recorded = backup["waiting"] == 0 || ledger["restored"] == true;
+    let stored = backup["trouble"].is_null() && is_recorded && backup["blocks_behind"] == 0;
     (has_backup && !stored).then(|| format!("the backup is {backup}"))
 }
