@@ -264,8 +264,6 @@ impl Household {
     pub fn command<S: AsRef<OsStr>>(&self, args: impl IntoIterator<Item = S>) -> Command {
         let mut command = self.program.command();
         command.env("XDG_STATE_HOME", &self.state);
-        // Short commands that meet the other devices would listen on the machine's network.
-        command.env("KINFOLIO_PEER", "127.0.0.1:0");
         command.arg("--data").arg(&self.root).args(args);
         command
     }
