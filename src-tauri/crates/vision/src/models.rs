@@ -368,7 +368,7 @@ impl TextEncoder {
     }
 }
 
-/// What `scripts/install test` has put into the cache.
+/// What `scripts/install test-system` has put into the cache.
 #[cfg(test)]
 fn cached(path: &str) -> PathBuf {
     use std::env;

@@ -151,7 +151,8 @@ mod tests {
     /// The detector does not take this cat for a face, so the tests of whole jobs do not reach this check.
     #[test]
     fn system_the_face_of_a_cat_is_not_that_of_a_person() {
-        let runtime = Runtime::find(&[cached("test-models")]).expect("run `scripts/install test`");
+        let runtime =
+            Runtime::find(&[cached("test-models")]).expect("run `scripts/install test-system`");
         let mut labeller = Labeller::load(&runtime, &cached("test-models/things")).unwrap();
         let mut may_be_person = |name: &str, centre, side| {
             let jpeg = fs::read(cached("test-pictures").join(name)).unwrap();

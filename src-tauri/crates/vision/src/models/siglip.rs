@@ -169,7 +169,7 @@ mod tests {
     }
 
     fn runtime() -> Runtime {
-        Runtime::find(&[cached("test-models")]).expect("run `scripts/install test`")
+        Runtime::find(&[cached("test-models")]).expect("run `scripts/install test-system`")
     }
 
     #[test]
