@@ -171,3 +171,71 @@ fn a_takeout_in_parts_shows_nothing_of_a_hidden_photo() {
     home.run(["edit", "a.png", "--hide", "on"]).succeeded();
     home.finds("is:hidden", 3);
 }
+
+/// A part of iCloud's export with three photos, and a list in which these rows follow those about them.
+fn icloud(home: &Household, rows: &str) -> PathBuf {
+    let folder = home.folder("iCloud Photos").join("Photos");
+    for (seed, name) in (1..).zip(["hidden.png", "deleted.png", "shown.png"]) {
+        put(&folder.join(name), &small(&mut Prng::new(seed)));
+    }
+    let list = "imgName,hidden,deleted\nhidden.png,yes,no\ndeleted.png,no,yes\nshown.png,no,no\n";
+    put(
+        &folder.join("Photo Details.csv"),
+        format!("{list}{rows}").as_bytes(),
+    );
+    folder
+}
+
+/// The names of the files that a token for reading finds.
+fn shown(home: &Household, node: &Node) -> Vec<String> {
+    house::settle();
+    let reader = harness::http::Client::new(node.api(), Some(&add_token(home, "Frame", "read")));
+    let found = reader.get("/api/v1/search?q=").is(200).json();
+    let photos = found["photos"].as_array().unwrap().iter();
+    Vec::from_iter(photos.map(|photo| photo["name"].as_str().unwrap().to_owned()))
+}
+
+const IN_DOUBT: &str = "it was hidden, because";
+
+#[test]
+fn a_list_with_too_many_details_still_hides_and_deletes() {
+    let home = Household::found();
+    let node = home.serve();
+    let folder = icloud(&home, &"x\n".repeat(270_000));
+    // A watched folder also gives only the photo.
+    import(&home, &folder.join("hidden.png"));
+    let receipt = import(&home, &folder).to_string();
+    assert!(receipt.contains("too many details"), "{receipt}");
+    assert_eq!(shown(&home, &node), ["shown.png"]);
+    home.finds("is:hidden", 2);
+}
+
+#[test]
+fn a_list_that_is_too_large_to_read_hides_the_photos_beside_it_and_says_so() {
+    let home = Household::found();
+    let node = home.serve();
+    let folder = icloud(&home, &" ".repeat(16 << 20));
+    let receipt = import(&home, &folder.join("shown.png")).to_string();
+    assert!(receipt.contains(IN_DOUBT), "{receipt}");
+    assert_eq!(shown(&home, &node), [""; 0]);
+    home.finds("is:hidden", 1);
+}
+
+#[test]
+fn a_sidecar_that_is_too_large_to_use_does_not_show_a_hidden_photo() {
+    let home = Household::found();
+    let folder = takeout(&home);
+    for name in ["inLockedFolder", "favorited"] {
+        let json = folder.join(format!("{name}.png.json"));
+        let text = std::fs::read_to_string(&json).unwrap() + &" ".repeat(1 << 20);
+        put(&json, text.as_bytes());
+    }
+    put(
+        &folder.join("archived.png.xmp"),
+        &vec![b' '; (16 << 20) + 1],
+    );
+    let receipt = import(&home, &folder).to_string();
+    assert!(receipt.contains(IN_DOUBT), "{receipt}");
+    home.finds("is:hidden type:photo", 2);
+    home.finds("-is:hidden type:photo favorited", 1);
+}

@@ -166,6 +166,24 @@ fn an_apple_photos_import_includes_names_albums_and_people_but_not_the_trash() {
 }
 
 #[test]
+fn the_photos_of_an_apple_library_are_hidden_if_its_database_is_over_a_limit() {
+    let home = Household::found();
+    let library = made("apple", &home).join("Photos Library.photoslibrary");
+    let script = "import sqlite3; sqlite3.connect('database/Photos.sqlite').executescript('\
+        ALTER TABLE ZASSET RENAME ZLATITUDE TO old; \
+        ALTER TABLE ZASSET ADD ZLATITUDE AS (hex(zeroblob(400000000 + Z_PK)))')";
+    ran(Command::new("python3")
+        .args(["-c", script])
+        .current_dir(&library))
+    .succeeded();
+    let receipt = import(&home, &[library], 3).to_string();
+    assert!(receipt.contains("too much time or memory"), "{receipt}");
+    assert!(receipt.contains("it was hidden, because"), "{receipt}");
+    home.finds("is:hidden type:photo", 3);
+    home.finds("-is:hidden", 0);
+}
+
+#[test]
 fn system_immich_is_copied_once_with_albums_people_and_stacks() {
     let home = Household::found();
     let (address, (mut command, _)) = (free_address(), script("immich", &home));

@@ -7,7 +7,7 @@ mod flickr;
 mod icloud;
 mod meta;
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
 use kinfolio_common::limits::{
@@ -22,6 +22,7 @@ use crate::described::words;
 use crate::other_libraries::LibraryEntry;
 use crate::pipeline::messages;
 use crate::position::json_number as number;
+use icloud::marks::{Mark, Marks};
 
 const FORMATS: [Format; 3] = [icloud::FORMAT, meta::FORMAT, flickr::FORMAT];
 
@@ -53,8 +54,10 @@ struct Descriptions {
 #[derive(Default)]
 pub(crate) struct Exports {
     by_key: [HashMap<String, LibraryEntry>; FORMATS.len()],
-    /// The text files, each with its own entry and its fault. They are stored too, because they have more than is read.
-    files: HashMap<PathBuf, (LibraryEntry, Option<Message>)>,
+    /// The text files, each with its fault. They are stored too, because they have more than is read.
+    files: HashMap<PathBuf, Option<Message>>,
+    /// Only iCloud's export has hidden and deleted photos.
+    marks: Marks,
 }
 
 impl Exports {
@@ -70,12 +73,15 @@ impl Exports {
 
     /// Reads those of the files that describe photos.
     pub(crate) fn read(files: impl Iterator<Item = PathBuf>) -> Exports {
-        let mut all = Exports::default();
+        let mut seen = HashSet::new();
+        let files = files.filter(|path| Self::may_describe(path) && seen.insert(path.clone()));
+        let files = Vec::from_iter(files);
+        let mut all = Exports {
+            marks: Marks::read(&files),
+            ..Exports::default()
+        };
         let mut bytes_left = EXPORT_DETAILS_BYTES_MAX;
         for path in files {
-            if all.files.contains_key(&path) {
-                continue;
-            }
             let mut formats = FORMATS.iter().zip(&mut all.by_key);
             let Some((format, by_key)) = formats.find(|(format, _)| (format.may_describe)(&path))
             else {
@@ -88,31 +94,17 @@ impl Exports {
                         ..Descriptions::default()
                     })
                 }
-                Ok(bytes) => (format.read)(
-                    &path,
-                    &kinfolio_common::text::decode(&bytes)
-                        .unwrap_or_else(|_| words::decoded(&bytes, false)),
-                ),
+                Ok(bytes) => (format.read)(&path, &decoded(&bytes)),
                 Err(fault) => Some(Descriptions::failed(fault)),
             };
             let Some(mut read) = read else { continue };
-            let mut own = LibraryEntry::of_notes();
             for (key, entry) in read.by_key {
-                // It has the names of the hidden photos.
-                own.hidden |= entry.hidden;
                 let Some(left) = bytes_left.checked_sub(key.len() + entry.bytes()) else {
                     read.is_cut = true;
                     continue;
                 };
                 bytes_left = left;
-                let known = by_key.entry(key).or_insert_with(|| LibraryEntry {
-                    is_deleted: true,
-                    ..LibraryEntry::default()
-                });
-                // Two photos can have the same name, and only one of them be deleted.
-                let is_deleted = known.is_deleted && entry.is_deleted;
-                known.add(entry);
-                known.is_deleted = is_deleted;
+                by_key.entry(key).or_default().add(entry);
             }
             let fault = if read.is_cut {
                 Some(messages::EXPORT_TOO_LARGE.into())
@@ -120,20 +112,33 @@ impl Exports {
                 read.fault
                     .map(|error| messages::EXPORT_UNREADABLE.with("error", error))
             };
-            all.files.insert(path, (own, fault));
+            all.files.insert(path, fault);
         }
         all
     }
 
-    /// Why some or all of a text file could not be used.
-    pub(crate) fn fault(&self, path: &Path) -> Option<&Message> {
-        self.files.get(path)?.1.as_ref()
+    /// Why some or all of a text file could not be used, or why a file is hidden although no list says so.
+    pub(crate) fn fault(&self, path: &Path) -> Option<Message> {
+        if self.marks.of(path) == Some(Mark::InDoubt) {
+            return Some(messages::HIDDEN_IN_DOUBT.into());
+        }
+        self.files.get(path)?.clone()
     }
 
     /// What they say about a file.
     pub(crate) fn entry(&self, path: &Path) -> Option<LibraryEntry> {
-        if let Some((own, _)) = self.files.get(path) {
-            return Some(own.clone());
+        let mut entry = self.details(path);
+        match self.marks.of(path) {
+            Some(Mark::Hidden | Mark::InDoubt) => entry.get_or_insert_default().hidden = true,
+            Some(Mark::Deleted) => entry.get_or_insert_default().is_deleted = true,
+            None => {}
+        }
+        entry
+    }
+
+    fn details(&self, path: &Path) -> Option<LibraryEntry> {
+        if self.files.contains_key(path) {
+            return Some(LibraryEntry::of_notes());
         }
         let entries = FORMATS
             .iter()
@@ -196,6 +201,10 @@ fn parsing_bytes(path: &Path, text: &[u8]) -> usize {
     text.windows(2).map(cost).fold(0, usize::saturating_add)
 }
 
+fn decoded(bytes: &[u8]) -> String {
+    kinfolio_common::text::decode(bytes).unwrap_or_else(|_| words::decoded(bytes, false))
+}
+
 /// The last part of a path, in lower case.
 fn name(path: &Path) -> String {
     crate::described::sidecar_finder::folded(
@@ -235,7 +244,7 @@ mod tests {
         (
             entries.map(LibraryEntry::bytes).sum(),
             names
-                .filter(|name| exports.fault(&path(name)) == Some(&too_large))
+                .filter(|name| exports.fault(&path(name)).as_ref() == Some(&too_large))
                 .collect(),
         )
     }

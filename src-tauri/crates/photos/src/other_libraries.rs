@@ -145,6 +145,8 @@ pub(crate) struct Libraries {
     /// What they list outside of the source, with the reason.
     pub(crate) elsewhere: Vec<(String, Message)>,
     opened: HashSet<PathBuf>,
+    /// The libraries of Apple Photos whose database is over a limit.
+    in_doubt: Vec<PathBuf>,
 }
 
 /// Files that are looked for to recognise the folder of a collection.
@@ -264,8 +266,9 @@ impl Libraries {
             let database = Database::open(&folder.path().join("copy"), size, DATABASE_TIME_MAX)?;
             Ok(read(self, &database, file.parent().unwrap_or(file))?)
         };
+        let is_excess = |error: &Failure| error.downcast_ref().is_some_and(database::is_excess);
         let failed = |error: Failure| {
-            let reason = match error.downcast_ref().is_some_and(database::is_excess) {
+            let reason = match is_excess(&error) {
                 true => messages::DATABASE_TOO_LARGE.into(),
                 false
                     if error.to_string().starts_with("no such ")
@@ -280,9 +283,17 @@ impl Libraries {
             };
             (escaped_path(file), reason)
         };
-        from_copy()
-            .map_err(|error| self.faults.push(failed(error)))
-            .ok()
+        let read = from_copy();
+        if file.ends_with(apple::FILE) && read.as_ref().is_err_and(is_excess) {
+            let library = file.ancestors().nth(2).map(fs::canonicalize);
+            self.in_doubt.extend(library.and_then(Result::ok));
+        }
+        read.map_err(|error| self.faults.push(failed(error))).ok()
+    }
+
+    /// Whether a limit has kept a database from saying if this file is hidden.
+    pub(crate) fn is_in_doubt(&self, path: &Path) -> bool {
+        !self.in_doubt.is_empty() && is_in(path, &self.in_doubt)
     }
 
     /// What they say about a file.

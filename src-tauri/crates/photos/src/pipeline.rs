@@ -9,6 +9,7 @@
 //! count as left out, as do system files such as `Thumbs.db`. Sidecars without a photo are imported like any file.
 
 pub(crate) mod archives;
+mod doubt;
 pub mod inventory;
 pub mod messages;
 pub mod room;

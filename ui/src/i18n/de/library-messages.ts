@@ -122,8 +122,10 @@ export const libraryMessages: Record<MessageText, string> = {
     'dieses Archiv wird als eine Datei aufbewahrt. Um seine Fotos zu sehen, entpacken Sie es und importieren Sie den Ordner',
   'not all details in this file of an export could be used ({error}): download the export again, and import it unchanged':
     'nicht alle Angaben in dieser Datei eines Exports ließen sich verwenden ({error}): laden Sie den Export erneut herunter und importieren Sie ihn unverändert',
-  'this file of an export has too many details for the memory, so some albums, captions and dates are missing, and hidden photos may be shown. If the export has several parts, import fewer at a time':
-    'diese Datei eines Exports hat zu viele Angaben für den Arbeitsspeicher, deshalb fehlen einige Alben, Beschreibungen und Aufnahmedaten, und ausgeblendete Fotos sind vielleicht sichtbar. Wenn der Export mehrere Teile hat, importieren Sie weniger auf einmal',
+  'this file of an export has too many details for the memory, so some albums, captions, favourites and dates are missing. If the export has several parts, import fewer at a time':
+    'diese Datei eines Exports hat zu viele Angaben für den Arbeitsspeicher, deshalb fehlen einige Alben, Beschreibungen, Favoriten und Aufnahmedaten. Wenn der Export mehrere Teile hat, importieren Sie weniger auf einmal',
+  'it was hidden, because the file that says whether it is hidden is too large or cannot be read. Look at it among the hidden photos, and show it again if others may see it':
+    'die Datei wurde ausgeblendet, weil die Datei, in der steht, ob sie ausgeblendet ist, zu groß ist oder sich nicht lesen lässt. Sehen Sie sie bei den ausgeblendeten Fotos an und blenden Sie sie wieder ein, wenn andere sie sehen dürfen',
   "Picasa's file in this folder has too many details for the memory, so its albums, people and captions are missing":
     'die Datei von Picasa in diesem Ordner hat zu viele Angaben für den Arbeitsspeicher, deshalb fehlen ihre Alben, Personen und Beschreibungen',
   'the photo that it describes has not arrived. If the Takeout has another part, import that too':

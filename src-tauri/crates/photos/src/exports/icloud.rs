@@ -1,10 +1,11 @@
 //! Apple's copy of iCloud Photos. Each part has `Photos/Photo Details.csv` about the photos beside it, and one part
 //! has a list of names for each album. A spreadsheet program may have saved these again.
 
-use std::collections::HashMap;
+pub(super) mod marks;
+
 use std::path::Path;
 
-use csv::{ReaderBuilder, StringRecord};
+use csv::{Reader, ReaderBuilder, StringRecord};
 use jiff::civil::DateTime;
 
 use super::{Descriptions, Format, has_extension, name};
@@ -74,20 +75,28 @@ fn beside(path: &Path, name: &str) -> String {
     path.with_file_name(name).to_string_lossy().into_owned()
 }
 
-fn read(path: &Path, text: &str) -> Option<Descriptions> {
+fn has_name_of_details(path: &Path) -> bool {
+    name(path).starts_with("photo details")
+}
+
+fn table(text: &str) -> Reader<&[u8]> {
     // Excel reads the delimiter from such a line.
     let text = text
         .strip_prefix("sep=")
         .and_then(|rest| rest.get(1..))
         .unwrap_or(text)
         .trim_start();
-    let first_line = text.split(['\r', '\n']).next()?;
+    let first_line = text.split(['\r', '\n']).next().unwrap_or_default();
     let delimiter = first_line.bytes().find(|byte| b",;\t".contains(byte));
     // A list with one column does not show its delimiter, and no name has a slash.
-    let mut reader = ReaderBuilder::new()
+    ReaderBuilder::new()
         .delimiter(delimiter.unwrap_or(b'/'))
         .flexible(true)
-        .from_reader(text.as_bytes());
+        .from_reader(text.as_bytes())
+}
+
+fn read(path: &Path, text: &str) -> Option<Descriptions> {
+    let mut reader = table(text);
     let header: Vec<_> = reader
         .headers()
         .ok()?
@@ -113,7 +122,7 @@ fn read(path: &Path, text: &str) -> Option<Descriptions> {
             Some(Descriptions::of(entries))
         }
 
-        _ if name(path).starts_with("photo details")
+        _ if has_name_of_details(path)
             || rows
                 .first()
                 .and_then(|row| row.get(0))
@@ -127,6 +136,7 @@ fn read(path: &Path, text: &str) -> Option<Descriptions> {
     }
 }
 
+/// All but the [`marks`].
 fn details(path: &Path, header: &[String], rows: &[StringRecord]) -> Descriptions {
     let column = |name: &str| -> Vec<&str> {
         let at = header.iter().position(|one| one == name);
@@ -143,37 +153,15 @@ fn details(path: &Path, header: &[String], rows: &[StringRecord]) -> Description
     ]
     .map(column);
     let dates = dates(&created);
-    let entry = |at: usize| {
-        let is = |column: &[&str]| YES.contains(&&*column[at].to_lowercase());
-        LibraryEntry {
-            favorite: is(&favorite),
-            hidden: is(&hidden),
-            is_deleted: is(&deleted),
-            // It lacks the seconds, so the camera's own time is better.
-            dated_ms: dates.as_ref().ok().and_then(|dates| dates[at]),
-            ..LibraryEntry::default()
-        }
+    let entry = |at: usize| LibraryEntry {
+        favorite: YES.contains(&&*favorite[at].to_lowercase()),
+        // It lacks the seconds, so the camera's own time is better.
+        dated_ms: dates.as_ref().ok().and_then(|dates| dates[at]),
+        ..LibraryEntry::default()
     };
-    let mut found = Descriptions::default();
-    let mut counts = HashMap::<String, usize>::new();
-    for (at, name) in names.iter().map(|name| folded(name)).enumerate() {
-        *counts.entry(name.clone()).or_default() += 1;
-        found.push(beside(path, &name), entry(at));
-    }
-    // Files with the same name get numbers, and the list does not say which of them is the hidden one.
-    for at in (0..rows.len()).filter(|at| entry(*at).hidden) {
-        let name = folded(names[at]);
-        let (stem, extension) = name.rsplit_once('.').unwrap_or_default();
-        for number in 1..counts.remove(&name).unwrap_or(0) {
-            found.push(
-                beside(path, &format!("{stem}-{number}.{extension}")),
-                LibraryEntry {
-                    hidden: true,
-                    ..LibraryEntry::default()
-                },
-            );
-        }
-    }
+    let entries = names.iter().enumerate();
+    let mut found =
+        Descriptions::of(entries.map(|(at, name)| (beside(path, &folded(name)), entry(at))));
     let unknown = favorite
         .iter()
         .chain(&hidden)

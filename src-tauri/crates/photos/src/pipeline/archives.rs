@@ -294,8 +294,8 @@ pub(super) fn import(archives: &[PathBuf], folder: &Path, stop: &Cancel, pass_on
                 if stem(name).is_some() {
                     beside.get_or_insert_default().advice = Some(messages::ARCHIVE_INSIDE.into());
                 } else if has_unclear_names && !name.as_os_str().is_ascii() {
-                    beside.get_or_insert_default().advice =
-                        Some(messages::ARCHIVE_CODE_PAGE.into());
+                    let advice = &mut beside.get_or_insert_default().advice;
+                    advice.get_or_insert(messages::ARCHIVE_CODE_PAGE.into());
                 }
             }
             if unpacked == UNPACKED_MAX && finished.recv().is_ok() {

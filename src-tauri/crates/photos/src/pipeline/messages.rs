@@ -21,7 +21,8 @@ kinfolio_messages::messages! {
     PART_MISSING = "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then";
     DATABASE_UNREADABLE = "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars";
     EXPORT_UNREADABLE = "not all details in this file of an export could be used ({error}): download the export again, and import it unchanged";
-    EXPORT_TOO_LARGE = "this file of an export has too many details for the memory, so some albums, captions and dates are missing, and hidden photos may be shown. If the export has several parts, import fewer at a time";
+    EXPORT_TOO_LARGE = "this file of an export has too many details for the memory, so some albums, captions, favourites and dates are missing. If the export has several parts, import fewer at a time";
+    HIDDEN_IN_DOUBT = "it was hidden, because the file that says whether it is hidden is too large or cannot be read. Look at it among the hidden photos, and show it again if others may see it";
     PICASA_TOO_LARGE = "Picasa's file in this folder has too many details for the memory, so its albums, people and captions are missing";
     COLLECTION_MISSING = "this folder of digiKam was not found: connect its disk and import the database again";
     ONLY_IN_ICLOUD = "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again";

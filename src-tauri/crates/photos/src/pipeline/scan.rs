@@ -8,6 +8,7 @@ use std::{fs, io};
 use kinfolio_common::platform::is_online_only;
 
 use super::archives::{self, Unpacked};
+use super::doubt;
 use super::messages;
 use super::walk::{Found, Walk, left_out, rejected};
 use crate::arriving::{has_temporary_ending, is_icloud_placeholder};
@@ -72,7 +73,10 @@ impl Scan<'_> {
                     Some(entry) if entry.is_deleted => {
                         found = left_out(path, messages::DELETED_THERE);
                     }
-                    Some(entry) => beside.get_or_insert_default().entry = Some(Box::new(entry)),
+                    Some(entry) => doubt::set_entry(beside.get_or_insert_default(), entry),
+                    None if libraries.is_in_doubt(path) => {
+                        doubt::hide(beside.get_or_insert_default())
+                    }
                     None => {}
                 },
                 Found::LeftOut { .. } | Found::Elsewhere { .. } | Found::Rejected { .. } => {}

@@ -14,7 +14,7 @@ use kinfolio_common::platform::{self, SpecialFile};
 use kinfolio_messages::{Message, MessageText};
 use walkdir::{DirEntry, WalkDir};
 
-use super::messages;
+use super::{doubt, messages};
 use crate::described::sidecar_finder::{DescribingFiles, Listing, TakeoutParts, is_in_takeout};
 use crate::exports::Exports;
 use crate::names::{escaped, escaped_path};
@@ -127,8 +127,8 @@ impl<'a> Walk<'a> {
             Some(entry) if entry.is_deleted => return left_out(path, messages::DELETED_THERE),
             Some(entry) => {
                 let beside = beside.get_or_insert_default();
-                beside.entry = Some(Box::new(entry));
-                beside.advice = exports.fault(path).cloned();
+                doubt::set_entry(beside, entry);
+                beside.advice = exports.fault(path).or(beside.advice.take());
             }
             None => {}
         }
@@ -332,7 +332,10 @@ fn accompanying(path: &Path) -> Found {
 
 fn found(path: &Path, kind: &FileType, folder: String, listing: &Listing) -> Found {
     if kind.is_file() {
-        let beside = listing.beside(path.file_name().unwrap_or_default());
+        let mut beside = listing.beside(path.file_name().unwrap_or_default());
+        if doubt::has_oversized_sidecar(&beside) {
+            doubt::hide(&mut beside);
+        }
         return Found::File {
             path: path.to_owned(),
             folder,

@@ -1,0 +1,37 @@
+//! A limit must never show a hidden photo. If one keeps Kinfolio from reading whether a photo is hidden, the photo is
+//! hidden, and the receipt says why.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use kinfolio_common::limits::{SIDECAR_BYTES_MAX, TAKEOUT_JSON_BYTES_MAX};
+
+use super::messages;
+use crate::described::sidecar_finder::{DescribingFiles, read_bounded};
+use crate::other_libraries::LibraryEntry;
+
+/// Hides the photo that these files describe.
+pub(super) fn hide(beside: &mut DescribingFiles) {
+    beside.entry.get_or_insert_default().hidden = true;
+    beside.advice = Some(messages::HIDDEN_IN_DOUBT.into());
+}
+
+/// Sets what another program says about the photo. One that is hidden already stays hidden.
+pub(super) fn set_entry(beside: &mut DescribingFiles, mut entry: LibraryEntry) {
+    entry.hidden |= beside.entry.as_ref().is_some_and(|known| known.hidden);
+    beside.entry = Some(Box::new(entry));
+}
+
+/// Whether a sidecar is too large to be used, and may hide its photo.
+pub(super) fn has_oversized_sidecar(beside: &DescribingFiles) -> bool {
+    let exceeds = |path: &Path, limit| fs::metadata(path).is_ok_and(|file| file.len() > limit);
+    let limit = SIDECAR_BYTES_MAX as u64;
+    // Other programs also put large JSON files beside photos.
+    let may_lock = |path: &PathBuf| {
+        exceeds(path, TAKEOUT_JSON_BYTES_MAX)
+            && read_bounded(path, limit).map_or(true, |bytes| {
+                String::from_utf8_lossy(&bytes).contains("inLockedFolder")
+            })
+    };
+    beside.xmp.iter().any(|path| exceeds(path, limit)) || beside.json.iter().any(may_lock)
+}
