@@ -214,6 +214,38 @@ fn in_python(script: &str, command: &Command) -> Command {
 }
 
 #[test]
+fn other_details_cannot_use_up_the_memory_for_hidden_photos() {
+    let home = Household::found();
+    let mut files = Vec::new();
+    let mut put = |name: &str, bytes: &[u8]| {
+        pictures::put(&home.folder(name), bytes);
+        files.push(home.folder(name));
+    };
+    // One text for many photos fills the memory quickly, and an album takes the rest.
+    let post = json!([{
+        "data": [{ "post": "word ".repeat(1990) }],
+        "attachments": vec![json!({ "uri": "a" }); 6_000],
+    }]);
+    for number in 0..5 {
+        let name = format!("your_facebook_activity/posts_{number}.json");
+        put(&name, post.to_string().as_bytes());
+    }
+    let album = format!("Images\n{}", "z.png\n".repeat(100));
+    put("iCloud Photos/Albums/A.csv", album.as_bytes());
+    put(
+        "iCloud Photos/Photos/Photo Details.csv",
+        b"imgName,hidden\na.png,yes\n",
+    );
+    put(
+        "iCloud Photos/Photos/a.png",
+        &pictures::small(&mut Prng::new(1)),
+    );
+    let receipt = ran(home.command(["import", "--json"]).args(files)).succeeded();
+    assert!(receipt.stdout.contains("too many details"), "{receipt:?}");
+    home.finds("is:hidden type:photo", 1);
+}
+
+#[test]
 fn a_change_takes_a_thousand_tags_and_no_more() {
     let home = Household::found();
     let node = home.serve();
