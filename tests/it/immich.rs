@@ -268,10 +268,11 @@ fn expect_reset(app: &App) {
 }
 
 #[test]
-fn the_app_is_reset_once_for_each_loss_and_never_told_to_delete_the_last_copy() {
+fn the_app_is_reset_once_for_each_loss_and_then_not_told_to_delete_the_last_copy() {
     let home = Household::found();
     let mut node = home.serve();
-    let session = login(&node, &connect(&home, "Phone")).is(201);
+    let token = connect(&home, "Phone");
+    let session = login(&node, &token).is(201);
     let lost = hex::encode(<sha2::Sha256 as sha2::Digest>::digest(gradient(10)));
     let names = |app: &App| {
         let assets = sync(app);
@@ -303,6 +304,13 @@ fn the_app_is_reset_once_for_each_loss_and_never_told_to_delete_the_last_copy() 
     home.run(["purge", &lost, "--yes", "--last-copy", &lost])
         .succeeded();
     assert!(!names(&App::at(&node, &session)).contains(&json!("lost.jpg")));
+
+    // A later sign-in was never reset, and hears of the confirmed purge as of any other.
+    let assets = sync(&App::sign_in(&node, &token));
+    let purged = assets
+        .iter()
+        .find(|asset| asset["originalFileName"] == "lost.jpg");
+    assert!(purged.unwrap()["deletedAt"].is_string());
 }
 
 #[test]

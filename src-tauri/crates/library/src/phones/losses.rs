@@ -77,7 +77,8 @@ impl AppSession {
     }
 
     /// Call this before the app gets a page. A forgotten photo that is back needs another reset if it is lost again.
-    /// One that was purged while it was lost is taken off the page, because the app would delete the last copy.
+    /// A forgotten one that was purged is taken off the page, because the app would delete the last copy. Other
+    /// sessions hear of that purge, because nothing records that the photo was lost then.
     ///
     /// # Errors
     /// The ledger cannot write.
