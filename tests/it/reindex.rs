@@ -7,11 +7,13 @@ use std::time::Duration;
 use std::{fs, thread};
 
 use harness::house;
-use harness::http::Answer;
+use harness::http::{Answer, Client};
 use harness::library::{Household, Node, wait};
 use harness::prng::Prng;
 use harness::size;
 use serde_json::{Value, json};
+
+use crate::access::add_token;
 
 fn total(home: &Household, query: &str) -> u64 {
     home.json(["search", query])["total"].as_u64().unwrap()
@@ -155,6 +157,44 @@ fn a_deep_verification_reports_a_wrong_index_but_not_one_that_is_behind() {
     assert!(report.contains(&expected), "{report}");
     home.run(["reindex"]).succeeded();
     home.run(["verify", "--deep"]).succeeded();
+}
+
+#[test]
+fn an_index_that_is_behind_gives_no_photo_that_has_stopped_matching() {
+    let home = Household::found();
+    let node = home.serve();
+    let folder = home.sample("sample", 5);
+    home.run(["import", folder.to_str().unwrap(), "--tag", "beach"])
+        .succeeded();
+    house::settle();
+    let ids = all(&home);
+    let reader = Client::new(node.api(), Some(&add_token(&home, "Frame", "read")));
+
+    node.hold("IndexFollower");
+    home.run(["edit", &ids[0], "--trash", "on"]).succeeded();
+    home.run(["edit", &ids[1], "--remove-tag", "beach"])
+        .succeeded();
+    home.run(["edit", &ids[2], "--rating", "5"]).succeeded();
+    // This is answered only when the index has followed.
+    let _hiding = node.client().begin(
+        "PATCH",
+        &format!("/api/v1/photos/{}", ids[3]),
+        &[("content-type", "application/json")],
+        br#"{"hidden":true}"#,
+    );
+    house::pass(Duration::from_secs(2));
+
+    let found = reader.get("/api/v1/search?q=tag:beach").is(200).json();
+    let photos = found["photos"].as_array().unwrap().iter();
+    let mut listed = Vec::from_iter(photos.map(|photo| photo["id"].as_str().unwrap()));
+    listed.sort_unstable();
+    assert_eq!(listed, [&ids[2], &ids[4]]);
+    assert_eq!(found["total"], 2);
+    // The owner also gets the hidden photo.
+    let to = home.folder("exported");
+    let exported = home.json(["export", "tag:beach", "--to", to.to_str().unwrap()]);
+    assert_eq!(exported["exported"], 3, "{exported}");
+    node.release("IndexFollower");
 }
 
 /// Killed with -9 while it indexes, twenty times.

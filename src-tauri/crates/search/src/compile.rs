@@ -122,11 +122,11 @@ impl Compiler<'_> {
             Node::Thing(_) | Node::Text(_) | Node::Like(_) | Node::About(_) | Node::Safety(_) => {
                 Filter::NOTHING
             }
-            Node::Photos(photos) => self.any_photo(photos),
+            Node::Photos(photos) => any_photo(self.fields, photos),
             Node::Ranked(photos) => {
                 let (best, rest) = photos.split_at(photos.len().min(RANKED_ALONE));
                 let tier = |(rank, ids): (u32, &[PhotoId])| {
-                    (SCORE_TYPO / rank as f32, self.any_photo(ids))
+                    (SCORE_TYPO / rank as f32, any_photo(self.fields, ids))
                 };
                 let ranks = best.chunks(1).chain(rest.chunks(RANKED_TOGETHER));
                 Filter::Tiers((2..).zip(ranks).map(tier).collect())
@@ -202,11 +202,6 @@ impl Compiler<'_> {
         )
     }
 
-    /// Ids share no prefixes, so looking up each is faster than building one automaton for all.
-    fn any_photo(&self, photos: &[PhotoId]) -> Filter {
-        Filter::Terms(photos.iter().map(|id| self.fields.id_term(id)).collect())
-    }
-
     fn any_term(&self, terms: impl Iterator<Item = Term>) -> Filter {
         self.by_tantivy(&TermSetQuery::new(terms))
     }
@@ -214,6 +209,11 @@ impl Compiler<'_> {
     fn by_tantivy(&self, query: &dyn tantivy::query::Query) -> Filter {
         Filter::Query(query.weight(EnableScoring::disabled_from_schema(&self.fields.schema)))
     }
+}
+
+/// Ids share no prefixes, so looking up each is faster than building one automaton for all.
+pub(crate) fn any_photo(fields: &Fields, photos: &[PhotoId]) -> Filter {
+    Filter::Terms(photos.iter().map(|id| fields.id_term(id)).collect())
 }
 
 pub(crate) fn within(fields: &Fields, circle: Circle) -> Filter {

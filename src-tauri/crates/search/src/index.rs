@@ -6,6 +6,7 @@
 //! the next process can find them.
 
 mod follow;
+mod lag;
 mod naming;
 mod spelling;
 pub mod stored;
@@ -192,8 +193,9 @@ impl Index {
         *self.inner.cursor.lock()
     }
 
-    /// Returns the photos that match a query. `cursor` is the previous page's [`next`](Page::next). The limit is at
-    /// most [`page::PAGE_LIMIT_MAX`].
+    /// Returns the photos that match a query. While the index is behind the view, the newest matches are missing, and
+    /// photos that no longer match are left out. `cursor` is the previous page's [`next`](Page::next). The limit is
+    /// at most [`page::PAGE_LIMIT_MAX`].
     ///
     /// # Errors
     /// [`IndexError::Cursor`] if the cursor belongs to a search with another order.
@@ -206,8 +208,7 @@ impl Index {
         limit: usize,
     ) -> Result<Page, IndexError> {
         let after = cursor.map(|text| page::cursor(text, sort)).transpose()?;
-        let searcher = self.inner.reader.searcher();
-        let filter = self.compiled(&searcher, view, query)?;
+        let (searcher, filter) = self.corrected(view, query)?;
         let briefs = &self.inner.briefs;
         Ok(page::find(&searcher, briefs, &filter, sort, after, limit)?)
     }
@@ -337,8 +338,7 @@ impl Index {
         query: &Query,
         collector: &C,
     ) -> Result<C::Fruit, IndexError> {
-        let searcher = self.inner.reader.searcher();
-        let filter = self.compiled(&searcher, view, query)?;
+        let (searcher, filter) = self.corrected(view, query)?;
         Ok(filter.collect(&searcher, collector)?)
     }
 }

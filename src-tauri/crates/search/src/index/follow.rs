@@ -27,7 +27,7 @@ const COMMIT_PHOTOS: usize = 100_000;
 
 impl Index {
     /// All photos whose documents match.
-    fn all(&self, filter: &Filter) -> Result<Vec<PhotoId>, TantivyError> {
+    pub(super) fn all(&self, filter: &Filter) -> Result<Vec<PhotoId>, TantivyError> {
         let searcher = self.inner.reader.searcher();
         let (mut found, mut after) = (Vec::new(), None);
         loop {

@@ -90,6 +90,25 @@ impl View {
         Ok(self.row(id)?.map(|row| row.changed) > height)
     }
 
+    /// Those of the photos that are unknown, purged or withheld, and those in the trash unless `shows_trash`. This is
+    /// much faster than reading their records.
+    pub fn not_shown(
+        &self,
+        ids: &[PhotoId],
+        shows_trash: bool,
+    ) -> Result<Vec<PhotoId>, CatalogError> {
+        let (rows, mut found) = (self.rows()?, Vec::new());
+        for id in ids {
+            let is_shown = rows.get(id)?.is_some_and(|row| {
+                row.purged.is_none() && (shows_trash || !row.annotations.trashed())
+            });
+            if !is_shown || self.withholds(id)? {
+                found.push(*id);
+            }
+        }
+        Ok(found)
+    }
+
     fn pending_height(&self, cursor: Cursor) -> Result<Height, CatalogError> {
         Ok(match cursor.pending {
             Some((height, _)) if self.continues(cursor)? => height,

@@ -93,4 +93,13 @@ fn index_progress_counts_each_photo_of_a_bulk_edit() {
     assert_eq!(library.index.progress(&view).unwrap(), None);
     assert_eq!(library.page("tag:all", Sort::Newest, None, 1).total, 2_400);
     assert_eq!(library.page("", Sort::Newest, None, 1).total, 2_500);
+
+    // So many photos are not compared with the query, but the trash is still left out.
+    let photos = library.page("tag:all", Sort::Newest, None, 2_400).ids;
+    let change = Change {
+        trash: Some(true),
+        ..Change::default()
+    };
+    library.append([LibraryEdit::Change { photos, change }]);
+    assert_eq!(library.page("", Sort::Newest, None, 1).total, 100);
 }

@@ -1,0 +1,81 @@
+//! Keeps results right while the index is behind the catalogue: for a moment after each change, and for as long as a
+//! full disk blocks it. Photos whose documents are out of date are judged by their records.
+
+use kinfolio_catalog::{Cursor, Naming, PhotoId, View};
+use tantivy::Searcher;
+
+use super::{Index, IndexError};
+use crate::compile::{any_photo, token};
+use crate::filter::Filter;
+use crate::page;
+use crate::query::{Flag, Query, Sort};
+
+/// Most changed photos that a search compares with its whole query. That costs as much as indexing them. If there are
+/// more, it only leaves out those that are trashed, hidden or purged.
+const COMPARED_MAX: usize = 2_000;
+
+impl Index {
+    /// The documents, and a filter for the matches among them that still match in this view.
+    pub(super) fn corrected(
+        &self,
+        view: &View,
+        query: &Query,
+    ) -> Result<(Searcher, Filter), IndexError> {
+        // In this order, the documents have at least all changes up to the cursor.
+        let cursor = self.cursor();
+        let searcher = self.inner.reader.searcher();
+        let filter = self.compiled(&searcher, view, query)?;
+        let changed = self.changed_after(view, cursor)?;
+        let wrong = match changed.len() {
+            0 => return Ok((searcher, filter)),
+            1..=COMPARED_MAX => self.former_matches(&searcher, view, query, changed)?,
+            _ => view.not_shown(&changed, query.mentions_trash())?,
+        };
+        let others = Filter::Not(Box::new(any_photo(&self.inner.fields, &wrong)));
+        Ok((searcher, Filter::all([filter, others])))
+    }
+
+    /// The photos that have changed after the cursor. Some may come twice.
+    fn changed_after(&self, view: &View, mut cursor: Cursor) -> Result<Vec<PhotoId>, IndexError> {
+        let mut changed = Vec::new();
+        // The index is empty, or newer than the view.
+        if cursor.height.is_none() || cursor.height > view.height() {
+            return Ok(changed);
+        }
+        if !view.continues(cursor)? {
+            // Their pending edits may have been dropped.
+            changed = self.all(&token(self.inner.fields.flag, Flag::Pending.token()))?;
+        }
+        while cursor != view.cursor() {
+            let (ids, upto) = view.changes(cursor, usize::MAX)?;
+            changed.extend(ids);
+            cursor = upto;
+        }
+        Ok(changed)
+    }
+
+    /// Those of the changed photos whose documents match, and whose records do not.
+    fn former_matches(
+        &self,
+        searcher: &Searcher,
+        view: &View,
+        query: &Query,
+        mut changed: Vec<PhotoId>,
+    ) -> Result<Vec<PhotoId>, IndexError> {
+        // A document also has the words of the files that belong to its photo.
+        changed.extend(view.alike_files(&changed)?);
+        let filter = Filter::all([
+            any_photo(&self.inner.fields, &changed),
+            self.compiled(searcher, view, query)?,
+        ]);
+        let briefs = &self.inner.briefs;
+        let mut found =
+            page::find(searcher, briefs, &filter, Sort::Newest, None, changed.len())?.ids;
+        let mut records = view.photos(&found)?;
+        records.retain(|photo| !photo.purged);
+        let mut matching = self.matching(view, query, &records, Naming::Current)?;
+        matching.sort_unstable();
+        found.retain(|id| matching.binary_search(id).is_err());
+        Ok(found)
+    }
+}
