@@ -119,6 +119,33 @@ fn an_index_that_is_cut_in_half_or_of_another_version_is_built_again() {
 }
 
 #[test]
+fn an_index_from_another_history_is_built_again() {
+    let (home, other) = (Household::found(), Household::found());
+    let folder = home.sample("sample", 3);
+    for (one, tag) in [(&home, "here"), (&other, "there")] {
+        one.run(["import", folder.to_str().unwrap(), "--tag", tag])
+            .succeeded();
+        assert_eq!(total(one, &format!("tag:{tag}")), 3);
+    }
+    // The other index has as many photos, and is not ahead.
+    let ids = all(&home);
+    for rating in ["1", "2", "3"] {
+        home.run(["edit", &ids[0], "--rating", rating]).succeeded();
+    }
+    let index = home.root().join("index");
+    fs::remove_dir_all(&index).unwrap();
+    fs::rename(other.root().join("index"), &index).unwrap();
+    assert_eq!(total(&home, "tag:there"), 0);
+    assert_eq!(total(&home, "tag:here"), 3);
+
+    // Its own index is kept.
+    let commit = || fs::read_to_string(index.join("meta.json")).unwrap();
+    let before = commit();
+    assert_eq!(total(&home, "tag:here"), 3);
+    assert_eq!(commit(), before);
+}
+
+#[test]
 fn a_deep_verification_reports_a_wrong_index_but_not_one_that_is_behind() {
     let home = Household::found();
     let folder = home.sample("sample", 5);

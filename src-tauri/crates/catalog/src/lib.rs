@@ -29,9 +29,9 @@ pub use kinfolio_metadata::{
 };
 
 pub use catalog::{
-    Applied, CHECKPOINT_FORMAT, Catalog, CatalogError, CheckpointError, CheckpointReceiver,
-    CopyLocations, Cursor, Leftovers, ListedOriginal, Naming, PlaceConsent, RecordedCopies,
-    Revision, Safety, Snapshot, Update, View,
+    Applied, BlockMark, CHECKPOINT_FORMAT, Catalog, CatalogError, CheckpointError,
+    CheckpointReceiver, CopyLocations, Cursor, Leftovers, ListedOriginal, Naming, PlaceConsent,
+    RecordedCopies, Revision, Safety, Snapshot, Update, View,
 };
 pub use field::{FieldError, FieldType};
 pub use guess::{Answer, Guess, GuessSource};

@@ -149,7 +149,7 @@ impl Stores {
             self.served.catalog.get_or_init(|| catalog.clone());
         }
         Ok(Parts {
-            index: Index::open(&self.layout.index())?,
+            index: open_index(&self.layout, &node)?,
             agreed: watch::Sender::new(catalog.snapshot()?.settings()?),
             stores: self,
             node,
@@ -234,6 +234,21 @@ impl Parts {
         background::start(&core, follow::SettingsFollower);
         Ok(core)
     }
+}
+
+/// Opens the index, and empties it if it is from another history. A block that the ledger lacks proves nothing.
+fn open_index(layout: &Layout, node: &Node) -> Result<Index> {
+    let index = Index::open(&layout.index())?;
+    if let Some(origin) = index.origin()
+        && let Ok(Some(block)) = node.block(origin.height)
+        && !origin.is(block.hash())
+    {
+        tracing::warn!(
+            "rebuilding the search index, because it is from another copy of the library"
+        );
+        index.begin_again()?;
+    }
+    Ok(index)
 }
 
 /// The catalogue at the chain's tip. A damaged one is deleted and rebuilt. A catalogue from another

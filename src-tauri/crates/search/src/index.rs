@@ -3,8 +3,9 @@
 //!
 //! Durability: each commit contains the height up to which it is complete. After a crash, the index is at an earlier
 //! height and catches up from there; it never contains a photo twice. Photos with pending edits are marked, so that
-//! the next process can find them.
+//! the next process can find them. A commit also names a block of the history that it is from.
 
+mod commit;
 mod follow;
 mod lag;
 mod naming;
@@ -21,7 +22,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
-use kinfolio_catalog::{CatalogError, Cursor, Height, OwnPlace, View};
+use kinfolio_catalog::{BlockMark, CatalogError, Cursor, Height, OwnPlace, View};
 use kinfolio_common::files::{self, is_disk_full};
 use parking_lot::Mutex;
 use tantivy::collector::Collector;
@@ -42,13 +43,12 @@ use crate::page::{self, CursorError, Page, SegmentRows};
 use crate::place_terms::{self, PlaceNode};
 use crate::query::{Query, Sort};
 use crate::rows::{self, Rows};
-use crate::schema::{FORMAT, Fields, PLACE_LEAF};
+use crate::schema::{Fields, PLACE_LEAF};
 use crate::vocabulary::Vocabulary;
+use commit::Commit;
 
 /// Memory for documents that are not written to a segment yet.
 const WRITER_BYTES: usize = 24 << 20;
-/// Prefix of the payload in every commit.
-const PAYLOAD: &str = "kinfolio-search";
 
 /// The search index of one library; clones share it. Searches never wait for the writer.
 #[derive(Clone)]
@@ -63,6 +63,8 @@ struct Inner {
     writer: Mutex<IndexWriter>,
     /// How far the catalogue is indexed.
     cursor: Mutex<Cursor>,
+    /// See [`Index::origin`].
+    origin: Option<BlockMark>,
     /// Whether the number of documents was compared with the catalogue since the index was opened.
     is_counted: AtomicBool,
     /// The photos that the running update has done, and has to do.
@@ -150,7 +152,7 @@ impl Index {
         let Opened {
             index,
             reader,
-            cursor,
+            commit,
         } = opened;
         let options = IndexWriterOptions::builder()
             .num_worker_threads(1)
@@ -173,7 +175,8 @@ impl Index {
                 reader,
                 briefs,
                 writer: Mutex::new(writer),
-                cursor: Mutex::new(cursor),
+                cursor: Mutex::new(commit.cursor),
+                origin: commit.origin,
                 is_counted: AtomicBool::new(false),
                 progress: Mutex::default(),
                 alike: Mutex::default(),
@@ -187,6 +190,12 @@ impl Index {
     /// The height up to which searches are complete; `None` before the founding block.
     pub fn height(&self) -> Option<Height> {
         self.cursor().height
+    }
+
+    /// A block of the history that the index was from when it was opened. If the ledger has another block at that
+    /// height, the index is from another copy of the library, and must [begin again](Index::begin_again).
+    pub fn origin(&self) -> Option<BlockMark> {
+        self.inner.origin
     }
 
     fn cursor(&self) -> Cursor {
@@ -346,7 +355,7 @@ impl Index {
 struct Opened {
     index: tantivy::Index,
     reader: IndexReader,
-    cursor: Cursor,
+    commit: Commit,
 }
 
 /// Opens or creates an index, including all files in its last commit.
@@ -373,19 +382,16 @@ fn open_files(dir: &Path, fields: &Fields) -> Result<Opened, TantivyError> {
         .reload_policy(ReloadPolicy::Manual)
         .try_into()?;
     let meta = index.load_metas()?;
-    let cursor = match &meta.payload {
-        None if meta.segments.is_empty() => Cursor::default(),
-        payload => payload
-            .as_deref()
-            .and_then(cursor_in_payload)
-            .ok_or_else(|| {
-                TantivyError::InvalidArgument("its last commit has another version".to_owned())
-            })?,
+    let commit = match &meta.payload {
+        None if meta.segments.is_empty() => Commit::default(),
+        payload => payload.as_deref().and_then(Commit::parse).ok_or_else(|| {
+            TantivyError::InvalidArgument("its last commit has another version".to_owned())
+        })?,
     };
     Ok(Opened {
         index,
         reader,
-        cursor,
+        commit,
     })
 }
 
@@ -398,33 +404,6 @@ fn expect_checksums(index: &tantivy::Index) -> Result<(), TantivyError> {
             file.display()
         ))),
     }
-}
-
-/// What a commit says about itself: the height plus one, and the position of the last pending batch if there is one.
-fn payload(cursor: Cursor) -> String {
-    let next = cursor.height.map_or(0, |height| height + 1);
-    let pending = cursor
-        .pending
-        .map(|(position, mark)| format!(" {position} {mark}"));
-    format!("{PAYLOAD} {FORMAT} {next}{}", pending.unwrap_or_default())
-}
-
-fn cursor_in_payload(payload: &str) -> Option<Cursor> {
-    let numbers = payload
-        .strip_prefix(&format!("{PAYLOAD} {FORMAT} "))?
-        .split(' ');
-    let numbers: Vec<u64> = numbers
-        .map(|number| number.parse().ok())
-        .collect::<Option<_>>()?;
-    let (next, pending) = match numbers[..] {
-        [next] => (next, None),
-        [next, position, mark] => (next, Some((position, mark))),
-        _ => return None,
-    };
-    Some(Cursor {
-        height: next.checked_sub(1),
-        pending,
-    })
 }
 
 #[cfg(test)]

@@ -10,7 +10,7 @@ use super::layers::{ReadableTable, Reader};
 use super::row::{self, HistoryKind, HistoryRow, PhotoRow};
 use super::state::{EditPosition, Step};
 use super::unlisted::{ALL_DAYS, Apart, visibility};
-use super::{Catalog, CatalogError, hash, tables};
+use super::{BlockMark, Catalog, CatalogError, hash, tables};
 use crate::label::LabelKind;
 use crate::merge::{PENDING, Visibility};
 use crate::own_place::OwnPlace;
@@ -51,9 +51,15 @@ impl Snapshot {
 
     /// Whether this block is the last one applied.
     pub fn is_at(&self, block: BlockHash) -> Result<bool, CatalogError> {
+        Ok(self.tip()?.is_some_and(|tip| tip.is(block)))
+    }
+
+    /// The last block applied.
+    pub fn tip(&self) -> Result<Option<BlockMark>, CatalogError> {
         let meta = self.transaction.open_table(tables::META)?;
-        let tip = meta.get(tables::META_TIP)?.map(|tip| tip.value());
-        Ok(tip == Some(tables::mark(block)))
+        let mark = meta.get(tables::META_TIP)?.map(|tip| tip.value());
+        let both = self.height().zip(mark);
+        Ok(both.map(|(height, mark)| BlockMark { height, mark }))
     }
 
     /// A photo, also if it is in the trash.

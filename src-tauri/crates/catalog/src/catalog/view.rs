@@ -23,7 +23,7 @@ use crate::payload::{ActionName, DecodedEdit, LibraryEdit};
 use crate::photo::{Action, ActionKind};
 use crate::photo_id::PhotoId;
 use crate::settings::{NamedToken, TokenHash};
-pub use changes::Cursor;
+pub use changes::{BlockMark, Cursor};
 use kinfolio_metadata::Adjustments;
 pub use place_consent::{Naming, PlaceConsent};
 

@@ -10,7 +10,7 @@ use tantivy::query::TermSetQuery;
 use tantivy::{IndexWriter, TantivyError};
 
 use super::writer::{delete_all, roll_back};
-use super::{Index, IndexError, payload};
+use super::{Commit, Index, IndexError};
 use crate::compile::{token, within};
 use crate::filter::Filter;
 use crate::geo::Circle;
@@ -96,8 +96,8 @@ impl Index {
         followed.map(|()| self.height())
     }
 
-    /// The folder may be from another copy of the library, which its height does not show. It is checked only once,
-    /// while searches still wait for the index.
+    /// The folder may be from another copy of the library, and the ledger may lack the block of [`Index::origin`]
+    /// that would show it. It is checked only once, while searches still wait for the index.
     fn rebuild_if_stale(&self, writer: &mut IndexWriter, view: &View) -> Result<(), IndexError> {
         if self.inner.is_counted.load(Ordering::Relaxed) {
             return Ok(());
@@ -140,7 +140,7 @@ impl Index {
 
     fn clear(&self, writer: &mut IndexWriter) -> Result<(), IndexError> {
         delete_all(writer)?;
-        self.commit(writer, Cursor::default())
+        self.commit(writer, Commit::default())
     }
 
     fn writer(&self) -> MutexGuard<'_, IndexWriter> {
@@ -151,6 +151,7 @@ impl Index {
 
     fn take_over(&self, writer: &mut IndexWriter, view: &View) -> Result<(), IndexError> {
         let mut cursor = self.cursor();
+        let origin = view.tip()?;
         let mut uncommitted = 0;
         if cursor.height > view.height() {
             delete_all(writer)?;
@@ -188,12 +189,12 @@ impl Index {
             uncommitted += ids.len();
             cursor = upto;
             if uncommitted >= COMMIT_PHOTOS {
-                self.commit(writer, cursor)?;
+                self.commit(writer, Commit { cursor, origin })?;
                 uncommitted = 0;
             }
         }
         if uncommitted > 0 {
-            self.commit(writer, cursor)?;
+            self.commit(writer, Commit { cursor, origin })?;
         }
         *self.inner.cursor.lock() = cursor;
         *self.inner.own_places.lock() = Some(places);
@@ -260,13 +261,13 @@ impl Index {
         Ok(())
     }
 
-    fn commit(&self, index: &mut IndexWriter, cursor: Cursor) -> Result<(), IndexError> {
+    fn commit(&self, index: &mut IndexWriter, said: Commit) -> Result<(), IndexError> {
         let mut commit = index.prepare_commit()?;
-        commit.set_payload(&payload(cursor));
+        commit.set_payload(&said.payload());
         commit.commit()?;
         self.inner.reader.reload()?;
         self.inner.briefs.follow(&self.inner.reader.searcher())?;
-        *self.inner.cursor.lock() = cursor;
+        *self.inner.cursor.lock() = said.cursor;
         Ok(())
     }
 }

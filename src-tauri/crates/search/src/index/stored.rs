@@ -10,7 +10,7 @@ use kinfolio_catalog::{Cursor, Photo, PhotoId, View};
 use tantivy::schema::{Field, IndexRecordOption, Value};
 use tantivy::{DocSet, IndexMeta, SegmentReader, TERMINATED, TantivyError};
 
-use super::{IndexError, cursor_in_payload, expect_checksums};
+use super::{Commit, IndexError, expect_checksums};
 use crate::query::Flag;
 use crate::schema::{Fields, ID_PARTS, PART, RATING, TAKEN};
 use crate::words::WordCache;
@@ -54,7 +54,8 @@ impl StoredIndex {
             let Some((index, meta)) = last_commit(dir) else {
                 break;
             };
-            let Some(cursor) = meta.payload.as_deref().and_then(cursor_in_payload) else {
+            let Some(Commit { cursor, .. }) = meta.payload.as_deref().and_then(Commit::parse)
+            else {
                 break;
             };
             // tantivy panics if it reads the end of a truncated file.

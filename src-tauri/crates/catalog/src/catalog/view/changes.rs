@@ -1,9 +1,9 @@
 //! Lets a reader follow the photos that change, by blocks and by pending edits.
 
-use kinfolio_chain::Height;
+use kinfolio_chain::{BlockHash, Height};
 
 use super::View;
-use crate::catalog::CatalogError;
+use crate::catalog::{CatalogError, tables};
 use crate::merge::PENDING;
 use crate::photo_id::PhotoId;
 
@@ -14,6 +14,22 @@ pub struct Cursor {
     pub height: Option<Height>,
     /// The last pending batch on top of that block: its position, and a hash of everything up to it.
     pub pending: Option<(Height, u64)>,
+}
+
+/// A block, with enough of its hash to tell it from the block of another history.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct BlockMark {
+    /// Its height.
+    pub height: Height,
+    /// The beginning of its hash.
+    pub mark: u64,
+}
+
+impl BlockMark {
+    /// Whether it is the block with this hash.
+    pub fn is(self, block: BlockHash) -> bool {
+        self.mark == tables::mark(block)
+    }
 }
 
 impl View {

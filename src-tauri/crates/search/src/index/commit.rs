@@ -1,0 +1,60 @@
+//! What a commit of the index says about itself.
+
+use kinfolio_catalog::{BlockMark, Cursor};
+
+use crate::schema::FORMAT;
+
+/// Prefix of the payload in every commit.
+const PAYLOAD: &str = "kinfolio-search";
+/// Separates the origin from the cursor.
+const FROM: &str = " from ";
+
+/// The default is that of an empty index.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Commit {
+    /// How far the catalogue is indexed.
+    pub(super) cursor: Cursor,
+    /// The catalogue's last block at that time. It is above the cursor in the middle of a long update.
+    pub(super) origin: Option<BlockMark>,
+}
+
+impl Commit {
+    /// The height plus one, the position of the last pending batch if there is one, and the origin.
+    pub(super) fn payload(self) -> String {
+        let next = self.cursor.height.map_or(0, |height| height + 1);
+        let pending = self.cursor.pending;
+        let pending = pending.map_or_else(String::new, |(position, mark)| {
+            format!(" {position} {mark}")
+        });
+        let origin = self
+            .origin
+            .map_or_else(String::new, |BlockMark { height, mark }| {
+                format!("{FROM}{height} {mark}")
+            });
+        format!("{PAYLOAD} {FORMAT} {next}{pending}{origin}")
+    }
+
+    /// `None` for the payload of another version.
+    pub(super) fn parse(payload: &str) -> Option<Commit> {
+        let text = payload.strip_prefix(&format!("{PAYLOAD} {FORMAT} "))?;
+        let (cursor, origin) = text.split_once(FROM).unwrap_or((text, ""));
+        let (next, pending) = match numbers(cursor)?[..] {
+            [next] => (next, None),
+            [next, position, mark] => (next, Some((position, mark))),
+            _ => return None,
+        };
+        let origin = match numbers(origin)?[..] {
+            [] => None,
+            [height, mark] => Some(BlockMark { height, mark }),
+            _ => return None,
+        };
+        let height = next.checked_sub(1);
+        let cursor = Cursor { height, pending };
+        Some(Commit { cursor, origin })
+    }
+}
+
+fn numbers(text: &str) -> Option<Vec<u64>> {
+    let words = text.split_whitespace();
+    words.map(|word| word.parse().ok()).collect()
+}
