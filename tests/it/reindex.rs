@@ -265,3 +265,21 @@ fn system_a_node_that_is_killed_while_it_indexes_catches_up() {
 fn ok(answer: Answer) {
     assert_eq!(answer.is(200).status, 200);
 }
+
+#[test]
+fn an_index_that_is_deleted_under_a_running_device_is_built_again() {
+    let home = Household::found();
+    let node = home.serve();
+    let photos = home.sample("photos", 3);
+    let ids = home.json(["import".as_ref(), photos.as_os_str()])["ids"].clone();
+    home.finds("", 3);
+
+    std::fs::remove_dir_all(home.root().join("index")).unwrap();
+    home.json(["edit", ids[0].as_str().unwrap(), "--trash", "on"]);
+    home.json(["edit", ids[1].as_str().unwrap(), "--add-tag", "new"]);
+    home.finds("tag:new", 1);
+    home.finds("", 2);
+    harness::house::switch_off(node);
+    assert_eq!(home.json(["verify", "--deep"])["ok"], true);
+    home.finds("tag:new", 1);
+}

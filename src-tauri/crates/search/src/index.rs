@@ -57,6 +57,7 @@ pub struct Index {
 }
 
 struct Inner {
+    dir: PathBuf,
     fields: Fields,
     reader: IndexReader,
     briefs: SegmentRows,
@@ -171,6 +172,7 @@ impl Index {
         let briefs = SegmentRows::default();
         Ok(Index {
             inner: Arc::new(Inner {
+                dir: dir.to_owned(),
                 fields,
                 reader,
                 briefs,

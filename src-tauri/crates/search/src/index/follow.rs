@@ -86,7 +86,8 @@ impl Index {
     pub fn follow(&self, view: &View) -> Result<Option<Height>, IndexError> {
         let mut writer = self.writer();
         let followed = self
-            .take_over(&mut writer, view)
+            .begin_again_if_deleted(&mut writer)
+            .and_then(|()| self.take_over(&mut writer, view))
             .and_then(|()| self.rebuild_if_stale(&mut writer, view));
         *self.inner.progress.lock() = None;
         if followed.is_err() {
@@ -94,6 +95,28 @@ impl Index {
             let _ = roll_back(&mut writer);
         }
         followed.map(|()| self.height())
+    }
+
+    /// Somebody may have deleted the folder while the index is open. Searches keep the files that they have open until
+    /// the new ones are complete.
+    fn begin_again_if_deleted(&self, writer: &mut IndexWriter) -> Result<(), IndexError> {
+        let dir = &self.inner.dir;
+        if !matches!(dir.join("meta.json").try_exists(), Ok(false)) {
+            return Ok(());
+        }
+        tracing::warn!("the search index was deleted, and is being rebuilt");
+        std::fs::create_dir_all(dir).map_err(|source| IndexError::Io {
+            path: dir.clone(),
+            source,
+        })?;
+        // Unlike a deletion by query, this does not read the old segments. The rollback renews the writer's stamps.
+        writer.delete_all_documents()?;
+        let mut commit = writer.prepare_commit()?;
+        commit.set_payload(&Commit::default().payload());
+        commit.commit()?;
+        roll_back(writer)?;
+        *self.inner.cursor.lock() = Cursor::default();
+        Ok(())
     }
 
     /// The folder may be from another copy of the library, and the ledger may lack the block of [`Index::origin`]
