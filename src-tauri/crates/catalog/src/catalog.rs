@@ -48,7 +48,7 @@ pub use checkpoint::{CHECKPOINT_FORMAT, CheckpointError, CheckpointReceiver};
 pub use copies::{CopyLocations, Leftovers, ListedOriginal, RecordedCopies, Safety};
 pub use snapshot::Snapshot;
 pub use update::Update;
-pub use view::{BlockMark, Cursor, Naming, PlaceConsent, Revision, View};
+pub use view::{BlockMark, Cursor, Divided, Extent, Naming, PlaceConsent, Privacy, Revision, View};
 
 /// Name of the file in the catalogue's folder.
 const FILE: &str = "catalog.redb";

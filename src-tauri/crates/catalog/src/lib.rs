@@ -30,8 +30,8 @@ pub use kinfolio_metadata::{
 
 pub use catalog::{
     Applied, BlockMark, CHECKPOINT_FORMAT, Catalog, CatalogError, CheckpointError,
-    CheckpointReceiver, CopyLocations, Cursor, Leftovers, ListedOriginal, Naming, PlaceConsent,
-    RecordedCopies, Revision, Safety, Snapshot, Update, View,
+    CheckpointReceiver, CopyLocations, Cursor, Divided, Extent, Leftovers, ListedOriginal, Naming,
+    PlaceConsent, Privacy, RecordedCopies, Revision, Safety, Snapshot, Update, View,
 };
 pub use field::{FieldError, FieldType};
 pub use guess::{Answer, Guess, GuessSource};

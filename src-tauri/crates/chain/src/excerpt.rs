@@ -113,11 +113,17 @@ impl Excerpt {
         let Some(&version) = bytes.strip_prefix(MARK).and_then(|rest| rest.first()) else {
             return Err(ExcerptError::Foreign);
         };
-        if version > VERSION {
-            return Err(ExcerptError::Newer { version });
-        }
         let at = bytes.len().saturating_sub(SUM_BYTES).max(MARK.len() + 1);
         let sum = bytes.split_off(at);
+        if version > VERSION {
+            // If the checksum fits the current version, only this byte is damaged.
+            let head = crc32c::crc32c_append(crc32c::crc32c(MARK), &[VERSION]);
+            let as_current = crc32c::crc32c_append(head, &bytes[MARK.len() + 1..]);
+            return Err(match sum[..] == as_current.to_le_bytes() {
+                true => ExcerptError::Damaged,
+                false => ExcerptError::Newer { version },
+            });
+        }
         if sum[..] != crc32c::crc32c(&bytes).to_le_bytes() {
             return Err(ExcerptError::Damaged);
         }
@@ -170,6 +176,9 @@ mod tests {
         }
         let mut newer = bytes;
         newer[8] = 2;
+        let damaged = Excerpt::decode(newer.clone().into());
+        assert_eq!(damaged, Err(ExcerptError::Damaged));
+        newer.push(0);
         let newer = Excerpt::decode(newer.into()).unwrap_err();
         assert_eq!(newer, ExcerptError::Newer { version: 2 });
     }

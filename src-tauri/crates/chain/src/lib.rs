@@ -19,6 +19,7 @@ mod note;
 pub mod proof;
 pub mod recovery;
 pub mod register;
+mod signers;
 pub mod store;
 mod summary;
 pub mod wire;
@@ -42,6 +43,7 @@ pub use id::{
 pub use note::Note;
 pub use recovery::{KeyError, KeyReplacement, RecoveryKey};
 pub use register::{Register, RegisterError, RegisterKey};
+pub use signers::{Signed, Signers};
 pub use summary::{EditRange, Summary};
 
 #[cfg(test)]

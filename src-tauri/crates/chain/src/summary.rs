@@ -60,9 +60,9 @@ impl Summary {
 
     /// Number of its edits, without the note.
     pub fn edits(&self) -> u64 {
-        self.range
-            .count()
-            .saturating_sub(u64::from(!self.seen.is_empty()))
+        // A copy can name edits that its original did not name.
+        let has_note = !self.seen.is_empty() && self.range.count() > 1;
+        self.range.count() - u64::from(has_note)
     }
 
     /// Whether its author had seen this pending edit.

@@ -3,8 +3,9 @@
 use std::path::Path;
 use std::sync::Arc;
 
+use ed25519_dalek::SigningKey;
 use kinfolio_chain::apply::founding_block;
-use kinfolio_chain::config::{NAME_BYTES_MAX, is_legible};
+use kinfolio_chain::config::{NAME_BYTES_MAX, device_id, is_legible};
 use kinfolio_chain::store::disk::DiskStore;
 use kinfolio_chain::store::{Ballot, Record, Store};
 use kinfolio_chain::{Block, Founding, Incarnation, Member, Owner, RecoveryKey, Role};
@@ -80,20 +81,30 @@ impl Founder {
         let key = identity::create(root)?;
         identity::save_recovery_key(root, recovery)?;
         let me = Member::new(self.device.clone(), key.verifying_key(), Role::Voter);
-        let nonce = u64::from_le_bytes(random());
-        let owner = Owner {
-            device: me.id,
-            incarnation: Incarnation { counter: 1, nonce },
-        };
         let members = std::iter::once(me).chain(others.iter().cloned()).collect();
-        let founding = Founding {
-            household: self.household.clone(),
-            nonce: random(),
-            recovery: recovery.public_key(),
-            members,
-        };
-        Ok(Arc::new(founding_block(&key, owner, now_ms(), founding)))
+        Ok(first_block(&key, &self.household, members, recovery))
     }
+}
+
+/// The block with which the device that has `key` founds a household.
+pub(crate) fn first_block(
+    key: &SigningKey,
+    household: &str,
+    members: Vec<Member>,
+    recovery: &RecoveryKey,
+) -> Arc<Block> {
+    let nonce = u64::from_le_bytes(random());
+    let owner = Owner {
+        device: device_id(&key.verifying_key()),
+        incarnation: Incarnation { counter: 1, nonce },
+    };
+    let founding = Founding {
+        household: household.to_owned(),
+        nonce: random(),
+        recovery: recovery.public_key(),
+        members,
+    };
+    Arc::new(founding_block(key, owner, now_ms(), founding))
 }
 
 /// Writes the log of the first device, which alone voted for the block.

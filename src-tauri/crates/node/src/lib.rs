@@ -35,14 +35,14 @@ pub use heal::cut_at_fork;
 pub use identity::{device, last_height, new_bucket, recovery_key, save_shown_height};
 pub use invitation::{Admission, Invitation, ParseInvitationError};
 pub use kinfolio_chain::bundle::BUNDLE_BYTES_MAX;
-pub use kinfolio_chain::config::{is_legible, is_same_name};
+pub use kinfolio_chain::config::{MEMBERS_MAX, is_legible, is_same_name};
 pub use kinfolio_chain::proof::{ConsistencyProof, InclusionProof};
 pub use kinfolio_chain::store::verify::{Fault, Report, verify};
 pub use kinfolio_chain::{
     Batch, Block, BlockHash, Bundle, BundleError, Change, DeviceId, Edit, EditId, EditRange,
     EpochAuthor, EpochId, EpochStart, Excerpt, ExcerptError, Height, HouseholdId, Incarnation,
-    InvitationId, KeyError, KeyReplacement, Member, Owner, Payload, RecoveryKey, Role, TaskClaim,
-    TaskLimit, TaskName, TaskOutcome, TaskState, Term,
+    InvitationId, KeyError, KeyReplacement, Member, Note, Owner, Payload, RecoveryKey, Role,
+    Signed, Signers, Summary, TaskClaim, TaskLimit, TaskName, TaskOutcome, TaskState, Term,
 };
 pub use kinfolio_transport::{
     Address, Checkpoint, Contact, DialError, Entry, EntryClient, EntryReceipt, EntryReceipts,

@@ -8,15 +8,17 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use bytes::Bytes;
+use ed25519_dalek::SigningKey;
 use kinfolio_chain::store::disk::{BlockReader, DiskStore};
 use kinfolio_chain::store::{Record, Store};
 use kinfolio_chain::{
     Block, ChainState, Configuration, DeviceId, Height, HouseholdId, Member, RecoveryKey, Register,
     RegisterKey, Role,
 };
+use kinfolio_environment::random;
 
 use crate::error::NodeError;
-use crate::founding::{appear, begin_draft, check_name, refuse_existing};
+use crate::founding::{appear, begin_draft, check_name, first_block, refuse_existing};
 use crate::identity;
 use crate::published::Tip;
 use crate::voting;
@@ -118,6 +120,18 @@ impl Restoring {
         }
         self.store.append(&Record::Learned(Arc::clone(block)))?;
         Ok(())
+    }
+
+    /// Founds another household with the same recovery key, because the first block of the old one is lost. Its
+    /// founder is a device that exists nowhere, so this one continues it as after any restore.
+    ///
+    /// # Errors
+    /// As [`Restoring::take`].
+    pub fn found_anew(&mut self, household: &str) -> Result<(), NodeError> {
+        let key = SigningKey::from_bytes(&random());
+        let founder = Member::new("Backup".to_owned(), key.verifying_key(), Role::Voter);
+        let block = first_block(&key, household, vec![founder], &self.recovery);
+        self.take(&block)
     }
 
     /// The register with the bucket's vote on the next block, if the bucket has a vote. A block is

@@ -37,7 +37,7 @@ impl Rights {
 
 /// The part of a change that organises photos or revokes access, and the rest, to which any new setting belongs.
 /// Revocations are in both, because the rest may create what they revoke.
-fn split(mut rest: SettingsChange) -> (SettingsChange, SettingsChange) {
+pub(super) fn split(mut rest: SettingsChange) -> (SettingsChange, SettingsChange) {
     let mut harmless = SettingsChange {
         fields: std::mem::take(&mut rest.fields),
         searches: std::mem::take(&mut rest.searches),

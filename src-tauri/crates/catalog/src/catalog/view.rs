@@ -3,6 +3,7 @@
 //! The chain's state is equal on all devices. The pending edits are in a layer on top of it until their block
 //! arrives. Methods fail only if the file cannot be read.
 
+mod adoption;
 mod changes;
 mod items;
 mod month;
@@ -23,6 +24,7 @@ use crate::payload::{ActionName, DecodedEdit, LibraryEdit};
 use crate::photo::{Action, ActionKind};
 use crate::photo_id::PhotoId;
 use crate::settings::{NamedToken, TokenHash};
+pub use adoption::{Divided, Extent, Privacy};
 pub use changes::{BlockMark, Cursor};
 use kinfolio_metadata::Adjustments;
 pub use place_consent::{Naming, PlaceConsent};

@@ -4,7 +4,7 @@
 //! chain keeps anyway tell whether a batch was adopted, and older versions come to the same state.
 
 use bytes::Bytes;
-use ed25519_dalek::SigningKey;
+use ed25519_dalek::{Signature, SigningKey};
 
 use super::ChainState;
 use crate::batch::{Batch, Branch};
@@ -17,6 +17,29 @@ use crate::summary::Summary;
 use crate::wire::Writer;
 
 impl Batch {
+    /// A copy that is not signed yet, of edits from outside this chain. They get the ids from `first` on, and count
+    /// as written by somebody who had seen the height `base` and the edits `seen`.
+    pub fn unsigned_copy(
+        first: EditId,
+        base: Height,
+        seen: Vec<EditId>,
+        payloads: Vec<Bytes>,
+    ) -> Self {
+        let note = Note {
+            seen,
+            adopts: Some(first),
+        };
+        let payloads = payloads.into_iter().map(Payload::Opaque);
+        Self {
+            author: first.author(),
+            branch: 0,
+            first_seq: 0,
+            base,
+            payloads: payloads.chain([note.to_payload()]).collect(),
+            signature: Signature::from_bytes(&[0; 64]),
+        }
+    }
+
     /// A copy signed with `key`, in which only the opaque payloads remain. A copy can be adopted again.
     #[must_use]
     pub fn adopt(&self, key: &SigningKey, branch: Branch, base: Height) -> Self {

@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use kinfolio_chain::batch::BATCH_EDITS_MAX;
+use kinfolio_chain::bundle::BUNDLE_BYTES_MAX;
 use kinfolio_chain::store::{Store, StoredBatch};
 use kinfolio_chain::{
     Batch, Bundle, BundleError, Change, DeviceId, EditId, EditRange, Height, Summary, merkle,
@@ -145,6 +147,31 @@ impl<S: Store> Engine<S> {
             }
         }
         Ok(Ok(taken.len()))
+    }
+
+    /// Signs [copies](Batch::unsigned_copy) of edits from outside this chain, and stores them durably. Leaves out
+    /// those that this device has already. Returns the number of the others.
+    ///
+    /// # Errors
+    /// As [`Engine::take`].
+    pub fn adopt(&mut self, clock: Clock, mut copies: Vec<Batch>) -> Result<usize, NodeError> {
+        copies.retain(|copy| {
+            let holding = self.holding(Summary::of(copy).range);
+            // A batch that no block accepts would hold up all edits behind it.
+            let fits =
+                copy.payloads.len() <= BATCH_EDITS_MAX && copy.encoded_len() <= BUNDLE_BYTES_MAX;
+            fits && matches!(holding, Holding::Missing | Holding::Late)
+        });
+        if copies.is_empty() {
+            return Ok(0);
+        }
+        let (branch, height) = (self.state.branch(), self.state.height());
+        let sign = |copy: &Batch| copy.adopt(&self.key, branch, copy.base.min(height));
+        let signed: Vec<_> = copies.iter().map(sign).collect();
+        self.sync_chain()?;
+        self.store_pending(clock, &signed, false)?;
+        self.send_again();
+        Ok(signed.len())
     }
 
     /// Whether this device carries edits of its own that are not older than this incarnation: its library was put

@@ -1,21 +1,26 @@
 //! Requests about edits that wait for a quorum.
 
-use kinfolio_chain::{Bundle, BundleError, EditId, EditRange};
+use kinfolio_chain::store::disk::DiskStore;
+use kinfolio_chain::{Batch, Bundle, BundleError, EditId, EditRange};
 use tokio::sync::oneshot;
 
 use super::EventLoop;
 use super::request::Waiter;
-use crate::engine::{Engine, Holding, Intake, Waiting};
+use crate::engine::{Clock, Engine, Holding, Intake, Waiting};
 use crate::error::{NodeError, SubmitError};
 use crate::mempool::Positions;
 
 type Reply<T> = oneshot::Sender<Result<T, SubmitError>>;
 
+/// The number of batches that were new here, or why they are refused.
+type Taken = Result<usize, BundleError>;
+
 /// Each calls the engine's method of the same name.
 pub(crate) enum PendingRequest {
     Waiting(Positions, Reply<Waiting>),
     Holding(Vec<EditRange>, Reply<Vec<Holding>>),
-    Carry(Box<Bundle>, Intake, Reply<Result<usize, BundleError>>),
+    Carry(Box<Bundle>, Intake, Reply<Taken>),
+    Adopt(Vec<Batch>, Reply<Taken>),
     SetShownEdits(Vec<EditId>),
 }
 
@@ -24,7 +29,7 @@ impl PendingRequest {
         match self {
             Self::Waiting(_, reply) => drop(reply.send(Err(error))),
             Self::Holding(_, reply) => drop(reply.send(Err(error))),
-            Self::Carry(_, _, reply) => drop(reply.send(Err(error))),
+            Self::Carry(_, _, reply) | Self::Adopt(_, reply) => drop(reply.send(Err(error))),
             Self::SetShownEdits(_) => {}
         }
     }
@@ -56,22 +61,33 @@ impl EventLoop {
                 engine.set_shown_edits(last);
             }
             PendingRequest::Carry(bundle, intake, reply) => {
-                // If the engine fails, the waiter gets the error.
-                let ticket = self.ticket(Waiter::Carry(reply));
-                let mut taken = Ok(0);
-                self.attempt(|engine, clock| {
-                    taken = engine.carry(clock, *bundle, intake)?;
-                    Ok(())
-                });
-                if let Some(engine) = &self.engine {
-                    self.published.publish(engine);
-                }
-                if let Some(Waiter::Carry(reply)) = self.waiters.remove(&ticket) {
-                    drop(reply.send(Ok(taken)));
-                }
-                self.restart_if_behind();
+                self.take_batches(reply, |engine, clock| engine.carry(clock, *bundle, intake));
+            }
+            PendingRequest::Adopt(copies, reply) => {
+                self.take_batches(reply, |engine, clock| engine.adopt(clock, copies).map(Ok));
             }
         }
+    }
+
+    fn take_batches(
+        &mut self,
+        reply: Reply<Taken>,
+        take: impl FnOnce(&mut Engine<DiskStore>, Clock) -> Result<Taken, NodeError>,
+    ) {
+        // If the engine fails, the waiter gets the error.
+        let ticket = self.ticket(Waiter::Carry(reply));
+        let mut taken = Ok(0);
+        self.attempt(|engine, clock| {
+            taken = take(engine, clock)?;
+            Ok(())
+        });
+        if let Some(engine) = &self.engine {
+            self.published.publish(engine);
+        }
+        if let Some(Waiter::Carry(reply)) = self.waiters.remove(&ticket) {
+            drop(reply.send(Ok(taken)));
+        }
+        self.restart_if_behind();
     }
 
     /// Starts a new incarnation if this one is older than edits of this device that it has taken from a bundle.

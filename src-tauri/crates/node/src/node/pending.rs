@@ -1,7 +1,7 @@
 //! Edits that are durable on this device and not in a block yet.
 
 use kinfolio_chain::store::StoreError;
-use kinfolio_chain::{Bundle, BundleError, EditId, EditRange};
+use kinfolio_chain::{Batch, Bundle, BundleError, EditId, EditRange};
 use tokio::sync::watch;
 
 use super::Node;
@@ -43,6 +43,13 @@ impl Node {
     ) -> Result<Result<usize, BundleError>, SubmitError> {
         self.ask(|reply| Request::Pending(PendingRequest::Carry(Box::new(bundle), intake, reply)))
             .await
+    }
+
+    /// Signs [copies](Batch::unsigned_copy) of edits from outside this chain, and stores them durably. Returns how
+    /// many were new here.
+    pub async fn adopt(&self, copies: Vec<Batch>) -> Result<usize, SubmitError> {
+        let taken = self.ask(|reply| Request::Pending(PendingRequest::Adopt(copies, reply)));
+        Ok(taken.await?.unwrap_or(0))
     }
 
     /// Users see the pending edits of each device up to these. Edits that are submitted from now on name them.

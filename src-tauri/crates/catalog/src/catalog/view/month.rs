@@ -83,7 +83,11 @@ impl View {
         Ok(rows)
     }
 
-    fn days_apart(&self, reason: Apart, of_items: bool) -> Result<DayCounts, CatalogError> {
+    pub(super) fn days_apart(
+        &self,
+        reason: Apart,
+        of_items: bool,
+    ) -> Result<DayCounts, CatalogError> {
         self.unlisted_days(ALL_DAYS, |apart, is_part| {
             apart == reason && !(is_part && of_items)
         })
