@@ -17,7 +17,7 @@ use kinfolio_http::welcome::{self, Welcome};
 use kinfolio_http::{Access, serve};
 use kinfolio_library::layout::Layout;
 use kinfolio_library::rebuilding::{Progress, Rebuilding, Reporter};
-use kinfolio_library::{Library, LibraryError, Token, household, import, location};
+use kinfolio_library::{Library, LibraryError, Token, household, import, location, restore};
 use tokio::sync::{Mutex, watch};
 use tokio::task::spawn_blocking;
 use tokio::time::{Instant, sleep, timeout_at};
@@ -141,12 +141,15 @@ impl LibraryHost {
         *self.copied.borrow()
     }
 
-    /// Closes the library of a removed device and renames its folder, so that the first start follows. Nothing is
-    /// deleted. Returns the new path of the folder; `None` if the device was not removed.
+    /// Closes the library of a removed device, or one that only shows a backup, and renames its folder, so that the
+    /// first start follows. Nothing is deleted. Returns the new path of the folder; `None` for any other library.
     pub async fn start_over(&self) -> Result<Option<PathBuf>, LibraryError> {
         let mut log = self.moving.lock().await;
         let layout = match &*self.stage.borrow() {
-            Stage::Open(open) if household::is_removed(&open.library) => {
+            Stage::Open(open)
+                if household::is_removed(&open.library)
+                    || restore::is_read_only(open.library.backup()) =>
+            {
                 open.library.layout().clone()
             }
             _ => return Ok(None),

@@ -59,7 +59,7 @@ async fn choose(
     describe(State(home)).await
 }
 
-/// A device that was removed from its household starts over. The answer has the old folder.
+/// A device that was removed, or that only shows a backup, starts over. The answer has the old folder.
 async fn start_over(
     State(home): State<Arc<LibraryHost>>,
 ) -> Result<Json<serde_json::Value>, Problem> {

@@ -132,7 +132,7 @@ fn a_partitioned_survivor_has_its_own_branch_in_the_bucket() {
     assert!(attic.terminate().success());
     let (new, restored) = place.restore("New", &key);
     assert_eq!(restored["tip"], last);
-    // What the lost ones wrote last is not in it, and that is told.
+    // What the lost ones wrote last is on another branch, and that is told.
     let others = restored["others"].to_string();
     assert!(others.contains("continued after block"), "{restored}");
     assert_eq!(new.json(["search", "go on"])["total"], 4);
@@ -225,7 +225,8 @@ fn a_ledger_that_diverges_from_the_restored_one_is_reported() {
     assert_eq!(told["tip"], tip(&new.client()));
     let others = told["others"].to_string();
     assert!(others.contains("continued after block"), "{told}");
-    assert_eq!(third.json(["search", "desk"])["total"], 3);
+    // The later caption counts, though it is from the other branch.
+    assert_eq!(third.json(["search", "home"])["total"], 3);
 }
 
 #[test]
@@ -325,14 +326,18 @@ fn ledger_data_lost_from_the_bucket_is_reported_and_uploaded_again() {
         }
         let node = home.serve_with(place.set());
         let client = node.client();
-        // The last segment is checked at the start, and the others after five seconds.
-        house::pass(seconds(if case == "a hole" { 7 } else { 3 }));
-        let told = bucket(&client)["trouble"].to_string();
-        let says = "a part of the household's ledger is missing";
-        assert!(told.contains(says), "{case}: {told}");
-        assert!(told.contains(&place.url()), "{told}");
-        let metrics = String::from_utf8(client.get("/metrics").is(200).body).unwrap();
-        assert!(metrics.contains("ledger is missing"), "{metrics}");
+        // The last segment is checked at the start, and the others in a rehearsal.
+        house::pass(seconds(3));
+        if case == "a hole" {
+            assert_eq!(home.json(["verify", "--backup"])["repaired"], 1);
+        } else {
+            let told = bucket(&client)["trouble"].to_string();
+            let says = "a part of the household's ledger is missing";
+            assert!(told.contains(says), "{case}: {told}");
+            assert!(told.contains(&place.url()), "{told}");
+            let metrics = String::from_utf8(client.get("/metrics").is(200).body).unwrap();
+            assert!(metrics.contains("ledger is missing"), "{metrics}");
+        }
         all_is_there(&client);
         assert!(lost[0].exists(), "it is there again");
         assert!(node.terminate().success());

@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use harness::emulator::{Cloud, Emulator};
 use harness::house::{self, seconds};
 use harness::http::Client;
-use harness::library::{Household, Node, Ran, ran, state};
+use harness::library::{Household, Node, Ran, ran};
 use serde_json::{Value, json};
 
 /// Where a household keeps its bucket, and with which variables.
@@ -98,6 +98,23 @@ fn backed_up_tip(client: &Client) -> Value {
 fn caption(home: &Household, client: &Client, text: &str) {
     home.json(["edit", "rating:0", "--caption", text]);
     all_is_there(client);
+}
+
+fn crc32c(bytes: &[u8]) -> u32 {
+    let sum = bytes.iter().fold(!0, |sum: u32, byte| {
+        (0..8).fold(sum ^ u32::from(*byte), |sum, _| {
+            (sum >> 1) ^ if sum & 1 == 1 { 0x82F6_3B78 } else { 0 }
+        })
+    });
+    !sum
+}
+
+/// A segment with the checksum that fits its bytes.
+pub(crate) fn with_checksum(mut bytes: Vec<u8>) -> Vec<u8> {
+    let end = bytes.len() - 4;
+    let sum = crc32c(&bytes[..end]);
+    bytes[end..].copy_from_slice(&sum.to_le_bytes());
+    bytes
 }
 
 fn restore(to: &Household, place: &Place, key: &Path) -> Ran {
@@ -377,7 +394,7 @@ fn after_an_outage_the_bucket_catches_up_and_an_idle_household_writes_nothing() 
 }
 
 #[test]
-fn a_different_history_or_household_in_the_bucket_is_reported() {
+fn another_household_in_the_bucket_is_reported() {
     let dir = tempfile::tempdir().unwrap();
     let folder = dir.path().join("nas");
     let place = Place::folder(&folder);
@@ -394,43 +411,10 @@ fn a_different_history_or_household_in_the_bucket_is_reported() {
     house::settle();
     let told = bucket(&client)["trouble"].to_string();
     assert!(told.contains("another household"), "{told}");
-    import(&other, 1);
-    assert!(node.terminate().success());
-    let before = segments(&folder).len();
-
-    // The same library at an earlier time, which then went another way.
-    let copy = dir.path().join("copy");
-    let copied = std::process::Command::new("cp")
-        .args([Path::new("-a"), home.root(), &copy])
-        .status();
-    assert!(copied.unwrap().success());
-    let node = home.serve_with(place.set());
-    import(&home, 2);
-    all_is_there(&node.client());
-    let device = node.client().get("/api/v1/ledger").json()["device"]["id"].clone();
-    assert!(node.terminate().success());
-    assert!(segments(&folder).len() > before);
-    // What tells a folder that was put back stays as it is: only the ledger goes back, unnoticed.
-    let noted = state().join("kinfolio/devices");
-    fs::remove_file(noted.join(format!("{}.end", device.as_str().unwrap()))).unwrap();
-    for folder in ["ledger", "catalog", "index"] {
-        fs::remove_dir_all(home.root().join(folder)).unwrap();
-        fs::rename(copy.join(folder), home.root().join(folder)).unwrap();
-    }
-    for file in ["identity/ledger.reached", "bucket-ledger"] {
-        let _ = fs::remove_file(home.root().join(file));
-    }
-    // A node would take the missing blocks from the bucket if it came first.
-    import(&home, 3);
-    let node = home.serve_with(place.set());
-    let client = node.client();
-    house::settle();
-    let told = bucket(&client)["trouble"].to_string();
-    assert!(told.contains("there are two histories"), "{told}");
-    // How far the bucket is behind may be unknown with two histories, so monitoring relies on this gauge.
+    // How far the bucket is behind is unknown, so monitoring relies on this gauge.
     let up = metric(&client, "kinfolio_bucket_up");
     assert!(
-        up.contains("there are two histories") && up.ends_with(" 0"),
+        up.contains("another household") && up.ends_with(" 0"),
         "{up}"
     );
 }

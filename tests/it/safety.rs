@@ -1,17 +1,19 @@
 //! Whatever says that a photo is safe, backed up or already there counts its verified copies.
 
 use std::fs;
+use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 
 use harness::disk::Disk;
 use harness::emulator::{Cloud, Emulator};
-use harness::house::{self, seconds};
+use harness::house::{self, days, seconds};
 use harness::http::Client;
-use harness::library::{Household, Node, flip};
+use harness::library::{Household, Node, flip, ran};
 use harness::pictures;
 use harness::prng::Prng;
 use serde_json::{Value, json};
 
+use crate::disks::External;
 use crate::turns::family::{agree, backed_up, files, ledger, says};
 
 fn import(node: &Node, seed: u64) -> String {
@@ -245,4 +247,175 @@ fn system_a_backup_on_the_disk_of_the_other_pc_does_not_make_its_photos_safe() {
         "the laptop knows of both copies"
     );
     expect_safety(&laptop, &nodes[1], [0, 1, 0]);
+}
+
+/// Imports a card with one photo.
+fn import_card(home: &Household) {
+    let picture = pictures::small(&mut Prng::new(1));
+    pictures::put(&home.folder("card/a.png"), &picture);
+    home.json([Path::new("import"), &home.folder("card")]);
+    house::settle();
+}
+
+/// Checks that card. Its photo must be in this list, for a reason with these words.
+#[track_caller]
+fn expect_check(home: &Household, list: &str, words: &str) -> Value {
+    let done = ran(home.command(["check", "--json"]).arg(home.folder("card")));
+    let report = done.exited(if list == "safe" { 0 } else { 3 }).json();
+    let reason = report[list][0]["reason"].as_str().unwrap_or_default();
+    assert!(reason.contains(words), "{report}");
+    report
+}
+
+fn today() -> String {
+    let now = jiff::Timestamp::from_millisecond(house::now_ms()).unwrap();
+    now.strftime("%Y-%m-%d").to_string()
+}
+
+#[test]
+fn a_check_reads_a_connected_backup() {
+    let backup = External::of(Household::found());
+    let home = &backup.home;
+    let node = home.serve();
+    import_card(home);
+    backed_up(&node);
+    let report = expect_check(home, "safe", "it has a second copy");
+    assert_eq!(report["absent"], json!([]));
+    house::switch_off(node);
+
+    let copies = files(&backup.folder().join("originals"));
+    flip(&copies[0]);
+    expect_check(home, "one_copy", "in the backup is missing or damaged");
+    let node = home.serve();
+    house::advance(seconds(15));
+    expect_check(home, "safe", "it has a second copy");
+
+    fs::remove_dir_all(backup.folder()).unwrap();
+    expect_check(home, "one_copy", "the backup is not on the disk");
+    house::switch_off(node);
+    expect_check(home, "one_copy", "the backup is not on the disk");
+}
+
+#[test]
+fn a_backup_disk_counts_for_90_days_after_it_was_seen() {
+    let backup = External::of(Household::found());
+    let home = &backup.home;
+    let node = home.serve();
+    import_card(home);
+    house::advance(days(100));
+    expect_check(home, "safe", "it has a second copy");
+    let day = today();
+    backup.unplug("drawer");
+    house::advance(seconds(15));
+    house::advance(days(89));
+    expect_check(home, "safe", &format!("last seen on {day}"));
+    assert_eq!(ledger(&node)["overdue"], json!([]));
+
+    house::advance(days(2));
+    expect_check(home, "one_copy", &format!("not seen since {day}"));
+    expect_safety(home, &node, [0, 1, 0]);
+    assert_eq!(ledger(&node)["overdue"][0]["unsafe_originals"], 1);
+    let status = home.run(["status"]).succeeded().stdout;
+    assert!(
+        status.contains("not seen   the backup disk first"),
+        "{status}"
+    );
+
+    backup.plug_in("drawer");
+    house::advance(seconds(15));
+    expect_safety(home, &node, [1, 0, 0]);
+    assert_eq!(ledger(&node)["overdue"], json!([]));
+}
+
+#[test]
+fn another_pc_counts_for_90_days_after_it_was_seen() {
+    let [(home, node), (laptop, other)] = Household::two();
+    import_card(&home);
+    expect_check(&home, "safe", "it has a second copy");
+    house::switch_off(other);
+    house::advance(seconds(60));
+    house::advance(days(89));
+    let report = expect_check(&home, "safe", "on Laptop, which was last seen on 20");
+    assert_eq!(report["absent"][0]["name"], "Laptop");
+
+    house::advance(days(2));
+    expect_check(&home, "one_copy", "start Kinfolio there");
+    expect_safety(&home, &node, [0, 1, 0]);
+    let place = &ledger(&node)["overdue"][0]["place"];
+    assert_eq!([&place["kind"], &place["name"]], ["device", "Laptop"]);
+
+    let _other = laptop.serve();
+    house::advance(seconds(60));
+    expect_check(&home, "safe", "it has a second copy");
+    expect_safety(&home, &node, [1, 0, 0]);
+}
+
+#[test]
+fn a_pc_does_not_ask_for_a_disk_that_the_other_pc_sees() {
+    let [(home, node), (laptop, other)] = Household::two();
+    house::switch_off(other);
+    let backup = External::of(home);
+    import_card(&backup.home);
+    backed_up(&node);
+    house::advance(days(100));
+    house::switch_off(node);
+    backup.unplug("at home");
+    let (_node, other) = (backup.home.serve(), laptop.serve());
+    house::advance(seconds(60));
+    assert_eq!(ledger(&other)["bucket"]["originals"], 1);
+    assert_eq!(ledger(&other)["overdue"], json!([]));
+    house::advance(days(91));
+    assert_eq!(ledger(&other)["overdue"][0]["place"]["kind"], "disk");
+}
+
+#[test]
+fn a_library_that_was_moved_to_the_backup_disk_is_not_safe() {
+    let backup = External::of(Household::found());
+    let home = &backup.home;
+    let node = home.serve();
+    import_card(home);
+    backed_up(&node);
+    house::switch_off(node);
+    expect_check(home, "safe", "it has a second copy");
+    let move_to = |folder: &Path| ran(home.command(["move", "--to"]).arg(folder)).succeeded();
+
+    let warning = move_to(&backup.drive()).stderr;
+    assert!(
+        warning.contains("the backup is on the same disk"),
+        "{warning}"
+    );
+    assert_eq!(home.json(["search", "is:safe"])["total"], 0);
+    expect_check(home, "one_copy", "on the same disk");
+
+    assert_eq!(move_to(&home.folder("elsewhere")).stderr, "");
+    assert_eq!(home.json(["search", "is:safe"])["total"], 1);
+}
+
+#[test]
+fn an_empty_file_gets_advice_and_does_not_hide_that_the_photos_are_safe() {
+    let [(home, _node), _other] = Household::two();
+    import_card(&home);
+    fs::write(home.folder("card/empty.jpg"), "").unwrap();
+    let report = expect_check(&home, "rejected", "get it again from its camera");
+    assert_eq!([&report["all_safe"], &report["rest_safe"]], [false, true]);
+    let said = ran(home.command(["check"]).arg(home.folder("card"))).stdout;
+    assert!(
+        said.contains("All photos that could be read are safe"),
+        "{said}"
+    );
+
+    let new = pictures::small(&mut Prng::new(2));
+    pictures::put(&home.folder("card/b.png"), &new);
+    let report = expect_check(&home, "not_in_library", "import it");
+    assert_eq!(report["rest_safe"], false);
+}
+
+#[test]
+fn system_a_file_that_may_not_be_read_gets_advice() {
+    harness::disk::obey_file_rights();
+    let home = Household::found();
+    let file = home.folder("card/a.png");
+    pictures::put(&file, &pictures::small(&mut Prng::new(1)));
+    fs::set_permissions(file, fs::Permissions::from_mode(0o000)).unwrap();
+    expect_check(&home, "rejected", "change its access rights");
 }

@@ -514,8 +514,9 @@ fn two_devices_that_each_go_on_alone_end_with_a_key_that_opens_what_both_have_st
     );
     nas.json(STOLEN);
     import(&nas, 2);
-    backed_up(&nas, 1);
-    restores(&backup, &key(&nas), 1);
+    // It has also adopted the photo of the other branch.
+    backed_up(&nas, 2);
+    restores(&backup, &key(&nas), 2);
 }
 
 #[test]

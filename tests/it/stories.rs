@@ -194,3 +194,19 @@ fn the_network_cannot_hold_a_worker() {
     house::settle();
     assert_eq!(found(&at_pc, ""), 1);
 }
+
+/// This is the example in `docs/testing.md`.
+#[test]
+fn a_laptop_that_was_off_learns_of_the_trash() {
+    let [(pc, _at_pc), (laptop, at_laptop)] = Household::two();
+    ran(pc.command(["import"]).arg(pc.sample("photos", 1))).succeeded();
+    house::settle();
+    house::switch_off(at_laptop);
+
+    pc.run(["edit", "rating:0", "--trash", "on"]).succeeded();
+    house::advance(days(1));
+    let at_laptop = laptop.serve();
+    house::settle();
+    assert_eq!(laptop.json(["search", "is:trashed"])["total"], 1);
+    assert_eq!(at_laptop.client().get("/api/v1/search").json()["total"], 0);
+}

@@ -11,7 +11,7 @@ use serde_json::Value;
 
 /// The crates that each of our crates may use.
 #[rustfmt::skip]
-const DEPENDENCIES: [(&str, &str); 29] = [
+const DEPENDENCIES: [(&str, &str); 30] = [
     ("common", ""),
     ("environment", "common"),
     ("consensus", ""),
@@ -29,7 +29,8 @@ const DEPENDENCIES: [(&str, &str); 29] = [
     ("transport", "environment consensus chain"),
     ("node", "common environment transport consensus chain"),
     ("core", "catalog common environment messages node photos places search"),
-    ("backup", "bucket catalog common environment core node photos search"),
+    ("branches", "bucket catalog core environment node"),
+    ("backup", "branches bucket catalog common environment core node photos search"),
     ("replication", "catalog common environment core node photos"),
     ("ingest", "catalog common environment core messages node photos search"),
     ("access", "catalog common environment core node"),
@@ -157,7 +158,7 @@ fn the_programs_in_packages_lack_the_feature_for_tests() {
 
 #[test]
 fn the_crates_of_a_library_are_small_and_have_no_cycles() {
-    for name in FEATURES.into_iter().chain(["core", "library"]) {
+    for name in FEATURES.into_iter().chain(["branches", "core", "library"]) {
         let modules = modules(&root().join("src-tauri/crates").join(name).join("src"));
         let lines: usize = modules.values().map(|code| code.lines().count()).sum();
         assert!(

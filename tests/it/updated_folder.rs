@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use harness::house;
-use harness::library::Household;
+use harness::library::{Household, Ran, ran};
 use harness::pictures::{put, small};
 use harness::prng::Prng;
 use serde_json::json;
@@ -123,4 +123,86 @@ fn the_folder_waits_for_its_disk_and_keeps_the_last_copy_of_a_lost_original() {
         home.json(["export", "--stop-updating", "--to", &out.to_string_lossy()])["folders"],
         json!([])
     );
+}
+
+fn keep(home: &Household, out: &Path) -> Ran {
+    let mut export = home.command(["export", "--keep-updated", "--json", "--to"]);
+    ran(export.arg(out))
+}
+
+#[test]
+fn the_folder_continues_after_a_restore() {
+    let home = library();
+    let (out, backup) = (home.folder("out"), home.folder("backup"));
+    fs::create_dir(&backup).unwrap();
+    home.json(["household", "--bucket", backup.to_str().unwrap()]);
+    let node = home.serve();
+    house::settle();
+    house::switch_off(node);
+    // The backup lacks this photo.
+    put(&home.folder("1985/d.png"), &small(&mut Prng::new(4)));
+    home.json([Path::new("import"), &home.folder("1985")]);
+    keep(&home, &out).succeeded();
+
+    let new = Household::nowhere();
+    let mut restore = new.command(["restore", "--device", "New", "--key"]);
+    ran(restore.arg(home.recovery_key()).arg(&backup)).succeeded();
+    let node = new.serve();
+    keep(&new, &out).succeeded();
+    new.json(["edit", "a.png", "--caption", "Lighthouse"]);
+    house::settle();
+    house::switch_off(node);
+    new.json(["edit", "b.png", "--taken", "1999-05-05"]);
+    new.json(["edit", "c.png", "--trash", "on"]);
+    keep(&new, &out).succeeded();
+
+    let sidecar = fs::read_to_string(out.join("1985/1985-01/a.png.xmp")).unwrap();
+    assert!(sidecar.contains("Lighthouse"), "{sidecar}");
+    let left = ["b.png", "b.png.xmp", "c.png", "d.png", "d.png.xmp"];
+    assert_eq!(
+        left.map(|name| out.join("1985/1985-01").join(name).exists()),
+        [false, false, false, true, true]
+    );
+    assert!(out.join("1999/1999-05/b.png").exists());
+}
+
+#[test]
+fn a_second_pc_takes_the_folder_over_only_when_the_first_is_removed() {
+    let home = library();
+    let (node, out) = (home.serve(), home.folder("out"));
+    let laptop = home.joined("Laptop");
+    let other = laptop.serve();
+    house::settle();
+    keep(&laptop, &out).succeeded();
+    house::switch_off(other);
+    home.json(["edit", "a.png", "--caption", "Lighthouse"]);
+    let said = keep(&home, &out).exited(3).json();
+    assert_eq!(said["folders"][0]["waiting"], 1, "{said}");
+
+    home.run(["devices", "remove", "Laptop", "--gone", "--yes"])
+        .succeeded();
+    keep(&home, &out).succeeded();
+    let sidecar = fs::read_to_string(out.join("1985/1985-01/a.png.xmp")).unwrap();
+    assert!(sidecar.contains("Lighthouse"), "{sidecar}");
+    house::switch_off(node);
+}
+
+#[test]
+fn a_changed_sidecar_that_lacks_an_edit_is_reported_until_it_is_deleted() {
+    let home = library();
+    let (_node, out) = (home.serve(), home.folder("out"));
+    let sidecar = out.join("1985/1985-01/a.png.xmp");
+    let trouble = || home.ask_node("/api/v1/exports/folders")["folders"][0]["trouble"].clone();
+    keep(&home, &out).succeeded();
+    put(&sidecar, b"by another program");
+    keep(&home, &out).succeeded();
+    home.json(["edit", "a.png", "--caption", "Lighthouse"]);
+    house::settle();
+    assert!(trouble().to_string().contains("a.png.xmp"), "{}", trouble());
+    assert_eq!(fs::read(&sidecar).unwrap(), b"by another program");
+
+    fs::remove_file(&sidecar).unwrap();
+    house::advance(house::seconds(61));
+    assert!(trouble().is_null(), "{}", trouble());
+    assert!(fs::read_to_string(sidecar).unwrap().contains("Lighthouse"));
 }

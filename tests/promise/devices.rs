@@ -42,6 +42,10 @@ impl World {
             Kind::SecondDisk => self.second_disk(step),
             Kind::NewAddress => self.new_address(step),
             Kind::Recover => self.recover(step),
+            Kind::SparePc => self.try_on_spare_pc(step),
+            Kind::Image => self.set_back(step, true),
+            Kind::SystemBackup => self.set_back(step, false),
+            Kind::BadFile => self.spoil_file(step),
             Kind::Released(commit) => self.with_released(step, commit),
             Kind::Join | Kind::Observe => {
                 let joined = self.devices.len() < DEVICES_MAX
@@ -409,6 +413,9 @@ fn not_up_to_date(ledger: &Value, first: &Value, has_backup: bool) -> Option<Str
     let backup = &ledger["bucket"];
     // Before its first change, a restored device does not record the originals that it finds in the backup.
     let is_recorded = backup["waiting"] == 0 || ledger["restored"] == true;
-    let stored = backup["trouble"].is_null() && is_recorded && backup["blocks_behind"] == 0;
+    // For a week, a device tells of a spare PC that has tried the backup.
+    let trouble = backup["trouble"].as_str();
+    let is_well = trouble.is_none_or(|trouble| trouble.contains("has two ledgers"));
+    let stored = is_well && is_recorded && backup["blocks_behind"] == 0;
     (has_backup && !stored).then(|| format!("the backup is {backup}"))
 }

@@ -3,8 +3,8 @@
 //!
 //! After every step three sentences are checked: each original that was imported can be produced with
 //! the right hash from somewhere; each acknowledged edit is in the history of every device that is up to
-//! date; and whatever is reported as backed up or safe survives the loss of any one device. Each
-//! import must also account for all its files (`ways`), only people remove photos (`removals`), and searches agree with
+//! date; and whatever is reported as backed up or safe survives the loss of any one device, and comes back
+//! in a real restore. Each import must also account for all its files (`ways`), only people remove photos (`removals`), and searches agree with
 //! the catalogue (`searches`). A seed that fails is told with its steps, and so is the shortest history found that still fails.
 
 #![allow(
@@ -14,6 +14,7 @@
 )]
 
 mod bad_input;
+mod branches;
 mod coverage;
 mod devices;
 mod history;
@@ -155,6 +156,22 @@ fn files_in_place_are_moved_changed_deleted_and_unplugged_without_a_loss() {
 fn a_new_recovery_key_alone_brings_everything_back() {
     use Kind::{Backup, Burn, Import, NewKey, Settle};
     plays(1, [Import, Backup, Settle, NewKey, Import, Settle, Burn]);
+}
+
+#[test]
+fn other_histories_in_the_backup_lose_nothing() {
+    use Kind::{Burn, Image, SparePc, SystemBackup};
+    plays(0, [Image, SparePc, SystemBackup, Burn]);
+}
+
+#[test]
+fn two_devices_and_a_spare_pc_lose_nothing() {
+    plays(1, [Kind::SparePc, Kind::Turns, Kind::Burn]);
+}
+
+#[test]
+fn one_bad_file_of_the_backup_loses_nothing() {
+    plays(0, [Kind::BadFile; 5]);
 }
 
 #[test]

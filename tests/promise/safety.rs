@@ -10,7 +10,7 @@ use tempfile::TempDir;
 
 use crate::devices::copy;
 use crate::promises::Photo;
-use crate::world::{Place, World, text, until};
+use crate::world::{Place, World, is_good, text, until};
 
 /// Edits, each with the id of its photo first.
 pub type Edits = BTreeSet<(String, String)>;
@@ -112,6 +112,13 @@ impl World {
         {
             return;
         }
+        let promised = self.backup.promised.get_or_insert_default();
+        promised.extend(device.shown.iter().cloned());
+        self.restores_what_was_promised();
+    }
+
+    /// Makes a device from a copy of the backup. It has each edit and each original that was called backed up.
+    pub fn restores_what_was_promised(&self) {
         // Real devices keep writing. Bundles are copied first, because they are deleted once the ledger has their edits.
         let (disk, image) = (
             self.backup.disk(),
@@ -121,13 +128,16 @@ impl World {
         copy(&disk.join("."), image.path());
         let restored = self.restore(image.path(), "Trial");
         let node = restored.serve_unfound([]);
-        let promised = self.backup.promised.get_or_insert_default();
-        promised.extend(device.shown.iter().cloned());
-        expect_edits(
-            "a device that is made from the backup",
-            &node.client().with_hidden(),
-            promised,
-        );
+        let promised = self.backup.promised.clone().unwrap_or_default();
+        let who = "a device that is made from the backup";
+        expect_edits(who, &node.client().with_hidden(), &promised);
+        for photo in &self.photos {
+            let is_due = !photo.was_purged
+                && !photo.spoiled_in_backup
+                && promised.iter().any(|(id, _)| *id == photo.id);
+            let has = is_good(&restored.blob(&photo.id), &photo.id);
+            assert!(has || !is_due, "{who} lacks {}", photo.name());
+        }
     }
 
     /// A new device from the backup in this folder. It may lack originals that were not backed up yet.

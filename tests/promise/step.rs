@@ -100,6 +100,14 @@ pub enum Kind {
     NewKey,
     /// A device goes on alone although the others are only off.
     Recover,
+    /// A spare PC tries the backup, and changes a photo there.
+    SparePc,
+    /// The only device is set back to an image of its disk.
+    Image,
+    /// Its library comes back from a system backup, and goes on before the backup is connected.
+    SystemBackup,
+    /// One file of the backup is lost or damaged.
+    BadFile,
     /// A device with the program of this commit joins, sees a purge fail, and is updated.
     Released(&'static str),
 }
@@ -166,6 +174,10 @@ pub fn all_kinds() -> Vec<(Kind, u64)> {
         Kind::NewAddress,
         Kind::NewKey,
         Kind::Recover,
+        Kind::SparePc,
+        Kind::Image,
+        Kind::SystemBackup,
+        Kind::BadFile,
         Kind::Released("72c6356"),
         Kind::Released("088a1b0"),
         Kind::Released("bbfd3aa"),

@@ -20,7 +20,7 @@ impl World {
     }
 
     /// Settles with a new photo, after which a restored device takes part too.
-    fn settle_with_photo(&mut self, step: &PlannedStep) -> usize {
+    pub fn settle_with_photo(&mut self, step: &PlannedStep) -> usize {
         self.settle();
         let photo = self.new_picture(step, 0);
         self.send_picture(0, photo);

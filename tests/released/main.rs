@@ -15,6 +15,7 @@ mod answers;
 mod bucket;
 mod commands;
 mod comparison;
+mod damage;
 mod household;
 mod http_api;
 mod interrupted;
@@ -24,6 +25,7 @@ mod library;
 mod records;
 mod release;
 mod reread;
+mod rescue;
 mod rules;
 mod upgrade;
 

@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 
 use super::{
     Place, all_is_there, backed_up_tip, bucket, caption, import, is_whole, restore, segments,
+    with_checksum,
 };
 use crate::networks::until_exists;
 
@@ -30,74 +31,74 @@ fn in_segments(folder: &Path) -> (Place, PathBuf, Household) {
     (place, key, home)
 }
 
-fn crc32c(bytes: &[u8]) -> u32 {
-    let sum = bytes.iter().fold(!0, |sum: u32, byte| {
-        (0..8).fold(sum ^ u32::from(*byte), |sum, _| {
-            (sum >> 1) ^ if sum & 1 == 1 { 0x82F6_3B78 } else { 0 }
-        })
-    });
-    !sum
-}
-
 #[test]
-fn a_damaged_ledger_is_reported_by_segment_and_no_library_is_created() {
+fn a_bad_segment_is_replaced_by_its_spare_or_else_named() {
     let dir = tempfile::tempdir().unwrap();
     let folder = dir.path().join("nas");
     let (place, key, _home) = in_segments(&folder);
     let (foreign, _, _other) = in_segments(&dir.path().join("foreign"));
     let foreign = foreign.url.strip_prefix("file://").unwrap().to_owned();
     let path = segments(&folder)[2].clone();
+    let spare = folder
+        .join("spare")
+        .join(path.strip_prefix(&folder).unwrap());
     let whole = fs::read(&path).unwrap();
     let flipped = |at: usize| {
         let mut bytes = whole.clone();
         bytes[at] ^= 1;
         bytes
     };
-    let summed = |mut bytes: Vec<u8>| {
-        let end = bytes.len() - 4;
-        let sum = crc32c(&bytes[..end]);
-        bytes[end..].copy_from_slice(&sum.to_le_bytes());
-        bytes
-    };
-    assert_eq!(summed(whole.clone()), whole);
-    let newer = [&whole[..8], &[9], &whole[9..]].concat();
-    let cases: [(Option<Vec<u8>>, &str); 8] = [
-        (None, "is missing"),
-        (Some(Vec::new()), "not part of a Kinfolio ledger"),
-        (Some(flipped(whole.len() / 2)), "damaged"),
-        (Some(whole[..whole.len() - 1].to_vec()), "damaged"),
-        (Some(summed(flipped(whole.len() - 30))), "segment 2"),
-        (Some(newer), "update Kinfolio on this device"),
-        (
-            Some(fs::read(&segments(&folder)[3]).unwrap()),
-            "begins at block",
-        ),
-        (
-            Some(fs::read(&segments(Path::new(&foreign))[2]).unwrap()),
-            "another household",
-        ),
+    assert_eq!(with_checksum(whole.clone()), whole);
+    let cases = [
+        None,
+        Some(Vec::new()),
+        Some(flipped(whole.len() / 2)),
+        Some([&whole[..8], &[9], &whole[9..]].concat()),
+        Some(whole[..whole.len() - 1].to_vec()),
+        Some(with_checksum(flipped(whole.len() - 30))),
+        Some(fs::read(&segments(&folder)[3]).unwrap()),
+        Some(fs::read(&segments(Path::new(&foreign))[2]).unwrap()),
     ];
-    for (bytes, says) in cases {
+    for bytes in cases {
         match bytes {
             Some(bytes) => fs::write(&path, bytes).unwrap(),
             None => fs::remove_file(&path).unwrap(),
         }
-        let new = Household::nowhere();
-        let refused = restore(&new, &place, &key).exited(1).stderr;
-        assert!(refused.contains(says), "{says}: {refused}");
+        fs::write(&spare, &whole).unwrap();
+        restore(&Household::nowhere(), &place, &key).succeeded();
+        fs::remove_file(&spare).unwrap();
+        let done = restore(&Household::nowhere(), &place, &key)
+            .exited(3)
+            .json();
         assert!(
-            refused.contains("segment 2") && refused.contains("run this command again"),
-            "{refused}"
+            done["left_out"].to_string().contains("segment 2 of"),
+            "{done}"
         );
-        assert!(!new.root().join("library.toml").exists());
-        let other = new.run(["init", "--name", "Other"]).exited(1).stderr;
-        assert!(other.contains("`kinfolio restore` again"), "{other}");
-        let status = new.run(["status"]).exited(1).stderr;
-        assert!(status.contains("`kinfolio restore` again"), "{status}");
-        // Mended, it goes on in the same folder.
-        fs::write(&path, &whole).unwrap();
-        restore(&new, &place, &key).succeeded();
+        assert_eq!(done["originals"], 3);
     }
+
+    // What a newer version has written is no damage.
+    fs::write(
+        &path,
+        with_checksum([&whole[..8], &[9], &whole[9..]].concat()),
+    )
+    .unwrap();
+    let new = Household::nowhere();
+    let refused = restore(&new, &place, &key).exited(1).stderr;
+    for part in [
+        "update Kinfolio on this device",
+        "segment 2",
+        "run this command again",
+    ] {
+        assert!(refused.contains(part), "{refused}");
+    }
+    assert!(!new.root().join("library.toml").exists());
+    let other = new.run(["init", "--name", "Other"]).exited(1).stderr;
+    assert!(other.contains("`kinfolio restore` again"), "{other}");
+    let status = new.run(["status"]).exited(1).stderr;
+    assert!(status.contains("`kinfolio restore` again"), "{status}");
+    fs::write(&path, &whole).unwrap();
+    restore(&new, &place, &key).succeeded();
 }
 
 #[test]

@@ -77,7 +77,7 @@ fn system_a_household_is_restored_from_an_exfat_disk() {
 /// The names under which devices have stored segments, in order.
 fn own_segments(gateway: &Gateway) -> Vec<String> {
     let requests = gateway.requests().into_iter();
-    let puts = requests.filter(|one| one.method == "PUT" && one.target.contains("/ledger/"));
+    let puts = requests.filter(|one| one.method == "PUT" && one.target.contains(".own/"));
     puts.map(|one| one.target).collect()
 }
 
@@ -87,7 +87,7 @@ fn system_two_devices_write_the_same_segments_without_conditions_and_lose_nothin
     // A write of a segment waits a while for the other device's, so that both find the number free.
     let (arrived, another) = (Mutex::new(0_u32), Condvar::new());
     let gateway = Gateway::start(Some(&moto), move |request: &mut Request| {
-        if request.method == "PUT" && request.target.contains("/ledger/") {
+        if request.method == "PUT" && request.target.contains(".own/") {
             let mut count = arrived.lock().unwrap();
             *count += 1;
             let own = *count;

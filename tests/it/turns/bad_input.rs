@@ -138,7 +138,7 @@ fn two_pcs_that_cannot_reach_each_other_write_to_one_folder_at_once() {
 }
 
 #[test]
-fn changes_of_a_pc_that_reappears_after_a_restore_wait_for_confirmation() {
+fn changes_of_a_pc_that_reappears_after_a_restore_are_adopted() {
     let mut family = Family::with_folder();
     family.take_turn(1);
     family.pcs[0] = family.restore();
@@ -147,37 +147,14 @@ fn changes_of_a_pc_that_reappears_after_a_restore_wait_for_confirmation() {
     let late = family.import(&laptop);
     backed_up(&laptop);
     laptop.kill();
-    assert!(
-        family
-            .try_restore()
-            .1
-            .exited(3)
-            .stdout
-            .contains("the removed device Laptop has left")
-    );
+    let (restored, done) = family.try_restore();
+    assert_eq!(done.code, Some(0), "{}", done.stdout);
+    assert!(restored.blob(&late).exists());
     let node = family.start(0);
     house::settle();
-    let listed = ledger(&node)["bucket"]["late"]
-        .get(0)
-        .cloned()
-        .expect("the late changes are listed");
-    assert_eq!(
-        node.client().get(&format!("/api/v1/photos/{late}")).status,
-        404
-    );
-    assert!(
-        family.pcs[0]
-            .run(["status"])
-            .stdout
-            .contains("kinfolio devices accept")
-    );
-    family.pcs[0]
-        .run(["devices", "dismiss", "Laptop"])
-        .succeeded();
-    assert!(ledger(&node)["bucket"]["late"].get(0).is_none());
-    let accept = ["devices", "accept", listed["device"].as_str().unwrap()];
-    family.pcs[0].run(accept).succeeded();
-    assert_eq!(family.pcs[0].run(accept).code, Some(1));
+    let shown = node.client().get(&format!("/api/v1/photos/{late}"));
+    assert_eq!(shown.status, 200);
+    assert_eq!(ledger(&node)["bucket"]["late"], serde_json::json!([]));
     family.expect_decided(0, &node);
 }
 

@@ -227,6 +227,48 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/backup/rehearsal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Tests the backup
+         * @description Reads all that a restore needs, with a sample of the originals, and writes again what is missing or damaged. That
+         *     can take minutes. `bucket.rehearsed_at` in `GET /api/v1/ledger` says when it last succeeded.
+         */
+        post: operations["rehearse_restore"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/backup/resume-access": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Switches links and tokens on again
+         * @description A restore from a backup with a gap switches them off, because the gap may have hidden a photo or revoked one of
+         *     them. `access_paused` in `GET /api/v1/ledger` says so. This also applies the settings from behind the gap.
+         */
+        post: operations["resume_access"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/backup/test": {
         parameters: {
             query?: never;
@@ -582,7 +624,7 @@ export interface paths {
         /**
          * Keeps a folder up to date
          * @description It gets the originals of all photos that are neither hidden nor in the trash, with sidecars. Only files that this
-         *     device wrote, and that nobody has changed since, are ever replaced or deleted.
+         *     device or a former one of the household wrote, and that nobody has changed since, are ever replaced or deleted.
          */
         post: operations["keep_updated"];
         /** Stops keeping a folder up to date; its files stay */
@@ -2651,6 +2693,24 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
+        /** @description A device or a backup that has copies and is not in reach. */
+        AbsentBody: {
+            /** @description The id of a device, or that of a disk as in `bucket.disks`; `null` for a cloud. */
+            id?: string | null;
+            /** @description What it is. */
+            kind: components["schemas"]["PlaceKind"];
+            /** @description The name of a device, or the address of the backup. */
+            name: string;
+            /** @description Whether that is 90 days ago or more, so that its copies make no photo safe. */
+            overdue: boolean;
+            /** @description When it was last seen; `null` if that is not known. */
+            seen_at?: string | null;
+        };
+        /** @description Whether links and tokens were switched on again. */
+        AccessResumed: {
+            /** @description `false` if no restore had switched any off. */
+            resumed: boolean;
+        };
         /** @description How a photo is shown. The values apply in this order. Absent ones change nothing, so `{}` resets the photo. */
         AdjustmentsBody: {
             /**
@@ -2816,6 +2876,8 @@ export interface components {
             can_vote: boolean;
             /** @description Whether a backup is there, of any household. */
             has_backup: boolean;
+            /** @description What the cloud does that people should know. Left out if there is nothing, and after a test that only reads. */
+            remarks?: components["schemas"]["RemarkBody"][];
         };
         /**
          * @description What a photo has besides its picture.
@@ -2897,6 +2959,11 @@ export interface components {
         BucketBody: {
             /**
              * Format: int64
+             * @description Number of originals that its provider has archived. A restore cannot read them, so they make no photo safe.
+             */
+            archived?: number;
+            /**
+             * Format: int64
              * @description Number of ledger blocks in the bucket, starting with the first one; `null` until it is known.
              */
             blocks?: number | null;
@@ -2924,8 +2991,10 @@ export interface components {
             failed: number;
             /** @description Only in `GET /api/v1/tasks`, and only with a problem: whether this device has no credentials for the cloud. */
             lacks_credentials?: boolean | null;
-            /** @description Removed devices whose late changes wait for a person. */
+            /** @description Devices whose changes wait for a person. */
             late?: components["schemas"]["LateChangesBody"][];
+            /** @description Whether a restore from it would leave out this device's photos and changes. It is no copy of them meanwhile. */
+            leaves_out_history?: boolean;
             /** @description Whether it is a folder on the library's own file system. Its copies then make no photo of this device safe. */
             on_library_disk?: boolean;
             /**
@@ -2933,7 +3002,16 @@ export interface components {
              * @description Number of the household's originals that are known to be there; `null` until they are counted.
              */
             originals?: number | null;
+            /**
+             * @description Whether `refused` is about a disk that is connected, and not about an empty mount point. Unless it has another
+             *     household's backup, `add_disk` or `replace_disk` in `PATCH /api/v1/household` starts a backup on it.
+             */
+            other_disk?: boolean;
             refused?: null | components["schemas"]["RefusedBody"];
+            /** @description When this device last read everything that a restore needs, with a sample of the originals, and all was well. */
+            rehearsed_at?: string | null;
+            /** @description What its cloud does that people should know, although nothing fails. */
+            remarks?: components["schemas"]["RemarkBody"][];
             /**
              * Format: int64
              * @description Number of originals that this device has stored there since it started.
@@ -3042,6 +3120,11 @@ export interface components {
         };
         /** @description Progress and result of a check. */
         CheckJob: {
+            /**
+             * @description Once it has ended: the devices and backup disks that could not be looked at, and that decide whether some file
+             *     is safe.
+             */
+            absent?: components["schemas"]["AbsentBody"][];
             /** @description Whether it is done, has found files, and all of them are safe or left out. */
             all_safe: boolean;
             /**
@@ -3053,6 +3136,8 @@ export interface components {
             id: string;
             /** @description The worst first. */
             lists: components["schemas"]["CheckedFiles"][];
+            /** @description Whether it is done, some files are safe, and all others are left out or could not be checked (`rejected`). */
+            rest_safe?: boolean;
             /** @description Its current state. */
             state: components["schemas"]["ImportState"];
         };
@@ -3203,6 +3288,11 @@ export interface components {
             originals: number;
             /** @description When this device last stored part of the ledger there; `null` if it never did. */
             seen_at?: string | null;
+            /**
+             * Format: int64
+             * @description Those of them that are neither on a device nor on another disk. They count as lost if it is replaced.
+             */
+            sole_originals?: number;
         };
         /** @description A prepared download. */
         DownloadBody: {
@@ -3764,6 +3854,12 @@ export interface components {
              */
             public_address?: string | null;
             /**
+             * @description As `add_disk`, but the connected disk replaces this one of `bucket.disks`, whose copies no longer count. `old`
+             *     means the only other disk. The connected disk may have a backup of this household already.
+             * @default null
+             */
+            replace_disk?: string | null;
+            /**
              * @description For example `30d` or `12h`; at least an hour.
              * @default null
              */
@@ -4089,15 +4185,22 @@ export interface components {
             /** @description `false` only stops this device from asking about them. */
             accept: boolean;
         };
-        /** @description A removed device of which changes were found in the bucket after its removal. */
+        /** @description A device whose changes in the bucket are taken only if a person agrees. */
         LateChangesBody: {
             /** @description The device's id, hex. */
             device: string;
             /** @description Its last name. */
             name: string;
+            /** @description Why they wait. */
+            reason?: components["schemas"]["WaitReasonBody"];
         };
         /** @description This device's view of the household's chain. */
         LedgerStatus: {
+            /**
+             * @description Whether a restore has switched links and tokens off, because the backup had a gap.
+             *     `POST /api/v1/backup/resume-access` switches them on again.
+             */
+            access_paused?: boolean;
             /** @description Where other machines reach this device. */
             addresses?: string[];
             bucket?: null | components["schemas"]["BucketBody"];
@@ -4158,6 +4261,8 @@ export interface components {
              * @description How many of `other_files` were left in place.
              */
             other_files_in_place?: number | null;
+            /** @description The devices and backup disks that were not seen for 90 days. Their copies make no photo safe until they are. */
+            overdue?: components["schemas"]["OverdueBody"][];
             /**
              * Format: int64
              * @description Edits made on this device that are not in its chain yet.
@@ -4171,6 +4276,8 @@ export interface components {
             proving?: null | components["schemas"]["ProvingBody"];
             /** @description Whether enough voters are reachable to commit. */
             quorum: boolean;
+            /** @description Whether this device was restored with `--read-only`. It then never writes to the backup, and refuses changes. */
+            read_only?: boolean;
             /**
              * @description Whether this device was restored from the bucket and has not written since. The first change here makes it the
              *     household's only member.
@@ -4605,6 +4712,16 @@ export interface components {
              */
             size: number;
         };
+        /** @description A device or a backup that was not seen for 90 days. */
+        OverdueBody: {
+            /** @description Which one. */
+            place: components["schemas"]["AbsentBody"];
+            /**
+             * Format: int64
+             * @description The number of its originals outside the trash that are not safe without it.
+             */
+            unsafe_originals: number;
+        };
         /** @description A spot that the household has named. */
         OwnPlaceBody: {
             /** @description Such as "Home". */
@@ -4972,6 +5089,11 @@ export interface components {
             /** @description The words, without quotation marks. */
             text: string;
         };
+        /**
+         * @description What keeps a copy.
+         * @enum {string}
+         */
+        PlaceKind: "device" | "disk" | "cloud";
         /** @description A country, region, town, landmark or own place with photos. */
         PlaceLevel: {
             /**
@@ -5213,6 +5335,31 @@ export interface components {
          * @enum {string}
          */
         RefusedBody: "empty" | "foreign" | "other_household";
+        /** @description The result of a test of the backup. */
+        RehearsalBody: {
+            /**
+             * Format: int64
+             * @description The files of the ledger that were read.
+             */
+            files: number;
+            /**
+             * Format: int64
+             * @description The originals that are missing or damaged. They are stored again while a device runs that has them.
+             */
+            lost_originals: number;
+            /** @description Whether a restore would now bring back everything that is backed up. */
+            ok: boolean;
+            /**
+             * Format: int64
+             * @description The files that were missing or damaged, and were written again.
+             */
+            repaired: number;
+            /**
+             * Format: int64
+             * @description The other originals that are not in the backup yet.
+             */
+            waiting_originals: number;
+        };
         /** @description A file that could not be imported, or has a problem. */
         Rejected: {
             /** @description Its path; bytes that are not UTF-8 are escaped. */
@@ -5222,6 +5369,20 @@ export interface components {
             /** @description The same as separate messages, for translation. */
             said: components["schemas"]["SaidBody"][];
         };
+        /** @description Something that the cloud does, and what to do about it. */
+        RemarkBody: {
+            /** @description With `token_expires`: when that happens. */
+            expires_at?: string | null;
+            /** @description What it is about. */
+            kind: components["schemas"]["RemarkKindBody"];
+            /** @description The same in English. */
+            text: string;
+        };
+        /**
+         * @description What a remark is about.
+         * @enum {string}
+         */
+        RemarkKindBody: "keeps_versions" | "refuses_deletion" | "keeps_unfinished_uploads" | "token_expires";
         /** @description A webhook that has a new secret. */
         RenewedWebhook: {
             /** @description Its name. */
@@ -5349,7 +5510,7 @@ export interface components {
              * @description The English text, with `{names}` as placeholders for values.
              * @enum {string}
              */
-            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "`match:` takes `forms` or `words`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`like:` needs the id of a photo" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "the end of this archive is missing, so not all of its photos were imported: download it again" | "this archive is damaged ({error}), so nothing in it was imported: download it again" | "this archive unpacks to more than {max} times its size, so nothing in it was imported. If you trust it, unpack it and import the folder" | "this archive has more than {max} files, so nothing in it was imported. If you trust it, unpack it and import the folder" | "a name or header in this archive is too long, so nothing in it was imported. If you trust it, unpack it and import the folder" | "reading this database takes too much time or memory, so albums, tags and people from it are missing: export the photos from its program with sidecars" | "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then" | "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars" | "not all details in this file of an export could be used ({error}): download the export again, and import it unchanged" | "this file of an export has too many details for the memory, so some albums, captions and dates are missing, and hidden photos may be shown. If the export has several parts, import fewer at a time" | "Picasa's file in this folder has too many details for the memory, so its albums, people and captions are missing" | "this folder of digiKam was not found: connect its disk and import the database again" | "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again" | "a system or another program keeps {name} for itself. If you want it, import it by itself" | "it only accompanies a photo or video, and is not kept as a file" | "it is in the trash of the program that it comes from" | "its photo was deleted for good. Import the file by hand to bring it back" | "Kinfolio keeps its own copies here: do not delete it" | "it belongs to a library of Kinfolio, of which only the originals are imported" | "this folder holds snapshots of the disk, and was not opened" | "another path leads to the same folder, which is read only once" | "this is a library of Apple Photos: import it by hand, so that its albums come along and its trash does not" | "the database lists it, but it is outside of what you chose: import its folder too" | "the database lists it, but it is not there: connect its disk, and import its folder" | "it is only in a shared album: add it to the library in Photos, then import again" | "its name is that of a hidden or unfinished file" | "it is neither a photo nor a video. If you want it, import it by hand" | "not all of this archive was read, because names repeat in it or other data comes before it: unpack it with another program" | "the download of this archive is not finished: wait for it, or download it again" | "this archive is kept as one file. To see its photos, unpack it and import the folder" | "this archive holds {count} photos or videos, and is kept as one file. To see them, drop it on the app, or import it with --unpack" | "this archive is inside another archive, and is kept as one file. To see its photos, unpack the outer one and import the folder" | "this archive has a password, so its photos cannot be shown: unpack it with another program, and import the folder" | "this archive is compressed in a way that Kinfolio cannot read: unpack it with another program, and import the folder" | "this archive holds the library of another program, and is kept as one file. Unpack it and import the folder, so that its albums come along and its trash does not" | "its name may be wrong, because the archive does not say which character set (code page) its names have. The file itself is complete" | "this database cannot be read, so albums, tags and people from it are missing. It may be from a version of its program that Kinfolio does not know: update Kinfolio, or export the photos from there with sidecars" | "the photo that it describes has not arrived. If the Takeout has another part, import that too" | "it only stands for a file in iCloud: download that file, then try again" | "it is only in OneDrive or iCloud, and was not downloaded" | "another program has it open: close that program, then try again" | "its end is missing. It is imported when it is complete, or after a day as it is" | "it is neither a photo nor a video, whatever its name says: it may be damaged. If you want it, import it by hand" | "files were added to this folder or taken out while it was being read: try again" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the position in {name} was not used, because its coordinates are not numbers: set the position on the map" | "the Takeout file {name} was not used: {error}" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "only ffmpeg could read it, so it may be damaged: look at the photo" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "its original was being purged: import it again" | "it has no preview yet, because its file could not be read again: connect its disk, or import it again" | "its caption stays as it is here; the file says: {told}" | "its title was not changed; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "it could not be downloaded ({error}): import again, which skips what is here" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost" | "it has a second copy" | "the household has only one copy: connect the backup or start another PC" | "it was left in its folder, and the household has no copy: set up a backup, or import it as a copy" | "it was left in its folder, and the household has only one copy besides: import it as a copy before you delete it" | "its copy in the library is missing or damaged: import it again" | "it is not in the library: import it" | "this folder has no files: connect its disk, or check without it" | "its photo is in the trash" | "it was tidied up as a copy, and the better photo is safe" | "it belongs to another account: import it with the key of that account" | "some details are missing, because the key lacks the permission {permission}: add it, and import again" | "the server did not say how many photos it has: compare the numbers yourself, or give the key the permission asset.statistics" | "photos in the trash and in the locked folder of Immich are not copied" | "everybody with a link to “{albums}” will see one more photo" | "everybody with a link to “{albums}” will see {count} more photos";
+            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "`match:` takes `forms` or `words`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`like:` needs the id of a photo" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "the end of this archive is missing, so not all of its photos were imported: download it again" | "this archive is damaged ({error}), so nothing in it was imported: download it again" | "this archive unpacks to more than {max} times its size, so nothing in it was imported. If you trust it, unpack it and import the folder" | "this archive has more than {max} files, so nothing in it was imported. If you trust it, unpack it and import the folder" | "a name or header in this archive is too long, so nothing in it was imported. If you trust it, unpack it and import the folder" | "reading this database takes too much time or memory, so albums, tags and people from it are missing: export the photos from its program with sidecars" | "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then" | "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars" | "not all details in this file of an export could be used ({error}): download the export again, and import it unchanged" | "this file of an export has too many details for the memory, so some albums, captions, favourites and dates are missing. If the export has several parts, import fewer at a time" | "it was hidden, because the file that says whether it is hidden is too large or cannot be read. Look at it among the hidden photos, and show it again if others may see it" | "Picasa's file in this folder has too many details for the memory, so its albums, people and captions are missing" | "this folder of digiKam was not found: connect its disk and import the database again" | "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again" | "a system or another program keeps {name} for itself. If you want it, import it by itself" | "it only accompanies a photo or video, and is not kept as a file" | "it is in the trash of the program that it comes from" | "its photo was deleted for good. Import the file by hand to bring it back" | "Kinfolio keeps its own copies here: do not delete it" | "it belongs to a library of Kinfolio, of which only the originals are imported" | "this folder holds snapshots of the disk, and was not opened" | "another path leads to the same folder, which is read only once" | "this is a library of Apple Photos: import it by hand, so that its albums come along and its trash does not" | "the database lists it, but it is outside of what you chose: import its folder too" | "the database lists it, but it is not there: connect its disk, and import its folder" | "it is only in a shared album: add it to the library in Photos, then import again" | "its name is that of a hidden or unfinished file" | "it is neither a photo nor a video. If you want it, import it by hand" | "not all of this archive was read, because names repeat in it or other data comes before it: unpack it with another program" | "the download of this archive is not finished: wait for it, or download it again" | "this archive is kept as one file. To see its photos, unpack it and import the folder" | "this archive holds {count} photos or videos, and is kept as one file. To see them, drop it on the app, or import it with --unpack" | "this archive is inside another archive, and is kept as one file. To see its photos, unpack the outer one and import the folder" | "this archive has a password, so its photos cannot be shown: unpack it with another program, and import the folder" | "this archive is compressed in a way that Kinfolio cannot read: unpack it with another program, and import the folder" | "this archive holds the library of another program, and is kept as one file. Unpack it and import the folder, so that its albums come along and its trash does not" | "its name may be wrong, because the archive does not say which character set (code page) its names have. The file itself is complete" | "this database cannot be read, so albums, tags and people from it are missing. It may be from a version of its program that Kinfolio does not know: update Kinfolio, or export the photos from there with sidecars" | "the photo that it describes has not arrived. If the Takeout has another part, import that too" | "it only stands for a file in iCloud: download that file, then try again" | "it is only in OneDrive or iCloud, and was not downloaded" | "another program has it open: close that program, then try again" | "its end is missing. It is imported when it is complete, or after a day as it is" | "it is neither a photo nor a video, whatever its name says: it may be damaged. If you want it, import it by hand" | "files were added to this folder or taken out while it was being read: try again" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the position in {name} was not used, because its coordinates are not numbers: set the position on the map" | "the Takeout file {name} was not used: {error}" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "only ffmpeg could read it, so it may be damaged: look at the photo" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "its original was being purged: import it again" | "it has no preview yet, because its file could not be read again: connect its disk, or import it again" | "its caption stays as it is here; the file says: {told}" | "its title was not changed; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "it could not be downloaded ({error}): import again, which skips what is here" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost" | "it has a second copy" | "its second copy is on {device}, which was last seen on {day}" | "its second copy is in the backup, which was last seen on {day}" | "a copy is on {device}, which was not seen since {day}: start Kinfolio there, and check again" | "a copy is in the backup, which was not seen since {day}: connect it, and check again" | "the backup is not on the disk or in the cloud that is in its place: connect the right disk, or start a new backup there" | "its copy in the backup is missing or damaged: leave Kinfolio running until it is stored again, and check again" | "its copy in the backup may be on the same disk as the other one: put the backup on another disk" | "it is empty (0 bytes): if it should be a photo, get it again from its camera or cloud and import it. Otherwise delete it, and check again" | "your account may not read it: change its access rights, and check again" | "it cannot be read ({error}): connect its disk again or try another card reader, and check again" | "the household has only one copy: connect the backup or start another PC" | "it was left in its folder, and the household has no copy: set up a backup, or import it as a copy" | "it was left in its folder, and the household has only one copy besides: import it as a copy before you delete it" | "its copy in the library is missing or damaged: import it again" | "it is not in the library: import it" | "this folder has no files: connect its disk, or check without it" | "its photo is in the trash" | "it was tidied up as a copy, and the better photo is safe" | "it belongs to another account: import it with the key of that account" | "some details are missing, because the key lacks the permission {permission}: add it, and import again" | "the server did not say how many photos it has: compare the numbers yourself, or give the key the permission asset.statistics" | "photos in the trash and in the locked folder of Immich are not copied" | "everybody with a link to “{albums}” will see one more photo" | "everybody with a link to “{albums}” will see {count} more photos";
             /** @description The values by placeholder. */
             values: {
                 [key: string]: string;
@@ -6011,6 +6172,11 @@ export interface components {
             upload_bytes_max: number;
         };
         /**
+         * @description Why changes wait for a person.
+         * @enum {string}
+         */
+        WaitReasonBody: "removed" | "old_key" | "shows_more";
+        /**
          * @description Why a device waits.
          * @enum {string}
          */
@@ -6142,6 +6308,8 @@ export interface components {
     headers: never;
     pathItems: never;
 }
+export type AbsentBody = components['schemas']['AbsentBody'];
+export type AccessResumed = components['schemas']['AccessResumed'];
 export type AdjustmentsBody = components['schemas']['AdjustmentsBody'];
 export type AdminToken = components['schemas']['AdminToken'];
 export type Age = components['schemas']['Age'];
@@ -6276,6 +6444,7 @@ export type NotExported = components['schemas']['NotExported'];
 export type Note = components['schemas']['Note'];
 export type OrderBody = components['schemas']['OrderBody'];
 export type OtherFile = components['schemas']['OtherFile'];
+export type OverdueBody = components['schemas']['OverdueBody'];
 export type OwnPlaceBody = components['schemas']['OwnPlaceBody'];
 export type OwnPlaces = components['schemas']['OwnPlaces'];
 export type OwnUpload = components['schemas']['OwnUpload'];
@@ -6295,6 +6464,7 @@ export type PhotoKind = components['schemas']['PhotoKind'];
 export type PhotoRecord = components['schemas']['PhotoRecord'];
 export type PhotosEvent = components['schemas']['PhotosEvent'];
 export type PhraseBody = components['schemas']['PhraseBody'];
+export type PlaceKind = components['schemas']['PlaceKind'];
 export type PlaceLevel = components['schemas']['PlaceLevel'];
 export type PlaceReview = components['schemas']['PlaceReview'];
 export type PlaceReviews = components['schemas']['PlaceReviews'];
@@ -6318,7 +6488,10 @@ export type RecoveredBody = components['schemas']['RecoveredBody'];
 export type RecoveryKeyBody = components['schemas']['RecoveryKeyBody'];
 export type RecoveryKeyFile = components['schemas']['RecoveryKeyFile'];
 export type RefusedBody = components['schemas']['RefusedBody'];
+export type RehearsalBody = components['schemas']['RehearsalBody'];
 export type Rejected = components['schemas']['Rejected'];
+export type RemarkBody = components['schemas']['RemarkBody'];
+export type RemarkKindBody = components['schemas']['RemarkKindBody'];
 export type RenewedWebhook = components['schemas']['RenewedWebhook'];
 export type ReorderBody = components['schemas']['ReorderBody'];
 export type Replica = components['schemas']['Replica'];
@@ -6385,6 +6558,7 @@ export type Uploaded = components['schemas']['Uploaded'];
 export type VideoSound = components['schemas']['VideoSound'];
 export type VideoState = components['schemas']['VideoState'];
 export type VisitBody = components['schemas']['VisitBody'];
+export type WaitReasonBody = components['schemas']['WaitReasonBody'];
 export type WaitingFor = components['schemas']['WaitingFor'];
 export type WatchedFolder = components['schemas']['WatchedFolder'];
 export type WatchedFolders = components['schemas']['WatchedFolders'];
@@ -6937,6 +7111,60 @@ export interface operations {
             413: components["responses"]["Problem"];
             415: components["responses"]["Problem"];
             422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    rehearse_restore: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RehearsalBody"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    resume_access: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AccessResumed"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
             507: components["responses"]["Problem"];

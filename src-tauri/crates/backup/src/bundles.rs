@@ -10,32 +10,24 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use bytes::Bytes;
-use kinfolio_bucket::{Bucket, BucketError, BundleFile};
+use kinfolio_branches::bucket_error;
+use kinfolio_branches::joining::read_bundle;
+use kinfolio_bucket::{Bucket, BundleFile};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::Result;
 use kinfolio_core::pending::{self, Finding, Listing, Source};
 use kinfolio_core::{peers, shown};
-use kinfolio_node::{
-    BUNDLE_BYTES_MAX, BundleError, DeviceId, EditRange, Holding, Intake, Owner, Role,
-};
+use kinfolio_node::{BundleError, DeviceId, EditRange, Holding, Intake, Owner, Role};
 use tokio::time::Instant;
 
-use crate::error::bucket_error;
 use crate::work::Work;
-use crate::{Backup, ledger, new_blocks};
-pub(crate) use gone::take_for_restore;
+use crate::{Backup, ledger, new_blocks, pace};
+pub(crate) use gone::{left_out_of_restore, of_other_branches, take_for_restore};
 
-pub use gone::{settle_late_changes, take_before_removal};
+pub use gone::take_before_removal;
 
 /// The shortest time between two listings. It doubles while nothing new is found.
 const LIST_PAUSE_MIN: Duration = Duration::from_secs(2);
-
-/// The longest time between two listings of a folder and of a cloud, while another device is out of reach.
-const FOLDER_PAUSE_MAX: Duration = Duration::from_secs(5);
-const CLOUD_PAUSE_MAX: Duration = Duration::from_secs(60);
-
-/// The same while all are in reach. Then only a removed device can have left something.
-const IDLE_PAUSE_MAX: Duration = Duration::from_secs(600);
 
 /// After this time all bundles are read again.
 const READ_AGAIN_AFTER: Duration = Duration::from_hours(24);
@@ -57,13 +49,7 @@ impl Source for InBucket<'_> {
     type Name = BundleFile;
 
     async fn read(&self, _: EditRange, file: &BundleFile) -> Result<Option<Bytes>> {
-        match self.0.bundle(file, BUNDLE_BYTES_MAX as u64).await {
-            Ok(bytes) => Ok(Some(bytes)),
-            Err(BucketError::Missing { .. }) => Ok(None),
-            // No bundle is empty, so this one is refused as damaged.
-            Err(BucketError::Damaged { .. }) => Ok(Some(Bytes::new())),
-            Err(error) => Err(bucket_error(error)),
-        }
+        read_bundle(self.0, file).await
     }
 }
 
@@ -83,7 +69,7 @@ impl Bundles {
 
     /// Lists the bundles, reads the unknown ones and shows their edits. Returns whether any edits were new.
     async fn fetch(&mut self, backup: &Backup, bucket: &Bucket) -> Result<bool> {
-        let node = backup.node();
+        let (node, before_strangers) = (backup.node(), gone::strangers(&self.listing));
         if !self.knows(bucket) {
             backup.link().note(|status| status.backed_up = None);
             bucket.reach().await.map_err(bucket_error)?;
@@ -137,7 +123,12 @@ impl Bundles {
             is_new |=
                 pending::take(node, source, &mut self.listing, Intake::InOrder, is_wanted).await?;
         }
+        let strangers = gone::strangers(&self.listing);
+        if !strangers.is_empty() && strangers != before_strangers {
+            backup.link().knowledge.other_work.send_replace(());
+        }
         if is_new {
+            pace::note_news(backup);
             shown::update(backup).await?;
         }
         Ok(is_new)
@@ -171,7 +162,10 @@ impl Bundles {
             .await
             .map_err(|error| backup.submit_error(error))?;
         let covered = self.covered();
-        let is_spare = |range, finding, holding| match finding {
+        // The devices of another branch would store theirs again.
+        let keeps_others = backup.link().has_trouble(Work::Diverged);
+        let is_spare = |range: &EditRange, finding, holding| match finding {
+            _ if keeps_others && !self.household.0.contains(&range.author.device) => false,
             Finding::Open | Finding::Refused(BundleError::Newer) => false,
             Finding::Refused(_) if covered.has(range) => true,
             _ => holding == Holding::Decided,
@@ -221,8 +215,6 @@ impl Bundles {
                 .get(&range.author.device)
                 .map_or("an unknown device", String::as_str)
         };
-        let late = gone::late_changes(backup, self.with(Finding::Late), &names);
-        backup.link().note(|status| status.late = late);
         let authors = self
             .listing
             .keys()
@@ -300,6 +292,14 @@ pub(crate) async fn flush(backup: &Backup, bucket: &Bucket) -> Result<()> {
     ledger::reach(backup, bucket, backup.node().tip().height).await
 }
 
+/// Reads all bundles again, so that damaged ones are replaced.
+pub(crate) async fn read_again(backup: &Backup, bucket: &Bucket) -> Result<()> {
+    let mut bundles = backup.state.bundles.lock().await;
+    bundles.of = None;
+    bundles.fetch(backup, bucket).await?;
+    bundles.store(backup, bucket).await
+}
+
 /// Shows the pending edits that are in the bucket now. Returns false if some of them have to wait.
 pub(crate) async fn fetch_all(backup: &Backup, bucket: &Bucket) -> Result<bool> {
     let mut bundles = backup.state.bundles.lock().await;
@@ -340,11 +340,11 @@ impl Worker<Backup> for Carrying {
         };
         let bucket = bucket?;
         let mut members = backup.node().status().members.into_iter();
-        let longest = match members.any(|one| !one.reachable && one.role != Role::Bucket) {
-            true if bucket.is_folder() => FOLDER_PAUSE_MAX,
-            true => CLOUD_PAUSE_MAX,
-            false => IDLE_PAUSE_MAX,
+        let look = match members.any(|one| !one.reachable && one.role != Role::Bucket) {
+            true => pace::BUNDLES,
+            false => pace::LATE_BUNDLES,
         };
+        let longest = pace::pause(backup, &bucket, &look);
         self.pause = self.pause.min(longest);
         let mut bundles = backup.state.bundles.lock().await;
         if !bundles.knows(&bucket)

@@ -4,11 +4,15 @@
 //! Whenever the backup is opened, one listing gives the length of every original: the same address may lead to an older
 //! copy, another disk or another provider by now. A scrub, or a reason for doubt such as a missing marker, also hashes
 //! a random sample. Its progress is saved for each backup, so it continues after a restart or a swap of disks.
+//!
+//! Each check also finds out what a cloud does: which originals it has archived, and what becomes of deleted files.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use futures_util::{StreamExt, stream};
-use kinfolio_bucket::{Bucket, BucketError, Inventory, OriginalId};
+use kinfolio_branches::{as_bucket_error, bucket_error};
+use kinfolio_bucket::{Bucket, BucketError, Inventory, OriginalId, RemarkKind};
 use kinfolio_catalog::{BackupFolder, Cursor, FeatureLevel, LibraryEdit, PhotoId};
 use kinfolio_common::files;
 use kinfolio_core::background::{Change, Errors, Next, Worker};
@@ -18,9 +22,10 @@ use kinfolio_core::files::StateFile;
 use kinfolio_core::services::BackupPlace;
 use kinfolio_core::shown;
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
-use kinfolio_environment::random;
+use kinfolio_environment::now_ms;
+use tokio::time::Instant;
 
-use crate::error::bucket_error;
+use crate::error::BackupError;
 use crate::original_check::original_id;
 use crate::work::Work;
 use crate::{Backup, check_request, new_blocks};
@@ -38,8 +43,18 @@ const CLOUD_SAMPLE_BYTES: u64 = 256 << 20;
 /// Pause while the backup cannot be checked yet.
 const LATER: Duration = Duration::from_secs(10);
 
+/// So often archived originals are looked at again, and the end of the credentials is compared with the date.
+const DAY: Duration = Duration::from_hours(24);
+
+/// So long before their end, credentials count as a problem.
+const EXPIRY_WARNING_MS: i64 = 30 * 86_400_000;
+
 /// Checks the connected backup if it is marked.
-pub(crate) struct Checking;
+#[derive(Default)]
+pub(crate) struct Checking {
+    /// The number of disk changes when the store was last examined, and the time of that.
+    examined: Option<(u64, Instant)>,
+}
 
 impl Worker<Backup> for Checking {
     const IS_BULK: bool = true;
@@ -48,40 +63,91 @@ impl Worker<Backup> for Checking {
     const CHANGES: &'static [Change] = &[Change::BackupDisk, Change::Household];
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
-        let Some(bucket) = backup.link().open().await.transpose()? else {
+        let link = backup.link();
+        let opened = link.open().await.transpose();
+        if let Err(Some(BucketError::Archived { bucket, .. })) =
+            opened.as_ref().map_err(as_bucket_error)
+            && link.archived.set(bucket, None)
+        {
+            link.notify_disk_change();
+        }
+        let Some(bucket) = opened? else {
             return Ok(Next::Change);
         };
-        let name = bucket.to_string();
-        let occasion = Some(*backup.link().disk_changes().borrow());
-        if backup
-            .link()
-            .status()
-            .is_some_and(|status| status.checked == occasion)
+        if link.has_trouble(Work::Archived)
+            && self.examined.is_some_and(|(_, at)| at.elapsed() >= DAY)
         {
-            return Ok(Next::Change);
+            self.examined = None;
+            link.notify_disk_change();
         }
-        if !bucket.is_marked() || !backup.may_record() {
-            return Ok(Next::Within(LATER));
-        }
-        record_disk(backup, &name).await?;
-        let lost = check(backup, &bucket).await?;
-        backup.link().note(|status| status.checked = occasion);
-        match lost {
-            0 => tracing::info!(bucket = name, "checked the backup: nothing is missing"),
-            lost => {
-                tracing::warn!(
-                    bucket = name,
-                    lost,
-                    "checked the backup: originals were missing and will be stored again"
-                );
+        let occasion = *link.disk_changes().borrow();
+        if link
+            .status()
+            .is_none_or(|status| status.checked != Some(occasion))
+        {
+            if !bucket.is_marked() || !backup.may_record() {
+                return Ok(Next::Within(LATER));
             }
+            record_disk(backup, &bucket.to_string()).await?;
+            check(backup, &bucket, false).await?;
+            link.note(|status| status.checked = Some(occasion));
         }
-        Ok(Next::Change)
+        // This writes, so it can fail while the originals are in order.
+        if self.examined.is_none_or(|(before, _)| before != occasion) {
+            examine(backup, &bucket).await?;
+            self.examined = Some((occasion, Instant::now()));
+        }
+        warn_of_expiry(backup);
+        Ok(Next::Within(DAY))
     }
 }
 
-/// Returns the number of originals that were missing or damaged.
-async fn check(backup: &Backup, bucket: &Bucket) -> Result<usize> {
+/// Checks the originals with a sample, and finds out what the store does. Returns the number of originals that were
+/// missing or damaged. A device that may not record changes only reads.
+///
+/// # Errors
+/// [`BackupError::Archived`], or the bucket fails.
+pub(crate) async fn check_now(backup: &Backup, bucket: &Bucket) -> Result<usize> {
+    let (lost, archived) = check(backup, bucket, true).await?;
+    if backup.may_record() {
+        examine(backup, bucket).await?;
+        warn_of_expiry(backup);
+    }
+    archived.map_or(Ok(lost), |error| Err(error.into()))
+}
+
+/// Shows what the cloud does.
+async fn examine(backup: &Backup, bucket: &Bucket) -> Result<()> {
+    let mut remarks = bucket.examine().await.map_err(bucket_error)?;
+    for refusal in remarks.extract_if(.., |one| one.kind == RemarkKind::RefusesDeletion) {
+        backup.link().report_problem(Work::Delete, &refusal.text);
+    }
+    backup.link().note(|status| status.remarks = remarks);
+    Ok(())
+}
+
+fn warn_of_expiry(backup: &Backup) {
+    let soon = now_ms() + EXPIRY_WARNING_MS;
+    let mut remarks = backup
+        .link()
+        .status()
+        .into_iter()
+        .flat_map(|status| status.remarks);
+    match remarks.find(|one| matches!(one.kind, RemarkKind::TokenExpires { at_ms } if at_ms < soon))
+    {
+        Some(remark) => backup.link().report_problem(Work::Expiry, &remark.text),
+        None => backup.link().clear_problem(Work::Expiry),
+    }
+}
+
+/// Returns the number of originals that were missing or damaged, and the error about archived ones. It takes a sample
+/// if `wants_sample`, or as far as a requested one is still due.
+async fn check(
+    backup: &Backup,
+    bucket: &Bucket,
+    wants_sample: bool,
+) -> Result<(usize, Option<BackupError>)> {
+    let _turn = backup.state.checking.lock().await;
     // Originals that were purged while this device was off must not be stored again. Other work reports any error.
     if new_blocks::fetch(backup).await.is_ok_and(|is_new| is_new) {
         shown::update(backup).await?;
@@ -91,31 +157,63 @@ async fn check(backup: &Backup, bucket: &Bucket) -> Result<usize> {
     let progress = StateFile::json(path.clone());
     let sampled_to = path.exists().then(|| progress.read_cache());
     let inventory = bucket.inventory().await.map_err(bucket_error)?;
-    let (mut seen, mut lost) = (Cursor::default(), 0);
+    let (mut seen, mut lost, mut archived) = (Cursor::default(), 0, BTreeSet::new());
     loop {
         let (stored, upto) = stored(backup, &name, seen).await?;
-        let budget = match sampled_to.is_some_and(|height| upto.height >= height) {
+        let is_due = sampled_to.is_some_and(|height| upto.height >= height);
+        let budget = match is_due || wants_sample {
             true if bucket.is_folder() => FOLDER_SAMPLE_BYTES,
             true => CLOUD_SAMPLE_BYTES,
             false => 0,
         };
-        let missing = missing(bucket, &inventory, stored, budget).await?;
+        let faults = faults(backup, &name, &inventory, stored, budget).await?;
         if !bucket.is_in_place() {
             return Err(bucket_error(BucketError::Replaced { bucket: name }));
         }
-        lost += missing.len();
-        take_back(backup, &name, &missing).await?;
+        lost += faults.missing.len();
+        archived.extend(faults.archived);
+        if backup.may_record() {
+            take_back(backup, &name, &faults.missing).await?;
+        }
         if std::mem::replace(&mut seen, upto) == upto {
             break;
         }
-        if let Some(height) = seen.height.filter(|_| budget > 0) {
+        if let Some(height) = seen.height.filter(|_| is_due) {
             progress.write_cache(&height);
         }
     }
     if sampled_to.is_some() {
         files::remove_file(&path).doing("remove", &path)?;
     }
-    Ok(lost)
+    match lost {
+        0 => tracing::info!(bucket = name, "checked the backup: nothing is missing"),
+        lost => tracing::warn!(
+            bucket = name,
+            lost,
+            "checked the backup: originals were missing and will be stored again"
+        ),
+    }
+    Ok((lost, show_archived(backup, name, archived)))
+}
+
+/// Notes which originals are archived now. Returns the error about them, if there are any.
+fn show_archived(
+    backup: &Backup,
+    bucket: String,
+    originals: BTreeSet<PhotoId>,
+) -> Option<BackupError> {
+    let (link, count) = (backup.link(), originals.len());
+    link.note(|status| status.archived = count as u64);
+    if link.archived.set(&bucket, Some(originals)) {
+        // The safe photos are counted again.
+        link.notify_disk_change();
+    }
+    let error = (count > 0).then_some(BackupError::Archived { bucket, count });
+    match &error {
+        Some(error) => link.report_problem(Work::Archived, &error.to_string()),
+        None => link.clear_problem(Work::Archived),
+    }
+    error
 }
 
 /// Tells the other devices whether the backup's folder is on this device's disk. They cannot see that.
@@ -164,38 +262,44 @@ async fn stored(backup: &Backup, name: &str, seen: Cursor) -> Result<(Vec<Stored
     look.await
 }
 
-/// The originals that are missing, have the wrong length, or are damaged and in a sample of about `budget` bytes.
-async fn missing(
-    bucket: &Bucket,
+/// The originals of a batch that a restore could not read.
+#[derive(Default)]
+struct Faults {
+    /// They are missing, have the wrong length, or are damaged and were in the sample.
+    missing: Vec<PhotoId>,
+    archived: Vec<PhotoId>,
+}
+
+/// Checks a batch. The sample of all batches together has about `budget` bytes.
+async fn faults(
+    backup: &Backup,
+    name: &str,
     inventory: &Inventory,
     stored: Vec<Stored>,
     budget: u64,
-) -> Result<Vec<PhotoId>> {
+) -> Result<Faults> {
     let looks = stored.into_iter().map(|(id, object, size)| async move {
-        let is_sampled =
-            size <= budget && u64::from_le_bytes(random()) % inventory.bytes.max(1) < budget;
-        let found = match inventory.has(object, size) {
-            true if is_sampled => bucket.verify_original(object, size).await,
-            true => Ok(()),
-            // It may have been stored after the listing.
-            false => bucket.measure_original(object, size).await,
-        };
-        (id, found)
+        // Listings do not show every kind of archive.
+        let is_doubted = backup.link().archived.has(name, &id);
+        (id, inventory.check(object, size, budget, is_doubted).await)
     });
     let mut looks = stream::iter(looks).buffer_unordered(AT_ONCE);
-    let mut missing = Vec::new();
+    let mut faults = Faults::default();
     while let Some((id, found)) = looks.next().await {
         match found {
-            Ok(()) | Err(BucketError::Archived { .. }) => {}
-            Err(BucketError::Missing { .. } | BucketError::Damaged { .. }) => missing.push(id),
+            Ok(()) => {}
+            Err(BucketError::Archived { .. }) => faults.archived.push(id),
+            Err(BucketError::Missing { .. } | BucketError::Damaged { .. }) => {
+                faults.missing.push(id);
+            }
             Err(error) => return Err(bucket_error(error)),
         }
     }
-    Ok(missing)
+    Ok(faults)
 }
 
 /// Records in the ledger that the bucket does not hold these originals.
-async fn take_back(backup: &Backup, name: &str, missing: &[PhotoId]) -> Result<()> {
+pub(crate) async fn take_back(backup: &Backup, name: &str, missing: &[PhotoId]) -> Result<()> {
     for part in missing.chunks(PHOTOS_PER_PAYLOAD) {
         let edit = LibraryEdit::Lost {
             originals: part.to_vec(),

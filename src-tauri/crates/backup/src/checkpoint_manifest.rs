@@ -2,13 +2,13 @@
 //! to, and identifies its content.
 
 use bytes::Bytes;
+use kinfolio_branches::bucket_error;
 use kinfolio_bucket::{Bucket, BucketError, Content};
 use kinfolio_catalog::CHECKPOINT_FORMAT;
 use kinfolio_core::error::Result;
 use kinfolio_node::{HouseholdId, Tip};
 use serde::{Deserialize, Serialize};
 
-use crate::error::bucket_error;
 use crate::numbered::Numbered;
 
 /// The manifest of a checkpoint.

@@ -8,6 +8,7 @@
 
 use std::time::Duration;
 
+use kinfolio_branches::bucket_error;
 use kinfolio_bucket::{Bucket, BucketError};
 use kinfolio_catalog::CHECKPOINT_FORMAT;
 use kinfolio_core::background::{Change, Errors, Next, Worker};
@@ -15,8 +16,8 @@ use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_node::TaskName;
 
 use crate::checkpoint_manifest::{last_manifest, read_manifest};
-use crate::claim::{Turn, claim, finish, may_claim, while_held};
-use crate::error::{BackupError, bucket_error};
+use crate::claim::{Turn, claim, finish, may_claim, while_held, whose_turn};
+use crate::error::BackupError;
 use crate::work::Work;
 use crate::{Backup, ledger, spool};
 
@@ -38,6 +39,8 @@ pub(crate) struct Checkpoints {
     of: Option<String>,
     /// The number of the last manifest, and how many edits it saves a device of this version.
     last: Option<(u64, u64)>,
+    /// The task that was claimed last. Further attempts at it add no blocks.
+    claimed: Option<TaskName>,
 }
 
 /// Whether a ledger with this many edits needs a new checkpoint, if the last one saves `last`
@@ -67,7 +70,7 @@ impl Worker<Backup> for Checkpoints {
         if self.of.as_ref() != Some(&address) {
             *self = Self {
                 of: Some(address.clone()),
-                last: None,
+                ..Self::default()
             };
         }
         let saved = |known: &Self| known.last.map(|(_, edits)| edits);
@@ -82,14 +85,21 @@ impl Worker<Backup> for Checkpoints {
         let number = self.last.map_or(0, |(number, _)| number + 1);
         let task = TaskName::new(format!("store checkpoint {number} in {address}").as_bytes());
         let task = task.map_err(BackupError::Task)?;
-        let token = match claim(backup, &task).await? {
+        let is_repeated = self.claimed.as_ref() == Some(&task);
+        let turn = match is_repeated {
+            true => whose_turn(backup, &task).await?,
+            false => claim(backup, &task).await?,
+        };
+        let token = match turn {
             Turn::Ours(token) => Some(token),
+            Turn::Undecided if is_repeated => None,
             // Nobody can claim again a checkpoint that was stored once and is gone.
             Turn::Done if !has_card(&bucket, number).await? => None,
             Turn::Done | Turn::Theirs | Turn::Undecided => return Ok(Next::After(LOOK_AGAIN)),
         };
+        self.claimed = Some(task.clone());
         let storing = store(backup, &bucket, number, saved(self));
-        match while_held(backup, &task, token, storing).await? {
+        match while_held(backup, &task, token.filter(|_| !is_repeated), storing).await? {
             Stored::Ours(edits) => self.last = Some((number, edits)),
             Stored::Theirs => {}
             Stored::Unfit => return Ok(Next::After(LOOK_AGAIN)),

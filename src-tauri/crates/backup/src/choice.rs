@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use kinfolio_branches::bucket_error;
 use kinfolio_bucket::{Address, Contents};
 use kinfolio_catalog::{BackupFolder, SettingsChange};
 use kinfolio_core::error::Result;
@@ -12,7 +13,7 @@ use kinfolio_core::submit::{CommitState, record_settings};
 use crate::Backup;
 use crate::checking::record_folder;
 use crate::credentials::connect;
-use crate::error::{BackupError, bucket_error};
+use crate::error::BackupError;
 use crate::local::FoundFolder;
 use crate::marker::placeholder;
 
@@ -90,14 +91,10 @@ async fn claim_folder(backup: &Backup, address: &str) -> Result<()> {
     if tokio::time::timeout(ASK, write).await == Ok(true) {
         let local = backup.link().local();
         let found = FoundFolder::new(address, &bucket, backup.layout().root());
-        let Some(FoundFolder {
-            address,
-            is_on_own_disk,
-            ..
-        }) = found
-        else {
+        let Some(found) = found else {
             return Ok(());
         };
+        let (address, is_on_own_disk) = (found.address, found.is_on_own_disk);
         local.change(|local| local.claimed.extend([address.clone()]))?;
         // Another PC may have an empty mount point at the same path.
         record_folder(

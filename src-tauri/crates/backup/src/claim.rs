@@ -35,16 +35,23 @@ pub(crate) enum Turn {
     Undecided,
 }
 
+/// Which device has a task now. This writes nothing, so work that has failed is repeated with it instead of a claim.
+pub(crate) async fn whose_turn(backup: &Backup, task: &TaskName) -> Result<Turn> {
+    let state = backup.node().task(task.clone()).await;
+    Ok(match state.map_err(|error| backup.submit_error(error))? {
+        TaskState::Held(holding) if holding.holder == backup.device() => Turn::Ours(holding.token),
+        TaskState::Held(holding) if !holding.is_lapsed(now_ms()) => Turn::Theirs,
+        TaskState::Done => Turn::Done,
+        TaskState::Held(_) | TaskState::Free => Turn::Undecided,
+    })
+}
+
 /// Claims a task, unless another device has it. Devices that wait write nothing.
 pub(crate) async fn claim(backup: &Backup, task: &TaskName) -> Result<Turn> {
     let failed = |error| backup.submit_error(error);
     let me = backup.device();
-    match backup.node().task(task.clone()).await.map_err(failed)? {
-        TaskState::Held(holding) if holding.holder != me && !holding.is_lapsed(now_ms()) => {
-            return Ok(Turn::Theirs);
-        }
-        TaskState::Done => return Ok(Turn::Done),
-        TaskState::Held(_) | TaskState::Free => {}
+    if let turn @ (Turn::Theirs | Turn::Done) = whose_turn(backup, task).await? {
+        return Ok(turn);
     }
     let answer = backup.node().claim(task.clone(), term()?).await;
     Ok(match answer.map_err(failed)? {

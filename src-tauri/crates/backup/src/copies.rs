@@ -4,15 +4,15 @@ use std::collections::BTreeSet;
 
 use async_trait::async_trait;
 use futures_util::{StreamExt, TryStreamExt};
+use kinfolio_branches::bucket_error;
 use kinfolio_bucket::BucketError;
 use kinfolio_catalog::PhotoId;
 use kinfolio_core::error::Result;
-use kinfolio_core::services::{BackupCopies, BackupPlace, ByteStream};
+use kinfolio_core::services::{BackupCopies, BackupPlace, ByteStream, Presence};
 
-use crate::error::bucket_error;
 use crate::original_check::{self, open_at};
 use crate::work::Work;
-use crate::{Backup, check_request, moving, previews};
+use crate::{Backup, check_request, moving, previews, rehearsal};
 
 #[async_trait]
 impl BackupCopies for Backup {
@@ -91,7 +91,7 @@ impl BackupCopies for Backup {
     fn request_scrub(&self) -> Result<()> {
         if let Some(address) = self.link().address() {
             for name in self.shown().view().stored_at(&address)?.keys() {
-                check_request::request_check(self, name);
+                rehearsal::request(self, name);
             }
         }
         Ok(())
@@ -103,6 +103,10 @@ impl BackupCopies for Backup {
 
     async fn fetch_previews(&self, id: PhotoId) -> Result<bool> {
         previews::fetch(self, id).await
+    }
+
+    async fn look(&self) -> Presence {
+        crate::watching::look(self).await
     }
 
     async fn holds_now(&self, id: PhotoId, size: u64, verified_ms: i64) -> Result<Option<String>> {

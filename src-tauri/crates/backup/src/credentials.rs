@@ -4,13 +4,12 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use kinfolio_branches::{as_bucket_error, bucket_error};
 use kinfolio_bucket::{Address, Bucket, BucketError};
 use kinfolio_core::error::Result;
 use kinfolio_core::files::StateFile;
 use kinfolio_core::layout::Layout;
 use parking_lot::Mutex;
-
-use crate::error::{as_bucket_error, bucket_error};
 
 pub use kinfolio_bucket::Credentials;
 

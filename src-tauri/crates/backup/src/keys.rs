@@ -5,12 +5,11 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use bytes::Bytes;
+use kinfolio_branches::bucket_error;
 use kinfolio_bucket::{Bucket, Seal};
 use kinfolio_core::error::{Result, node_error};
 use kinfolio_node::{KeyReplacement, Node, RecoveryKey};
 use parking_lot::Mutex;
-
-use crate::error::bucket_error;
 
 /// The keys of an open library.
 pub(crate) struct Keys {

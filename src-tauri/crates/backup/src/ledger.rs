@@ -10,29 +10,33 @@
 //! Without conditional writes, several devices may each store a segment with one number. Every
 //! segment then starts no later than the end of one with the number before it.
 //!
-//! The device saves how much of the ledger the bucket is known to hold. It checks that at the start
-//! and once an hour. If something is missing, it reports it and writes it again from the chain
-//! here. That works because the missing objects can be created again.
+//! If the bucket has other blocks on this device's branch, the own ones go into a branch of their own (`forks`).
+//!
+//! The device saves how much of the ledger the bucket is known to hold. It checks the last segment at
+//! the start and once an hour. If that is missing, it reports it and writes the end again from the
+//! chain here. `rehearsal` checks the others.
 
-use std::sync::Arc;
+mod forks;
+mod next_segment;
+
 use std::time::Duration;
 
-use kinfolio_bucket::{Bucket, BucketError, Segment};
+use kinfolio_branches::segments::{SegmentError, has, read};
+use kinfolio_branches::{self as branches, Part, bucket_error};
+use kinfolio_bucket::{Bucket, BucketError};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_node::{Block, EpochStart, Excerpt, Height};
+use kinfolio_node::{Excerpt, Height};
 use tokio::time::{Instant, sleep};
 
 use crate::Backup;
-use crate::branches::{self, Part, parts};
-use crate::error::bucket_error;
 use crate::keys::fingerprint;
-use crate::segment_position::{Place, find, last_segment, lost, note, noted, noted_line, restart};
-use crate::segments::{SegmentError, check, has, read};
+use crate::segment_position::{
+    Place, find, last_segment, lost, note, noted, noted_line, own_parts, restart,
+};
 use crate::work::Work;
-
-/// Largest size of a segment's blocks, unless it is a single block.
-const SEGMENT_BYTES_MAX: usize = 8 << 20;
+pub(crate) use next_segment::take;
+use next_segment::{Created, Fit, create, follow, has_own_segments};
 
 /// How long to collect further blocks after the first.
 const GATHER: Duration = Duration::from_millis(200);
@@ -47,27 +51,23 @@ const APART: Duration = Duration::from_millis(900);
 /// Pause when the bucket holds blocks that this device does not have yet.
 const AHEAD_PAUSE: Duration = Duration::from_secs(5);
 
-/// When to check for missing segments: the first time, and then regularly. Sooner after a loss.
-const LOOK_FIRST: Duration = Duration::from_secs(5);
+/// How often the last segment is looked for. Sooner after a loss.
 const LOOK_EVERY: Duration = Duration::from_secs(3600);
 const LOOK_AFTER_LOSS: Duration = Duration::from_secs(600);
-
-/// Segments checked at a time, besides the last one.
-const LOOK_MAX: u64 = 128;
 
 /// What is known of a bucket's segments. Locked by the task that continues from there.
 #[derive(Default)]
 pub(crate) struct Kept {
     /// The bucket, and the branches of the chain that this is about.
-    of: Option<(String, Vec<EpochStart>)>,
+    of: Option<(String, Vec<Part>)>,
     place: Option<Place>,
     /// Another device's segment that ends above the local tip. Cached, so that it is not read again
     /// for each block.
     theirs: Option<(u64, Excerpt)>,
     /// The number of the first missing segment, and the height after the last stored block.
     end: Option<(u64, Height)>,
-    /// The next segment of the last branch to check.
-    looked: u64,
+    /// While the bucket is ahead: the own tip when the two were last compared. Later blocks may differ.
+    compared: Option<Height>,
 }
 
 impl Kept {
@@ -77,9 +77,8 @@ impl Kept {
     fn turn_to(&mut self, backup: &Backup, bucket: &Bucket) -> Vec<Part> {
         let keys = fingerprint(bucket);
         let name = format!("{bucket}, opening {}, keys {keys}", bucket.opening());
-        let lines = backup.node().branches();
-        let parts = parts(&lines);
-        let now = Some((name, lines));
+        let parts = own_parts(backup, bucket);
+        let now = Some((name, parts.clone()));
         if self.of != now {
             *self = Self {
                 of: now,
@@ -104,7 +103,7 @@ impl Kept {
     /// Notes that the bucket holds everything below this place.
     fn stand_at(&mut self, at: Place) {
         self.place = Some(at);
-        let parts = self.of.as_ref().map_or(0, |(_, lines)| lines.len());
+        let parts = self.of.as_ref().map_or(0, |(_, parts)| parts.len());
         if at.part + 1 < parts {
             return;
         }
@@ -120,6 +119,8 @@ enum Step {
     Done,
     /// The bucket holds more than this device.
     Ahead,
+    /// The bucket has other blocks on this device's branch, and the own ones have just got a branch of their own.
+    Forked,
 }
 
 /// Stores the ledger in the bucket.
@@ -132,7 +133,7 @@ pub(crate) struct Ledger {
 impl Default for Ledger {
     fn default() -> Self {
         Self {
-            look_at: Instant::now() + LOOK_FIRST,
+            look_at: Instant::now() + LOOK_AFTER_LOSS,
             is_second: false,
         }
     }
@@ -164,9 +165,17 @@ impl Worker<Backup> for Ledger {
         if backup.link().has_trouble(Work::Loss) {
             self.look_at = self.look_at.min(now + LOOK_AFTER_LOSS);
         }
+        if let Some(SegmentError::Unreadable { bucket, .. } | SegmentError::Gap { bucket, .. }) =
+            stepped.as_ref().err().and_then(LibraryError::of_feature)
+        {
+            backup.link().knowledge.request_repair(bucket)?;
+        }
         let wait = match stepped? {
-            Step::Done => LOOK_EVERY,
-            Step::Ahead => AHEAD_PAUSE,
+            Step::Done | Step::Forked => LOOK_EVERY,
+            Step::Ahead => {
+                forks::part_if_alone(backup).await?;
+                AHEAD_PAUSE
+            }
         };
         sleep(APART).await;
         Ok(Next::Within(wait.min(
@@ -195,6 +204,7 @@ pub(crate) async fn reach(backup: &Backup, bucket: &Bucket, height: Height) -> R
     let holds = |kept: &Kept| {
         let at = kept.place;
         at.is_some_and(|at| at.part == last && at.next > height)
+            && kept.compared.is_none_or(|tip| tip >= height)
     };
     if holds(&kept) {
         return Ok(());
@@ -204,7 +214,7 @@ pub(crate) async fn reach(backup: &Backup, bucket: &Bucket, height: Height) -> R
             bucket: bucket.to_string(),
             object: format!("block {height}"),
         })),
-        Step::Done | Step::Ahead => Ok(()),
+        Step::Done | Step::Ahead | Step::Forked => Ok(()),
     }
 }
 
@@ -230,8 +240,22 @@ pub(crate) async fn end(backup: &Backup, bucket: &Bucket) -> Result<Height> {
     Ok(end)
 }
 
+/// Forgets how much of the ledger the bucket holds, after files there were repaired.
+pub(crate) async fn forget(backup: &Backup) {
+    *backup.state.kept.lock().await = Kept::default();
+}
+
 /// Stores the blocks of the local chain that this bucket does not have.
 async fn fill(backup: &Backup, bucket: &Bucket, kept: &mut Kept) -> Result<Step> {
+    loop {
+        match fill_parts(backup, bucket, kept).await? {
+            Step::Forked => *kept = Kept::default(),
+            step => return Ok(step),
+        }
+    }
+}
+
+async fn fill_parts(backup: &Backup, bucket: &Bucket, kept: &mut Kept) -> Result<Step> {
     let parts = kept.turn_to(backup, bucket);
     // If this fails, nothing is known of the bucket any more.
     let mut at = match kept.place.take() {
@@ -240,14 +264,17 @@ async fn fill(backup: &Backup, bucket: &Bucket, kept: &mut Kept) -> Result<Step>
             bucket.reach().await.map_err(bucket_error)?;
             probe(backup, bucket).await?;
             let lines = backup.node().branches();
-            branches::tell(bucket, backup.node(), &lines, noted_line(backup, bucket)).await?;
+            let is_left = |line: &_| parts.iter().all(|part| part.line != Some(*line));
+            let left = noted_line(backup, bucket).filter(is_left);
+            forks::tell(backup, bucket, &parts).await?;
+            branches::tell(bucket, backup.node(), &lines, left).await?;
             // Segments below this place existed when it was saved.
             let known = |part: &Part| noted(backup, bucket, part).is_some();
             let first = parts.iter().rposition(known).unwrap_or(0);
             find(backup, bucket, &parts, first).await?
         }
     };
-    let mut read_again = None;
+    let (mut read_again, compared) = (None, kept.compared.take());
     let step = loop {
         let part = &parts[at.part];
         if part.to.is_some_and(|to| at.next > to) && at.part + 1 < parts.len() {
@@ -278,12 +305,34 @@ async fn fill(backup: &Backup, bucket: &Bucket, kept: &mut Kept) -> Result<Step>
             (at.number, at.is_second, kept.theirs) = (at.number - 1, true, None);
             continue;
         }
-        if !adopt(backup, bucket, part, &mut at, &theirs).await? {
+        let (tip, fit) = (
+            backup.node().tip().height,
+            follow(backup, bucket, part, &mut at, &theirs).await?,
+        );
+        // A segment above the own tip, or above the end of this part, does not show whether it builds on them.
+        let is_above = starts > Some(part.to.unwrap_or(tip));
+        let is_unsure = is_above && (part.to.is_some() || compared != Some(tip));
+        if (fit == Fit::Differs || is_unsure) && forks::find(backup, bucket, part).await? {
+            return Ok(Step::Forked);
+        }
+        if fit == Fit::Differs {
+            return Err(LibraryError::from(SegmentError::Unfit {
+                bucket: bucket.to_string(),
+                number: at.number,
+                reason: "its blocks differ from those on this device".to_owned(),
+            }));
+        }
+        if fit == Fit::Ahead {
+            kept.compared = Some(tip);
             break Step::Ahead;
         }
         note(backup, part, at);
     };
     note(backup, &parts[at.part], at);
+    if let Some(tip) = kept.compared {
+        let blocks = Some(at.next.min(tip + 1));
+        backup.link().note(|status| status.blocks = blocks);
+    }
     kept.stand_at(at);
     Ok(step)
 }
@@ -306,13 +355,7 @@ async fn probe(backup: &Backup, bucket: &Bucket) -> Result<()> {
     Ok(())
 }
 
-async fn has_own_segments(bucket: &Bucket) -> Result<bool> {
-    let has = bucket.has_own_segments().await;
-    has.map_err(bucket_error)
-}
-
-/// Checks that the bucket still holds its segments: the last one, and some of the others in turn.
-/// If one is missing, reports it and continues from there.
+/// Checks that the bucket still holds the last segment. If not, reports it and continues before it.
 async fn look(backup: &Backup, kept: &mut Kept) -> Result<bool> {
     let Some(bucket) = backup.link().open().await.transpose()? else {
         return Ok(true);
@@ -327,133 +370,12 @@ async fn look(backup: &Backup, kept: &mut Kept) -> Result<bool> {
     let Some(last) = at.number.checked_sub(1) else {
         return Ok(true);
     };
-    let from = if kept.looked < last { kept.looked } else { 0 };
-    let upto = last.min(from + LOOK_MAX);
-    for number in (from..upto).chain([last]) {
-        if !has(&bucket, &part, number).await? {
-            let again = restart(&bucket, &part, at.part, number).await?;
-            lost(backup, &bucket, &part, again.number, at.next);
-            kept.place = Some(again);
-            kept.looked = 0;
-            return Ok(false);
-        }
-    }
-    kept.looked = upto;
-    backup.link().clear_problem(Work::Loss);
-    Ok(true)
-}
-
-/// The result of creating a segment.
-enum Created {
-    Ours,
-    Nothing,
-    Theirs(Excerpt),
-}
-
-async fn create(backup: &Backup, bucket: &Bucket, part: &Part, at: &mut Place) -> Result<Created> {
-    let (here, from, of) = (backup.clone(), at.next, *part);
-    let Some(excerpt) = backup.blocking(move || take(&here, of, from)).await? else {
-        return Ok(Created::Nothing);
-    };
-    // One of these blocks may have replaced the key.
-    backup.link().update_keys(bucket).await?;
-    // The chain's history may be changing at this moment.
-    let stands_on = excerpt.blocks().first().map(|first| first.header().prev);
-    if at.below.is_some() && at.below != stands_on {
-        return Ok(Created::Nothing);
-    }
-    let created = bucket
-        .create_segment(part.folder().as_deref(), at.number, excerpt.encode().into())
-        .await;
-    match created.map_err(bucket_error)? {
-        Segment::Created | Segment::Same => {
-            *at = Place {
-                part: at.part,
-                number: at.number + 1,
-                next: excerpt.end(),
-                below: excerpt.blocks().last().map(|last| last.hash()),
-                is_second: false,
-            };
-            Ok(Created::Ours)
-        }
-        Segment::Other => match read(bucket, part, at.number).await? {
-            Some(theirs) => Ok(Created::Theirs(theirs)),
-            None => Ok(Created::Nothing),
-        },
-    }
-}
-
-/// The blocks of a part from `from` on, as many as fit into a segment.
-fn take(backup: &Backup, part: Part, from: Height) -> Result<Option<Excerpt>> {
-    let mut blocks: Vec<Arc<Block>> = Vec::new();
-    let mut bytes = 0;
-    let tip = backup.node().tip().height;
-    for height in from..=part.to.map_or(tip, |to| to.min(tip)) {
-        let block = backup.node().block(height).map_err(LibraryError::Node)?;
-        let Some(block) = block else { break };
-        // A block that starts another epoch belongs to that epoch's part.
-        if block.epoch().is_some() && (part.line.is_none() || height != part.from) {
-            break;
-        }
-        bytes += block.encode().len();
-        if bytes > SEGMENT_BYTES_MAX && !blocks.is_empty() {
-            break;
-        }
-        blocks.push(Arc::new(block));
-    }
-    let household = backup.node().status().household_id;
-    Ok(Excerpt::new(household, blocks))
-}
-
-/// Continues after another device's segment if its blocks match the local chain. Returns false if
-/// the local chain is not that long yet.
-async fn adopt(
-    backup: &Backup,
-    bucket: &Bucket,
-    part: &Part,
-    at: &mut Place,
-    theirs: &Excerpt,
-) -> Result<bool> {
-    let number = at.number;
-    let household = backup.node().status().household_id;
-    check(bucket, number, theirs, household, at.next)?;
-    // Where the local chain left this branch, other devices may have continued it.
-    let shared = theirs.blocks().iter();
-    let shared = shared.filter(|block| part.to.is_none_or(|to| block.height() <= to));
-    let blocks: Vec<_> = shared.cloned().collect();
-    let end = blocks.last().map_or(at.next, |last| last.height() + 1);
-    let below = blocks.last().map(|last| last.hash());
-    let here = backup.clone();
-    let compare = move || {
-        for block in blocks {
-            let height = block.height();
-            match here.node().block(height).map_err(LibraryError::Node)? {
-                Some(ours) if ours.hash() == block.hash() => {}
-                Some(_) => return Ok(Some(height)),
-                None => break,
-            }
-        }
-        Ok(None)
-    };
-    if let Some(height) = backup.blocking(compare).await? {
-        let bucket = bucket.to_string();
-        return Err(LibraryError::from(SegmentError::Forked {
-            bucket,
-            number,
-            height,
-        }));
-    }
-    at.is_second = true;
-    if end > backup.node().tip().height + 1 {
+    if !has(&bucket, &part, last).await? {
+        let again = restart(&bucket, &part, at.part, last).await?;
+        lost(backup, &bucket, &part, again.number, at.next);
+        kept.place = Some(again);
         return Ok(false);
     }
-    at.number += 1;
-    if end >= at.next || has_own_segments(bucket).await? {
-        (at.next, at.below) = (end, below);
-    }
-    // No later segment of this branch is shared.
-    if let Some(to) = part.to.filter(|&to| theirs.end() > to + 1) {
-        at.next = at.next.max(to + 1);
-    }
+    backup.link().clear_problem(Work::Loss);
     Ok(true)
 }

@@ -7,7 +7,7 @@
 //! (`KINFOLIO_BUCKET_URL`). Each device has its own [`credentials`] for the cloud.
 //! Problems with the bucket are reported and the work is tried again. Everything else continues.
 
-mod branches;
+mod archived;
 mod bundles;
 mod check_request;
 mod checking;
@@ -18,9 +18,10 @@ mod claim;
 mod copies;
 pub mod credentials;
 mod disks;
-mod diverged;
 mod error;
+mod joining;
 mod keys;
+mod knowledge;
 mod ledger;
 mod link;
 mod local;
@@ -30,17 +31,19 @@ mod new_blocks;
 mod numbered;
 mod origin;
 mod original_check;
+mod pace;
 mod previews;
 mod purging;
+pub mod rehearsal;
 pub mod restore;
 mod segment_position;
-mod segments;
 pub mod setup;
 mod spool;
 mod status;
 mod storing;
 mod upload_queue;
 mod voting;
+mod watching;
 mod work;
 
 use std::sync::Arc;
@@ -50,12 +53,16 @@ use kinfolio_core::services::{BackupPlace, PhotoFiles};
 use kinfolio_core::{Core, background};
 use tokio::sync::Mutex;
 
-pub use bundles::{settle_late_changes, take_before_removal};
-pub use disks::add_disk;
+pub use bundles::take_before_removal;
+pub use disks::{add_disk, replace_disk};
+pub use joining::{note_removal, settle_late_changes};
+pub use kinfolio_branches::joining::WaitReason;
+pub use kinfolio_branches::segments::SegmentError;
+pub use kinfolio_bucket::{Remark, RemarkKind};
 pub use link::{Disk, LateChanges, Link, Status};
 pub use marker::{DiskError, Refused};
 pub use new_blocks::fetch as fetch_new_blocks;
-pub use segments::SegmentError;
+pub use pace::note_use;
 pub use status::status;
 pub use voting::prepare as prepare_to_vote;
 
@@ -76,6 +83,13 @@ struct State {
     /// How much of the ledger the bucket is known to hold.
     kept: Mutex<ledger::Kept>,
     bundles: Mutex<bundles::Bundles>,
+    /// What was read of the other branches.
+    others: Mutex<kinfolio_branches::joining::Others>,
+    /// Held during a rehearsal.
+    rehearsing: Mutex<()>,
+    /// Held while the originals are checked.
+    checking: Mutex<()>,
+    pace: parking_lot::Mutex<pace::Pace>,
     /// Held while the setting is written, so that a restore does not overwrite what a person has just chosen.
     choosing: Mutex<()>,
 }
@@ -103,14 +117,17 @@ pub fn start(backup: &Backup, files: Arc<dyn PhotoFiles>) {
     background::start(backup, storing::Storing::new(files));
     background::start(backup, bundles::Carrying::default());
     background::start(backup, moving::Moving::default());
-    background::start(backup, purging::Purging);
-    background::start(backup, checking::Checking);
+    background::start(backup, purging::Purging::default());
+    background::start(backup, checking::Checking::default());
+    background::start(backup, watching::Watching);
     background::start(backup, ledger::Ledger::default());
     background::start(backup, checkpoints::Checkpoints::default());
     background::start(backup, voting::Voting);
     background::start(backup, restore::RecordingBackupChoice);
     background::start(backup, new_blocks::NewBlocks::default());
-    background::start(backup, diverged::Diverged::default());
+    background::start(backup, joining::Joining);
+    background::start(backup, rehearsal::Rehearsing);
+    background::start(backup, restore::RepeatingPurges);
 }
 
 /// Stores the last changes while the library closes. The PC may stay off for weeks.

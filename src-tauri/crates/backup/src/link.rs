@@ -3,85 +3,42 @@
 //! library is opened, and the household may choose another bucket at any time.
 
 mod finding;
+mod state;
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use kinfolio_branches::{Part, as_bucket_error, bucket_error};
 use kinfolio_bucket::{Address, Bucket, BucketError, Contents, Seal};
-use kinfolio_catalog::Settings;
+use kinfolio_catalog::{PhotoId, Settings};
 use kinfolio_core::backup_name::address_of;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::layout::Layout;
 use kinfolio_core::opening::Parts;
 use kinfolio_core::services::BackupPlace;
+use kinfolio_environment::now_ms;
 use kinfolio_environment::threads::block_in_place;
-use kinfolio_node::DeviceId;
 use parking_lot::{Mutex, MutexGuard};
 use tokio::sync::watch;
 
-use crate::branches::Part;
+use crate::archived::Archived;
 use crate::credentials::connect;
-use crate::error::{BackupError, as_bucket_error, bucket_error};
+use crate::error::BackupError;
 use crate::keys::{Keys, fingerprint};
-use crate::local::{FoundFolder, LocalFile};
-use crate::marker::{DiskError, KnownHousehold, Refused};
+use crate::knowledge::Knowledge;
+use crate::local::{FoundFolder, LocalFile, folder_of};
+use crate::marker::KnownHousehold;
 use crate::origin::SourceBucket;
 use crate::work::Work;
+
+pub use state::{Disk, LateChanges, Status};
 
 /// The environment variable with the bucket's address. It overrides the household's setting.
 const URL: &str = "KINFOLIO_BUCKET_URL";
 
 /// The environment variable that, set to 1, turns on encryption for a new bucket.
 const ENCRYPTED: &str = "KINFOLIO_BUCKET_ENCRYPTED";
-
-/// The status of the bucket on this device.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Status {
-    /// The bucket's address. `None` if the configured address is not valid.
-    pub bucket: Option<String>,
-    /// Whether its contents are encrypted. Before the first contact: whether they should be.
-    pub encrypted: bool,
-    /// Whether it votes in the household.
-    pub votes: bool,
-    /// What is wrong and what to do about it. `None` if no problem is known.
-    pub trouble: Option<String>,
-    /// Originals that the household's records place there. `None` until they are counted.
-    pub originals: Option<u64>,
-    /// Originals of the household that it is not known to hold, whether or not it can be reached.
-    /// `None` until they are counted.
-    pub waiting: Option<u64>,
-    /// The mean length of those that this device stores next.
-    pub mean_bytes: u64,
-    /// Originals that are missing there although the household's records say otherwise.
-    pub lost: u64,
-    /// Originals that this device has stored there since it started.
-    pub stored: u64,
-    /// Originals that could not be stored there since the start because of a fault in the original.
-    pub failed: u64,
-    /// Number of ledger blocks it holds, counted from the founding block. `None` until known.
-    pub blocks: Option<u64>,
-    /// Number of ledger blocks it does not hold yet. Pending changes that it lacks count as one more.
-    /// `None` until known.
-    pub blocks_behind: Option<u64>,
-    /// What is in its folder instead of the backup. `None` if the backup is there, or if nothing
-    /// is.
-    pub refused: Option<Refused>,
-    /// The backup disks that alternate in its folder.
-    pub disks: Vec<Disk>,
-    /// Number of pending changes on this device that it does not hold yet.
-    pub changes_behind: u64,
-    /// The height, and the number of pending batches, when it last had all of those.
-    pub(crate) backed_up: Option<(u64, usize)>,
-    /// The number of disk changes when its originals were last compared with the records.
-    pub(crate) checked: Option<u64>,
-    /// Whether it is a folder on the file system of the library, so that one broken disk ends both.
-    pub is_on_own_disk: bool,
-    /// Originals that have arrived on this device without a new photo, such as lost ones that were imported again.
-    pub(crate) arrived: u64,
-    /// Changes of removed devices that wait for a person.
-    pub late: Vec<LateChanges>,
-}
 
 /// The configured bucket, if there is one.
 pub struct Link {
@@ -101,7 +58,9 @@ pub struct Link {
     household: KnownHousehold,
     /// The bucket that this device was restored from.
     pub(crate) origin: SourceBucket,
+    pub(crate) knowledge: Knowledge,
     pub(crate) keys: Keys,
+    pub(crate) archived: Archived,
 }
 
 #[derive(Default)]
@@ -146,7 +105,9 @@ impl Link {
                 node: parts.node.clone(),
             },
             origin: SourceBucket::of(root)?,
+            knowledge: Knowledge::read(root),
             keys: Keys::new(root, parts.node.clone()),
+            archived: Archived::read(root),
         })
     }
 
@@ -183,11 +144,7 @@ impl Link {
             self.lock().opened.take_if(|now| Arc::ptr_eq(now, &bucket));
         }
         let opened = self.reopen(&url).await;
-        if let Err(error) = &opened {
-            let refused = error.of_feature().and_then(DiskError::refused);
-            self.note(|status| status.refused = refused);
-        }
-        Some(opened)
+        Some(opened.map_err(|error| self.note_refusal(error)))
     }
 
     /// Makes sure that an open bucket has the newest key that this device can know of.
@@ -214,7 +171,7 @@ impl Link {
     }
 
     async fn reopen(&self, url: &str) -> Result<Arc<Bucket>> {
-        let awaited = finding::folder_of(url)
+        let awaited = folder_of(url)
             .filter(|folder| folder.is_absolute() && !block_in_place(|| folder.is_dir()));
         let (bucket, wrong) = self.find(url).await?;
         let bucket = Arc::new(bucket);
@@ -241,7 +198,7 @@ impl Link {
         }
         state.status.bucket = Some(address_of(&bucket.to_string()).to_owned());
         self.remember_folder(found, &bucket);
-        state.status.refused = None;
+        (state.status.refused, state.status.is_other_disk) = (None, false);
         state.status.encrypted = bucket.is_encrypted();
         // The bucket is used as it is. The environment variable applies only to new buckets.
         if let Some(wrong) = wrong.filter(|_| self.environment.is_none()) {
@@ -291,7 +248,17 @@ impl Link {
         let mut state = self.lock();
         (state.opened, state.awaited) = (None, None);
         drop(state);
+        self.end_pauses();
+    }
+
+    /// Lets all workers begin their next round.
+    pub(crate) fn end_pauses(&self) {
         self.recovered.send_modify(|times| *times += 1);
+    }
+
+    /// Takes the next disk for another one, even if it has the name of the last.
+    pub(crate) fn forget_disk(&self) {
+        self.lock().name = None;
     }
 
     pub(crate) fn local(&self) -> &LocalFile {
@@ -350,7 +317,7 @@ impl Link {
         }
         drop(now);
         // Other work may succeed again, too.
-        self.recovered.send_modify(|times| *times += 1);
+        self.end_pauses();
     }
 
     /// Notes that the open bucket holds this segment. If the segment is missing later, it is
@@ -379,6 +346,7 @@ impl Link {
             Some(url) => Some(url.clone()),
             None => self.agreed.borrow().bucket.clone(),
         };
+        let url = url.filter(|_| !self.origin.is_read_only());
         let encrypted = self.agreed.borrow().bucket_encrypted;
         if (state.url.as_ref(), state.encrypted) != (url.as_ref(), encrypted) {
             let address = url.as_deref().map(str::parse::<Address>).transpose();
@@ -441,6 +409,27 @@ impl BackupPlace for Link {
             .map(|found| found.is_on_own_disk)
     }
 
+    fn seen(&self) -> BTreeMap<String, i64> {
+        let mut seen = self.local.get().seen;
+        // A folder is closed within seconds when its disk goes.
+        let opened = self.lock().opened.clone();
+        let connected = opened.filter(|bucket| bucket.is_folder() && bucket.is_marked());
+        seen.extend(connected.map(|bucket| (bucket.to_string(), now_ms())));
+        seen
+    }
+
+    fn leaves_out_history(&self, name: &str) -> bool {
+        self.knowledge.leaves_out_history(name)
+    }
+
+    fn is_archived(&self, name: &str, id: &PhotoId) -> bool {
+        self.archived.has(name, id)
+    }
+
+    fn archive_revision(&self) -> u64 {
+        self.archived.revision()
+    }
+
     fn origin_address(&self) -> Option<&str> {
         self.origin.address()
     }
@@ -456,26 +445,4 @@ impl BackupPlace for Link {
     fn recoveries(&self) -> watch::Receiver<u64> {
         self.recovered.subscribe()
     }
-}
-
-/// Changes of a removed device that were found in the backup after its removal.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LateChanges {
-    /// The device.
-    pub device: DeviceId,
-    /// Its last name.
-    pub name: String,
-}
-
-/// One of the disks that alternate at the bucket's address.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Disk {
-    /// Its id. `None` for the first disk.
-    pub id: Option<String>,
-    /// Whether it is connected.
-    pub here: bool,
-    /// Number of originals that it is known to hold.
-    pub originals: u64,
-    /// When this device last stored a part of the ledger there, in Unix milliseconds.
-    pub seen_ms: Option<i64>,
 }

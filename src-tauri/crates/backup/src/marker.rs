@@ -4,6 +4,8 @@ use std::fs;
 use std::path::PathBuf;
 use std::time::Duration;
 
+use kinfolio_branches::segments::{SegmentError, check, read};
+use kinfolio_branches::{AWAY_PAUSE_MAX, Part, bucket_error};
 use kinfolio_bucket::{Bucket, BucketError};
 use kinfolio_catalog::Catalog;
 use kinfolio_core::error::{Code, FeatureError, Result};
@@ -13,10 +15,7 @@ use kinfolio_environment::{now_ms, random};
 use kinfolio_node::{HouseholdId, Node};
 use serde::{Deserialize, Serialize};
 
-use crate::branches::Part;
-use crate::error::{AWAY_PAUSE_MAX, bucket_error};
 use crate::segment_position;
-use crate::segments::{SegmentError, check, read};
 
 /// Explains the marker file to someone who opens it. Only in backups that are not encrypted.
 const ABOUT: &str = "This folder is a backup of Kinfolio. Leave this file as it is, and do not copy it to other backups.";
@@ -50,6 +49,22 @@ pub enum DiskError {
     Empty {
         /// The bucket's address.
         bucket: String,
+    },
+    /// A disk is connected, and has nothing in the backup's place.
+    #[error(
+        "the disk that is connected has no backup at {bucket}, so nothing is stored there. If it replaces the old disk, or the backup was erased, run `kinfolio household --replace-disk`. If the disks take turns, run `kinfolio household --add-disk`"
+    )]
+    NewDisk {
+        /// The bucket's address.
+        bucket: String,
+    },
+    /// A disk is to be replaced, and it is not clear which.
+    #[error(
+        "name the disk that is replaced, as `kinfolio status` lists it. It cannot be the connected one. The others are: {known}"
+    )]
+    WhichDisk {
+        /// The ids of the disks that can be replaced.
+        known: String,
     },
     /// The folder holds other files.
     #[error(
@@ -87,7 +102,10 @@ pub enum DiskError {
 
 impl FeatureError for DiskError {
     fn code(&self) -> Code {
-        Code::Unreachable("backup_disk")
+        match self {
+            Self::WhichDisk { .. } => Code::BadInput("bad_setting"),
+            _ => Code::Unreachable("backup_disk"),
+        }
     }
 
     fn longest_pause(&self) -> Duration {
@@ -99,10 +117,10 @@ impl DiskError {
     /// What the refused folder holds, if this error is about a folder's contents.
     pub(crate) fn refused(&self) -> Option<Refused> {
         match self {
-            Self::Empty { .. } => Some(Refused::Empty),
+            Self::Empty { .. } | Self::NewDisk { .. } => Some(Refused::Empty),
             Self::Foreign { .. } => Some(Refused::Foreign),
             Self::OtherHousehold { .. } => Some(Refused::OtherHousehold),
-            Self::NoFolder { .. } | Self::OtherOrigin { .. } => None,
+            Self::NoFolder { .. } | Self::OtherOrigin { .. } | Self::WhichDisk { .. } => None,
         }
     }
 }
@@ -143,6 +161,18 @@ impl Mark {
         }
     }
 
+    /// The marker of a disk that the household knows by this id.
+    pub(crate) fn again(household: HouseholdId, disk: &str) -> Self {
+        Self {
+            disk: disk.to_owned(),
+            ..Self::new(household, false)
+        }
+    }
+
+    fn has_id(&self) -> bool {
+        hex::decode(&self.disk).is_ok_and(|id| id.len() == ID_BYTES)
+    }
+
     /// The household's name for the backup at this address.
     pub(crate) fn name(&self, address: &str) -> String {
         match self.first {
@@ -155,10 +185,25 @@ impl Mark {
 /// The bucket's marker. `None` if it has none that can be read.
 pub(crate) async fn mark_of(bucket: &Bucket) -> Result<Option<Mark>> {
     match bucket.mark().await {
-        Ok(mark) => Ok(mark.and_then(|mark| serde_json::from_slice(&mark).ok())),
+        Ok(mark) => Ok(mark
+            .and_then(|mark| serde_json::from_slice(&mark).ok())
+            .filter(Mark::has_id)),
         Err(BucketError::Damaged { .. }) => Ok(None),
         Err(error) => Err(bucket_error(error)),
     }
+}
+
+/// As [`mark_of`]. A marker that names another household beside the ledger of this one is damaged too.
+pub(crate) async fn intact_mark(bucket: &Bucket, household: HouseholdId) -> Result<Option<Mark>> {
+    let mark = mark_of(bucket).await?;
+    let is_damaged = mark
+        .as_ref()
+        .is_some_and(|mark| mark.household != household.to_string())
+        && matches!(
+            read(bucket, &Part::FIRST, 0).await,
+            Ok(Some(segment)) if check(bucket, 0, &segment, household, 0).is_ok()
+        );
+    Ok(mark.filter(|_| !is_damaged))
 }
 
 /// What a device knows about its household without a request to the bucket.
@@ -179,11 +224,11 @@ impl KnownHousehold {
         let household = self.node.status().household_id;
         // Before the marker is read, so that one that is written from now on counts as new.
         let unmarked = bucket.clone().guarded(&address, false);
-        let (mut mark, mut is_taken) = (mark_of(&bucket).await?, false);
+        let (mut mark, mut is_taken) = (intact_mark(&bucket, household).await?, false);
         if mark.is_none() {
             is_taken = self.is_taken(&bucket, is_claimed).await?;
             // Other work may have begun the backup and recorded that meanwhile, so the folder is read last.
-            mark = mark_of(&bucket).await?;
+            mark = intact_mark(&bucket, household).await?;
         }
         if let Some(mark) = mark {
             return match mark.household == household.to_string() {

@@ -7,6 +7,7 @@ use std::io;
 use std::time::Duration;
 
 use futures_util::{StreamExt, TryStreamExt};
+use kinfolio_branches::bucket_error;
 use kinfolio_bucket::{Bucket, BucketError};
 use kinfolio_catalog::{Cursor, Height, PhotoId};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
@@ -16,7 +17,6 @@ use kinfolio_core::safety::Places;
 use kinfolio_core::services::ByteStream;
 use tokio::time::{Instant, sleep};
 
-use crate::error::bucket_error;
 use crate::original_check::{open_at, original_id};
 use crate::work::Work;
 use crate::{Backup, origin, storing};

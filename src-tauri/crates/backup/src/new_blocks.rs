@@ -6,17 +6,17 @@
 
 use std::time::Duration;
 
+use kinfolio_branches::segments::{SegmentError, check, has, read};
+use kinfolio_branches::{Part, entries, newest};
 use kinfolio_bucket::Bucket;
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{Excerpt, NodeError, Role, SubmitError};
 
-use crate::Backup;
-use crate::branches::{Part, entries, newest, parts};
-use crate::segment_position::{last_segment, noted};
-use crate::segments::{SegmentError, check, has, read};
+use crate::segment_position::{last_segment, noted, own_parts};
 use crate::work::Work;
+use crate::{Backup, pace};
 
 /// How long other devices have to become reachable before the bucket is asked.
 const OTHERS_FIRST: Duration = Duration::from_secs(2);
@@ -51,9 +51,19 @@ impl Worker<Backup> for NewBlocks {
         if !is_alone(backup) {
             return Ok(Next::Change);
         }
+        let Some(bucket) = backup.link().open().await.transpose()? else {
+            return Ok(Next::Change);
+        };
         let is_new = look(backup, &mut place).await?;
         self.place = place;
-        Ok(if is_new { Next::Now } else { Next::Retry })
+        if is_new {
+            pace::note_news(backup);
+            return Ok(Next::Now);
+        }
+        Ok(match pace::pause(backup, &bucket, &pace::BLOCKS) {
+            pause if pause > Self::PAUSES.1 => Next::Within(pause),
+            _ => Next::Retry,
+        })
     }
 }
 
@@ -116,7 +126,7 @@ async fn look(backup: &Backup, place: &mut Option<Place>) -> Result<bool> {
 /// The path from the local tip: along the current branch, or along one that a surviving device
 /// started above the tip. For any other branch, the user has to decide whether to follow it.
 async fn way(backup: &Backup, bucket: &Bucket) -> Result<Vec<Part>> {
-    let own = parts(&backup.node().branches());
+    let own = own_parts(backup, bucket);
     let entries = entries(bucket).await?.all;
     if entries.is_empty() {
         return Ok(own);

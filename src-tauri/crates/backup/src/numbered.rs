@@ -1,12 +1,10 @@
 //! Objects that are numbered from 0 without gaps. The last one is found in a few steps, without a
 //! list.
 
+use kinfolio_branches::segments::has;
+use kinfolio_branches::{Part, bucket_error};
 use kinfolio_bucket::Bucket;
 use kinfolio_core::error::Result;
-
-use crate::branches::Part;
-use crate::error::bucket_error;
-use crate::segments::has;
 
 /// The kind of object.
 #[derive(Clone, Copy)]

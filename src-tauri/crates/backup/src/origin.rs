@@ -6,6 +6,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use kinfolio_branches::bucket_error;
 use kinfolio_bucket::{Bucket, BucketError, Contents, Seal};
 use kinfolio_core::error::{LibraryError, Result, node_error};
 use kinfolio_core::files::StateFile;
@@ -14,9 +15,10 @@ use kinfolio_node::{Height, recovery_key};
 use tokio::sync::OnceCell;
 
 use crate::credentials::connect;
-use crate::error::bucket_error;
 use crate::keys::{Keys, seal_of};
 use crate::marker::mark_of;
+
+const READ_ONLY: &str = "read-only";
 
 /// The saved data about that bucket.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,16 +27,20 @@ pub(crate) struct Noted {
     pub(crate) bucket: String,
     /// How many epochs it listed.
     pub(crate) told: u64,
-    /// The last block that it held.
+    /// The last block that it held. The largest number if the household was founded anew.
     pub(crate) height: Height,
     /// The household's name for it, if that differs from the address because disks alternate there.
     pub(crate) name: Option<String>,
+    /// Whether this device must never write to it.
+    pub(crate) is_read_only: bool,
 }
 
 impl Noted {
     pub(crate) fn write(&self, layout: &Layout) -> Result<()> {
         let name = self.name.as_deref().unwrap_or_default();
-        let text = format!("{}\n{}\n{}\n{name}\n", self.bucket, self.told, self.height);
+        let mode = if self.is_read_only { READ_ONLY } else { "" };
+        let (bucket, told, height) = (&self.bucket, self.told, self.height);
+        let text = format!("{bucket}\n{told}\n{height}\n{name}\n{mode}\n");
         StateFile::text(layout.restored_from()).write(&text)
     }
 
@@ -54,6 +60,7 @@ impl Noted {
                     .next()
                     .filter(|name| !name.is_empty())
                     .map(str::to_owned),
+                is_read_only: lines.next() == Some(READ_ONLY),
             })
         };
         let noted = noted();
@@ -121,6 +128,11 @@ impl SourceBucket {
     /// Its address. `None` if the library was not restored.
     pub(crate) fn address(&self) -> Option<&str> {
         self.noted.as_ref().map(|noted| noted.bucket.as_str())
+    }
+
+    /// Whether the library was restored only to look at it.
+    pub(crate) fn is_read_only(&self) -> bool {
+        self.noted.as_ref().is_some_and(|noted| noted.is_read_only)
     }
 
     /// The household's name for it.

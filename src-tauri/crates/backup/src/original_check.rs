@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
+use kinfolio_branches::bucket_error;
 use kinfolio_bucket::{Bucket, BucketError, Contents, OriginalId};
 use kinfolio_catalog::{Height, PhotoId};
 use kinfolio_core::error::Result;
@@ -11,14 +12,13 @@ use kinfolio_core::settings::settings;
 use kinfolio_environment::now_ms;
 
 use crate::Backup;
-use crate::error::bucket_error;
 
 /// The name of the bucket, if it holds a good copy of an original now. Cloud storage keeps its
 /// objects, so for a copy that was verified recently only the length is checked. In a folder the
 /// copy is hashed, and the folder must be the backup's.
 ///
 /// # Errors
-/// [`BackupError::Bucket`] if the bucket fails.
+/// The bucket fails.
 pub(crate) async fn holds_now(
     backup: &Backup,
     id: PhotoId,
@@ -46,6 +46,7 @@ pub(crate) async fn holds_now(
             backup.suspect_copies().bucket(id);
             Ok(None)
         }
+        Err(BucketError::Archived { .. }) => Ok(None),
         Err(error) => Err(bucket_error(error)),
     }
 }
@@ -67,7 +68,7 @@ pub(crate) async fn lacks(backup: &Backup, id: PhotoId, size: u64) -> Result<boo
     };
     let object = object(backup, id).await?;
     match bucket.verify_original(object, size).await {
-        Ok(()) => Ok(false),
+        Ok(()) | Err(BucketError::Archived { .. }) => Ok(false),
         Err(BucketError::Damaged { .. }) => Ok(true),
         Err(BucketError::Missing { .. }) if bucket.is_folder() => Ok(bucket.is_marked()),
         Err(BucketError::Missing { .. }) => {

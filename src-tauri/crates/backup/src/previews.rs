@@ -1,13 +1,13 @@
 //! The previews of pending photos in the bucket. No device may be there to ask for them, and a device that does not
 //! keep the originals cannot make them. The object has the length of the small one, the small one and the large one.
 
+use kinfolio_branches::bucket_error;
 use kinfolio_bucket::{Bucket, OriginalId};
 use kinfolio_catalog::PhotoId;
 use kinfolio_core::error::{Result, preview_error};
 use kinfolio_photos::PreviewSize;
 
 use crate::Backup;
-use crate::error::bucket_error;
 use crate::original_check::object;
 
 /// Stores the previews of a photo, if it is pending.

@@ -10,6 +10,7 @@
 use std::time::Duration;
 
 use futures_util::{StreamExt, stream};
+use kinfolio_branches::{as_bucket_error, bucket_error};
 use kinfolio_bucket::{Bucket, BucketError};
 use kinfolio_catalog::{Height, Leftovers, LibraryEdit, PhotoId};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
@@ -22,11 +23,11 @@ use kinfolio_environment::now_ms;
 use kinfolio_node::MemberStatus;
 use kinfolio_node::{TaskName, TaskState};
 
-use crate::claim::{Turn, claim, finish, while_held};
-use crate::error::{BackupError, as_bucket_error, bucket_error};
+use crate::claim::{Turn, claim, finish, while_held, whose_turn};
+use crate::error::BackupError;
 use crate::original_check::original_id;
 use crate::work::Work;
-use crate::{Backup, bundles, storing};
+use crate::{Backup, bundles, joining, pace, storing};
 
 /// Parallel requests.
 const AT_ONCE: usize = 8;
@@ -35,7 +36,22 @@ const AT_ONCE: usize = 8;
 const LATER: Duration = Duration::from_secs(10);
 
 /// Deletes purged originals from the bucket.
-pub(crate) struct Purging;
+#[derive(Default)]
+pub(crate) struct Purging {
+    /// The task that was claimed last. Further attempts at it add no blocks.
+    claimed: Option<TaskName>,
+    /// The pause while a batch has to wait.
+    pause: Duration,
+}
+
+impl Purging {
+    /// Waits for other devices. Each attempt costs a cloud some requests, so the pauses grow there.
+    fn later(&mut self, backup: &Backup, bucket: &Bucket) -> Duration {
+        let longest = pace::pause(backup, bucket, &pace::WAITING_PURGE);
+        self.pause = (self.pause * 2).max(LATER).min(longest);
+        self.pause
+    }
+}
 
 impl Worker<Backup> for Purging {
     const ERRORS: Errors<Backup> =
@@ -66,7 +82,11 @@ impl Worker<Backup> for Purging {
         bucket.reach().await.map_err(bucket_error)?;
         // Another device may have imported one of the files again, or taken it out of the trash.
         if !bundles::fetch_all(backup, &bucket).await? || !pending::has_heard_all(backup).await? {
-            return Ok(Next::After(LATER));
+            return Ok(Next::After(self.later(backup, &bucket)));
+        }
+        // So may a device on another branch, and the backup may have its only copy.
+        if !joining::join_now(backup, &bucket).await? {
+            return Ok(Next::After(self.later(backup, &bucket)));
         }
         // A device may have left before it was asked.
         others.extend(purge_conflict::others(backup));
@@ -75,12 +95,19 @@ impl Worker<Backup> for Purging {
             lot.since
         );
         let task = TaskName::new(task.as_bytes()).map_err(BackupError::Task)?;
-        let token = match claim(backup, &task).await? {
+        let is_repeated = self.claimed.as_ref() == Some(&task);
+        let turn = match is_repeated {
+            true => whose_turn(backup, &task).await?,
+            false => claim(backup, &task).await?,
+        };
+        let token = match turn {
             Turn::Ours(token) => Some(token),
             // Any device may delete what remains after the task is done.
             Turn::Done => None,
-            Turn::Theirs | Turn::Undecided => return Ok(Next::Within(LATER)),
+            Turn::Undecided if is_repeated => None,
+            Turn::Theirs | Turn::Undecided => return Ok(Next::Within(self.later(backup, &bucket))),
         };
+        self.claimed = Some(task.clone());
         // Use the catalogue as of the claim: another device may have done the work before.
         backup.wait_until_shown(backup.node().tip().height).await?;
         let before = lot.since;
@@ -90,12 +117,13 @@ impl Worker<Backup> for Purging {
         };
         let count = lot.originals.len();
         let deleting = delete(backup, &bucket, &address, (lot, seen), &others);
-        let gone = while_held(backup, &task, token, deleting).await?;
+        let gone = while_held(backup, &task, token.filter(|_| !is_repeated), deleting).await?;
         if gone < count {
             // Some are still being uploaded. The claim itself changes the ledger. It must not trigger
-            // the next claim.
-            return Ok(Next::After(LATER));
+            // the next attempt.
+            return Ok(Next::After(self.later(backup, &bucket)));
         }
+        self.pause = Duration::ZERO;
         if let Some(token) = token {
             finish(backup, task, token).await?;
         }

@@ -1,6 +1,6 @@
 //! Restores a whole library from only the household's bucket and its recovery key. It downloads the
-//! ledger and checks each block. The catalogue comes from the latest checkpoint in the bucket, or
-//! else it is built from the ledger.
+//! ledger and checks each block, and takes everything else that is there (`rest`). The catalogue comes
+//! from the latest checkpoint in the bucket, or else it is built from the ledger.
 //!
 //! The folder becomes a library when both are complete. Until then the restore can be repeated. The
 //! originals are downloaded after the library is opened, as on every device that lacks some. The
@@ -10,12 +10,18 @@
 mod backup_choice;
 mod catalog;
 mod continuation;
+mod gap;
 mod ledger;
+mod rest;
+mod unrecorded;
 
 use std::path::Path;
 
+use kinfolio_branches::joining::Own;
+use kinfolio_branches::segments::intact;
+use kinfolio_branches::{Entries, Part, bucket_error, newest as newest_branch, with_forks};
 use kinfolio_bucket::{Bucket, Contents};
-use kinfolio_catalog::{Catalog, Cursor, PhotoId};
+use kinfolio_catalog::{Cursor, PhotoId};
 use kinfolio_core::checkpoint::{CheckpointVerification, mark_unproven};
 use kinfolio_core::device_settings::DeviceSettings;
 use kinfolio_core::error::{Code, FeatureError, LibraryError, Result, node_error};
@@ -24,21 +30,20 @@ use kinfolio_core::founding::{
     check_name, create_folders, make_library, prepare, reset_unfinished,
 };
 use kinfolio_core::layout::Layout;
-use kinfolio_node::{IDENTITY_FOLDER, Node, NodeError, RecoveryKey, Restoring};
+use kinfolio_node::{Height, IDENTITY_FOLDER, Node, NodeError, RecoveryKey, Restoring};
 use tokio::sync::watch;
 
 use crate::Backup;
-use crate::branches::{Part, entries as epochs, newest as newest_branch};
-use crate::bundles::take_for_restore;
 use crate::credentials::{self, Credentials, connect_with};
-use crate::error::bucket_error;
 use crate::keys::seal_of;
 use crate::local::{FoundFolder, LocalFile};
 use crate::origin::{self, Noted};
-use crate::segments::{has as has_segment, read as read_segment};
 pub(crate) use backup_choice::RecordingBackupChoice;
 
+pub(crate) use gap::RepeatingPurges;
+
 pub use continuation::ContinuationCheck;
+pub use gap::{is_access_paused, resume_access};
 
 /// What no backup holds, so that people have to set it up again after a restore.
 pub const NOT_RESTORED: [&str; 4] = ["password", "certificate", "webhooks", "watched_folders"];
@@ -53,10 +58,9 @@ pub struct Restored {
     pub from_checkpoint: bool,
     /// The time of the newest ledger entry in the bucket, in Unix milliseconds.
     pub as_of_ms: Option<i64>,
-    /// Descriptions of other branches of the household's history in the bucket that were not
-    /// restored.
+    /// Descriptions of the other branches of the household's history in the bucket.
     pub others: Vec<String>,
-    /// Why pending changes in the bucket were left out, if any were.
+    /// What is missing in the bucket, and what waits for a person.
     pub left_out: Vec<String>,
 }
 
@@ -80,7 +84,7 @@ pub enum RestoreError {
         /// The bucket.
         bucket: String,
     },
-    /// The ledger is incomplete or damaged.
+    /// A part of the ledger cannot be read yet.
     #[error(
         "{reason}; only what comes before that is valid ({blocks} blocks), so no library was created: fix the problem, then run this command again"
     )]
@@ -90,23 +94,19 @@ pub enum RestoreError {
         /// What is wrong after them.
         reason: String,
     },
-    /// A segment of the ledger is missing.
+    /// The library only shows a backup.
     #[error(
-        "segment {number} of the ledger is missing in the backup {bucket}, although later segments are there"
+        "nothing can be changed here, because this library was restored only to look at the backup. To go on with this PC, restore again into an empty folder, without `--read-only`"
     )]
-    Missing {
-        /// The bucket.
-        bucket: String,
-        /// The segment's number.
-        number: u64,
-    },
+    ReadOnly,
 }
 
 impl FeatureError for RestoreError {
     fn code(&self) -> Code {
         match self {
             Self::NoLedger { .. } => Code::NotFound("no_ledger"),
-            Self::Broken { .. } | Self::Missing { .. } => Code::Unreachable("bucket"),
+            Self::Broken { .. } => Code::Unreachable("bucket"),
+            Self::ReadOnly => Code::Conflict("read_only"),
         }
     }
 }
@@ -145,23 +145,36 @@ pub fn is_made_from(root: &Path, url: &str, key: &RecoveryKey) -> Result<bool> {
     Ok(same && recovery_key(root)?.to_text() == key.to_text())
 }
 
+/// Whether the library was restored only to look at the backup.
+pub fn is_read_only(backup: &Backup) -> bool {
+    backup.link().origin.is_read_only()
+}
+
+/// The device that a restore makes.
+#[derive(Clone, Copy, Debug)]
+pub struct NewDevice<'a> {
+    /// Its name.
+    pub name: &'a str,
+    /// Whether it only shows the backup: it never writes there, and refuses changes.
+    pub is_read_only: bool,
+}
+
 /// Restores the library of the household with this recovery key from the bucket at `url`, as a new
-/// device called `device`. The folder `root` must be empty or new. Credentials that were `entered`
+/// device. The folder `root` must be empty or new. Credentials that were `entered`
 /// are saved. If an earlier restore was interrupted, this starts again. Calls `progress`
 /// with the number of ledger blocks that are here.
 ///
 /// # Errors
-/// The folder is not empty; the bucket cannot be used, holds no household or another one; or its
-/// copy of the ledger is incomplete.
+/// The folder is not empty; the bucket cannot be used, holds no household or another one.
 pub async fn restore(
     root: &Path,
     url: &str,
     entered: Option<Credentials>,
     key: &RecoveryKey,
-    device: &str,
+    device: NewDevice<'_>,
     progress: &(dyn Fn(u64) + Sync),
 ) -> Result<Restored> {
-    check_name("a device", device)?;
+    check_name("a device", device.name)?;
     // Check the address before anything is created, because most mistakes are there.
     let address = url.parse().map_err(bucket_error)?;
     let entered = entered.or(credentials::saved(root, &address)?);
@@ -177,73 +190,80 @@ pub async fn restore(
     if let Some(entered) = entered {
         credentials::save(root, &address, entered)?;
     }
-    let told = epochs(&bucket).await?;
-    let newest = newest_branch(&bucket, &told.all, None).await?;
-    for other in &newest.others {
-        tracing::warn!(
-            "the household's history has several branches; the newest one is restored; {other}"
-        );
-    }
+    let mut entries = Entries::default();
+    entries.read_on(&bucket, true).await?;
+    let newest = newest_branch(&bucket, &entries.all, None).await?;
+    let parts = with_forks(&newest.parts, &entries.forks, |fork, next| {
+        next.is_some() && fork.next == next
+    });
     let failed = |error| node_error(root, error);
     let restoring = Restoring::begin(root, key.clone()).map_err(failed)?;
     let taken = restoring.taken();
     let (coming, come) = watch::channel(None);
-    let ((restoring, mut others), made) = tokio::try_join!(
-        ledger::restore(root, (&bucket, &newest.parts), restoring, coming, progress),
+    let ((restoring, chain), made) = tokio::try_join!(
+        ledger::restore(root, (&bucket, &parts), restoring, coming, progress),
         catalog::make(&layout, &bucket, &taken, come),
     )?;
     let last = restoring.next().saturating_sub(1);
     let last = taken.blocks(last, 1).map_err(LibraryError::Node)?;
-    let as_of_ms = last.first().map(|last| last.header().timestamp_ms);
+    let last = last.first().filter(|_| !chain.parts.is_empty());
+    let as_of_ms = last.map(|last| last.header().timestamp_ms);
     // Its open files would keep Windows from renaming the ledger.
     drop(taken);
-    let ledger = restoring.finish(device).map_err(failed)?;
-    others.extend(newest.others);
+    let ledger = restoring.finish(device.name).map_err(failed)?;
+    let told = entries.next;
+    let node = open_node(root, &bucket).await?;
+    let source = rest::Source {
+        root,
+        node: &node,
+        catalog: &made.catalog,
+        bucket: &bucket,
+        own: Own {
+            parts: &chain.parts,
+            restored: Some(&parts),
+        },
+    };
+    let rest = source.take_rest(entries, chain.stop).await;
+    node.close().await.map_err(failed)?;
+    let rest = rest?;
     let noted = Noted {
         bucket: bucket.to_string(),
-        told: told.next,
-        height: ledger.tip.height,
+        told,
+        height: match chain.parts.is_empty() {
+            true => Height::MAX,
+            false => ledger.tip.height.max(rest.end.saturating_sub(1)),
+        },
         name: origin::name(&bucket).await?,
+        is_read_only: device.is_read_only,
     };
     noted.write(&layout)?;
-    let left_out = take_pending(root, &bucket, &made.catalog).await?;
     made.catalog.sync()?;
     if made.is_given {
         mark_unproven(&layout, ledger.tip.height)?;
     }
-    let text = DeviceSettings::template(&ledger.household, device);
+    let text = DeviceSettings::template(&ledger.household, device.name);
     write_durably(&mark, text.as_bytes())?;
     make_library(&layout, &mark)?;
     Ok(Restored {
         household: ledger.household,
         from_checkpoint: made.is_given,
         as_of_ms,
-        others,
-        left_out,
+        others: [chain.notes, newest.others].concat(),
+        left_out: rest.left_out,
     })
 }
 
-/// Adds the pending edits in the bucket to the new ledger. They are adopted with this device's first change.
-async fn take_pending(root: &Path, bucket: &Bucket, catalog: &Catalog) -> Result<Vec<String>> {
-    if bucket.is_folder() {
-        // The household may know the folder by the path that it had on another PC.
-        let found = FoundFolder {
-            setting: String::new(),
-            address: bucket.to_string(),
-            is_on_own_disk: true,
-        };
+/// Opens the new ledger, so that pending edits can be added. They are adopted with this device's first change.
+async fn open_node(root: &Path, bucket: &Bucket) -> Result<Node> {
+    // The household may know the folder by the path that it had on another PC.
+    if let Some(mut found) = FoundFolder::new("", bucket, root) {
+        // The first opening finds that out.
+        found.is_on_own_disk = true;
         LocalFile::read(root).change(|local| local.folder = Some(found))?;
     }
-    let names = catalog.snapshot()?.devices()?.into_iter().collect();
     let path = root.to_owned();
     let node = tokio::task::spawn_blocking(move || Node::open(&path)).await?;
-    let node = node.map_err(|error| node_error(root, error))?;
-    let left_out = take_for_restore(&node, bucket, &names).await;
-    let kept = backup_choice::keep(root, &node, bucket).await;
-    node.close()
-        .await
-        .map_err(|error| node_error(root, error))?;
-    kept.and(left_out)
+    node.map_err(|error| node_error(root, error))
 }
 
 /// The time of the newest entry in the local ledger, pending or decided, in Unix milliseconds.
@@ -285,7 +305,8 @@ pub async fn originals(backup: &Backup, progress: impl Fn(u64, u64)) -> Result<O
     loop {
         let now = coming.borrow_and_update().clone();
         if now.settled || now.trouble.is_some() {
-            let failed = now.failed.iter();
+            let purged = gap::purges(backup.layout().root());
+            let failed = now.failed.iter().filter(|(id, _)| !purged.contains(id));
             return Ok(Originals {
                 here: all.saturating_sub(now.missing.unwrap_or(all)),
                 missing: failed.map(|(&id, why)| (id, why.to_string())).collect(),
@@ -307,19 +328,21 @@ pub async fn originals(backup: &Backup, progress: impl Fn(u64, u64)) -> Result<O
     }
 }
 
-/// The bucket with its key, if it holds a ledger and the key is right.
+/// The bucket with its key, if it holds anything and the key is right.
 async fn open(bucket: Bucket, key: &RecoveryKey) -> Result<Bucket> {
     let contents = bucket.contents().await.map_err(bucket_error)?;
     let bucket = bucket.with_keys(seal_of(key), contents == Contents::Encrypted);
-    bucket.reach().await.map_err(bucket_error)?;
-
-    if !has_segment(&bucket, &Part::FIRST, 0).await? {
+    bucket.reach_to_read().await.map_err(bucket_error)?;
+    // Damage is reported later, where the data is needed.
+    let first = intact(&bucket, &Part::FIRST, 0, true).await;
+    let has_nothing =
+        matches!(first, Ok(None)) && !bucket.has_data().await.map_err(bucket_error)?;
+    if has_nothing {
         let bucket = bucket.to_string();
         return Err(LibraryError::from(RestoreError::NoLedger { bucket }));
     }
-    // Damage is reported later, where the data is needed.
-    let founding = read_segment(&bucket, &Part::FIRST, 0).await.ok().flatten();
-    let founding = founding.and_then(|first| first.blocks().first().cloned());
+    let first = first.ok().flatten().unwrap_or_default().pop();
+    let founding = first.and_then(|first| first.blocks().first().cloned());
     match founding.map(|block| Restoring::check_key(key, &block)) {
         Some(Err(error @ NodeError::OtherRecoveryKey { .. })) => Err(LibraryError::Node(error)),
         Some(_) | None => Ok(bucket),

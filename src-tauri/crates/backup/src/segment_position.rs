@@ -3,6 +3,8 @@
 use std::fs;
 use std::time::UNIX_EPOCH;
 
+use kinfolio_branches::segments::{SegmentError, has, intact, read};
+use kinfolio_branches::{Fork, Part, parts, with_forks};
 use kinfolio_bucket::Bucket;
 use kinfolio_core::error::Result;
 use kinfolio_core::files::StateFile;
@@ -11,10 +13,8 @@ use kinfolio_core::services::BackupPlace;
 use kinfolio_node::{BlockHash, EpochId, Height};
 
 use crate::Backup;
-use crate::branches::{Part, parts};
 use crate::check_request::{self, of_disk};
 use crate::numbered::Numbered;
-use crate::segments::{SegmentError, has, read};
 use crate::work::Work;
 
 /// This device's place in the bucket.
@@ -30,6 +30,16 @@ pub(crate) struct Place {
     pub(crate) below: Option<BlockHash>,
     /// Whether another device wrote the last segment.
     pub(crate) is_second: bool,
+}
+
+/// The parts of this device's chain in this bucket.
+pub(crate) fn own_parts(backup: &Backup, bucket: &Bucket) -> Vec<Part> {
+    let forks = backup.link().knowledge.of(&bucket.to_string()).forks;
+    let is_own = |fork: &Fork, _| {
+        let block = backup.node().block(fork.fork + 1).ok().flatten();
+        block.is_some_and(|block| block.hash() == fork.block)
+    };
+    with_forks(&parts(&backup.node().branches()), &forks, is_own)
 }
 
 /// The place to continue at in a part: the last existing segment, which is checked again, or the
@@ -49,11 +59,19 @@ pub(crate) async fn find(
         lost(backup, bucket, part, again.number, noted.next);
         return Ok(again);
     }
-    let last = last_segment(bucket, part, noted.map(|noted| noted.last)).await?;
-    let first = match last {
-        Some(last) => read(bucket, part, last).await?,
-        None => None,
-    };
+    let mut last = last_segment(bucket, part, noted.map(|noted| noted.last)).await?;
+    let mut first = None;
+    // A damaged one may lie behind the place where the own chain leaves this branch.
+    while let Some(number) = last {
+        first = intact(bucket, part, number, false)
+            .await?
+            .unwrap_or_default()
+            .pop();
+        if first.is_some() {
+            break;
+        }
+        last = number.checked_sub(1);
+    }
     let first = first.and_then(|last| last.blocks().first().map(|first| first.height()));
     Ok(Place {
         part: index,
@@ -122,7 +140,7 @@ pub(crate) fn noted_ms(layout: &Layout, name: &str) -> Option<i64> {
 
 /// Whether a bucket without a marker is the one that the progress under its name was saved for.
 pub(crate) async fn fits(backup: &Backup, bucket: &Bucket) -> Result<bool> {
-    let parts = parts(&backup.node().branches());
+    let parts = own_parts(backup, bucket);
     let noted = parts
         .iter()
         .rev()
@@ -195,4 +213,7 @@ pub(crate) fn lost(backup: &Backup, bucket: &Bucket, part: &Part, number: u64, b
         backup.link().notify_disk_change();
     }
     backup.link().report_problem(Work::Loss, &told);
+    if let Err(error) = backup.link().knowledge.request_repair(&bucket.to_string()) {
+        tracing::warn!(%error, "cannot save that a backup must be repaired");
+    }
 }

@@ -6,22 +6,26 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use futures_util::future::join_all;
+use kinfolio_branches::bucket_error;
 use kinfolio_bucket::{Bucket, BucketError, Contents};
 use kinfolio_common::platform::{is_same_file_system, sync_folder};
+use kinfolio_core::backup_name::disk_of;
 use kinfolio_core::error::Result;
 use kinfolio_core::services::BackupPlace;
+use kinfolio_environment::threads::block_in_place;
 use tokio::runtime::Handle;
 use tokio::task::spawn_blocking;
 use tokio::time::timeout;
 
 use crate::Backup;
 use crate::credentials::{self, Credentials, connect_with};
-use crate::error::bucket_error;
+use crate::local::{FOLDER_NAME, LocalFile};
 
 pub use kinfolio_bucket::Address;
+pub use kinfolio_core::backup_name::address_of;
 
-/// The folder that a new backup gets, so that its files do not lie among others.
-const FOLDER_NAME: &str = "Kinfolio Backup";
+/// What people call the disk that has no id in its name.
+pub(crate) const FIRST: &str = "first";
 
 /// Enough for a disk to spin up. A NAS that is off may never answer.
 const DISK_TIME: Duration = Duration::from_secs(10);
@@ -50,12 +54,14 @@ pub struct Folder {
 }
 
 /// What a test has found.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub struct Tested {
     /// Whether a backup is there, of any household.
     pub has_backup: bool,
     /// Whether the store was found able to vote.
     pub can_vote: bool,
+    /// What the cloud does that people should know.
+    pub remarks: Vec<crate::Remark>,
 }
 
 /// The address that somebody means in a terminal, where a path can be relative. A single word is a path only if that
@@ -71,9 +77,20 @@ pub fn typed_address(text: &str) -> Result<Address> {
     whole.unwrap_or(text).parse().map_err(bucket_error)
 }
 
+/// What people call the disk with this name in the ledger.
+pub fn disk_id(name: &str) -> &str {
+    disk_of(name).unwrap_or(FIRST)
+}
+
 /// Whether a folder is on the library's disk, or would be if it were created. It blocks.
 pub fn is_on_library_disk(root: &Path, folder: &Path) -> bool {
     is_same_file_system(nearest(root), nearest(folder)).unwrap_or(false)
+}
+
+/// Whether the backup of the library in `root` was last found on the disk that the library is on now. It blocks.
+pub fn shares_disk_with_backup(root: &Path) -> bool {
+    let found = LocalFile::read(root).get().folder;
+    found.is_some_and(|found| found.is_on_own_disk)
 }
 
 /// This folder, or the nearest one above it that exists.
@@ -172,9 +189,14 @@ pub async fn test(
         let has_backup = bucket.contents().await? != Contents::Nothing;
         let may_vote = writes && bucket.is_conditional().await? && !bucket.is_folder();
         let can_vote = may_vote && bucket.probe_swap().await.is_ok();
+        let remarks = match writes {
+            true => bucket.examine().await?,
+            false => Vec::new(),
+        };
         Ok(Tested {
             has_backup,
             can_vote,
+            remarks,
         })
     };
     let tested = timeout(TEST_TIME, requests).await.unwrap_or_else(|_| {
@@ -195,24 +217,18 @@ pub async fn prepare(backup: &Backup, url: &str, entered: Option<Credentials>) -
     let root = backup.layout().root();
     let address: Address = url.parse().map_err(bucket_error)?;
     let bucket = address.to_string();
-    // If the folder of the current backup is missing, its disk is.
-    let is_current = backup.link().address().as_ref() == Some(&bucket);
+    // If the folder of the current backup is missing, its disk may be.
+    let is_disk_missing = || {
+        let link = backup.link();
+        link.address().as_ref() == Some(&bucket)
+            && !block_in_place(|| link.local().is_on_connected_disk(&bucket, root))
+    };
     if let Some(folder) = address.folder()
-        && let Some(parent) = folder.parent()
         && folder.ends_with(FOLDER_NAME)
-        && !is_current
-        && parent.is_dir()
-        && !folder.is_dir()
+        && folder.parent().is_some_and(Path::is_dir)
+        && !is_disk_missing()
     {
-        let created = fs::create_dir(folder).and_then(|()| sync_folder(parent));
-        // The disk may have no access rights.
-        let _ = kinfolio_common::platform::inherit_access(folder, parent);
-        created.map_err(|error| {
-            bucket_error(BucketError::Denied {
-                bucket,
-                detail: error.to_string(),
-            })
-        })?;
+        create_folder(folder, &bucket)?;
     }
     let tested = test(root, url, entered.clone(), true).await?;
     if let Some(entered) = entered.filter(|_| address.folder().is_none()) {
@@ -220,4 +236,21 @@ pub async fn prepare(backup: &Backup, url: &str, entered: Option<Credentials>) -
         backup.link().reconnect();
     }
     Ok(tested)
+}
+
+/// Creates the folder of the backup at the address `bucket`, and those above it that are missing.
+pub(crate) fn create_folder(folder: &Path, bucket: &str) -> Result<()> {
+    let Some(parent) = folder.parent().filter(|_| !folder.is_dir()) else {
+        return Ok(());
+    };
+    create_folder(parent, bucket)?;
+    let created = fs::create_dir(folder).and_then(|()| sync_folder(parent));
+    // The disk may have no access rights.
+    let _ = kinfolio_common::platform::inherit_access(folder, parent);
+    created.map_err(|error| {
+        bucket_error(BucketError::Denied {
+            bucket: bucket.to_owned(),
+            detail: error.to_string(),
+        })
+    })
 }

@@ -16,6 +16,8 @@ pub fn status(backup: &Backup) -> Option<Status> {
     let connected = backup.link().shown_as_connected();
     let counts = backup.copy_counts().borrow();
     let name = backup.link().name();
+    let knowledge = &backup.link().knowledge;
+    let known = knowledge.of(name.as_deref().unwrap_or_default());
     let counted = name.and_then(|name| counts.as_ref()?.bucket(&name));
     let backed_up = status
         .backed_up
@@ -42,6 +44,8 @@ pub fn status(backup: &Backup) -> Option<Status> {
     Some(Status {
         changes_behind,
         trouble,
+        leaves_out_history: known.leaves_out_history,
+        rehearsed_ms: known.rehearsed_ms,
         is_on_own_disk: backup.link().is_on_own_disk(address) == Some(true),
         votes: backup.node().bucket_voter().is_some(),
         originals: counted.map(|counted| counted.stored.saturating_sub(status.lost)),

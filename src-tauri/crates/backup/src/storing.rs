@@ -4,9 +4,11 @@
 //! together with others. Then the task is done. If the process dies in between, its claim expires,
 //! or the device finds the claim again as its own. A repeated upload finds the original already
 //! there. So a crash costs at most one upload, and storing an original twice does no harm. Without a
-//! majority nothing can be claimed, and each device stores what it has.
+//! majority nothing can be claimed, and each device stores what it has. After a failure nothing is
+//! claimed either until an upload succeeds, so a failure that repeats adds no blocks.
 
-use std::fmt::Write;
+mod claims;
+
 use std::io;
 use std::panic::resume_unwind;
 use std::sync::Arc;
@@ -14,29 +16,28 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use futures_util::{StreamExt, TryStreamExt, stream};
+use kinfolio_branches::bucket_error;
 use kinfolio_bucket::{Bucket, BucketError, Put};
 use kinfolio_catalog::{LibraryEdit, PhotoId};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::purge_conflict;
 use kinfolio_core::services::{BackupPlace, PhotoFiles};
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
 use kinfolio_environment::now_ms;
-use kinfolio_node::{Height, TaskName};
-use sha2::{Digest, Sha256};
+use kinfolio_node::Height;
 use tokio::time::Instant;
 use tokio_util::task::AbortOnDropHandle;
 
-use crate::claim::{self, RENEW_EVERY, Turn, may_claim};
+use crate::claim::{self, RENEW_EVERY};
 use crate::disks::{Marked, marked};
-use crate::error::{BackupError, bucket_error};
 use crate::original_check::original_id;
 use crate::upload_queue::UploadQueue;
 use crate::work::Work;
 use crate::{Backup, bundles, previews};
+pub(crate) use claims::task;
+use claims::{Claimed, claim, free, renew};
 
-/// Originals claimed together. While the bucket has a problem it is only one, so that a failing
-/// bucket adds very little to the ledger.
+/// Originals claimed together. While the bucket has a problem, only one is tried.
 const CLAIMED_AT_ONCE: usize = 64;
 
 /// Parallel uploads. Each uses at most 24 MiB of memory.
@@ -44,9 +45,6 @@ const UPLOADS_AT_ONCE: usize = 3;
 
 /// How long a stored original may wait to be recorded together with others.
 const RECORD_EVERY: Duration = Duration::from_secs(2);
-
-/// Pause when another device has a task. It may have been switched off, and then its claim lapses.
-const TAKEN_PAUSE: Duration = Duration::from_secs(20);
 
 /// Pause before postponed originals are looked at again.
 const POSTPONED_PAUSE: Duration = Duration::from_secs(5);
@@ -141,7 +139,8 @@ async fn round(
     }
     let limit = if after_trouble { 1 } else { CLAIMED_AT_ONCE };
     let ready = waiting.ready(limit, Instant::now());
-    if ready.is_empty() && !after_trouble {
+    let free = free(backup, waiting, &address, ready).await?;
+    if free.is_empty() && !after_trouble {
         return Ok(false);
     }
     // Do not claim work that cannot be done.
@@ -149,7 +148,7 @@ async fn round(
     if !backup.may_record() {
         return Ok(false);
     }
-    let mut claimed = claim(backup, waiting, &address, ready).await?;
+    let mut claimed = claim(backup, waiting, free).await?;
     if let Some(token) = claimed.iter().filter_map(|one| one.token).max() {
         // Originals that were purged before the claim are not uploaded: see `purging`.
         backup.wait_until_shown(token).await?;
@@ -160,6 +159,7 @@ async fn round(
         return Ok(false);
     }
     let stored = store(backup, files, waiting, &bucket, claimed).await;
+    waiting.is_failing = stored.is_err();
     link.note(|status| status.waiting = Some(waiting.len()));
     stored.map(|()| true)
 }
@@ -176,71 +176,6 @@ async fn look(backup: &Backup, waiting: &mut UploadQueue, address: &str) -> Resu
         (status.waiting, status.mean_bytes) = (Some(waiting.len()), waiting.mean_bytes());
     });
     Ok(())
-}
-
-/// An original that this device has to store.
-#[derive(Clone, Debug)]
-struct Claimed {
-    id: PhotoId,
-    /// Length in bytes.
-    size: u64,
-    /// Its generation, see `Snapshot::generation`.
-    generation: Height,
-    task: TaskName,
-    /// `None` if there was no majority to ask.
-    token: Option<Height>,
-}
-
-/// Claims originals, all at once. Postpones those that cannot be claimed now.
-async fn claim(
-    backup: &Backup,
-    waiting: &mut UploadQueue,
-    address: &str,
-    ready: Vec<(PhotoId, u64, Height)>,
-) -> Result<Vec<Claimed>> {
-    let at = address.to_owned();
-    let lost = backup.read(move |catalog| {
-        let snapshot = catalog.snapshot();
-        let times =
-            |(id, size, generation)| Ok((id, size, generation, snapshot.times_lost(&at, &id)?));
-        ready.into_iter().map(times).collect::<Result<Vec<_>>>()
-    });
-    let has_majority = may_claim(backup);
-    let levels = backup.shown().view().levels()?;
-    let has_older = purge_conflict::others(backup)
-        .iter()
-        .any(|one| one.reachable && purge_conflict::is_older(&levels, one));
-    let claims = lost.await?.into_iter();
-    let claims = claims.map(async |(id, size, generation, lost)| {
-        let task = task(id, generation, address, lost)?;
-        let turn = match has_majority {
-            // An older version that takes the photo for purged deletes each new copy.
-            _ if has_older && lost > 1 => Turn::Theirs,
-            true => claim::claim(backup, &task).await?,
-            false => Turn::Undecided,
-        };
-        Ok::<_, LibraryError>((id, size, generation, task, turn))
-    });
-    let mut claimed = Vec::new();
-    for claim in join_all(claims).await {
-        let (id, size, generation, task, turn) = claim?;
-        let token = match turn {
-            Turn::Ours(token) => Some(token),
-            Turn::Undecided => None,
-            Turn::Theirs | Turn::Done => {
-                waiting.put_off(id, Instant::now() + TAKEN_PAUSE);
-                continue;
-            }
-        };
-        claimed.push(Claimed {
-            id,
-            size,
-            generation,
-            task,
-            token,
-        });
-    }
-    Ok(claimed)
 }
 
 /// Uploads the claimed originals, several at a time, and records each as soon as it is stored.
@@ -265,7 +200,7 @@ async fn store(
         .buffer_unordered(UPLOADS_AT_ONCE);
     let ended = loop {
         let (one, put) = tokio::select! {
-            _ = renewal.tick() => {
+            _ = renewal.tick(), if !waiting.is_failing => {
                 renew(backup, &held).await?;
                 continue;
             }
@@ -415,38 +350,4 @@ pub(crate) async fn record_stored(
         send(backup, vec![edit.encode()]).await?;
     }
     Ok(())
-}
-
-/// Renews the claims on originals that are still being stored.
-async fn renew(backup: &Backup, held: &[Claimed]) -> Result<()> {
-    let renewals = held
-        .iter()
-        .filter_map(|one| Some(claim::renew(backup, &one.task, one.token?)));
-    for renewed in join_all(renewals).await {
-        renewed?;
-    }
-    Ok(())
-}
-
-/// The name of the task that stores an original. It changes with each generation, and each time the
-/// bucket has lost the original.
-pub(crate) fn task(id: PhotoId, generation: Height, address: &str, lost: u64) -> Result<TaskName> {
-    let mut name = match generation {
-        0 => format!("store original {id} in {address}"),
-        generation => {
-            format!("store original {id}, purged at block {generation} before, in {address}")
-        }
-    };
-    if lost > 0 {
-        // Writing to a `String` cannot fail.
-        let _ = write!(name, ", lost there {lost} times");
-    }
-    let short = || {
-        format!(
-            "store original {id}: {}",
-            hex::encode(Sha256::digest(&name))
-        )
-    };
-    let task = TaskName::new(name.as_bytes()).or_else(|_| TaskName::new(short().as_bytes()));
-    Ok(task.map_err(BackupError::Task)?)
 }

@@ -26,6 +26,8 @@ pub(crate) struct UploadQueue {
     originals: BTreeMap<PhotoId, Original>,
     /// Those that could not be stored. They do not count as waiting.
     failed: BTreeMap<PhotoId, Original>,
+    /// Whether the last uploads have ended with a problem of the bucket.
+    pub(crate) is_failing: bool,
 }
 
 #[derive(Clone, Copy, Debug)]

@@ -5,13 +5,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
+use kinfolio_branches::bucket_error;
 use kinfolio_bucket::{Bucket, BucketError, Version};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_environment::activity;
 use kinfolio_node::{DeviceId, Height, Member, Registers, VoteError};
 
-use crate::error::{BackupError, bucket_error};
+use crate::error::BackupError;
 use crate::work::Work;
 use crate::{Backup, ledger};
 

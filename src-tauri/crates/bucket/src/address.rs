@@ -1,5 +1,4 @@
-//! Parses a bucket's address, and opens the store behind it. Only this module and
-//! `credentials` know the cloud providers by name.
+//! Parses a bucket's address, and opens the store behind it. It sends no request.
 
 use std::fmt;
 use std::path::PathBuf;
@@ -16,10 +15,12 @@ use object_store::prefix::PrefixStore;
 use object_store::{BackoffConfig, ClientConfigKey, ObjectStore, RetryConfig};
 use url::Url;
 
+use crate::cloud::{Cloud, token_end};
 use crate::connection::Connector;
-use crate::credentials::{self, SetupError, Variables};
+use crate::credentials::{self, SetupError, Variables, is_on};
 use crate::error::BucketError;
 use crate::folder::store::FolderStore;
+use crate::unfinished::Uploads;
 
 /// Default timeouts, which `AZURE_*` or `AWS_*` can override. A store that does not answer is
 /// reported within half a minute, but a slow connection gets enough time.
@@ -37,6 +38,9 @@ const RETRY_TIME_MAX: Duration = Duration::from_secs(20);
 
 /// Longest address in bytes. The ledger repeats it in each entry about the bucket.
 const ADDRESS_BYTES_MAX: usize = 100;
+
+/// A store, and its cloud unless it is a folder.
+type Opened = (Arc<dyn ObjectStore>, Option<Arc<Cloud>>);
 
 /// A bucket's address: an absolute path, `file:///folder`, `az://container/prefix` or `s3://bucket/prefix`.
 /// Contains no secrets: those are in the variables passed to [`crate::Bucket::open`].
@@ -188,7 +192,7 @@ impl Address {
     pub(crate) fn open(
         &self,
         variables: impl IntoIterator<Item = (String, String)>,
-    ) -> Result<Arc<dyn ObjectStore>, BucketError> {
+    ) -> Result<Opened, BucketError> {
         let setup = |reason: String| BucketError::BadSetup {
             bucket: self.to_string(),
             reason,
@@ -214,7 +218,7 @@ impl Address {
                         bucket: self.to_string(),
                     });
                 }
-                Ok(Arc::new(FolderStore::open(folder).map_err(refused)?))
+                Ok((Arc::new(FolderStore::open(folder).map_err(refused)?), None))
             }
             Place::Azure(container) => {
                 bring_tls();
@@ -222,14 +226,19 @@ impl Address {
                 for (key, value) in CLIENT {
                     builder = builder.with_config(AzureConfigKey::Client(key), value);
                 }
-                let store = credentials::azure(builder, &variables)
-                    .map_err(incomplete)?
-                    .with_http_connector(Connector)
+                let builder = credentials::azure(builder, &variables).map_err(incomplete)?;
+                let get = |key| builder.get_config_value(&key);
+                // An account's key is used instead of a token.
+                let token = get(AzureConfigKey::SasKey)
+                    .filter(|_| get(AzureConfigKey::AccessKey).is_none());
+                let connector = Connector::new(token.as_deref().and_then(token_end));
+                let store = builder
+                    .with_http_connector(connector.clone())
                     .with_container_name(container)
                     .with_retry(retry())
                     .build()
                     .map_err(refused)?;
-                Ok(Arc::new(PrefixStore::new(store, self.prefix.clone())))
+                Ok(self.in_cloud(store, connector, None))
             }
             Place::S3(bucket) => {
                 bring_tls();
@@ -237,16 +246,36 @@ impl Address {
                 for (key, value) in CLIENT {
                     builder = builder.with_config(AmazonS3ConfigKey::Client(key), value);
                 }
-                let store = credentials::aws(builder, &variables)
-                    .map_err(incomplete)?
-                    .with_http_connector(Connector)
+                let builder = credentials::aws(builder, &variables).map_err(incomplete)?;
+                let unsigned = builder.get_config_value(&AmazonS3ConfigKey::SkipSignature);
+                let connector = Connector::new(None);
+                let store = builder
+                    .with_http_connector(connector.clone())
                     .with_bucket_name(bucket)
                     .with_retry(retry())
                     .build()
                     .map_err(refused)?;
-                Ok(Arc::new(PrefixStore::new(store, self.prefix.clone())))
+                // To sign without credentials, `object_store` would ask a metadata address for some.
+                let client = connector.client().filter(|_| !is_on(unsigned.as_deref()));
+                let uploads = client.map(|client| Uploads {
+                    store: store.clone(),
+                    client,
+                    prefix: self.prefix.clone(),
+                });
+                Ok(self.in_cloud(store, connector, uploads))
             }
         }
+    }
+
+    fn in_cloud(
+        &self,
+        store: impl ObjectStore,
+        connector: Connector,
+        uploads: Option<Uploads>,
+    ) -> Opened {
+        let observed = connector.observed;
+        let store = PrefixStore::new(store, self.prefix.clone());
+        (Arc::new(store), Some(Arc::new(Cloud { observed, uploads })))
     }
 }
 

@@ -13,6 +13,7 @@ use object_store::path::Path;
 use object_store::{ObjectStore, ObjectStoreExt, PutMode, PutPayload};
 
 use crate::address::Address;
+use crate::cloud::Cloud;
 use crate::encryption::{Seal, SealError};
 use crate::error::BucketError;
 use crate::mark::Guard;
@@ -27,7 +28,9 @@ pub struct Bucket {
     pub(crate) name: Arc<str>,
     /// The local folder, if the bucket is one.
     pub(crate) folder: Option<PathBuf>,
-    /// What that folder must contain.
+    /// The cloud, if the bucket is in one.
+    pub(crate) cloud: Option<Arc<Cloud>>,
+    /// What the local folder must contain.
     pub(crate) guard: Option<Arc<Guard>>,
     /// Identifies this opening of a bucket within the process.
     opening: u64,
@@ -38,21 +41,6 @@ pub struct Bucket {
     /// What was found out about its store.
     pub(crate) abilities: Arc<Abilities>,
 }
-
-/// The contents of a bucket.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Contents {
-    /// Nothing yet.
-    Nothing,
-    /// Only encrypted objects.
-    Encrypted,
-    /// Unencrypted objects.
-    Plain,
-}
-
-/// The object that marks a bucket as encrypted, and identifies its key. The only object whose name
-/// is not hidden.
-const LOCK: &str = "encrypted";
 
 /// Number of buckets that this process has opened.
 static OPENED: AtomicU64 = AtomicU64::new(0);
@@ -76,8 +64,10 @@ impl Bucket {
         address: &Address,
         variables: impl IntoIterator<Item = (String, String)>,
     ) -> Result<Self, BucketError> {
+        let (store, cloud) = address.open(variables)?;
         Ok(Self {
-            store: address.open(variables)?,
+            store,
+            cloud,
             name: address.to_string().into(),
             folder: address.folder().map(PathBuf::from),
             guard: None,
@@ -100,6 +90,7 @@ impl Bucket {
             store,
             name: name.into(),
             folder: None,
+            cloud: None,
             guard: None,
             opening: OPENED.fetch_add(1, Ordering::Relaxed),
             seal: None,
@@ -127,58 +118,6 @@ impl Bucket {
     /// Whether its contents are encrypted on this device.
     pub fn is_encrypted(&self) -> bool {
         self.seal.is_some()
-    }
-
-    /// Checks that the bucket exists, that the credentials allow listing it, and that it is
-    /// encrypted with the given key, if there is one. Sends a few small requests. An encrypted bucket
-    /// is marked as such the first time.
-    ///
-    /// # Errors
-    /// The problem with the bucket, as precisely as the store reports it;
-    /// [`BucketError::Encrypted`], [`BucketError::KeyReplaced`] and [`BucketError::WrongKey`].
-    pub async fn reach(&self) -> Result<(), BucketError> {
-        self.is_mounted()?;
-        // No object has this prefix. Only the status of the answer matters.
-        let nowhere = Path::from("originals/reach");
-        let found = self.store.list(Some(&nowhere)).try_next().await;
-        found.map_err(|error| self.error_all(&error))?;
-        if self.key_notice().await?.is_some() {
-            let bucket = self.name.to_string();
-            return Err(BucketError::KeyReplaced { bucket });
-        }
-        self.unlock().await?;
-        self.leave_key_notices().await
-    }
-
-    /// Checks that the bucket's lock matches the key. Marks the bucket as encrypted if it has no
-    /// lock.
-    async fn unlock(&self) -> Result<(), BucketError> {
-        let bucket = self.name.to_string();
-        let real = Path::from(LOCK);
-        let lock = match self.read_raw(&real, &real).await {
-            Ok(lock) => Some(lock),
-            Err(BucketError::Missing { .. }) => None,
-            Err(error) => return Err(error),
-        };
-        match (&self.seal, lock) {
-            (None, None) => Ok(()),
-            (None, Some(_)) => Err(BucketError::Encrypted { bucket }),
-            (Some(seal), Some(lock)) => match seal.open(&real, &lock) {
-                Ok(_) => Ok(()),
-                Err(error) => Err(self.sealed(&real, error)),
-            },
-            (Some(seal), None) => {
-                let lock = seal.seal(&real, LOCK.as_bytes());
-                let lock = lock.map_err(|error| self.sealed(&real, error))?;
-                if self.create_raw(&real, &real, lock).await? {
-                    return Ok(());
-                }
-                // Another device was faster, with the same key or another one.
-                let lock = self.read_raw(&real, &real).await?;
-                let opened = seal.open(&real, &lock);
-                opened.map(drop).map_err(|error| self.sealed(&real, error))
-            }
-        }
     }
 
     /// Distinguishes this opening of the bucket from all others in this process. What was known of
@@ -245,43 +184,6 @@ impl Bucket {
                 BucketError::Missing { .. } => Ok(false),
                 error => Err(error),
             },
-        }
-    }
-
-    /// The kind of data in the bucket. Needs no key, and sends at most three small requests.
-    ///
-    /// # Errors
-    /// The problem with the bucket.
-    pub async fn contents(&self) -> Result<Contents, BucketError> {
-        self.is_mounted()?;
-        let lock = Path::from(LOCK);
-        match self.read_raw(&lock, &lock).await {
-            Ok(_) => return Ok(Contents::Encrypted),
-            Err(BucketError::Missing { .. }) => {}
-            Err(error) => return Err(error),
-        }
-        // The marker already decides whether the bucket is encrypted. Otherwise the next opening
-        // could choose differently.
-        if self.is_folder() && self.has(&Path::from(crate::mark::MARK)).await? {
-            return Ok(Contents::Plain);
-        }
-        // Ignore other data that the user keeps beside it.
-        for ours in ["ledger", "originals"] {
-            let found = self.store.list(Some(&Path::from(ours))).try_next().await;
-            if found.map_err(|error| self.error_all(&error))?.is_some() {
-                return Ok(Contents::Plain);
-            }
-        }
-        Ok(Contents::Nothing)
-    }
-
-    /// The error if the contents do not match whether the bucket should be encrypted.
-    pub fn unfit(&self, contents: Contents, encrypted: bool) -> Option<BucketError> {
-        let bucket = self.name.to_string();
-        match (contents, encrypted) {
-            (Contents::Plain, true) => Some(BucketError::NotEncrypted { bucket }),
-            (Contents::Encrypted, false) => Some(BucketError::NotPlain { bucket }),
-            _ => None,
         }
     }
 
@@ -411,7 +313,7 @@ impl Bucket {
         }
     }
 
-    fn error_all(&self, error: &object_store::Error) -> BucketError {
+    pub(crate) fn error_all(&self, error: &object_store::Error) -> BucketError {
         self.error_writing(&Path::default(), error)
     }
 

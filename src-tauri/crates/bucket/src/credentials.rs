@@ -52,7 +52,7 @@ impl Variables {
 }
 
 /// Whether a switch is on, in the words that `object_store` accepts.
-fn is_on(value: Option<&str>) -> bool {
+pub(crate) fn is_on(value: Option<&str>) -> bool {
     let value = value.unwrap_or_default().to_ascii_lowercase();
     matches!(value.as_str(), "1" | "true" | "on" | "yes" | "y")
 }

@@ -34,6 +34,9 @@ const MARK: &[u8; 8] = b"kinfolio";
 const TELL_BYTES: usize = 8;
 const NONCE_BYTES: usize = 19;
 
+/// The folder with all encrypted objects.
+pub(crate) const SEALED: &str = "sealed";
+
 /// Length of the header.
 pub(crate) const HEAD_BYTES: u64 = 8 + TELL_BYTES as u64 + NONCE_BYTES as u64;
 
@@ -153,7 +156,7 @@ impl Seal {
     /// The object's name in the bucket.
     pub(crate) fn name(&self, real: &Path) -> Path {
         let hex = hex::encode(mac(&self.names, real.as_ref()));
-        Path::from(format!("sealed/{}/{}/{hex}", &hex[0..2], &hex[2..4]))
+        Path::from(format!("{SEALED}/{}/{}/{hex}", &hex[0..2], &hex[2..4]))
     }
 
     /// The header and the cipher of an object whose content is determined by its name. Every device
@@ -182,8 +185,20 @@ impl Seal {
         let (tell, nonce) = rest
             .split_at_checked(TELL_BYTES)
             .ok_or(SealError::Altered)?;
-        let key = self.keys.read().all().find(|key| key.tell == tell);
+        // Another key hardly shares half of these bytes by chance, so such a header is damaged.
+        let is_similar = |key: &ContentKey| {
+            let same = key
+                .tell
+                .iter()
+                .zip(tell)
+                .filter(|(ours, theirs)| ours == theirs);
+            same.count() >= TELL_BYTES / 2
+        };
+        let key = self.keys.read().all().find(is_similar);
         let key = key.ok_or(SealError::WrongKey)?;
+        if key.tell != tell {
+            return Err(SealError::Altered);
+        }
         let nonce = nonce.try_into().map_err(|_| SealError::Altered)?;
         Ok(key.cipher(real, nonce))
     }
@@ -237,6 +252,21 @@ impl Cipher {
         let chunk = u32::try_from(chunk).map_err(|_| SealError::Unsealed)?;
         let sealed = self.stream.encrypt(chunk, is_last, payload);
         sealed.map_err(|_| SealError::Unsealed)
+    }
+
+    /// Decrypts one chunk without checking it, for an object whose name is not known. A stream cipher decrypts by
+    /// encrypting again.
+    pub(crate) fn open_unchecked(
+        &self,
+        chunk: u64,
+        is_last: bool,
+        sealed: &[u8],
+    ) -> Result<Vec<u8>, SealError> {
+        let length = sealed.len().checked_sub(TAG_BYTES as usize);
+        let length = length.ok_or(SealError::Altered)?;
+        let mut bytes = self.seal(chunk, is_last, &sealed[..length])?;
+        bytes.truncate(length);
+        Ok(bytes)
     }
 
     /// Decrypts one chunk.

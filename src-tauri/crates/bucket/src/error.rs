@@ -3,11 +3,16 @@
 //! A store's own messages are never shown, because they may contain signatures, and its addresses
 //! may contain tokens. Only its error code and the system's connection errors are shown.
 
+mod answers;
+
 use std::error::Error as _;
 use std::io;
 
 use kinfolio_common::files::is_disk_full;
 use object_store::client::{HttpError, HttpErrorKind};
+
+use answers::{code, status};
+pub(crate) use answers::{is_cap, is_not_implemented};
 
 /// Why a request to a bucket failed.
 #[derive(Debug, thiserror::Error)]
@@ -150,6 +155,14 @@ pub enum BucketError {
         /// The bucket.
         bucket: String,
     },
+    /// The account has reached a limit of stored bytes, or of a day's downloads or requests.
+    #[error(
+        "the account of the backup {bucket} has reached a cap on storage, downloads or requests: raise the cap at your provider. A daily cap also ends by itself, and the backup then continues"
+    )]
+    Capped {
+        /// The bucket.
+        bucket: String,
+    },
     /// The object does not exist.
     #[error("the backup {bucket} does not hold {object}")]
     Missing {
@@ -269,6 +282,39 @@ impl BucketError {
         )
     }
 
+    /// Whether a cloud has answered the request that failed, and so counts it.
+    pub fn is_charged(&self) -> bool {
+        match self {
+            Self::BadAddress { .. }
+            | Self::BadSetup { .. }
+            | Self::BadCredentials { .. }
+            | Self::NoCredentials { .. }
+            | Self::Unreachable { .. }
+            | Self::Replaced { .. }
+            | Self::Source { .. } => false,
+            Self::NoSuchBucket { bucket }
+            | Self::WrongRegion { bucket, .. }
+            | Self::ClockSkew { bucket }
+            | Self::DeleteDenied { bucket, .. }
+            | Self::Archived { bucket, .. }
+            | Self::Locked { bucket }
+            | Self::LockNeedsChecksum { bucket }
+            | Self::Credentials { bucket, .. }
+            | Self::Denied { bucket, .. }
+            | Self::Full { bucket }
+            | Self::Capped { bucket }
+            | Self::Missing { bucket, .. }
+            | Self::Damaged { bucket, .. }
+            | Self::Encrypted { bucket }
+            | Self::WrongKey { bucket }
+            | Self::KeyReplaced { bucket }
+            | Self::NotEncrypted { bucket }
+            | Self::NotPlain { bucket }
+            | Self::CannotVote { bucket }
+            | Self::Failed { bucket, .. } => !bucket.starts_with("file:"),
+        }
+    }
+
     /// Converts a store's error about `object`.
     pub(crate) fn of(bucket: &str, object: &str, error: &object_store::Error) -> Self {
         let bucket = bucket.to_owned();
@@ -301,62 +347,6 @@ impl BucketError {
             Self::Denied { bucket, detail } => Self::DeleteDenied { bucket, detail },
             other => other,
         }
-    }
-
-    /// Some codes stand for several faults. Then the store's text `said` tells them apart.
-    fn by_code(bucket: &str, object: &str, code: &str, said: &str) -> Option<Self> {
-        let bucket = bucket.to_owned();
-        let detail = code.to_owned();
-        let lower = said.to_ascii_lowercase();
-        let says = |words: &str| lower.contains(words);
-        Some(match code {
-            "PermanentRedirect" | "IllegalLocationConstraintException" | "InvalidRegion" => {
-                let region = region(said);
-                Self::WrongRegion { bucket, region }
-            }
-            "AuthorizationHeaderMalformed" if says("region") => {
-                let region = region(said);
-                Self::WrongRegion { bucket, region }
-            }
-            "RequestTimeTooSkewed" => Self::ClockSkew { bucket },
-            "AuthenticationFailed" if says("request date header") => Self::ClockSkew { bucket },
-            "InvalidObjectState" | "BlobArchived" | "BlobBeingRehydrated" => {
-                let object = object.to_owned();
-                Self::Archived { bucket, object }
-            }
-            "InvalidRequest" if says("object lock") && says("content-md5") => {
-                Self::LockNeedsChecksum { bucket }
-            }
-            "ObjectLocked" | "BlobImmutableDueToPolicy" | "BlobImmutableDueToLegalHold" => {
-                Self::Locked { bucket }
-            }
-            "AccessDenied" | "InvalidRequest" if says("object lock") || says("worm protected") => {
-                Self::Locked { bucket }
-            }
-            "NoSuchBucket"
-            | "ContainerNotFound"
-            | "ResourceNotFound"
-            | "InvalidBucketName"
-            | "InvalidResourceName" => Self::NoSuchBucket { bucket },
-            "AuthenticationFailed"
-            | "AuthorizationFailure"
-            | "InvalidAuthenticationInfo"
-            | "InvalidAccessKeyId"
-            | "SignatureDoesNotMatch"
-            | "ExpiredToken"
-            | "InvalidToken"
-            | "TokenRefreshRequired"
-            | "InvalidClientTokenId"
-            | "NoAuthenticationInformation"
-            | "InvalidSecurity" => Self::Credentials { bucket, detail },
-            "AccessDenied"
-            | "AuthorizationPermissionMismatch"
-            | "InsufficientAccountPermissions"
-            | "AccountIsDisabled"
-            | "AllAccessDisabled" => Self::Denied { bucket, detail },
-            "QuotaExceeded" | "XMinioStorageFull" | "InsufficientStorage" => Self::Full { bucket },
-            _ => return None,
-        })
     }
 
     fn of_connection(bucket: String, error: &object_store::Error, code: Option<&str>) -> Self {
@@ -400,40 +390,6 @@ impl BucketError {
             }
         }
     }
-}
-
-/// Whether a store has refused a request because it does not know its condition.
-pub(crate) fn is_not_implemented(error: &object_store::Error) -> bool {
-    let said = error.to_string();
-    matches!(error, object_store::Error::NotImplemented { .. })
-        || code(&said) == Some("NotImplemented")
-        || status(&said).is_some_and(|status| status.starts_with("HTTP 501"))
-}
-
-/// The first `<Code>X</Code>` in an answer. Both clouds use this format. `object_store` reports a
-/// failed deletion on S3 with `(code: X)`.
-fn code(said: &str) -> Option<&str> {
-    word_between(said, "<Code>", "</Code>").or_else(|| word_between(said, "(code: ", ")"))
-}
-
-/// The bucket's region, if an answer names it.
-fn region(said: &str) -> Option<String> {
-    word_between(said, "<Region>", "</Region>").map(str::to_owned)
-}
-
-/// The text between two marks, if it is one word.
-fn word_between<'a>(said: &'a str, before: &str, after: &str) -> Option<&'a str> {
-    let (_, rest) = said.split_once(before)?;
-    let (word, _) = rest.split_once(after)?;
-    let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-';
-    (!word.is_empty() && word.bytes().all(is_plain)).then_some(word)
-}
-
-/// The HTTP status in an error's text.
-fn status(said: &str) -> Option<String> {
-    let (_, rest) = said.split_once("status code: ")?;
-    let (status, _) = rest.split_once(':')?;
-    Some(format!("HTTP {status}"))
 }
 
 /// The HTTP error that caused an error.

@@ -78,7 +78,7 @@ impl Bucket {
         let size = object.size;
         let bytes = match &self.seal {
             Some(seal) => self.opened(seal, &object, 0..size).await?,
-            None => self.plain(&object.path, size).await?,
+            None => self.stored(&object.path, size).await?,
         };
         let begun = Arriving {
             bucket: self.clone(),
@@ -92,9 +92,9 @@ impl Bucket {
         Ok(futures_util::stream::try_unfold(begun, Arriving::next).boxed())
     }
 
-    /// Reads an unencrypted object. Checks only its length.
-    async fn plain(&self, path: &Path, size: u64) -> Result<Verified, BucketError> {
-        let found = self.store.get(path).await;
+    /// Reads an object as it is stored. Checks only that it has `size` bytes.
+    pub(crate) async fn stored(&self, path: &Path, size: u64) -> Result<Verified, BucketError> {
+        let found = self.store.get(&self.at(path)).await;
         let found = found.map_err(|error| self.error(path, &error))?;
         self.check_length(path, found.meta.size, size)?;
         let bucket = self.clone();
@@ -178,7 +178,12 @@ impl Bucket {
             self.is_mounted()
         };
         match (sending.await, unfinished.0.take()) {
-            (Ok(()), Some(upload)) => upload.finish().await.map(drop).map_err(failed),
+            (Ok(()), Some(upload)) => {
+                upload.finish().await.map_err(failed)?;
+                // An earlier attempt may have been cut off. If this fails, a later examination aborts that one.
+                let _ = self.abort_uploads_of(&self.at(path)).await;
+                Ok(())
+            }
             // The first error is the one to report.
             (sent, Some(upload)) => {
                 let _ = upload.abort().await;

@@ -4,6 +4,7 @@ use std::collections::HashSet;
 use std::hash::{BuildHasher, RandomState};
 
 use futures_util::TryStreamExt;
+use kinfolio_environment::random;
 use object_store::path::Path;
 
 use crate::bucket::Bucket;
@@ -54,6 +55,30 @@ impl Bucket {
 }
 
 impl Inventory {
+    /// Checks an original, if possible without a request. It is hashed if it falls into a random sample of about
+    /// `sample_bytes` of the whole bucket. The store is also asked about one that `is_doubted`.
+    ///
+    /// # Errors
+    /// Same as [`Bucket::verify_original`].
+    pub async fn check(
+        &self,
+        id: OriginalId,
+        size: u64,
+        sample_bytes: u64,
+        is_doubted: bool,
+    ) -> Result<(), BucketError> {
+        let (bucket, path) = (&self.bucket, named("originals", id));
+        let is_sampled =
+            size <= sample_bytes && u64::from_le_bytes(random()) % self.bytes.max(1) < sample_bytes;
+        match self.has(id, size) {
+            true if bucket.is_listed_as_archived(&bucket.at(&path)) => Err(bucket.archived(&path)),
+            true if is_sampled => bucket.verify_original(id, size).await,
+            true if !is_doubted => Ok(()),
+            // It may have been stored after the listing.
+            _ => bucket.measure_original(id, size).await,
+        }
+    }
+
     /// Whether an original of this size was there in its full length.
     pub fn has(&self, id: OriginalId, size: u64) -> bool {
         let size = if self.bucket.is_encrypted() {

@@ -9,10 +9,11 @@ use std::io;
 
 use bytes::Bytes;
 use futures_util::{Stream, TryStreamExt};
-use object_store::ObjectStoreExt;
+use object_store::GetOptions;
 use object_store::path::Path;
 
 use crate::bucket::Bucket;
+use crate::connection::InArchive;
 use crate::encryption;
 use crate::error::BucketError;
 use crate::fixed::ContentObject;
@@ -42,6 +43,11 @@ impl OriginalId {
     pub const fn with_generation(self, generation: u64) -> Self {
         Self { generation, ..self }
     }
+
+    /// Its generation.
+    pub const fn generation(self) -> u64 {
+        self.generation
+    }
 }
 
 impl fmt::Display for OriginalId {
@@ -69,9 +75,8 @@ impl Bucket {
     ///
     /// When this returns, the bucket's copy was read back completely, and its length and hash are
     /// right. If it fails or is cancelled, nothing remains under the original's name, and any
-    /// device can start again. (If the process is killed, parts of a large original may remain
-    /// without a name. S3 keeps those until the bucket's lifecycle rule for unfinished uploads
-    /// deletes them.)
+    /// device can start again. If the process is killed, parts of a large original remain in S3
+    /// until the original is stored, or until [`Bucket::examine`] finds them abandoned.
     ///
     /// # Errors
     /// [`BucketError::Source`] if `bytes` fails or does not match the original; otherwise the
@@ -108,7 +113,8 @@ impl Bucket {
     /// also checks the sums for its ranges, and creates them again if they are missing or damaged.
     ///
     /// # Errors
-    /// [`BucketError::Missing`], [`BucketError::Damaged`], or another problem with the bucket.
+    /// [`BucketError::Missing`], [`BucketError::Damaged`], [`BucketError::Archived`], or another
+    /// problem with the bucket.
     pub async fn verify_original(&self, id: OriginalId, size: u64) -> Result<(), BucketError> {
         let _busy = self.keep_busy();
         // Encrypted chunks authenticate themselves.
@@ -159,19 +165,31 @@ impl Bucket {
         Ok(())
     }
 
-    /// Checks that the original exists and has the right length, without reading it.
+    /// Checks that the original exists, has the right length and is not archived, without reading it.
     ///
     /// # Errors
     /// Same as [`Bucket::verify_original`].
     pub async fn measure_original(&self, id: OriginalId, size: u64) -> Result<(), BucketError> {
         let path = fixed(id, size).path;
-        let found = self.store.head(&self.at(&path)).await;
+        let head = GetOptions::new().with_head(true);
+        let found = self.store.get_opts(&self.at(&path), head).await;
         let found = found.map_err(|error| self.error(&path, &error))?;
         let expected = match self.seal {
             Some(_) => encryption::sealed_length(size),
             None => size,
         };
-        self.check_length(&path, found.size, expected)
+        self.check_length(&path, found.meta.size, expected)?;
+        match found.extensions.get::<InArchive>() {
+            Some(_) => Err(self.archived(&path)),
+            None => Ok(()),
+        }
+    }
+
+    pub(crate) fn archived(&self, path: &Path) -> BucketError {
+        BucketError::Archived {
+            bucket: self.name.to_string(),
+            object: path.to_string(),
+        }
     }
 
     /// Reads the whole original. Its hash is checked as it arrives, and the last piece is returned

@@ -5,6 +5,7 @@ use std::sync::atomic::AtomicBool;
 
 use bytes::Bytes;
 use kinfolio_environment::random;
+use object_store::ObjectStoreExt;
 use object_store::path::Path;
 use parking_lot::Mutex;
 use tokio::sync::OnceCell;
@@ -51,6 +52,20 @@ impl Bucket {
             *self.abilities.leftover.lock() = None;
         }
         Ok(())
+    }
+
+    /// Writes an object and deletes it. Returns whether the store has given it a version, which then stays.
+    pub(crate) async fn probe_deletion(&self) -> Result<bool, BucketError> {
+        // With one name, a store that deletes nothing does not collect these objects.
+        let path = Path::from("probe/deletion");
+        let bytes = self.seal(&path, Bytes::from_static(b"deletion"))?;
+        let put = self.store.put(&self.at(&path), bytes.into()).await;
+        let put = put.map_err(|error| self.error_writing(&path, &error))?;
+        if let Err(error) = self.delete(&path).await {
+            *self.abilities.leftover.lock() = Some(path);
+            return Err(error);
+        }
+        Ok(put.version.is_some_and(|version| version != "null"))
     }
 
     async fn probe(&self) -> Result<bool, BucketError> {

@@ -62,6 +62,9 @@ impl Bucket {
     ) -> Result<Verified, BucketError> {
         let path = &object.path;
         let at = self.at(path);
+        if range == (0..object.size) {
+            return self.opened_whole(seal, object).await;
+        }
         let found = self.store.head(&at).await;
         let found = found.map_err(|error| self.error(path, &error))?;
         self.check_length(path, found.size, encryption::sealed_length(object.size))?;
@@ -71,6 +74,35 @@ impl Bucket {
         let cipher = cipher.map_err(|error| self.sealed(path, error))?;
         self.chunks(object, Check::Cipher(Box::new(cipher)), range)
             .await
+    }
+
+    /// Reads a whole encrypted object with one request.
+    async fn opened_whole(
+        &self,
+        seal: &Seal,
+        object: &ContentObject,
+    ) -> Result<Verified, BucketError> {
+        let ContentObject { path, size, .. } = object.clone();
+        let mut bytes = self.stored(&path, encryption::sealed_length(size)).await?;
+        let mut kept = BytesMut::new();
+        while kept.len() < encryption::HEAD_BYTES as usize {
+            let piece = bytes.try_next().await?;
+            kept.extend_from_slice(&piece.ok_or_else(|| self.damaged(&path, "it is cut short"))?);
+        }
+        let cipher = seal.resume(&path, &kept.split_to(encryption::HEAD_BYTES as usize));
+        let cipher = cipher.map_err(|error| self.sealed(&path, error))?;
+        let begun = Chunks {
+            bucket: self.clone(),
+            path,
+            check: Check::Cipher(Box::new(cipher)),
+            tag: encryption::TAG_BYTES,
+            chunk: 0,
+            size,
+            range: 0..size,
+            kept,
+            bytes,
+        };
+        Ok(futures_util::stream::try_unfold(begun, Chunks::next).boxed())
     }
 
     /// Reads a part of an object from the chunks that contain it.

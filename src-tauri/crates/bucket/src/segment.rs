@@ -1,7 +1,7 @@
 //! Segments of the ledger: small objects that are written in one request.
 //!
 //! The segments of each branch are numbered from 0 without gaps, so that a reader needs no list.
-//! They are never overwritten. If a number is already used for another segment, there are two
+//! Only a damaged one is overwritten. If a number is already used for another segment, there are two
 //! histories. The segments of the first branch are in `ledger/`, and those of an epoch in a folder
 //! with its name. The objects in `epochs/` list the epochs and are numbered in the same way.
 //!
@@ -12,6 +12,7 @@ use object_store::path::Path;
 
 use crate::bucket::Bucket;
 use crate::error::BucketError;
+use crate::spare::LedgerFile;
 
 /// The result of storing a segment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,16 +37,16 @@ impl Bucket {
         number: u64,
         bytes: Bytes,
     ) -> Result<Segment, BucketError> {
-        let path = segment(line, number);
-        if self.create_once(&path, bytes.clone()).await? {
+        let file = LedgerFile::Segment(line, number);
+        if self.create_file(file, bytes.clone()).await? {
             return Ok(Segment::Created);
         }
-        let there = self.read_all(&path).await?;
-        let is_same = !there.is_empty() && there.iter().all(|one| *one == bytes);
-        Ok(match is_same {
-            true => Segment::Same,
-            false => Segment::Other,
-        })
+        let there = self.first_copies(file).await?;
+        if there.is_empty() || there.iter().any(|one| one.bytes.as_ref() != Some(&bytes)) {
+            return Ok(Segment::Other);
+        }
+        self.create_spare(file, bytes).await?;
+        Ok(Segment::Same)
     }
 
     /// Reads the segments with this number on a branch of the ledger: none, one, or several if
@@ -76,7 +77,7 @@ impl Bucket {
     /// # Errors
     /// The problem with the bucket. It is then unknown whether the entry was stored: read it.
     pub async fn create_epoch(&self, number: u64, bytes: Bytes) -> Result<bool, BucketError> {
-        self.create_once(&epoch(number), bytes).await
+        self.create_file(LedgerFile::Epoch(number), bytes).await
     }
 
     /// The entries about epochs with this number. As with segments, there can be several.
@@ -85,7 +86,7 @@ impl Bucket {
     /// The problem with the bucket.
     pub async fn epochs(&self, number: u64) -> Result<Vec<Bytes>, BucketError> {
         self.is_mounted()?;
-        self.read_all(&epoch(number)).await
+        self.read_all(&LedgerFile::Epoch(number).path()).await
     }
 }
 
@@ -94,8 +95,4 @@ pub(crate) fn segment(line: Option<&str>, number: u64) -> Path {
         None => format!("ledger/{number:020}"),
         Some(line) => format!("ledger/{line}/{number:020}"),
     })
-}
-
-fn epoch(number: u64) -> Path {
-    Path::from(format!("epochs/{number:020}"))
 }

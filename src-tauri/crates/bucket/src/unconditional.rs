@@ -18,7 +18,7 @@ use crate::bucket::Bucket;
 use crate::error::BucketError;
 
 /// The name of the marker.
-const MARKER: &str = "unconditional";
+pub(crate) const MARKER: &str = "unconditional";
 
 /// The extension of the folder with the devices' own objects.
 pub(crate) const OWN: &str = "own";
@@ -32,7 +32,12 @@ impl Bucket {
         if self.abilities.conditional.get() == Some(&false) {
             return Ok(true);
         }
-        let look = async || Ok(self.read_if_there(&Path::from(MARKER)).await?.is_some());
+        // It counts even if it is damaged.
+        let look = async || match self.read(&Path::from(MARKER)).await {
+            Ok(_) | Err(BucketError::Damaged { .. }) => Ok(true),
+            Err(BucketError::Missing { .. }) => Ok(false),
+            Err(error) => Err(error),
+        };
         let marker = &self.abilities.has_marker;
         marker.get_or_try_init(look).await.copied()
     }
@@ -89,7 +94,7 @@ impl Bucket {
     }
 
     /// The stored names of the devices' own objects, sorted.
-    async fn own_names(&self, path: &Path) -> Result<Vec<Path>, BucketError> {
+    pub(crate) async fn own_names(&self, path: &Path) -> Result<Vec<Path>, BucketError> {
         if !self.has_own_segments().await? {
             return Ok(Vec::new());
         }

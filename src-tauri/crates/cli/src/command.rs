@@ -68,6 +68,8 @@ pub(crate) enum Command {
     RecoveryKey(recovery_key::RecoveryKeyArgs),
     /// Restore everything in the household's bucket to this empty folder, as a new device
     Restore(restore::RestoreArgs),
+    /// Switch links and tokens on again after a restore from a backup with a gap
+    ResumeAccess,
     /// List the household's devices, or remove one
     Devices(devices::DevicesArgs),
     /// Show, pause or limit the copying of photos to and from this device
@@ -123,7 +125,7 @@ pub(crate) enum Command {
     Purge(purge::PurgeArgs),
     /// Show this device, the chain and its members
     Status,
-    /// Check the whole chain; writes nothing
+    /// Check the whole chain without writing anything, or test the backup
     Verify(verify::VerifyArgs),
     /// Rebuild the search index and the catalogue from the chain; stop the node first
     Reindex,
@@ -170,6 +172,7 @@ pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode> {
         Command::Join(args) => join::run(&root()?, &args, output).await,
         Command::RecoveryKey(args) => recovery_key::run(&root()?, &args, output).await,
         Command::Restore(args) => restore::run(&root()?, &args, output).await,
+        Command::ResumeAccess => with_api!(restore::resume_access, output),
         Command::Devices(args) => devices::run(&root()?, &args, output).await,
         Command::Household(args) => with_api!(household::run, &root()?, &args, output),
         Command::Transfers(args) => with_api!(transfers::run, &args, output),
@@ -197,6 +200,7 @@ pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode> {
         Command::Undo(args) => with_api!(undo::run, &args, output),
         Command::Purge(args) => with_api!(purge::run, &args, output),
         Command::Status => with_api!(status::run, output),
+        Command::Verify(args) if args.backup => verify::backup(&root()?, output).await,
         Command::Verify(args) => verify::run(&root()?, &args, output),
         Command::Reindex => reindex::run(&root()?, output).await,
         Command::Move(args) => move_library::run(&data()?, &args, output),

@@ -21,6 +21,10 @@ use crate::log_limit::Repeated;
 /// Pause while the disk is full.
 const FULL_PAUSE: Duration = Duration::from_secs(30);
 
+/// After an error that is charged for, the pause is this part of the time for which the work has failed, up to a limit.
+const CHARGED_PAUSE_PART: u32 = 4;
+const CHARGED_PAUSE_MAX: Duration = Duration::from_hours(1);
+
 /// A device counts as busy during pauses up to this long that come before work which is already due.
 const SHORT_PAUSE: Duration = Duration::from_secs(2);
 
@@ -166,6 +170,7 @@ pub async fn run<H: Host, W: Worker<H>>(host: &H, mut worker: W) {
     let (first, longest) = W::PAUSES;
     let mut pause = Duration::ZERO;
     let mut trouble = Repeated::default();
+    let mut failing_since = None;
     loop {
         activity::begin_round(name::<W>()).await;
         // The next round sees everything that has changed so far.
@@ -179,6 +184,8 @@ pub async fn run<H: Host, W: Worker<H>>(host: &H, mut worker: W) {
             Ok(Next::Retry) | Err(_) => (pause * 2).clamp(first, longest),
             Ok(_) => Duration::ZERO,
         };
+        failing_since = next.is_err().then(|| failing_since.unwrap_or(began));
+        let failed_for = failing_since.map_or(Duration::ZERO, |since| since.elapsed());
         report(&W::ERRORS, host, &mut trouble, next.as_ref().err());
         if !matches!(next, Ok(Next::Now)) {
             *core
@@ -197,7 +204,7 @@ pub async fn run<H: Host, W: Worker<H>>(host: &H, mut worker: W) {
             Ok(Next::Within(time)) => (time, true),
             Ok(Next::After(time)) => (time, false),
             Ok(Next::Retry) => (pause, true),
-            Err(error) => (pause_after::<H, W>(&error, pause), false),
+            Err(error) => (pause_after::<H, W>(&error, pause, failed_for), false),
         };
         let mut changes =
             (&mut changes).filter(|change| ready(is_woken || *change == Some(Change::Settings)));
@@ -254,8 +261,15 @@ fn report<H>(to: &Errors<H>, host: &H, trouble: &mut Repeated, error: Option<&Li
     }
 }
 
-fn pause_after<H: Host, W: Worker<H>>(error: &LibraryError, usual: Duration) -> Duration {
+fn pause_after<H: Host, W: Worker<H>>(
+    error: &LibraryError,
+    usual: Duration,
+    failed_for: Duration,
+) -> Duration {
     match (W::ERRORS, error) {
+        (_, LibraryError::Feature(error)) if error.is_charged() => usual
+            .min(error.longest_pause())
+            .max(CHARGED_PAUSE_MAX.min(failed_for / CHARGED_PAUSE_PART)),
         (Errors::Shown(_), LibraryError::Feature(error)) => usual.min(error.longest_pause()),
         (Errors::Log(_), _) if error.code() == Code::DiskFull => FULL_PAUSE.min(W::PAUSES.1),
         _ => usual,

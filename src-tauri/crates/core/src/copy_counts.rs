@@ -5,14 +5,16 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use kinfolio_catalog::{Placement, Revision};
+use kinfolio_catalog::{PhotoId, Placement, Revision, View};
 use kinfolio_node::DeviceId;
 use tokio::time::{Instant, sleep};
 
 use crate::background::{Change, Errors, Next, Worker};
 use crate::backup_name::address_of;
 use crate::error::{IoContext, Result};
-use crate::safety::{Copies, Places, Safety, SafetyCounter, SafetyCounts};
+use crate::safety::{
+    Absent, Copies, Places, Recent, Safety, SafetyCounter, SafetyCounts, Sightings,
+};
 use crate::{Core, settings};
 
 /// Time between measurements of the free disk space.
@@ -29,6 +31,9 @@ const REST_MIN: Duration = Duration::from_secs(1);
 /// counting uses at most a twentieth of one core.
 const REST_PER_COUNT: u32 = 20;
 
+/// Time between looks at whether a disk or device has not been seen for too long by now.
+const OVERDUE_EVERY: Duration = Duration::from_secs(600);
+
 /// How long a request waits for the first count.
 const FIRST_WAIT_MAX: Duration = Duration::from_millis(300);
 
@@ -43,7 +48,11 @@ pub struct CopyCounts {
     /// In the bucket with this address.
     bucket: Option<(String, InBucket)>,
     /// On each of the disks that alternate at the bucket's address, by name.
-    pub disks: BTreeMap<String, u64>,
+    pub disks: BTreeMap<String, OnDisk>,
+    /// The places whose copies no longer count, because they were not seen for too long.
+    pub overdue: Vec<Overdue>,
+    /// The newest verification of a copy in each place.
+    pub(crate) verified: Sightings,
     /// Neither on a device nor in the bucket.
     lost: u64,
     /// Those, and the ones that are only in place.
@@ -56,8 +65,39 @@ pub struct CopyCounts {
     took: Duration,
 }
 
-/// The revision, the bucket's name, whether that is on this disk, and on a restored device the number of downloads.
-type Subject = (Revision, Option<String>, Option<bool>, u64);
+/// Everything that a count depends on.
+#[derive(Clone, Debug, Default, PartialEq)]
+struct Subject {
+    revision: Revision,
+    /// The bucket's name, and whether it is on this device's disk.
+    bucket: Option<String>,
+    is_on_own_disk: Option<bool>,
+    leaves_out_history: bool,
+    archive_revision: u64,
+    /// On a restored device, the number of downloads.
+    downloaded: u64,
+    recent: Recent,
+}
+
+/// The originals on one backup disk.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct OnDisk {
+    /// All of them.
+    pub originals: u64,
+    /// Those that are neither on a device nor on another disk.
+    pub sole: u64,
+    /// The one that was verified last, after the time of that in Unix milliseconds.
+    pub last_verified: Option<(i64, PhotoId)>,
+}
+
+/// A place that was not seen for too long.
+#[derive(Clone, Debug)]
+pub struct Overdue {
+    /// The place, and when it was last seen.
+    pub absent: Absent,
+    /// The number of its originals outside the trash that are not safe without it.
+    pub unsafe_originals: u64,
+}
 
 /// Number of originals on one device.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -80,7 +120,41 @@ pub struct InBucket {
 }
 
 impl CopyCounts {
-    fn add(&mut self, copies: Copies) {
+    /// Counts all originals by their records.
+    fn of(view: &View, places: &Places, empty: &Self, here: DeviceId) -> Result<Self> {
+        let (mut counts, mut safety) = (empty.clone(), SafetyCounter::default());
+        places.visit(view, |original, copies| {
+            safety.add(original, &copies, here);
+            counts.files += u64::from(!original.is_trashed);
+            for absent in places.overdue(&copies) {
+                let is_unsafe = !original.is_trashed && copies.safety != Safety::Safe;
+                counts.add_overdue(absent, is_unsafe);
+            }
+            counts.add(original.id, copies);
+        })?;
+        counts.safety = safety.finish();
+        Ok(counts)
+    }
+
+    fn add_overdue(&mut self, absent: Absent, is_unsafe: bool) {
+        let mut known = self.overdue.iter_mut();
+        match known.find(|one| one.absent.place == absent.place) {
+            Some(known) => {
+                known.absent.seen_ms = known.absent.seen_ms.max(absent.seen_ms);
+                known.unsafe_originals += u64::from(is_unsafe);
+            }
+            None => self.overdue.push(Overdue {
+                absent,
+                unsafe_originals: is_unsafe.into(),
+            }),
+        }
+    }
+
+    fn add(&mut self, id: PhotoId, copies: Copies) {
+        self.verified.add(
+            copies.devices.iter().map(|(device, ms)| (device, ms)),
+            copies.backups.iter().map(|(name, ms)| (name, ms)),
+        );
         self.lost += u64::from(copies.safety == Safety::Lost);
         self.without_copy += u64::from(copies.count() == 0);
         for device in &copies.in_place {
@@ -97,8 +171,12 @@ impl CopyCounts {
             Some((_, bucket)) => bucket.waiting += 1,
             None => {}
         }
-        for (name, _) in copies.backups {
-            *self.disks.entry(name).or_default() += 1;
+        let is_sole = copies.devices.is_empty() && copies.backups.len() == 1;
+        for (name, verified_ms) in copies.backups {
+            let disk = self.disks.entry(name).or_default();
+            disk.originals += 1;
+            disk.sole += u64::from(is_sole);
+            disk.last_verified = disk.last_verified.max(Some((verified_ms, id)));
         }
     }
 
@@ -201,7 +279,7 @@ pub(crate) struct Counting;
 
 impl Worker for Counting {
     const ERRORS: Errors = Errors::Log("cannot count the originals");
-    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::BackupDisk];
+    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::BackupDisk, Change::Household];
     const NEEDS_PROOF: bool = false;
 
     async fn round(&mut self, core: &Core) -> Result<Next> {
@@ -213,13 +291,16 @@ impl Worker for Counting {
         Ok(if core.node().is_restored() {
             Next::Within(MEASURE_EVERY)
         } else {
-            Next::Change
+            Next::Within(OVERDUE_EVERY)
         })
     }
 }
 
 /// Counts the originals if anything has changed. Returns how long that took.
-async fn count(core: &Core) -> Result<Option<Duration>> {
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn count(core: &Core) -> Result<Option<Duration>> {
     let (name, address) = (
         core.backup_place().name(),
         core.backup_place().address().unwrap_or_default(),
@@ -229,12 +310,19 @@ async fn count(core: &Core) -> Result<Option<Duration>> {
     } else {
         0
     };
-    let of = (
-        core.shown().view().revision(),
-        name.clone(),
-        core.backup_place().is_on_own_disk(&address),
+    let (revision, place) = (core.shown().view().revision(), core.backup_place());
+    let mut places = Places::of(core);
+    let of = Subject {
+        revision,
+        bucket: name.clone(),
+        is_on_own_disk: place.is_on_own_disk(&address),
+        leaves_out_history: name
+            .as_ref()
+            .is_some_and(|name| place.leaves_out_history(name)),
+        archive_revision: place.archive_revision(),
         downloaded,
-    );
+        recent: places.recent(),
+    };
     if core
         .copy_counts()
         .borrow()
@@ -243,10 +331,10 @@ async fn count(core: &Core) -> Result<Option<Duration>> {
     {
         return Ok(None);
     }
-    let (places, status) = (Places::of(core), core.node().status());
+    let status = core.node().status();
     let counted = core.read(move |view| {
         let began = Instant::now();
-        let mut counts = CopyCounts {
+        let empty = CopyCounts {
             of,
             devices: status
                 .members
@@ -256,13 +344,13 @@ async fn count(core: &Core) -> Result<Option<Duration>> {
             bucket: name.map(|name| (name, InBucket::default())),
             ..CopyCounts::default()
         };
-        let mut safety = SafetyCounter::default();
-        places.visit(view, |original, copies| {
-            safety.add(original, &copies, status.device.id);
-            counts.files += u64::from(!original.is_trashed);
-            counts.add(copies);
-        })?;
-        counts.safety = safety.finish();
+        let mut counts = CopyCounts::of(view, &places, &empty, status.device.id)?;
+        // The records may show that another device has seen a place which this one has not.
+        places.add_sightings(&counts.verified);
+        if !counts.overdue.is_empty() && places.recent() != empty.of.recent {
+            counts = CopyCounts::of(view, &places, &empty, status.device.id)?;
+        }
+        counts.of.recent = places.recent();
         counts
             .disks
             .retain(|name, _| address.starts_with("file:") && address_of(name) == address);
@@ -273,7 +361,10 @@ async fn count(core: &Core) -> Result<Option<Duration>> {
     let took = counts.took;
     core.copy_counts().send_modify(|known| {
         // A count that began later may have ended first.
-        if known.as_ref().is_none_or(|known| known.of.0 <= counts.of.0) {
+        if known
+            .as_ref()
+            .is_none_or(|known| known.of.revision <= counts.of.revision)
+        {
             *known = Some(counts);
         }
     });

@@ -290,6 +290,11 @@ pub trait FeatureError: Error + Send + Sync + 'static {
     fn longest_pause(&self) -> Duration {
         Duration::MAX
     }
+
+    /// Whether each attempt costs money or a part of a quota. A worker's pauses then grow beyond their usual limit.
+    fn is_charged(&self) -> bool {
+        false
+    }
 }
 
 impl Error for Box<dyn FeatureError> {

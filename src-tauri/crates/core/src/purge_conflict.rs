@@ -1,6 +1,8 @@
 //! Keeps a photo that one device deleted for good while another one edited it.
 
-use kinfolio_catalog::{FeatureLevel, Levels, LibraryEdit, PhotoAdded, PhotoId, View};
+use kinfolio_catalog::{
+    FeatureLevel, HistoryEntry, HistoryEvent, Levels, LibraryEdit, PhotoAdded, PhotoId, View,
+};
 use kinfolio_node::{MemberStatus, Role};
 
 use crate::Core;
@@ -46,10 +48,12 @@ pub fn fate(view: &View, others: &[MemberStatus], id: &PhotoId) -> Result<Fate> 
     let is_awaited = |one: &MemberStatus| {
         unheard.contains(&one.id) && !(one.reachable && is_older(&levels, one))
     };
+    let taken_out = taken_out_of_trash(view, id)?;
+    let is_decided = taken_out.as_ref().is_some_and(|edit| edit.height.is_some());
     Ok(
         match (
-            view.is_purge_contested(id)?,
-            view.snapshot().is_purge_contested(id)?,
+            view.is_purge_contested(id)? || taken_out.is_some(),
+            view.snapshot().is_purge_contested(id)? || is_decided,
         ) {
             (true, true) => Fate::Restore,
             // If the photo were added again before that edit, the conflict between the two would not be visible.
@@ -60,21 +64,24 @@ pub fn fate(view: &View, others: &[MemberStatus], id: &PhotoId) -> Result<Fate> 
     )
 }
 
+/// The edit with which somebody took a purged photo out of the trash, without knowing of the purge.
+pub fn taken_out_of_trash(view: &View, id: &PhotoId) -> Result<Option<HistoryEntry>> {
+    if view.contains_unpurged(id)? {
+        return Ok(None);
+    }
+    let history = view.history(id)?.into_iter().rev();
+    let mut later = history.take_while(|entry| entry.what != HistoryEvent::Purged);
+    let last = later.find_map(|entry| match &entry.what {
+        HistoryEvent::Changed { change, .. } => Some((change.trash?, entry)),
+        _ => None,
+    });
+    Ok(last.and_then(|(is_trashed, entry)| (!is_trashed).then_some(entry)))
+}
+
 /// Adds a purged photo again whose original is still here or in the backup. Its metadata is still in the ledger.
 pub async fn add_again(core: &Core, photo: PhotoAdded) -> Result<()> {
     let (id, name) = (photo.id, photo.name.clone());
-    let photo = PhotoAdded {
-        tags: Vec::new(),
-        albums: Vec::new(),
-        people: Vec::new(),
-        caption: String::new(),
-        rating: 0,
-        favorite: false,
-        hidden: false,
-        archived: false,
-        fields: [].into(),
-        ..photo
-    };
+    let photo = without_details(photo);
     let mut edits = vec![LibraryEdit::PhotoAdded(Box::new(photo)).encode()];
     // The device that adds a photo counts as holding it, unless it says otherwise.
     if !core.originals().holds(&id) {
@@ -89,4 +96,20 @@ pub async fn add_again(core: &Core, photo: PhotoAdded) -> Result<()> {
     send(core, edits).await?;
     tracing::warn!(%id, name, "a photo was purged while somebody edited it; it was restored from its original");
     Ok(())
+}
+
+/// The record with which a purged photo is added again. It leaves the photo's details as people have set them.
+pub fn without_details(photo: PhotoAdded) -> PhotoAdded {
+    PhotoAdded {
+        tags: Vec::new(),
+        albums: Vec::new(),
+        people: Vec::new(),
+        caption: String::new(),
+        rating: 0,
+        favorite: false,
+        hidden: false,
+        archived: false,
+        fields: [].into(),
+        ..photo
+    }
 }

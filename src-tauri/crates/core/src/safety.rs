@@ -1,10 +1,13 @@
 //! The one answer to "is this photo safe?". Everything that reassures someone or lets go of a copy asks
 //! [`Places::copies`] for one original, or [`Places::visit`] for all.
 
+mod sightings;
+
 use std::collections::{BTreeMap, HashMap};
 
 use kinfolio_catalog::{BackupFolder, ListedOriginal, PhotoId, RecordedCopies, View};
-use kinfolio_node::DeviceId;
+use kinfolio_environment::now_ms;
+use kinfolio_node::{DeviceId, MemberStatus};
 use kinfolio_photos::original_check;
 use kinfolio_search::Query;
 
@@ -12,8 +15,11 @@ use crate::Core;
 use crate::backup_name::address_of;
 use crate::error::Result;
 use crate::settings::settings;
+use sightings::{is_overdue, last_seen};
 
 pub use kinfolio_catalog::Safety;
+pub use sightings::{Absent, Place, UNSEEN_DAYS_MAX};
+pub(crate) use sightings::{Recent, Sightings};
 
 /// The places in which a copy counts at this moment.
 pub struct Places {
@@ -26,6 +32,9 @@ pub struct Places {
     backups: Vec<(String, Option<bool>)>,
     /// What the devices have recorded about the backup's folder.
     folders: BTreeMap<[u8; 16], BackupFolder>,
+    members: Vec<MemberStatus>,
+    seen: Sightings,
+    now_ms: i64,
 }
 
 /// The verified copies of an original, each with the time of its last check in Unix milliseconds.
@@ -38,7 +47,9 @@ pub struct Copies {
     /// The devices that read the original from a person's own folder. Such a file keeps it from being lost, but it can
     /// vanish at any time, so it is no copy.
     pub in_place: Vec<DeviceId>,
-    /// What they amount to.
+    /// Whether the backup's provider has archived its copy. That one is not lost, but it makes no photo safe.
+    pub is_archived: bool,
+    /// What they amount to. A copy that was not seen for [`UNSEEN_DAYS_MAX`] days makes no photo safe.
     pub safety: Safety,
 }
 
@@ -95,6 +106,19 @@ impl Places {
             };
             (address, is_on_own_disk)
         });
+        let now_ms = now_ms();
+        let heard = |member: &MemberStatus| {
+            let seen_ms = member.reachable.then_some(now_ms).or(member.last_seen_ms);
+            Some((member.id, seen_ms?))
+        };
+        let mut seen = Sightings {
+            devices: status.members.iter().filter_map(heard).collect(),
+            backups: core.backup_place().seen(),
+        };
+        // A place in which anyone has verified a copy was there at that time.
+        if let Some(counts) = core.copy_counts().borrow().as_ref() {
+            seen.add(&counts.verified.devices, &counts.verified.backups);
+        }
         Self {
             core: core.clone(),
             here: status.device.id,
@@ -103,14 +127,16 @@ impl Places {
             backups: backups.collect(),
             // A catalogue that cannot be read fails each question about copies, too.
             folders: core.shown().view().backup_folders().unwrap_or_default(),
+            members: status.members,
+            seen,
+            now_ms,
         }
     }
 
     /// Also counts the earlier devices of a restored household, which are members until its first change.
     pub fn with_all_members(self) -> Self {
-        let members = self.core.node().status().members;
         Self {
-            devices: members.iter().map(|member| member.id).collect(),
+            devices: self.members.iter().map(|member| member.id).collect(),
             ..self
         }
     }
@@ -138,9 +164,7 @@ impl Places {
             && copies.count() == 0
             && original_check::inspect(originals, *id, photo.size).is_none()
         {
-            recorded
-                .devices
-                .push((self.here, kinfolio_environment::now_ms()));
+            recorded.devices.push((self.here, now_ms()));
             return Ok(self.judge(id, recorded));
         }
         Ok(copies)
@@ -161,6 +185,92 @@ impl Places {
         Ok(view.visit_copies(&self.devices, |original, recorded| {
             visit(original, self.judge(&original.id, recorded));
         })?)
+    }
+
+    /// What these copies amount to, for a caller that has left some out.
+    pub fn safety(&self, copies: &Copies) -> Safety {
+        if copies.count() == 0 && copies.in_place.is_empty() {
+            return Safety::Lost;
+        }
+        let counts = |seen_ms| !is_overdue(seen_ms, self.now_ms);
+        let mut devices = copies
+            .devices
+            .iter()
+            .filter(|copy| counts(self.device_seen(copy)));
+        let is_second = |device, copy: &(String, i64)| {
+            let backup = self.backup(&copy.0);
+            counts(self.backup_seen(copy))
+                && !copies.is_archived
+                && backup.is_some_and(|(address, is_here)| self.is_apart(device, address, *is_here))
+        };
+        match (devices.next(), devices.next()) {
+            (Some(_), Some(_)) => Safety::Safe,
+            (Some((device, _)), None)
+                if copies.backups.iter().any(|copy| is_second(*device, copy)) =>
+            {
+                Safety::Safe
+            }
+            _ => Safety::OneCopy,
+        }
+    }
+
+    /// The places of these copies, without devices in reach and without the backup with the name `connected`.
+    pub fn absent(&self, copies: &Copies, connected: Option<&str>) -> Vec<Absent> {
+        self.listed(copies, connected, |_| true)
+    }
+
+    /// The places of these copies that were not seen for [`UNSEEN_DAYS_MAX`] days.
+    pub(crate) fn overdue(&self, copies: &Copies) -> Vec<Absent> {
+        self.listed(copies, None, |seen_ms| is_overdue(seen_ms, self.now_ms))
+    }
+
+    fn listed(
+        &self,
+        copies: &Copies,
+        connected: Option<&str>,
+        is_wanted: impl Fn(Option<i64>) -> bool,
+    ) -> Vec<Absent> {
+        let devices = copies.devices.iter().filter_map(|copy| {
+            let seen_ms = Some(self.device_seen(copy)).filter(|ms| is_wanted(*ms))?;
+            let member = self.members.iter().find(|one| one.id == copy.0)?;
+            (!member.reachable).then(|| (Place::Device(member.id, member.name.clone()), seen_ms))
+        });
+        let backups = copies.backups.iter().filter_map(|copy| {
+            let seen_ms = Some(self.backup_seen(copy)).filter(|ms| is_wanted(*ms))?;
+            (connected != Some(copy.0.as_str())).then(|| (Place::Backup(copy.0.clone()), seen_ms))
+        });
+        let absent = |(place, seen_ms)| Absent {
+            place,
+            seen_ms,
+            is_overdue: is_overdue(seen_ms, self.now_ms),
+        };
+        devices.chain(backups).map(absent).collect()
+    }
+
+    /// The places that were seen recently enough, whenever their copies were verified.
+    pub(crate) fn recent(&self) -> Recent {
+        self.seen.recent(self.now_ms)
+    }
+
+    /// Takes the places as seen at these times too.
+    pub(crate) fn add_sightings(&mut self, seen: &Sightings) {
+        self.seen.add(&seen.devices, &seen.backups);
+    }
+
+    fn device_seen(&self, (device, verified_ms): &(DeviceId, i64)) -> Option<i64> {
+        if *device == self.here {
+            return Some(self.now_ms);
+        }
+        last_seen(*verified_ms, self.seen.devices.get(device))
+    }
+
+    fn backup_seen(&self, (name, verified_ms): &(String, i64)) -> Option<i64> {
+        last_seen(*verified_ms, self.seen.backups.get(name))
+    }
+
+    fn backup(&self, name: &str) -> Option<&(String, Option<bool>)> {
+        let mut backups = self.backups.iter();
+        backups.find(|(address, _)| address == address_of(name))
     }
 
     /// Whether a backup is known not to be on a device's disk. `is_here` says whether it is on this device's.
@@ -184,27 +294,17 @@ impl Places {
         if self.is_restored && self.core.originals().holds(id) {
             devices.push((self.here, 0));
         }
-        let backup = |name: &str| {
-            self.backups
-                .iter()
-                .find(|(address, _)| address == address_of(name))
-        };
-        backups.retain(|(name, _)| backup(name).is_some());
-        let is_apart = |device, name: &str| {
-            backup(name).is_some_and(|(address, is_here)| self.is_apart(device, address, *is_here))
-        };
-        let safety = match devices[..] {
-            [] if backups.is_empty() && in_place.is_empty() => Safety::Lost,
-            [_, _, ..] => Safety::Safe,
-            [(device, _)] if backups.iter().any(|(name, _)| is_apart(device, name)) => Safety::Safe,
-            _ => Safety::OneCopy,
-        };
-        Copies {
+        let place = self.core.backup_place();
+        backups.retain(|(name, _)| self.backup(name).is_some() && !place.leaves_out_history(name));
+        let mut copies = Copies {
+            is_archived: backups.iter().any(|(name, _)| place.is_archived(name, id)),
             devices,
             backups,
             in_place,
-            safety,
-        }
+            safety: Safety::Lost,
+        };
+        copies.safety = self.safety(&copies);
+        copies
     }
 }
 

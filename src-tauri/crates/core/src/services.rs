@@ -40,6 +40,27 @@ pub trait BackupPlace: Send + Sync {
         None
     }
 
+    /// When this device has last seen the backup or each of its disks, by name, in Unix milliseconds.
+    fn seen(&self) -> BTreeMap<String, i64> {
+        BTreeMap::new()
+    }
+
+    /// Whether a restore from the backup with this name would leave out this device's history. Its copies then do not
+    /// count.
+    fn leaves_out_history(&self, _name: &str) -> bool {
+        false
+    }
+
+    /// Whether the provider of the backup with this name has archived this original, so that a restore cannot read it.
+    fn is_archived(&self, _name: &str, _id: &PhotoId) -> bool {
+        false
+    }
+
+    /// Changes whenever an answer of [`BackupPlace::is_archived`] does.
+    fn archive_revision(&self) -> u64 {
+        0
+    }
+
     /// The address of the backup that this device was restored from.
     fn origin_address(&self) -> Option<&str> {
         None
@@ -71,6 +92,17 @@ pub(crate) struct NoBackup;
 
 impl BackupPlace for NoBackup {}
 
+/// What is at the backup's address.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Presence {
+    /// The backup with this name in the ledger.
+    Connected(String),
+    /// A disk or a cloud without the backup. It may have been erased.
+    Lacking,
+    /// Nothing that answers, or no backup is set.
+    Away,
+}
+
 /// The copies in the backup.
 #[async_trait]
 pub trait BackupCopies: Send + Sync {
@@ -87,6 +119,9 @@ pub trait BackupCopies: Send + Sync {
 
     /// Gets the previews of a pending photo. Returns whether they are here now.
     async fn fetch_previews(&self, id: PhotoId) -> Result<bool>;
+
+    /// Looks at the backup's address now.
+    async fn look(&self) -> Presence;
 
     /// The name of the backup, if it has a good copy right now. That copy was last verified at `verified_ms`.
     async fn holds_now(&self, id: PhotoId, size: u64, verified_ms: i64) -> Result<Option<String>>;

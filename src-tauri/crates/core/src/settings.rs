@@ -11,6 +11,13 @@ pub fn settings(core: &Core) -> Settings {
     core.agreed().borrow().clone()
 }
 
+/// The time zone in these settings, or else that of this device.
+pub fn zone_of(settings: &Settings) -> TimeZone {
+    let named = settings.time_zone.as_deref();
+    let named = named.and_then(|name| TimeZone::get(name).ok());
+    named.unwrap_or_else(TimeZone::system)
+}
+
 /// Which originals this device keeps.
 pub fn placement(core: &Core) -> Placement {
     settings(core).placement(core.device())

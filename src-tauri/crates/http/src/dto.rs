@@ -47,6 +47,8 @@ pub mod phones;
 pub mod photo;
 pub mod places;
 pub mod recognition;
+pub mod rehearsal;
+pub mod remark;
 pub mod safety;
 pub mod said;
 pub mod search;

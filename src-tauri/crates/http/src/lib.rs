@@ -12,6 +12,7 @@ pub mod dto;
 pub mod event;
 mod extract;
 mod hidden;
+mod in_use;
 pub mod log;
 pub mod media;
 mod metrics;
@@ -124,6 +125,7 @@ pub fn router(library: &Library, access: Access) -> Router {
             CatchPanicLayer::custom(|cause: Box<dyn Any + Send>| panicked(cause.as_ref())),
             middleware::from_fn_with_state(app.clone(), access::guard),
             DefaultBodyLimit::max(JSON_BYTES_MAX),
+            middleware::from_fn_with_state(app.clone(), in_use::note),
             middleware::from_fn_with_state(app.clone(), consistent::wait),
             middleware::from_fn_with_state(app.clone(), hidden::select),
         ))

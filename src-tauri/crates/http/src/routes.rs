@@ -27,6 +27,7 @@ mod pictures;
 mod places;
 mod recognition;
 mod recovery;
+mod rehearsal;
 mod search;
 mod session;
 mod sharing;
@@ -105,6 +106,7 @@ api! {
     household: devices, settings, change_settings, choose_setting, change_device, remove_device,
         recover, settle_late_changes, follow, invitations, invite, withdraw, let_in, change_transfers;
     backup: prepare_backup;
+    rehearsal: rehearse_restore, resume_access;
     recovery: show, save, next_key, replace_key, theft_steps, close_theft;
     tasks: claimed;
     imports: import_room, list, start, give_up, get, cancel;

@@ -222,6 +222,9 @@ struct Source {
     credentials: Option<CloudCredentials>,
     recovery_key: String,
     device: String,
+    /// Only look at the backup: never write to it, and refuse changes.
+    #[serde(default)]
+    read_only: bool,
 }
 
 /// The restored household. Its originals are downloaded afterwards.
@@ -231,9 +234,9 @@ struct RestoredBody {
     device: String,
     /// When the newest ledger entry in the bucket was made, in Unix milliseconds.
     as_of_ms: Option<i64>,
-    /// Descriptions of other branches of the household's history in the bucket, which were not restored.
+    /// Descriptions of other branches of the household's history in the bucket.
     others: Vec<String>,
-    /// Why pending changes in the bucket were left out, if any were.
+    /// What is missing in the bucket, and what waits for a person.
     left_out: Vec<String>,
     /// What no backup holds.
     not_restored: &'static [&'static str],
@@ -260,8 +263,12 @@ async fn restore(
     let show = |blocks| {
         welcome.restoring.send_replace(Some(blocks));
     };
+    let device = restore::NewDevice {
+        name: &source.device,
+        is_read_only: source.read_only,
+    };
     let restored = tokio::select! {
-        restored = restore::restore(&root, url, credentials, &key, &source.device, &show) => restored?,
+        restored = restore::restore(&root, url, credentials, &key, device, &show) => restored?,
         () = stopped => {
             let detail = "the restore was cancelled and nothing was created; you can start it again";
             return Err(Problem::new(StatusCode::CONFLICT, "restoring_stopped", detail));

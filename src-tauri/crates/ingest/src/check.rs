@@ -1,18 +1,21 @@
 //! Answers "Can I delete this folder?": compares the files of folders, cards and archives with the library.
 
+mod copies;
+
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use kinfolio_catalog::{ImportId, PhotoId};
 use kinfolio_core::error::Result;
 use kinfolio_core::jobs::{self, Jobs};
 use kinfolio_core::past::Past;
-use kinfolio_core::safety::{Places, Safety};
-use kinfolio_environment::activity;
-use kinfolio_environment::random;
+use kinfolio_core::safety::{Absent, Safety};
+use kinfolio_core::services::BackupCopies;
+use kinfolio_environment::{activity, random};
 use kinfolio_messages::Message;
 use kinfolio_photos::names::escaped_path;
 use kinfolio_photos::pipeline::inventory::Content;
-use kinfolio_photos::pipeline::messages::{DELETED_HERE, MISSING, UNREADABLE};
+use kinfolio_photos::pipeline::messages::{DELETED_HERE, DENIED, EMPTY, MISSING, UNREADABLE};
 use kinfolio_photos::{Cancel, original_check};
 use tokio::sync::watch;
 use walkdir::WalkDir;
@@ -22,6 +25,7 @@ use crate::file_list::FileList;
 use crate::import::JobState;
 use crate::import::source_snapshot::SourceSnapshot;
 use crate::{Ingest, IngestError, Origin, messages};
+use copies::CurrentCopies;
 
 /// What a check says about a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,6 +51,8 @@ pub struct Check {
     pub id: ImportId,
     /// Its current state.
     pub state: JobState,
+    /// The devices and backup disks that could not be looked at, and that decide whether some file is safe.
+    pub absent: Vec<Absent>,
     files: [FileList; Verdict::Failed as usize + 1],
 }
 
@@ -66,6 +72,14 @@ impl Check {
         let harmless = self.files(Verdict::Safe).count() + self.files(Verdict::LeftOut).count();
         self.state == JobState::Done && harmless > 0 && harmless == self.found()
     }
+
+    /// Whether some files are safe, and all others are left out or could not be checked.
+    pub fn is_rest_safe(&self) -> bool {
+        let count = |verdict| self.files(verdict).count();
+        let rest = count(Verdict::LeftOut) + count(Verdict::Failed);
+        let safe = count(Verdict::Safe);
+        self.state == JobState::Done && safe > 0 && safe + rest == self.found()
+    }
 }
 
 pub(crate) type Checks = Jobs<Check, Cancel>;
@@ -84,18 +98,19 @@ impl jobs::Job for Check {
 }
 
 /// Starts to check these absolute paths, and returns immediately.
-pub fn start(ingest: &Ingest, paths: Vec<PathBuf>) -> Check {
+pub fn start(ingest: &Ingest, backup: Arc<dyn BackupCopies>, paths: Vec<PathBuf>) -> Check {
     let check = Check {
         id: ImportId(random()),
         state: JobState::Running,
+        absent: Vec::new(),
         files: Default::default(),
     };
     let ((publisher, watcher), stop, here) =
         (watch::channel(check.clone()), Cancel::new(), ingest.clone());
     ingest.state.checks.add(watcher, stop.clone());
-    let work = ingest
-        .tasks()
-        .spawn_blocking(move || run(&here, &paths, &publisher, &stop));
+    let work = copies::with_current(ingest.clone(), backup, move |copies| {
+        run(&here, copies, &paths, &publisher, &stop);
+    });
     ingest.tasks().spawn(activity::track("check", work));
     check
 }
@@ -126,18 +141,20 @@ fn find(ingest: &Ingest, id: ImportId) -> Result<jobs::Entry<Check, Cancel>> {
         .ok_or_else(|| IngestError::ImportUnknown { id: id.to_string() })?)
 }
 
-fn run(ingest: &Ingest, paths: &[PathBuf], publisher: &watch::Sender<Check>, stop: &Cancel) {
-    let (places, scratch, seen) = (
-        Places::of(ingest),
-        ingest.layout().scratch(),
-        SourceSnapshot::at(paths),
-    );
+fn run(
+    ingest: &Ingest,
+    copies: &CurrentCopies,
+    paths: &[PathBuf],
+    publisher: &watch::Sender<Check>,
+    stop: &Cancel,
+) {
+    let (scratch, seen) = (ingest.layout().scratch(), SourceSnapshot::at(paths));
     let note = |path, content| {
         let (verdict, reason) = match content {
-            Content::Hashed(id, left_out) => judge(ingest, &places, id, left_out)
+            Content::Hashed(id, left_out) => judge(ingest, copies, id, left_out)
                 .unwrap_or_else(|error| (Verdict::Failed, UNREADABLE.with("error", error))),
             Content::LeftOut(reason) => (Verdict::LeftOut, reason),
-            Content::Unknown(reason) => (Verdict::Failed, reason),
+            Content::Unknown(reason) => (Verdict::Failed, with_advice(reason)),
         };
         publisher.send_modify(|check| check.files[verdict as usize].push(&scratch, (path, reason)));
         if ingest.closing().is_cancelled() {
@@ -161,12 +178,28 @@ fn run(ingest: &Ingest, paths: &[PathBuf], publisher: &watch::Sender<Check>, sto
         );
     }
     publisher.send_modify(|check| {
+        check.absent = copies.absent();
         check.state = if stop.is_cancelled() {
             JobState::Cancelled
         } else {
             JobState::Done
         }
     });
+}
+
+/// Adds what to do to the reasons that say only what is wrong.
+fn with_advice(reason: Message) -> Message {
+    let advice = [
+        (EMPTY, messages::EMPTY_UNCHECKED),
+        (DENIED, messages::DENIED_UNCHECKED),
+        (UNREADABLE, messages::UNREADABLE_UNCHECKED),
+    ];
+    let Some((_, advice)) = advice.iter().find(|(bare, _)| bare.0 == reason.sentence()) else {
+        return reason;
+    };
+    let values = reason.values();
+    let values = values.map(|(name, value)| (name.to_owned(), value.to_owned()));
+    Message::quoted(advice.0.to_owned(), values)
 }
 
 /// Whether this is a folder with nothing but folders in it, as a disk that is not connected leaves one behind.
@@ -177,7 +210,7 @@ fn has_no_files(path: &Path) -> bool {
 
 fn judge(
     ingest: &Ingest,
-    places: &Places,
+    current: &CurrentCopies,
     id: PhotoId,
     left_out: Option<Message>,
 ) -> Result<(Verdict, Message)> {
@@ -191,11 +224,11 @@ fn judge(
     if photo.trashed
         && let Some(kept) = Past::of(&view, &id)?.replaced_by()
         && view.photo(&kept)?.is_some_and(|kept| !kept.trashed)
-        && judge(ingest, places, kept, None)?.0 == Verdict::Safe
+        && judge(ingest, current, kept, None)?.0 == Verdict::Safe
     {
         return Ok((Verdict::LeftOut, messages::REPLACED.into()));
     }
-    let copies = places.copies(&view, &id)?;
+    let copies = current.recorded(&view, &id)?;
     // This is the last moment at which the file can repair it.
     let is_damaged = copies.is_on(ingest.device())
         && original_check::inspect(&ingest.originals().stored(), id, photo.size).is_some();
@@ -205,12 +238,16 @@ fn judge(
     let (verdict, reason) = match copies.safety {
         _ if photo.purged => (Verdict::Missing, DELETED_HERE),
         _ if photo.trashed => (Verdict::Trashed, messages::IN_TRASH),
-        Safety::Safe if !is_damaged => (Verdict::Safe, messages::HAS_TWO_COPIES),
         Safety::OneCopy if copies.count() == 0 => (Verdict::Missing, messages::ONLY_IN_PLACE),
         Safety::OneCopy if copies.in_place.contains(&ingest.device()) => {
             (Verdict::OneCopy, messages::HAS_ONE_COPY_BESIDES)
         }
-        Safety::OneCopy if !is_damaged => (Verdict::OneCopy, messages::HAS_ONE_COPY),
+        Safety::Safe | Safety::OneCopy if !is_damaged => {
+            return Ok(match current.second_copy(id, photo.size, copies) {
+                Ok(reason) => (Verdict::Safe, reason),
+                Err(reason) => (Verdict::OneCopy, reason),
+            });
+        }
         _ => (Verdict::Missing, messages::COPY_DAMAGED),
     };
     Ok((verdict, reason.into()))

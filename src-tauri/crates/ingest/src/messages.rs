@@ -16,6 +16,16 @@ kinfolio_messages::messages! {
     NOT_DOWNLOADED = "it could not be downloaded ({error}): import again, which skips what is here";
     CLOCK = "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost";
     HAS_TWO_COPIES = "it has a second copy";
+    SECOND_ON_DEVICE = "its second copy is on {device}, which was last seen on {day}";
+    SECOND_IN_BACKUP = "its second copy is in the backup, which was last seen on {day}";
+    DEVICE_OVERDUE = "a copy is on {device}, which was not seen since {day}: start Kinfolio there, and check again";
+    BACKUP_OVERDUE = "a copy is in the backup, which was not seen since {day}: connect it, and check again";
+    BACKUP_LACKING = "the backup is not on the disk or in the cloud that is in its place: connect the right disk, or start a new backup there";
+    NOT_IN_BACKUP = "its copy in the backup is missing or damaged: leave Kinfolio running until it is stored again, and check again";
+    SAME_DISK = "its copy in the backup may be on the same disk as the other one: put the backup on another disk";
+    EMPTY_UNCHECKED = "it is empty (0 bytes): if it should be a photo, get it again from its camera or cloud and import it. Otherwise delete it, and check again";
+    DENIED_UNCHECKED = "your account may not read it: change its access rights, and check again";
+    UNREADABLE_UNCHECKED = "it cannot be read ({error}): connect its disk again or try another card reader, and check again";
     HAS_ONE_COPY = "the household has only one copy: connect the backup or start another PC";
     ONLY_IN_PLACE = "it was left in its folder, and the household has no copy: set up a backup, or import it as a copy";
     HAS_ONE_COPY_BESIDES = "it was left in its folder, and the household has only one copy besides: import it as a copy before you delete it";

@@ -18,6 +18,8 @@ use kinfolio_replication::scrub;
 use crate::error::HouseholdError;
 use crate::{Library, household};
 
+pub use kinfolio_core::copy_counts::Overdue;
+
 /// Blocks read from disk at a time, so that a long list needs little memory.
 const BLOCKS_PER_READ: usize = 64;
 
@@ -31,6 +33,10 @@ pub struct Status {
     /// Whether this device was restored from the bucket and has not written anything in the
     /// household yet.
     pub restored: bool,
+    /// Whether it was restored only to look at the backup.
+    pub is_read_only: bool,
+    /// Whether a restore has switched links and tokens off, because the backup had a gap.
+    pub is_access_paused: bool,
     /// Number of photos, including the trash.
     pub photos: u64,
     /// The status of the current or latest scrub.
@@ -56,6 +62,8 @@ pub struct Status {
     pub lost: Option<u64>,
     /// How many photos are safe. `None` until they are counted.
     pub safety: Option<SafetyCounts>,
+    /// The devices and backup disks whose copies no longer count, because they were not seen for too long.
+    pub overdue: Vec<Overdue>,
     /// The transfers of this device.
     pub transfers: household::network::Transfers,
     /// Where other machines reach it.
@@ -70,10 +78,17 @@ pub async fn status(library: &Library) -> Result<Status> {
     copy_counts::wait_for_first(library).await;
     copy_counts::refresh(library).await?;
     let photos = library.read(|catalog| Ok(catalog.count()?)).await?;
+    let (lost, overdue) = {
+        let counts = library.copy_counts().borrow();
+        let overdue = counts.as_ref().map(|counts| counts.overdue.clone());
+        (counts.as_ref().map(CopyCounts::lost), overdue)
+    };
     Ok(Status {
         node: library.node().status(),
         devices: household::devices(library)?,
         restored: library.node().is_restored(),
+        is_read_only: kinfolio_backup::restore::is_read_only(library.backup()),
+        is_access_paused: kinfolio_backup::restore::is_access_paused(library.backup()),
         photos,
         scrub: scrub::status(library.replication()),
         bucket: kinfolio_backup::status(library.backup()),
@@ -86,11 +101,8 @@ pub async fn status(library: &Library) -> Result<Status> {
         safety: safety::counts(library),
         transfers: household::network::transfers(library),
         addresses: library.node().network_addresses().unwrap_or_default(),
-        lost: library
-            .copy_counts()
-            .borrow()
-            .as_ref()
-            .map(CopyCounts::lost),
+        lost,
+        overdue: overdue.unwrap_or_default(),
     })
 }
 

@@ -42,7 +42,7 @@ pub use kinfolio_metadata::{
 pub use cancel::Cancel;
 pub use converted_videos::ConvertedVideos;
 pub use described::Described;
-pub use metadata::{Recorded, read_again};
+pub use metadata::{Recorded, read_again, read_unrecorded};
 pub use original_check::{Expected, OriginalFault};
 pub use original_store::{
     FileInPlace, FileState, OriginalError, OriginalRange, OriginalStore, Stored,

@@ -14,7 +14,7 @@ use kinfolio_messages::Message;
 use kinfolio_metadata::{Drawing, Kind, Metadata, Position, READING_REVISION, TakenSource};
 use memchr::memmem;
 
-pub use reread::{Recorded, read_again};
+pub use reread::{Recorded, read_again, read_unrecorded};
 
 use crate::containers::movie::{self, Movie};
 use crate::containers::{chunks, length, motion, other_video, tiff};

@@ -1,72 +1,55 @@
 //! The pending edits of devices that are gone. A removal and a restore take all that the backup has. Those that turn up
-//! later may be a thief's, so a person decides about them.
+//! later belong to another branch, and `joining` decides about them.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::time::Duration;
 
-use kinfolio_bucket::Bucket;
+use kinfolio_bucket::{Bucket, BundleFile};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::pending::{self, Finding};
+use kinfolio_core::pending::{self, Finding, Listing};
 use kinfolio_core::shown;
-use kinfolio_node::{DeviceId, EditRange, Holding, Intake, Node};
+use kinfolio_node::{BundleError, DeviceId, EditRange, Holding, Intake, Node};
 
 use super::{InBucket, list};
-use crate::error::BackupError;
-use crate::link::LateChanges;
 use crate::{Backup, new_blocks};
 
 /// How long a removal waits for the backup. What is not taken by then is offered to a person later.
 const REMOVAL_WAIT_MAX: Duration = Duration::from_secs(20);
 
-pub(super) fn late_changes(
-    backup: &Backup,
-    late: impl Iterator<Item = EditRange>,
-    names: &BTreeMap<DeviceId, String>,
-) -> Vec<LateChanges> {
-    let dismissed = backup.link().local().get().dismissed;
-    let late = late.filter(|range| !dismissed.contains(&hex::encode(range.to_bytes())));
-    let mut devices: Vec<_> = late.map(|range| range.author.device).collect();
-    devices.dedup();
-    devices
-        .into_iter()
-        .map(|device| LateChanges {
-            device,
-            name: names.get(&device).cloned().unwrap_or_default(),
-        })
-        .collect()
+/// Whether the own chain cannot judge a bundle, though another branch may.
+fn is_stranger(finding: Finding) -> bool {
+    matches!(
+        finding,
+        Finding::Late | Finding::Refused(BundleError::Unknown | BundleError::Forged)
+    )
 }
 
-/// Takes the late changes of a removed device, or stops asking about them on this device. Either way they stay in the
-/// backup until the ledger has them. Returns whether there were any.
-///
-/// # Errors
-/// There is no backup, it cannot be read, or the ledger cannot write.
-pub async fn settle_late_changes(backup: &Backup, device: DeviceId, accepts: bool) -> Result<bool> {
-    let bucket = backup.link().open().await.ok_or(BackupError::NoBucket)??;
+pub(super) fn strangers(listing: &Listing<BundleFile>) -> Vec<(EditRange, BundleFile)> {
+    let strangers = listing.iter().filter(|(_, finding)| is_stranger(**finding));
+    strangers.map(|(key, _)| key.clone()).collect()
+}
+
+async fn holdings(node: &Node, listing: &Listing<BundleFile>) -> Result<Vec<Holding>> {
+    let ranges = listing.keys().map(|(range, _)| *range).collect();
+    node.holding(ranges).await.map_err(LibraryError::Submit)
+}
+
+/// The listed bundles that may belong to another branch, and are not adopted yet.
+pub(crate) async fn of_other_branches(backup: &Backup) -> Result<Vec<(EditRange, BundleFile)>> {
     let mut bundles = backup.state.bundles.lock().await;
-    bundles.fetch(backup, &bucket).await?;
-    let late: Vec<_> = bundles
-        .with(Finding::Late)
-        .filter(|range| range.author.device == device)
-        .collect();
-    if accepts {
-        take_all_of(backup, &bucket, |range, holding| {
-            range.author.device == device && holding == Holding::Late
-        })
-        .await?;
-        bundles
-            .listing
-            .retain(|(range, _), _| range.author.device != device);
-        bundles.fetch(backup, &bucket).await?;
-    } else {
-        let names = late.iter().map(|range| hex::encode(range.to_bytes()));
-        backup
-            .link()
-            .local()
-            .change(|local| local.dismissed.extend(names))?;
+    if strangers(&bundles.listing).is_empty() {
+        return Ok(Vec::new());
     }
-    bundles.report(backup, &bucket)?;
-    Ok(!late.is_empty())
+    let holdings = holdings(backup.node(), &bundles.listing).await?;
+    for (finding, holding) in bundles.listing.values_mut().zip(holdings) {
+        // A member's bundle that is refused stays so, and is replaced.
+        let is_adopted = *finding != Finding::Refused(BundleError::Forged)
+            && matches!(holding, Holding::Decided | Holding::Pending);
+        if is_stranger(*finding) && is_adopted {
+            *finding = Finding::Good;
+        }
+    }
+    Ok(strangers(&bundles.listing))
 }
 
 /// Takes what a device has left in the backup, if that can be reached. A removal must not depend on it.
@@ -77,10 +60,19 @@ pub async fn take_before_removal(backup: &Backup, device: DeviceId) {
         };
         new_blocks::fetch(backup).await?;
         super::fetch_all(backup, &bucket).await?;
-        take_all_of(backup, &bucket, |range, holding| {
+        let is_wanted = |range: &EditRange, holding| {
             range.author.device == device && holding == Holding::Missing
-        })
-        .await
+        };
+        let (source, listing) = (&InBucket(&bucket), &mut list(&bucket).await?);
+        pending::take(
+            backup.node(),
+            source,
+            listing,
+            Intake::Everything,
+            is_wanted,
+        )
+        .await?;
+        shown::update(backup).await
     };
     if !matches!(
         tokio::time::timeout(REMOVAL_WAIT_MAX, taking).await,
@@ -90,53 +82,58 @@ pub async fn take_before_removal(backup: &Backup, device: DeviceId) {
     }
 }
 
-async fn take_all_of(
-    backup: &Backup,
-    bucket: &Bucket,
-    is_wanted: impl Fn(&EditRange, Holding) -> bool,
-) -> Result<()> {
-    pending::take(
-        backup.node(),
-        &InBucket(bucket),
-        &mut list(bucket).await?,
-        Intake::Everything,
-        is_wanted,
-    )
-    .await?;
-    shown::update(backup).await
+/// The bundles in a backup that is being restored.
+pub(crate) struct Taken {
+    listing: Listing<BundleFile>,
+    /// The same before those were taken that lack something.
+    in_order: Listing<BundleFile>,
 }
 
-/// Gives a restored ledger the pending edits of all its members. Returns a sentence for each device and reason for
-/// which some were left out.
-pub(crate) async fn take_for_restore(
-    node: &Node,
-    bucket: &Bucket,
-    names: &BTreeMap<DeviceId, String>,
-) -> Result<Vec<String>> {
+impl Taken {
+    /// Those that may belong to another branch.
+    pub(crate) fn strangers(&self) -> Vec<(EditRange, BundleFile)> {
+        strangers(&self.listing)
+    }
+}
+
+/// Gives a restored ledger the pending edits of all its members.
+pub(crate) async fn take_for_restore(node: &Node, bucket: &Bucket) -> Result<Taken> {
     let mut listing = list(bucket).await?;
     let source = &InBucket(bucket);
-    let is_new = |_: &EditRange, holding| holding == Holding::Missing;
+    let is_new = |_: &EditRange, holding| matches!(holding, Holding::Missing | Holding::Late);
     pending::take(node, source, &mut listing, Intake::InOrder, is_new).await?;
     let in_order = listing.clone();
-    pending::take(node, source, &mut listing, Intake::Everything, is_new).await?;
-    let holdings = node
-        .holding(listing.keys().map(|(range, _)| *range).collect())
-        .await;
+    let is_members = |_: &EditRange, holding| holding == Holding::Missing;
+    pending::take(node, source, &mut listing, Intake::Everything, is_members).await?;
+    Ok(Taken { listing, in_order })
+}
 
-    let mut sentences = BTreeSet::new();
-    for ((key, finding), holding) in listing
-        .into_iter()
-        .zip(holdings.map_err(LibraryError::Submit)?)
-    {
-        let name = names
-            .get(&key.0.author.device)
-            .map_or("an unknown device", String::as_str);
-        sentences.insert(match (finding, holding) {
-        (Finding::Refused(error), Holding::Missing | Holding::Late) => format!("a file with changes from {name} in the backup was left out, because {error}"),
-        (_, Holding::Late) => format!("the removed device {name} has left photos or changes in the backup: start Kinfolio, and accept or dismiss them"),
-        (Finding::Good, _) if in_order[&key] == Finding::Open => format!("some changes from {name} build on earlier ones that the backup lacks, so photos or edits may be missing"),
-        _ => continue,
-    });
+/// The name of each bundle for which pending edits are missing after a restore, and a sentence about it. Those of the
+/// devices that are `waiting` for a person are not missing.
+pub(crate) async fn left_out_of_restore<T>(
+    node: &Node,
+    taken: &Taken,
+    name: &(impl Fn(DeviceId) -> String + Sync),
+    waiting: &BTreeMap<DeviceId, T>,
+) -> Result<Vec<(String, String)>> {
+    let holdings = holdings(node, &taken.listing).await?;
+    let mut sentences = Vec::new();
+    for ((key, finding), holding) in taken.listing.iter().zip(holdings) {
+        let device = key.0.author.device;
+        let name = name(device);
+        let sentence = match (finding, holding) {
+            _ if is_stranger(*finding) && waiting.contains_key(&device) => continue,
+            (Finding::Refused(error), Holding::Missing | Holding::Late) => {
+                format!(
+                    "a file with changes from {name} in the backup was left out, because {error}"
+                )
+            }
+            (Finding::Good, _) if taken.in_order[key] == Finding::Open => format!(
+                "some changes from {name} build on earlier ones that the backup lacks, so photos or edits may be missing"
+            ),
+            _ => continue,
+        };
+        sentences.push((hex::encode(key.0.to_bytes()), sentence));
     }
-    Ok(sentences.into_iter().collect())
+    Ok(sentences)
 }

@@ -1,24 +1,19 @@
 //! Finds the backup's folder on this device. Copies in it are recorded under the path that it has here, so a PC with
 //! another path checks each original once itself.
 
-use std::path::PathBuf;
-
-use kinfolio_bucket::{Address, Bucket, BucketError};
+use kinfolio_branches::as_bucket_error;
+use kinfolio_bucket::{Bucket, BucketError};
 use kinfolio_common::files;
-use kinfolio_core::error::Result;
+use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::services::BackupPlace;
 use kinfolio_environment::threads::block_in_place;
 
 use super::Link;
-use crate::error::as_bucket_error;
-use crate::local::{FoundFolder, same_folder_elsewhere};
+use crate::local::{FoundFolder, folder_of, same_folder_elsewhere};
 use crate::marker::{DiskError, placeholder};
 
 /// A bucket, and what is wrong with its encryption.
 type Opened = (Bucket, Option<BucketError>);
-
-pub(super) fn folder_of(url: &str) -> Option<PathBuf> {
-    Some(url.parse::<Address>().ok()?.folder()?.to_owned())
-}
 
 impl Link {
     /// The bucket at the address that is set. If that folder is not here, one with the household's marker takes its
@@ -29,12 +24,7 @@ impl Link {
             opened => return opened,
         };
 
-        let is_absent = error.of_feature::<DiskError>().is_some()
-            || matches!(
-                as_bucket_error(&error),
-                Some(BucketError::NoSuchBucket { .. })
-            );
-        let Some(folder) = folder_of(url).filter(|_| is_absent) else {
+        let Some(folder) = folder_of(url).filter(|_| is_absent(&error)) else {
             return Err(error);
         };
         if let Some(last) = self.local.get().folder.filter(|last| last.address != url) {
@@ -53,6 +43,31 @@ impl Link {
             }
         }
         Err(error)
+    }
+
+    /// Notes what is at the address instead of the backup, and returns the error for people. A connected disk without
+    /// the backup's folder is an empty place, and no missing disk.
+    pub(super) fn note_refusal(&self, mut error: LibraryError) -> LibraryError {
+        let is_connected = |address: &String| {
+            block_in_place(|| self.local.is_on_connected_disk(address, &self.root))
+        };
+        let other_disk = self
+            .address()
+            .filter(|_| is_absent(&error))
+            .filter(is_connected);
+        let is_other_disk = other_disk.is_some();
+        if let Some(bucket) = other_disk
+            && matches!(error.of_feature(), None | Some(DiskError::Empty { .. }))
+        {
+            error = DiskError::NewDisk { bucket }.into();
+        }
+        let refused = error.of_feature().and_then(DiskError::refused);
+        let mut state = self.lock();
+        // Another call may have opened the backup meanwhile. Nothing would take the refusal back then.
+        if state.opened.is_none() {
+            (state.status.refused, state.status.is_other_disk) = (refused, is_other_disk);
+        }
+        error
     }
 
     async fn recognised(&self, url: &str) -> Result<Opened> {
@@ -75,6 +90,15 @@ impl Link {
             tracing::warn!(%error, "cannot save where the backup is on this device");
         }
     }
+}
+
+/// Whether the error says that the backup is not at its address.
+fn is_absent(error: &LibraryError) -> bool {
+    error.of_feature::<DiskError>().is_some()
+        || matches!(
+            as_bucket_error(error),
+            Some(BucketError::NoSuchBucket { .. })
+        )
 }
 
 pub(super) fn remove_placeholder(bucket: &Bucket) {

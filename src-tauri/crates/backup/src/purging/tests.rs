@@ -71,7 +71,7 @@ async fn an_upload_is_waited_for_without_filling_the_ledger() {
     record_settings(&backup, bucket).await.unwrap();
     assert!(first(&backup, &address).await.unwrap().is_some());
     let before = backup.node().tip().height;
-    let next = Purging.round(&backup).await.unwrap();
+    let next = Purging::default().round(&backup).await.unwrap();
     assert!(
         backup.node().tip().height > before,
         "it has claimed the task"

@@ -13,9 +13,11 @@ use kinfolio_node::{Node, Positions};
 use crate::Backup;
 use crate::local::LocalFile;
 
-/// Saves this bucket as the backup of the library in `root`, if a pending edit has chosen a backup.
-pub(super) async fn keep(root: &Path, node: &Node, bucket: &Bucket) -> Result<()> {
+/// Saves this bucket as the backup of the library in `root`, if a pending edit has chosen a backup. So may an edit
+/// that is missing.
+pub(super) async fn keep(root: &Path, node: &Node, bucket: &Bucket, has_gap: bool) -> Result<()> {
     let chooses = |edit| matches!(edit, LibraryEdit::Settings(change) if change.bucket.is_some());
+    let mut is_chosen = has_gap;
     for stored in node
         .waiting(Positions::new())
         .await
@@ -25,12 +27,10 @@ pub(super) async fn keep(root: &Path, node: &Node, bucket: &Bucket) -> Result<()
         let batch = stored
             .read()
             .map_err(|error| LibraryError::Node(node.unreadable_batch(error)))?;
-        if library_edits(&batch).any(chooses) {
-            let choice = (bucket.to_string(), bucket.is_encrypted());
-            return LocalFile::read(root).change(|local| local.restored_from = Some(choice));
-        }
+        is_chosen |= library_edits(&batch).any(chooses);
     }
-    Ok(())
+    let choice = is_chosen.then(|| (bucket.to_string(), bucket.is_encrypted()));
+    LocalFile::read(root).change(|local| local.restored_from = choice)
 }
 
 /// Makes that backup the household's, once this device has made its first change.

@@ -5,6 +5,7 @@
 use std::{fs, io};
 
 use futures_util::TryStreamExt;
+use kinfolio_branches::bucket_error;
 use kinfolio_bucket::Bucket;
 use kinfolio_catalog::{Catalog, CheckpointError};
 use kinfolio_common::files;
@@ -18,7 +19,6 @@ use tokio::task::{JoinHandle, spawn_blocking};
 
 use super::ledger::Come;
 use crate::checkpoint_manifest::{CheckpointManifest, last_manifest, read_manifest};
-use crate::error::bucket_error;
 
 /// Most blocks applied in one transaction.
 const BLOCKS_PER_STEP: usize = 64;

@@ -11,17 +11,18 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
-use kinfolio_bucket::Bucket;
+use kinfolio_branches::joining::news::gone_on;
+use kinfolio_branches::segments::intact;
+use kinfolio_branches::{Entry, Part, What, create as create_epoch, entries_at as epochs_at};
+use kinfolio_bucket::{Bucket, LedgerFile};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::layout::Layout;
 use kinfolio_node::{Answer, Height, NewEpoch, PermissionError, RestorePermission};
 
-use crate::branches::{Entry, Part, What, create as create_epoch, entries_at as epochs_at};
-use crate::diverged::gone_on;
+use super::RestoreError;
 use crate::marker::DiskError;
 use crate::origin::{Noted, name};
 use crate::segment_position::last_segment;
-use crate::segments::read as read_segment;
 
 /// Checks with the bucket that the library in `root` was restored from.
 pub struct ContinuationCheck {
@@ -37,6 +38,15 @@ impl ContinuationCheck {
     }
 
     async fn reserve(&self, new_epoch: NewEpoch) -> Result<(), PermissionError> {
+        let noted = Noted::read(&Layout::new(&self.root)).ok().flatten();
+        match noted {
+            Some(noted) if noted.is_read_only => {
+                return Err(PermissionError::Refused(RestoreError::ReadOnly.to_string()));
+            }
+            // A household that was founded anew has no ledger there that it could leave.
+            Some(noted) if noted.height == Height::MAX => return Ok(()),
+            _ => {}
+        }
         let unasked = |error: LibraryError| {
             PermissionError::Unavailable(format!(
                 "cannot check whether another device has already continued this household, because the backup that this device was restored from fails: {error}. Nothing was changed. If that backup is permanently gone, run `kinfolio devices recover` to continue without this check"
@@ -91,7 +101,10 @@ async fn written_since(
         to: None,
     };
     let last = match last_segment(bucket, &line, None).await? {
-        Some(last) => read_segment(bucket, &line, last).await?,
+        Some(last) => intact(bucket, &line, last, false)
+            .await?
+            .unwrap_or_default()
+            .pop(),
         None => None,
     };
     let height = last.map_or(0, |last| last.end().saturating_sub(1));
@@ -135,7 +148,7 @@ async fn first_other(
         }
         if !told.is_empty() {
             number += 1;
-        } else if create_epoch(bucket, number, &own).await? {
+        } else if create_epoch(bucket, LedgerFile::Epoch(number), &own).await? {
             return Ok(None);
         }
     }

@@ -1,62 +1,85 @@
-//! Restores the ledger from the bucket: its segments in order, with some read ahead, and the last
-//! block, which may exist only in the bucket's vote.
+//! Restores the chain from the bucket: its segments in order, with some read ahead, and the last block, which may
+//! exist only in the bucket's vote. It ends before the first block that is missing or does not fit.
 
 use std::path::Path;
 
 use futures_util::{StreamExt, stream};
+use kinfolio_branches::joining::Gap;
+use kinfolio_branches::segments::{self, SegmentError, following, intact};
+use kinfolio_branches::{Part, as_bucket_error, bucket_error};
 use kinfolio_bucket::Bucket;
 use kinfolio_core::error::{LibraryError, Result, node_error};
 use kinfolio_node::{Excerpt, Height, HouseholdId, NodeError, Restoring, Voted};
 use tokio::sync::watch;
 
 use super::RestoreError;
-use crate::branches::Part;
-use crate::error::{as_bucket_error, bucket_error};
-use crate::segments::{
-    SegmentError, check as check_segment, has as has_segment, read as read_segment,
-};
 
 /// Segments read ahead. In the worst case, each is as large as a block can be.
 const AHEAD: usize = 8;
 
-/// How many numbers after a missing segment are checked: enough to tell a gap from the end.
-const LOOK_BEHIND: u32 = 16;
+/// The name of a household whose first block is lost.
+const NAMELESS: &str = "Restored photos";
 
 /// The progress of the restore: the household and the current height. `None` at first.
 pub(super) type Come = Option<(HouseholdId, Height)>;
 
-/// Builds the ledger from the bucket's segments, along the parts that lead to the newest branch,
-/// and reports each step to `come`. Returns messages about abandoned branches that were continued.
+/// How far the chain was restored.
+#[derive(Default)]
+pub(super) struct Chain {
+    /// Its parts. It has none if its first block is lost.
+    pub(super) parts: Vec<Part>,
+    /// Where and why it ends early: the branch, the segment and a sentence.
+    pub(super) stop: Option<((String, u64), String)>,
+    /// Messages about the branches that it leaves, and about its last block.
+    pub(super) notes: Vec<String>,
+}
+
+/// Builds the ledger from the bucket's segments, along the parts that lead to the newest branch, and reports each
+/// step to `come`.
 pub(super) async fn restore(
     root: &Path,
     (bucket, parts): (&Bucket, &[Part]),
     mut restoring: Restoring,
     come: watch::Sender<Come>,
     progress: &(dyn Fn(u64) + Sync),
-) -> Result<(Restoring, Vec<String>)> {
-    let mut left = Vec::new();
+) -> Result<(Restoring, Chain)> {
+    let mut chain = Chain::default();
     for part in parts {
-        let went_on;
-        (restoring, went_on) = stretch(root, (bucket, part), restoring, &come, progress).await?;
-        let blocks = restoring.next();
-        if let Some(to) = part.to.filter(|&to| blocks <= to) {
-            let reason = format!(
-                "branch {} of the ledger in the backup {bucket} ends below block {to}, but an epoch begins after that block",
-                part.name()
-            );
-            return Err(LibraryError::from(RestoreError::Broken { blocks, reason }));
+        let end;
+        (restoring, end) = stretch(root, (bucket, part), restoring, &come, progress).await?;
+        let next = restoring.next();
+        chain.parts.extend((next > part.from).then_some(*part));
+        if let End::Gap(number) = end {
+            let sentence = Gap::Lost(next, None).in_words(&part.name(), number);
+            chain.stop = Some(((part.name(), number), sentence));
+            break;
         }
-        if let Some(to) = part.to.filter(|_| went_on) {
-            left.push(format!(
-                "the household's earlier ledger continued after block {to}, where this one branches off: later changes there are included only if the devices that made them have joined this ledger since"
+        if let (Some(to), End::GoesOn) = (part.to, end) {
+            chain.notes.push(format!(
+                "the household's earlier ledger continued after block {to}, where this one branches off"
             ));
         }
     }
-    left.extend(take_voted(root, bucket, &mut restoring).await?);
+    if let Some(last) = chain.parts.last_mut() {
+        last.to = None;
+    }
+    if chain.parts.is_empty() {
+        let founded = restoring.found_anew(NAMELESS);
+        founded.map_err(|error| node_error(root, error))?;
+        chain.notes.push(
+            "the first block of the ledger is lost, so this is a new household with the same recovery key: keep the \
+            old backup, and choose a new one for it"
+                .to_owned(),
+        );
+    } else if chain.stop.is_none() {
+        chain
+            .notes
+            .extend(take_voted(root, bucket, &mut restoring).await?);
+    }
     let height = restoring.next().checked_sub(1);
     come.send_replace(restoring.household().zip(height));
     progress(restoring.next());
-    Ok((restoring, left))
+    Ok((restoring, chain))
 }
 
 /// Adds the block after the last segment if the bucket's vote shows that it was decided. Otherwise
@@ -85,96 +108,98 @@ async fn take_voted(
     )))
 }
 
-/// Adds the blocks of one part. Returns whether its branch continues after that part.
+/// How a part ends.
+#[derive(Clone, Copy)]
+enum End {
+    /// With the last block of its branch.
+    Whole,
+    /// Its branch has further blocks.
+    GoesOn,
+    /// No copy of the segment with this number continues the chain.
+    Gap(u64),
+}
+
+/// Adds the blocks of one part.
 async fn stretch(
     root: &Path,
     (bucket, part): (&Bucket, &Part),
     mut restoring: Restoring,
     come: &watch::Sender<Come>,
     progress: &(dyn Fn(u64) + Sync),
-) -> Result<(Restoring, bool)> {
-    let mut behind = 0;
-    let mut went_on = false;
+) -> Result<(Restoring, End)> {
     let segments = stream::iter(0..).map(|number| async move {
-        let read = read_segment(bucket, part, number).await;
+        let read = intact(bucket, part, number, true).await;
         (number, read)
     });
     let mut segments = Box::pin(segments.buffered(AHEAD));
-    while part.to.is_none_or(|to| restoring.next() <= to)
-        && let Some((number, read)) = segments.next().await
-    {
+    while let Some((number, read)) = segments.next().await {
         let blocks = restoring.next();
-        let excerpt = match read {
-            Ok(Some(excerpt)) => excerpt,
-            Ok(None) => {
-                is_the_end(bucket, part, number)
-                    .await
-                    .map_err(|error| broken(blocks, error))?;
-                break;
-            }
-            Err(error) => return Err(broken(blocks, error)),
+        let Some(mut excerpts) = read.map_err(|error| broken(blocks, error))? else {
+            let is_end = part.to.is_none()
+                && blocks > part.from
+                && following(bucket, part, number).await?.is_none();
+            return Ok((
+                restoring,
+                if is_end { End::Whole } else { End::Gap(number) },
+            ));
         };
-        let household = restoring.household().unwrap_or(excerpt.household());
-        check_segment(bucket, number, &excerpt, household, blocks)
-            .map_err(|error| broken(blocks, error.into()))?;
-        // Checking signatures takes time. Downloads continue in the meantime.
-        let to = part.to;
-        behind = number + 1;
-        let last = excerpt.blocks().last().map(|last| last.height());
-        went_on = to.is_some_and(|to| last > Some(to));
-        let (moved, taken) = tokio::task::spawn_blocking(move || {
-            let taken = take(&mut restoring, &excerpt, to);
-            (restoring, taken)
-        })
-        .await?;
-        restoring = moved;
-        let blocks = restoring.next();
-        taken.map_err(|error| match error {
-            NodeError::Unfit { .. } => {
-                let reason = format!(
-                    "segment {number} of the ledger in the backup {bucket} was modified: {error}"
-                );
-                LibraryError::from(RestoreError::Broken { blocks, reason })
-            }
-            error => node_error(root, error),
-        })?;
-        let height = blocks.checked_sub(1);
-        come.send_replace(restoring.household().zip(height));
-        progress(blocks);
-    }
-    if part.to.is_some() && !went_on {
-        went_on = has_segment(bucket, part, behind).await?;
-    }
-    Ok((restoring, went_on))
-}
-
-/// Adds the blocks that are not here yet, up to and including `to`.
-fn take(restoring: &mut Restoring, excerpt: &Excerpt, to: Option<Height>) -> Result<(), NodeError> {
-    let wanted = restoring.next()..=to.unwrap_or(Height::MAX);
-    let blocks = excerpt.blocks().iter();
-    let mut new = blocks.filter(|one| wanted.contains(&one.height()));
-    new.try_for_each(|block| restoring.take(block))
-}
-
-/// Checks that no segment follows a missing one.
-async fn is_the_end(bucket: &Bucket, part: &Part, number: u64) -> Result<()> {
-    for behind in 0..LOOK_BEHIND {
-        let later = number.saturating_add(1 << behind);
-        if has_segment(bucket, part, later).await? {
-            let bucket = bucket.to_string();
-            return Err(LibraryError::from(RestoreError::Missing { bucket, number }));
+        let mut end;
+        (restoring, end) = take(root, restoring, excerpts.pop(), part.to).await?;
+        if end.is_none() {
+            let spare = segments::spare(bucket, part, number).await?;
+            (restoring, end) = take(root, restoring, spare, part.to).await?;
+        }
+        let Some(end) = end else {
+            return Ok((restoring, End::Gap(number)));
+        };
+        come.send_replace(restoring.household().zip(restoring.next().checked_sub(1)));
+        progress(restoring.next());
+        if let Some(to) = part.to.filter(|&to| restoring.next() > to) {
+            let goes_on = end > to + 1 || segments::has(bucket, part, number + 1).await?;
+            return Ok((restoring, if goes_on { End::GoesOn } else { End::Whole }));
         }
     }
-    Ok(())
+    Ok((restoring, End::Whole))
 }
 
-/// Adds to an error about one segment how many blocks before it are valid. Errors about the bucket
-/// as a whole are returned unchanged.
+/// Adds the blocks that are not here yet, up to and including `to`. Returns the height after the segment, or `None`
+/// if it does not continue the chain.
+async fn take(
+    root: &Path,
+    mut restoring: Restoring,
+    excerpt: Option<Excerpt>,
+    to: Option<Height>,
+) -> Result<(Restoring, Option<Height>)> {
+    let is_ours = |one: &Excerpt| {
+        restoring
+            .household()
+            .is_none_or(|ours| ours == one.household())
+    };
+    let Some(excerpt) = excerpt.filter(is_ours) else {
+        return Ok((restoring, None));
+    };
+    // Checking signatures takes time. Downloads continue in the meantime.
+    let (restoring, taken) = tokio::task::spawn_blocking(move || {
+        let wanted = restoring.next()..=to.unwrap_or(Height::MAX);
+        let blocks = excerpt.blocks().iter();
+        let mut new = blocks.filter(|one| wanted.contains(&one.height()));
+        let taken = new.try_for_each(|block| restoring.take(block));
+        (restoring, taken.map(|()| excerpt.end()))
+    })
+    .await?;
+    match taken {
+        Ok(end) => Ok((restoring, Some(end))),
+        Err(NodeError::Unfit { .. }) => Ok((restoring, None)),
+        Err(error) => Err(node_error(root, error)),
+    }
+}
+
+/// A segment that is archived, or that needs a newer version, can be had later. So it stops the restore, and the error
+/// says how many blocks before it are valid. Errors about the bucket as a whole are returned unchanged.
 fn broken(blocks: u64, error: LibraryError) -> LibraryError {
-    let is_damage = as_bucket_error(&error).is_some_and(|error| !error.is_about_all())
-        || error.of_feature::<SegmentError>().is_some()
-        || error.of_feature::<RestoreError>().is_some();
-    if !is_damage {
+    let is_about_one = as_bucket_error(&error).is_some_and(|error| !error.is_about_all())
+        || error.of_feature::<SegmentError>().is_some();
+    if !is_about_one {
         return error;
     }
     let reason = error.to_string();

@@ -101,7 +101,8 @@ async fn the_bucket_sees_no_name_and_no_content() {
         .await
         .unwrap();
     let files = sealed(dir.path());
-    assert_eq!(files.len(), 3);
+    // Two originals, and the segment with its spare.
+    assert_eq!(files.len(), 4);
     for file in files {
         let bytes = fs::read(&file).unwrap();
         for plain in [&b"aaaa"[..], b"segment", b"original"] {

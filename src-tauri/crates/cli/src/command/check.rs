@@ -8,6 +8,7 @@ use clap::Args;
 use kinfolio_environment::stdout;
 use kinfolio_http::dto::check::{CheckBody, CheckJob, ListName};
 use kinfolio_http::dto::import::ImportState;
+use kinfolio_http::dto::safety::AbsentBody;
 use kinfolio_library::import::path_text;
 use serde::Serialize;
 
@@ -15,7 +16,7 @@ use crate::api::Api;
 use crate::failure::{PARTLY_DONE, Result};
 use crate::file_list::FileList;
 use crate::job::watched;
-use crate::output::{Output, counted, grouped};
+use crate::output::{Output, counted, grouped, push_line};
 
 #[derive(Debug, Args)]
 pub(crate) struct CheckArgs {
@@ -28,6 +29,8 @@ pub(crate) struct CheckArgs {
 struct Report {
     state: ImportState,
     all_safe: bool,
+    rest_safe: bool,
+    absent: Vec<AbsentBody>,
     found: u64,
     #[serde(flatten)]
     lists: BTreeMap<ListName, FileList>,
@@ -67,6 +70,8 @@ async fn report(api: &Api, body: &CheckBody, output: &Output) -> Result<Report> 
     Ok(Report {
         state: job.state,
         all_safe: job.all_safe,
+        rest_safe: job.rest_safe,
+        absent: job.absent,
         found: job.found,
         lists,
     })
@@ -108,11 +113,22 @@ fn describe(report: &Report) -> String {
         ImportState::Done if report.found == 0 => {
             "There are no files: check that the disk is connected."
         }
+        ImportState::Done if report.rest_safe => {
+            "All photos that could be read are safe. Do not delete these files yet: see to those that were not checked."
+        }
         ImportState::Done => "Do not delete these files yet.",
         _ => "The check was cancelled: do not delete these files yet.",
     };
+    let mut text = String::new();
+    for absent in &report.absent {
+        push_line!(
+            text,
+            "not in reach: {}",
+            super::status::safety::last_seen(absent)
+        );
+    }
     format!(
-        "{} found: {}\n{advice}\n",
+        "{text}{} found: {}\n{advice}\n",
         counted(report.found, "file", "files"),
         counts.join(" + ")
     )

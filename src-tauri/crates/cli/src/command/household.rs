@@ -8,14 +8,14 @@ use kinfolio_http::dto::State;
 use kinfolio_http::dto::household::{
     HouseholdBody, HouseholdChange, HouseholdChanged, SettingConflictBody, SettingValue,
 };
-use kinfolio_http::dto::ledger::MemberBody;
+use kinfolio_http::dto::ledger::{LedgerStatus, MemberBody};
 use kinfolio_library::backup::setup::{Address, is_on_library_disk, typed_address};
 
-use super::copies::before_placing;
+use super::copies::{before_placing, counted_devices};
 use super::devices::named;
 use crate::api::Api;
 use crate::failure::Result;
-use crate::output::{Output, print_error, push_line, safe};
+use crate::output::{Output, counted, print_error, push_line, safe};
 use crate::usage::{OnOff, YesNo};
 
 #[derive(Debug, Args)]
@@ -32,6 +32,9 @@ pub(crate) struct HouseholdArgs {
     /// Start a new backup on the disk that is now connected at the bucket's folder, to rotate it with the others
     #[arg(long)]
     pub(crate) add_disk: bool,
+    /// Start a backup on the disk that is now connected, instead of an old one. Of several, name it as `status` does
+    #[arg(long, value_name = "DISK", num_args = 0..=1, default_missing_value = "old", conflicts_with = "add_disk")]
+    pub(crate) replace_disk: Option<String>,
     /// How often each device checks its files for damage: 30d, 12h
     #[arg(long, value_name = "TIME")]
     pub(crate) scrub_every: Option<String>,
@@ -58,6 +61,7 @@ impl HouseholdArgs {
             || self.encrypt_bucket.is_some()
             || self.bucket_voter.is_some()
             || self.add_disk
+            || self.replace_disk.is_some()
             || self.scrub_every.is_some()
             || self.prune_after.is_some()
             || self.time_zone.is_some()
@@ -95,6 +99,7 @@ pub(crate) async fn run(
             bucket_encrypted: args.encrypt_bucket.map(Into::into),
             bucket_voter: args.bucket_voter.map(Into::into),
             add_disk: args.add_disk.then_some(true),
+            replace_disk: args.replace_disk.clone(),
             scrub_every: args.scrub_every.clone(),
             prune_after: args.prune_after.clone(),
             time_zone: args
@@ -108,6 +113,9 @@ pub(crate) async fn run(
             placements: placements(api, &args.placements).await?,
         };
         before_placing(api, &body.placements, output, args.yes).await?;
+        if let Some(old) = &args.replace_disk {
+            before_replacing(api, old, output, args.yes).await?;
+        }
         let changed: HouseholdChanged = api.patch("/api/v1/household", &body).await?;
         if let Some(folder) = address.as_ref().and_then(Address::folder) {
             warn_about(folder, root);
@@ -125,6 +133,26 @@ pub(crate) async fn run(
     }
     let agreed: HouseholdBody = api.get("/api/v1/household").await?;
     output.print(&agreed, describe)
+}
+
+/// Warns about originals that exist only on the disk that is replaced.
+async fn before_replacing(api: &Api, old: &str, output: &Output, yes: bool) -> Result<()> {
+    counted_devices(api).await?;
+    let status: LedgerStatus = api.get("/api/v1/ledger").await?;
+    let disks = status.bucket.iter().flat_map(|bucket| &bucket.disks);
+    let replaced = disks.filter(|disk| disk.disk == old || old == "old" && !disk.here);
+    let sole @ 1.. = replaced.map(|disk| disk.sole_originals).sum::<u64>() else {
+        return Ok(());
+    };
+    print_error(&format!(
+        "kinfolio: {} only on the old disk, and will count as lost. If that disk still works, keep it: connect it \
+        again, and let a device keep all originals.",
+        counted(sole, "original is", "originals are"),
+    ));
+    match output.asks(yes) {
+        true => output.agreed("Replace the disk now?").await,
+        false => Ok(()),
+    }
 }
 
 fn warn_about(folder: &Path, root: &Path) {

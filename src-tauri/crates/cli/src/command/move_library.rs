@@ -4,11 +4,12 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Args;
+use kinfolio_library::backup::setup::shares_disk_with_backup;
 use kinfolio_library::location;
 use serde::Serialize;
 
 use crate::failure::Result;
-use crate::output::{Output, safe};
+use crate::output::{Output, print_error, safe};
 
 #[derive(Debug, Args)]
 pub(crate) struct MoveArgs {
@@ -30,7 +31,14 @@ pub(crate) fn run(data: &Path, args: &MoveArgs, output: &Output) -> Result<ExitC
         true
     });
     bar.finish_and_clear();
-    let folder = folder?.display().to_string();
+    let folder = folder?;
+    if shares_disk_with_backup(&folder) {
+        print_error(
+            "kinfolio: the backup is on the same disk as the library now. If that disk fails, both are lost: choose \
+            another disk with `kinfolio household --bucket FOLDER`",
+        );
+    }
+    let folder = folder.display().to_string();
     output.print(&Moved { folder }, |Moved { folder }| {
         format!(
             "The library's folder is {} now. Commands and the app find it as before.\n",

@@ -8,6 +8,7 @@ use clap::Args;
 use kinfolio_common::text;
 use kinfolio_environment::stdin;
 use kinfolio_http::dto::moment;
+use kinfolio_http::dto::rehearsal::AccessResumed;
 use kinfolio_library::backup::setup::{existing_backup, typed_address};
 use kinfolio_library::node::RecoveryKey;
 use kinfolio_library::restore::{self, Restored};
@@ -15,6 +16,7 @@ use kinfolio_library::{Library, LibraryError, device_name, household, ledger};
 use serde::Serialize;
 use tokio::time::Instant;
 
+use crate::api::Api;
 use crate::failure::{Failure, PARTLY_DONE, Result};
 use crate::output::{Output, counted, push_line, safe};
 
@@ -29,6 +31,9 @@ pub(crate) struct RestoreArgs {
     /// Name of this device [default: the machine's name]
     #[arg(long, value_name = "NAME")]
     pub(crate) device: Option<String>,
+    /// Only look at the backup, as on a spare PC: never write to it, and refuse changes
+    #[arg(long)]
+    pub(crate) read_only: bool,
 }
 
 /// Upper limit for the size of a recovery key file.
@@ -49,15 +54,19 @@ struct RestoredBody {
     missing: Vec<MissingBody>,
     /// An error that prevented originals from being requested at all.
     trouble: Option<String>,
-    /// Other branches of the household's history that were not restored.
+    /// Other branches of the household's history.
     others: Vec<String>,
-    /// Why pending changes in the bucket were left out, if any were.
+    /// What is missing in the bucket, and what waits for a person.
     left_out: Vec<String>,
     /// The backup in the household's settings, if it has another address than the one that was restored.
     #[serde(skip_serializing_if = "Option::is_none")]
     configured_bucket: Option<String>,
     /// Whether this device has not written to the household yet.
     restored: bool,
+    /// Whether it never will.
+    read_only: bool,
+    /// Whether links and tokens are off because of a gap.
+    access_paused: bool,
     /// What no backup holds.
     not_restored: &'static [&'static str],
     seconds: f64,
@@ -82,7 +91,11 @@ pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Res
         true => (false, Vec::new(), Vec::new()),
         false => {
             let show = |blocks| bar.set_message(counted(blocks, "block", "blocks"));
-            let restored = restore::restore(root, &address, None, &key, &device, &show).await;
+            let device = restore::NewDevice {
+                name: &device,
+                is_read_only: args.read_only,
+            };
+            let restored = restore::restore(root, &address, None, &key, device, &show).await;
             let Restored {
                 household,
                 from_checkpoint,
@@ -111,6 +124,7 @@ pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Res
             originals => break (status, as_of?, originals?, bucket),
         }
     };
+    let (read_only, access_paused) = (status.is_read_only, status.is_access_paused);
     let (status, restored) = (status.node, status.restored);
     bar.finish_and_clear();
     let missing = originals.missing.into_iter();
@@ -138,6 +152,8 @@ pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Res
                 !typed_address(bucket).is_ok_and(|bucket| bucket.is_of_other_system())
             }),
         restored,
+        read_only,
+        access_paused,
         not_restored: &restore::NOT_RESTORED,
         seconds: begun.elapsed().as_secs_f64(),
     };
@@ -148,6 +164,15 @@ pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Res
             false => ExitCode::from(PARTLY_DONE),
         },
     )
+}
+
+/// `kinfolio resume-access`.
+pub(crate) async fn resume_access(api: &Api, output: &Output) -> Result<()> {
+    let resumed: AccessResumed = api.post("/api/v1/backup/resume-access", &()).await?;
+    output.print(&resumed, |resumed| match resumed.resumed {
+        true => "The links and tokens work again.\n".to_owned(),
+        false => "No restore has switched links or tokens off here.\n".to_owned(),
+    })
 }
 
 /// Reads the key from a file or stdin. Errors never repeat the content.
@@ -191,12 +216,14 @@ fn describe(body: &RestoredBody) -> String {
     for why in &body.left_out {
         push_line!(text, "Incomplete: {}.", safe(why));
     }
-    for other in &body.others {
-        push_line!(
-            text,
-            "The backup holds more than one history of this household. The newest was restored. The other:\n{}.",
-            safe(other)
+    if !body.others.is_empty() {
+        text.push_str(
+            "The backup holds more than one history of this household. The newest was restored. The photos and \
+            changes of the others were added, unless it says otherwise here:\n",
         );
+    }
+    for other in &body.others {
+        push_line!(text, "  {}.", safe(other));
     }
     if let Some(bucket) = &body.configured_bucket {
         push_line!(
@@ -227,12 +254,21 @@ fn describe(body: &RestoredBody) -> String {
         "Not restored, because no backup holds them: {}. Set up again those that you used.",
         body.not_restored.join(", ").replace('_', " ")
     );
-    if body.restored {
+    if body.read_only {
         text.push_str(
+            "This library only shows the backup. It never writes there, and refuses changes.\n",
+        );
+    } else if body.restored {
+        let access = match body.access_paused {
+            true => "The",
+            false => "Their tokens and links still work, and the",
+        };
+        push_line!(
+            text,
             "The first change here makes this device the household's only member and removes the earlier \
             devices.\nIf one of them still works, join it instead: run kinfolio invite there.\n\
-            Their tokens and links still work, and the page Hidden has no password until you set one.\n\
-            If one was stolen, begin with: kinfolio devices remove NAME --stolen\n",
+            {access} page Hidden has no password until you set one.\n\
+            If one was stolen, begin with: kinfolio devices remove NAME --stolen"
         );
     }
     text

@@ -1,7 +1,10 @@
 //! `kinfolio status`.
 
+pub(super) mod safety;
+
 use kinfolio_http::dto::import::Imports;
 use kinfolio_http::dto::ledger::{LedgerStatus, MemberBody};
+use kinfolio_http::dto::safety::WaitReasonBody;
 use kinfolio_http::dto::tasks::BucketBody;
 use kinfolio_http::dto::transfers::BehindBody;
 
@@ -54,7 +57,10 @@ fn describe(status: &LedgerStatus) -> String {
         grouped(status.pending),
         grouped(status.photos),
     );
-    text.push_str(&safety(status));
+    text.push_str(&safety::describe(status));
+    for overdue in &status.overdue {
+        push_line!(text, "not seen   {}", safety::last_seen(&overdue.place));
+    }
     let scrub = &status.scrub;
     let now = if scrub.running { "running" } else { "idle" };
     let last = match &scrub.finished_at {
@@ -101,12 +107,24 @@ fn describe(status: &LedgerStatus) -> String {
         );
     }
     text.push_str(&versions(status));
-    if status.restored {
+    if status.read_only {
+        push_line!(
+            text,
+            "restored   only to look at the backup: this device never writes there, and refuses changes"
+        );
+    } else if status.restored {
         push_line!(
             text,
             "restored   from a bucket: this device shows what the bucket held. The first change here makes this \
             device the household's only member, unless another restored device made one first; other devices can \
             then join again"
+        );
+    }
+    if status.access_paused {
+        push_line!(
+            text,
+            "access     links and tokens are off, because the backup that this library was restored from had a gap. \
+            Hide again what must be hidden, then run `kinfolio resume-access`"
         );
     }
     if let Some(standing) = advice(&status.standing, &device.id, &status.members) {
@@ -133,59 +151,6 @@ fn describe(status: &LedgerStatus) -> String {
         }
     }
     text
-}
-
-/// How many photos are safe, and what to do about the others.
-fn safety(status: &LedgerStatus) -> String {
-    let Some(safety) = status
-        .safety
-        .filter(|safety| safety.photos > 0 && status.standing != "removed")
-    else {
-        return String::new();
-    };
-    let mut safe = format!(
-        "safety     {} of {} safe",
-        grouped(safety.safe),
-        grouped(safety.photos)
-    );
-    let in_place = status.in_place.unwrap_or(0);
-    if in_place > 0 {
-        safe += &format!(
-            "; {} left in place (is:only-copy): those files do not count, so a backup and another device must have them, or import them again as copies",
-            counted(in_place, "photo was", "photos were")
-        );
-    }
-    let one_copy = safety.one_copy.saturating_sub(in_place);
-    if one_copy == 0 {
-        return safe + "\n";
-    }
-    let place = if status.only_here == Some(one_copy) {
-        "on this device"
-    } else {
-        "in one place"
-    };
-    let remedy = match &status.bucket {
-        None if status.members.len() == 1 => {
-            "set up a backup with `kinfolio household --bucket FOLDER`"
-        }
-        None => {
-            "set up a backup with `kinfolio household --bucket FOLDER`, or switch on another device"
-        }
-        Some(bucket) if bucket.on_library_disk => {
-            "the backup is on the library's own disk, so move it to another one"
-        }
-        Some(bucket) if bucket.waiting == Some(0) => {
-            "they need a copy on a device as well as in the backup"
-        }
-        Some(bucket) if bucket.trouble.is_some() => "correct the problem with the backup below",
-        Some(_) => {
-            "keep the app or `kinfolio serve` running on the device that has them, with the backup connected"
-        }
-    };
-    format!(
-        "{safe}; {} only {place} (is:only-copy): {remedy}\n",
-        counted(one_copy, "photo is", "photos are")
-    )
 }
 
 /// Changes and settings that need a newer version of Kinfolio.
@@ -254,13 +219,32 @@ fn in_bucket(bucket: &BucketBody) -> String {
         let originals = counted(disk.originals, "original", "originals");
         push_line!(text, "           disk {}: {originals}, {here}", disk.disk);
     }
+    if let Some(at) = &bucket.rehearsed_at {
+        push_line!(text, "           last tested {at}");
+    }
     for late in &bucket.late {
+        let name = safe(&late.name);
+        let what = match late.reason {
+            WaitReasonBody::Removed => format!(
+                "the removed device {name} has left photos or changes here that the library lacks: if they are your \
+                family's"
+            ),
+            WaitReasonBody::OldKey => format!(
+                "{name} has stored photos or changes here with a recovery key that was replaced: if they are your \
+                family's"
+            ),
+            WaitReasonBody::ShowsMore => format!(
+                "changes from {name} could unhide photos or make a link show more: if you want that"
+            ),
+        };
         push_line!(
             text,
-            "           the removed device {} has left photos or changes here that the library lacks: if they are your family's, run `kinfolio devices accept {}`, otherwise `kinfolio devices dismiss {1}`",
-            safe(&late.name),
+            "           {what}, run `kinfolio devices accept {0}`, otherwise `kinfolio devices dismiss {0}`",
             late.device
         );
+    }
+    for remark in &bucket.remarks {
+        push_line!(text, "           {}", safe(&remark.text));
     }
     if let Some(trouble) = &bucket.trouble {
         push_line!(text, "           {}", safe(trouble));

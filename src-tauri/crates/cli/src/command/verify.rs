@@ -1,22 +1,28 @@
-//! `kinfolio verify`: checks the chain and the originals. It writes nothing and needs no node.
+//! `kinfolio verify`: checks the chain and the originals. It writes nothing and needs no node. With `--backup` it
+//! rehearses a restore instead.
 
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::ExitCode;
 
+use kinfolio_http::dto::rehearsal::RehearsalBody;
 use kinfolio_library::verify::{Report, verify};
 use serde::Serialize;
 use tokio::time::Instant;
 
+use crate::api::Api;
 use crate::failure::Result;
 use crate::output::{Output, counted, push_line, safe};
 use clap::Args;
 
 #[derive(Debug, Args)]
 pub(crate) struct VerifyArgs {
-    /// Also hash every stored original again
+    /// Also hash every stored original again, and compare the search index with the catalogue
     #[arg(long)]
     pub(crate) deep: bool,
+    /// Test the backup instead: read all that a restore needs, with a sample of the originals, and repair it
+    #[arg(long, conflicts_with = "deep")]
+    pub(crate) backup: bool,
 }
 
 #[derive(Serialize)]
@@ -47,6 +53,44 @@ pub(crate) fn run(root: &Path, args: &VerifyArgs, output: &Output) -> Result<Exi
     } else {
         ExitCode::from(1)
     })
+}
+
+pub(crate) async fn backup(root: &Path, output: &Output) -> Result<ExitCode> {
+    let api = Api::open(root).await?;
+    let tested = api.post("/api/v1/backup/rehearsal", &()).await;
+    api.close().await;
+    let tested: RehearsalBody = tested?;
+    output.print(&tested, |tested| {
+        let files = counted(tested.files, "file", "files");
+        let mut text = format!("{files} of the ledger and a sample of the originals were read.\n");
+        if tested.repaired > 0 {
+            let repaired = counted(tested.repaired, "file was", "files were");
+            push_line!(text, "{repaired} missing or damaged, and written again.");
+        }
+        match tested.lost_originals {
+            0 => push_line!(text, "A restore would bring back everything that is backed up."),
+            lost => push_line!(
+                text,
+                "{} missing or damaged. They are stored again while the app or `kinfolio serve` runs.",
+                counted(lost, "original is", "originals are")
+            ),
+        }
+        if tested.waiting_originals > 0 {
+            push_line!(
+                text,
+                "{} not backed up yet: leave the app or `kinfolio serve` running.",
+                counted(tested.waiting_originals, "original is", "originals are")
+            );
+        }
+        text
+    })?;
+    Ok(ExitCode::from(
+        match (tested.ok, tested.waiting_originals) {
+            (false, _) => 1,
+            (true, 0) => 0,
+            (true, _) => 3,
+        },
+    ))
 }
 
 fn shaped(report: Report, seconds: f64) -> Verified {

@@ -1,7 +1,10 @@
 //! The files that this device has written into a folder. The list is in that folder, so it is missing while the disk
 //! is, and each of several disks has its own. A file is listed before it is written, and so survives a crash as ours.
+//!
+//! The files of the household's former devices are ours too, so that the folder continues after a restore. Their lists
+//! are only read: such a device may still be in use.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fs;
 use std::path::{Component, Path, PathBuf};
 use std::time::SystemTime;
@@ -45,13 +48,18 @@ impl OwnFiles {
         }
     }
 
-    pub(super) fn open(root: &Path, device: DeviceId) -> Result<Self> {
+    /// `former` are the devices whose files this one takes over.
+    pub(super) fn open(root: &Path, device: DeviceId, former: &[DeviceId]) -> Result<Self> {
         let (list, mut records) = (list_in(root, device), Vec::<Record>::new());
-        let log = AppendLog::open(
-            list.clone(),
-            |record| records.extend(serde_json::from_slice::<Record>(record)),
-            || Ok(()),
-        )?;
+        let mut take = |record: &[u8]| records.extend(serde_json::from_slice::<Record>(record));
+        let earlier = former.iter().map(|device| list_in(root, *device));
+        let earlier = earlier.filter_map(|list| Some((size_and_time(&list)?.1, list)));
+        // A later list has the last word about a file.
+        for (_, earlier) in BTreeSet::from_iter(earlier) {
+            AppendLog::read(&earlier, &mut take)?;
+            Self::begin(root, device)?;
+        }
+        let log = AppendLog::open(list.clone(), take, || Ok(()))?;
         let mut own = Self {
             root: root.to_owned(),
             seen: size_and_time(&list),
@@ -100,6 +108,13 @@ impl OwnFiles {
             }
             None => crate::details::beside(&whole).symlink_metadata().is_err(),
         }
+    }
+
+    /// Whether the file at this path has this content, or had it until somebody changed it.
+    pub(super) fn is_current(&self, photo: PhotoId, path: &Path, content: PhotoId) -> bool {
+        let whole = self.root.join(path);
+        self.of(&photo).get(path) == Some(&content)
+            || whole.is_file() && hash(&whole).ok() == Some(content)
     }
 
     /// Lists a file that is about to be written, and makes its folder. Returns `false` if something is there already.
@@ -157,13 +172,18 @@ impl OwnFiles {
     }
 
     fn apply(&mut self, (photo, path, content): Record) {
-        let files = self.by_photo.entry(photo).or_default();
+        // The lists of two devices can name different photos for one path.
+        if let Some(before) = self.owners.get(&path) {
+            self.by_photo.entry(*before).or_default().remove(&path);
+        }
         if let Some(content) = content {
             self.owners.insert(path.clone(), photo);
-            files.insert(path, content);
+            self.by_photo
+                .entry(photo)
+                .or_default()
+                .insert(path, content);
         } else {
             self.owners.remove(&path);
-            files.remove(&path);
         }
     }
 }

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use futures_util::TryStreamExt;
-use kinfolio_catalog::{Photo, PhotoId, Role, View};
+use kinfolio_catalog::{DeviceId, Photo, PhotoId, Role, View};
 use kinfolio_core::changed_photos::Position;
 use kinfolio_core::error::Result;
 use kinfolio_core::safety::Places;
@@ -30,6 +30,8 @@ pub(super) struct Tree {
     position: Position,
     waiting: BTreeSet<PhotoId>,
     failed: BTreeMap<PhotoId, String>,
+    /// Sidecars that lack a change of their photo, and are not ours to replace.
+    outdated: BTreeMap<PhotoId, PathBuf>,
 }
 
 impl Tree {
@@ -45,11 +47,15 @@ impl Tree {
                 Some(tree) => tree,
                 None => Self {
                     template: folder.template.parse().map_err(ExportError::from)?,
-                    own: Arc::new(OwnFiles::open(&folder.path, here.device())?.into()),
+                    own: Arc::new(
+                        OwnFiles::open(&folder.path, here.device(), &former_devices(&here, view)?)?
+                            .into(),
+                    ),
                     root: folder.path,
                     position: Position::default(),
                     waiting: BTreeSet::new(),
                     failed: BTreeMap::new(),
+                    outdated: BTreeMap::new(),
                 },
             };
             let changed = tree.position.changes(&here, view)?;
@@ -58,6 +64,11 @@ impl Tree {
                 tree.waiting.extend(tree.own.lock().photos());
             }
             tree.position = changed.next;
+            if tree.waiting.is_empty() {
+                let deleted = tree.outdated.iter();
+                let deleted = deleted.filter(|(_, path)| path.symlink_metadata().is_err());
+                tree.waiting.extend(deleted.map(|(id, _)| *id));
+            }
             Ok(tree)
         });
         let mut tree = look.await?;
@@ -81,14 +92,19 @@ impl Tree {
     }
 
     pub(super) fn status(&self) -> Status {
+        let outdated = self.outdated.values().next().map(|path| {
+            let why = "somebody else wrote or changed it, so it lacks the photo's details: delete it to get a new one";
+            ExportError::LeftAlone(path.clone(), why).to_string()
+        });
         Status {
-            waiting: (self.waiting.len() + self.failed.len()) as u64,
-            trouble: self.failed.values().next().cloned(),
+            waiting: (self.waiting.len() + self.failed.len() + self.outdated.len()) as u64,
+            trouble: self.failed.values().next().cloned().or(outdated),
         }
     }
 
     /// Updates all files of a photo together, so that they get the same number.
     async fn update(&mut self, exporter: &Exporter, id: PhotoId) -> Result<()> {
+        self.outdated.remove(&id);
         let (own, template) = (self.own.clone(), self.template.clone());
         let plan = exporter.read(move |view| {
             let mut files = view.photos(&view.item(&id)?)?;
@@ -101,6 +117,7 @@ impl Tree {
         }
         for (at, file) in files.into_iter().enumerate() {
             self.waiting.remove(&file.id);
+            self.outdated.remove(&file.id);
             self.write(
                 exporter,
                 file,
@@ -111,7 +128,12 @@ impl Tree {
         Ok(())
     }
 
-    async fn write(&self, exporter: &Exporter, photo: Photo, paths: Vec<PathBuf>) -> Result<()> {
+    async fn write(
+        &mut self,
+        exporter: &Exporter,
+        photo: Photo,
+        paths: Vec<PathBuf>,
+    ) -> Result<()> {
         let (id, is_notes) = (
             photo.id,
             Role::of(&photo.name, photo.metadata.kind) == Role::Notes,
@@ -156,6 +178,12 @@ impl Tree {
                 part.put_new(&whole)
                     .await
                     .map_err(|error| write_error(&whole, error))?;
+                continue;
+            }
+            let (own, whole) = (self.own.clone(), self.root.join(&path));
+            let is_current = move || Ok(own.lock().is_current(id, &path, content));
+            if !exporter.blocking(is_current).await? {
+                self.outdated.insert(id, whole);
             }
         }
         Ok(())
@@ -186,7 +214,8 @@ impl Tree {
     }
 
     /// Deletes the outdated files of a photo. Its original stays if it may be the last good copy, and so does a
-    /// file that somebody has imported in place.
+    /// file that somebody has imported in place. All files of a photo stay if the library does not know it, as after a
+    /// restore from an older backup.
     async fn release(
         &self,
         exporter: &Exporter,
@@ -200,6 +229,9 @@ impl Tree {
         );
         let release = move || {
             let (mut own, view) = (own.lock(), all.view());
+            if view.photo(&photo)?.is_none() {
+                return Ok(());
+            }
             for (path, content) in own
                 .of(&photo)
                 .into_iter()
@@ -214,6 +246,18 @@ impl Tree {
         };
         exporter.blocking(release).await
     }
+}
+
+/// The devices that the household has had, and that keep no folder up to date for it now.
+fn former_devices(exporter: &Exporter, view: &View) -> Result<Vec<DeviceId>> {
+    let node = exporter.node();
+    let (members, is_restored) = (node.status().members, node.is_restored());
+    let is_former = |device: &DeviceId| {
+        // A restored device takes the earlier members for lost.
+        *device != exporter.device() && (is_restored || members.iter().all(|one| one.id != *device))
+    };
+    let devices = view.devices()?.into_iter().map(|(device, _)| device);
+    Ok(devices.filter(is_former).collect())
 }
 
 /// Whether the library has a good copy of an original, or has purged it. Damage is an error, so that this is asked

@@ -40,6 +40,9 @@ pub struct BackupTested {
     has_backup: bool,
     /// Whether the store can vote. Always `false` after a test that only reads.
     can_vote: bool,
+    /// What the cloud does that people should know. Left out if there is nothing, and after a test that only reads.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    remarks: Vec<super::remark::RemarkBody>,
 }
 
 /// A disk or folder of this device.
@@ -77,6 +80,7 @@ impl From<Tested> for BackupTested {
         Self {
             has_backup: tested.has_backup,
             can_vote: tested.can_vote,
+            remarks: tested.remarks.into_iter().map(Into::into).collect(),
         }
     }
 }

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::import::{ImportState, Rejected};
+use super::safety::AbsentBody;
 
 /// What to check.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
@@ -25,6 +26,13 @@ pub struct CheckJob {
     pub found: u64,
     /// Whether it is done, has found files, and all of them are safe or left out.
     pub all_safe: bool,
+    /// Whether it is done, some files are safe, and all others are left out or could not be checked (`rejected`).
+    #[serde(default)]
+    pub rest_safe: bool,
+    /// Once it has ended: the devices and backup disks that could not be looked at, and that decide whether some file
+    /// is safe.
+    #[serde(default)]
+    pub absent: Vec<AbsentBody>,
     /// The worst first.
     pub lists: Vec<CheckedFiles>,
 }
@@ -98,6 +106,8 @@ impl From<Check> for CheckJob {
             state: check.state.into(),
             found: check.found(),
             all_safe: check.is_all_safe(),
+            rest_safe: check.is_rest_safe(),
+            absent: super::bodies(check.absent.clone()),
             lists: VERDICTS.map(list).into(),
         }
     }

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::moment;
-use super::safety::SafetyBody;
+use super::safety::{OverdueBody, SafetyBody};
 use super::tasks::BucketBody;
 use super::transfers::{BehindBody, TransfersBody};
 
@@ -35,6 +35,13 @@ pub struct LedgerStatus {
     /// Whether this device was restored from the bucket and has not written since. The first change here makes it the
     /// household's only member.
     pub restored: bool,
+    /// Whether this device was restored with `--read-only`. It then never writes to the backup, and refuses changes.
+    #[serde(default)]
+    pub read_only: bool,
+    /// Whether a restore has switched links and tokens off, because the backup had a gap.
+    /// `POST /api/v1/backup/resume-access` switches them on again.
+    #[serde(default)]
+    pub access_paused: bool,
     /// Known photos, including the trash.
     pub photos: u64,
     /// On a new device: how much of the state that it received from another device or the bucket is verified against
@@ -54,6 +61,9 @@ pub struct LedgerStatus {
     /// How many photos are safe; `null` until they are counted.
     #[serde(default)]
     pub safety: Option<SafetyBody>,
+    /// The devices and backup disks that were not seen for 90 days. Their copies make no photo safe until they are.
+    #[serde(default)]
+    pub overdue: Vec<OverdueBody>,
     /// How many of the photos in `safety.one_copy` were left in place on some device. Those files are no copies.
     #[serde(default)]
     pub in_place: Option<u64>,
@@ -230,10 +240,13 @@ impl LedgerStatus {
             quorum: node.quorum,
             standing: standing(&node.standing).to_owned(),
             restored: status.restored,
+            read_only: status.is_read_only,
+            access_paused: status.is_access_paused,
             photos: status.photos,
             coming: status.coming,
             lost: status.lost,
             safety: status.safety.map(SafetyBody::from),
+            overdue: super::bodies(status.overdue.clone()),
             in_place: status.safety.map(|safety| safety.in_place),
             only_here: status.safety.map(|safety| safety.only_here),
             other_files: status.safety.map(|safety| safety.other_files),

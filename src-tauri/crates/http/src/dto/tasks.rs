@@ -66,12 +66,28 @@ pub struct BucketBody {
     /// Whether it is a folder on the library's own file system. Its copies then make no photo of this device safe.
     #[serde(default)]
     pub on_library_disk: bool,
-    /// Removed devices whose late changes wait for a person.
+    /// Number of originals that its provider has archived. A restore cannot read them, so they make no photo safe.
+    #[serde(default)]
+    pub archived: u64,
+    /// What its cloud does that people should know, although nothing fails.
+    #[serde(default)]
+    pub remarks: Vec<super::remark::RemarkBody>,
+    /// Devices whose changes wait for a person.
     #[serde(default)]
     pub late: Vec<LateChangesBody>,
+    /// Whether a restore from it would leave out this device's photos and changes. It is no copy of them meanwhile.
+    #[serde(default)]
+    pub leaves_out_history: bool,
+    /// When this device last read everything that a restore needs, with a sample of the originals, and all was well.
+    #[serde(default)]
+    pub rehearsed_at: Option<String>,
     /// If its address is a folder: what that contains instead of the backup; `null` if it contains the backup.
     #[serde(default)]
     pub refused: Option<RefusedBody>,
+    /// Whether `refused` is about a disk that is connected, and not about an empty mount point. Unless it has another
+    /// household's backup, `add_disk` or `replace_disk` in `PATCH /api/v1/household` starts a backup on it.
+    #[serde(default)]
+    pub other_disk: bool,
     /// The disks used in rotation at its address, if that is a folder.
     #[serde(default)]
     pub disks: Vec<DiskBody>,
@@ -81,7 +97,7 @@ pub struct BucketBody {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum RefusedBody {
-    /// An empty folder: its disk may not be connected.
+    /// An empty folder, whose disk may not be connected. Or a connected disk without the folder.
     Empty,
     /// Something other than a backup of a household.
     Foreign,
@@ -98,6 +114,9 @@ pub struct DiskBody {
     pub here: bool,
     /// Number of originals that are known to be on it.
     pub originals: u64,
+    /// Those of them that are neither on a device nor on another disk. They count as lost if it is replaced.
+    #[serde(default)]
+    pub sole_originals: u64,
     /// When this device last stored part of the ledger there; `null` if it never did.
     pub seen_at: Option<String>,
 }
@@ -131,8 +150,13 @@ impl From<Status> for BucketBody {
             blocks_behind: status.blocks_behind,
             changes_behind: status.changes_behind,
             on_library_disk: status.is_on_own_disk,
+            archived: status.archived,
+            remarks: status.remarks.into_iter().map(Into::into).collect(),
             late: status.late.into_iter().map(LateChangesBody::from).collect(),
+            leaves_out_history: status.leaves_out_history,
+            rehearsed_at: status.rehearsed_ms.map(moment),
             refused: status.refused.map(Into::into),
+            other_disk: status.is_other_disk,
             disks: status.disks.into_iter().map(Into::into).collect(),
         }
     }
@@ -151,9 +175,10 @@ impl From<Refused> for RefusedBody {
 impl From<Disk> for DiskBody {
     fn from(disk: Disk) -> Self {
         Self {
-            disk: disk.id.unwrap_or_else(|| "first".to_owned()),
+            disk: disk.id,
             here: disk.here,
             originals: disk.originals,
+            sole_originals: disk.sole,
             seen_at: disk.seen_ms.map(moment),
         }
     }

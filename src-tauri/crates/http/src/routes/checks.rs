@@ -3,6 +3,7 @@
 use std::fs::File;
 use std::io::{self, BufWriter, Write};
 use std::path::Path;
+use std::sync::Arc;
 
 use axum::body::Body;
 use axum::extract::State;
@@ -41,7 +42,8 @@ pub(crate) async fn start_check(
         .iter()
         .map(|text| absolute(text))
         .collect::<Result<_, _>>()?;
-    Ok(Json(check::start(library.ingest(), paths).into()))
+    let backup = Arc::new(library.backup().clone());
+    Ok(Json(check::start(library.ingest(), backup, paths).into()))
 }
 
 /// Returns one check

@@ -115,7 +115,13 @@ pub(crate) async fn change_settings(
 ) -> Result<Json<HouseholdChanged>, Problem> {
     // A new disk receives a copy of everything in the household.
     let add_disk = body.add_disk == Some(true);
-    if body.bucket.is_some() || body.bucket_encrypted.is_some() || add_disk {
+    let replaced = body.replace_disk.clone();
+    if add_disk && replaced.is_some() {
+        let detail = "a disk takes turns with the old one or replaces it: give only one of add_disk and replace_disk";
+        return Err(Problem::bad_request("bad_setting", detail));
+    }
+    let is_about_disk = add_disk || replaced.is_some();
+    if body.bucket.is_some() || body.bucket_encrypted.is_some() || is_about_disk {
         caller.expect_token()?;
     }
     let voter = body.bucket_voter;
@@ -125,11 +131,14 @@ pub(crate) async fn change_settings(
     if voter == Some(false) {
         settled = Some(household::set_bucket_voter(&library, false).await?);
     }
-    if voter.is_none() && !add_disk || change != SettingsChange::default() {
+    if voter.is_none() && !is_about_disk || change != SettingsChange::default() {
         settled = Some(household::change_settings(&library, change).await?);
     }
     if add_disk {
         backup::add_disk(library.backup()).await?;
+    }
+    if let Some(old) = replaced.as_deref() {
+        backup::replace_disk(library.backup(), Some(old).filter(|old| *old != "old")).await?;
     }
     if voter == Some(true) {
         settled = Some(household::set_bucket_voter(&library, true).await?);

@@ -29,7 +29,7 @@ pub(crate) async fn updated_folders(
 /// Keeps a folder up to date
 ///
 /// It gets the originals of all photos that are neither hidden nor in the trash, with sidecars. Only files that this
-/// device wrote, and that nobody has changed since, are ever replaced or deleted.
+/// device or a former one of the household wrote, and that nobody has changed since, are ever replaced or deleted.
 #[utoipa::path(post, path = "/api/v1/exports/folders", tag = "export", responses((status = 200, body = UpdatedFolders)))]
 pub(crate) async fn keep_updated(
     State(library): State<Library>,

@@ -29,6 +29,9 @@ pub async fn recover(library: &Library, named: Option<&str>) -> Result<Recovered
     if named.is_some_and(|named| named.trim() != household) {
         return Err(HouseholdError::OtherHousehold { household }.into());
     }
+    if kinfolio_backup::restore::is_read_only(library.backup()) {
+        return Err(kinfolio_backup::restore::RestoreError::ReadOnly.into());
+    }
     let mut changes = library.node().watch_household();
     let gathered = async {
         while !status(library).quorum {

@@ -104,6 +104,7 @@ pub async fn remove_device(
         removal.name = names
             .remove(&device)
             .ok_or(HouseholdError::DeviceUnknown { device })?;
+        kinfolio_backup::note_removal(library.backup(), device)?;
         note(library, device, Some(&removal))?;
         return finish(library, device, removal).await;
     }
@@ -119,6 +120,7 @@ pub async fn remove_device(
         Reason::Unused => remove(library, device).await?,
         Reason::Gone | Reason::Stolen => remove_gone(library, device).await?,
     };
+    kinfolio_backup::note_removal(library.backup(), device)?;
     finish(library, device, removal).await
 }
 

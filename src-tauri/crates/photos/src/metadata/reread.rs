@@ -8,7 +8,7 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use jiff::tz::TimeZone;
 
 use super::{Read, or, place, read};
-use crate::described::kept;
+use crate::described::{Described, kept};
 use crate::described::sidecar_finder::SidecarDetails;
 use crate::original_store::{OriginalError, OriginalStore};
 use crate::preview_store::{PreviewError, PreviewStore};
@@ -86,6 +86,31 @@ pub fn read_again(
     }
     let is_better = is_better(&now, known);
     Ok(is_better.then_some(now))
+}
+
+/// Reads a stored original of which there is no record, and makes its previews. `zone` is for dates in UTC.
+///
+/// # Errors
+/// The original is missing, or the previews cannot be stored.
+pub fn read_unrecorded(
+    originals: &OriginalStore,
+    previews: &PreviewStore,
+    id: PhotoId,
+    zone: &TimeZone,
+) -> Result<(Metadata, Described), PreviewError> {
+    let size = originals.len(&id)?.ok_or(OriginalError::NotFound { id })?;
+    let source = Source::new(&originals.path(&id), size, None);
+    let file = FileDates {
+        name: "",
+        modified: None,
+        zone,
+    };
+    let beside = SidecarDetails::default();
+    let read = super::inspect(source, &file, beside, previews.renderer(), false);
+    if let Some(made) = &read.previews {
+        previews.put(&id, made)?;
+    }
+    Ok((read.metadata, read.described))
 }
 
 /// Whether anything that people see is better. Small differences of the preview do not count.

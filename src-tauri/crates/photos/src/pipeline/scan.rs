@@ -75,7 +75,7 @@ impl Scan<'_> {
                     }
                     Some(entry) => doubt::set_entry(beside.get_or_insert_default(), entry),
                     None if libraries.is_in_doubt(path) => {
-                        doubt::hide(beside.get_or_insert_default())
+                        doubt::hide(beside.get_or_insert_default());
                     }
                     None => {}
                 },

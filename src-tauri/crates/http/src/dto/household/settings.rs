@@ -77,6 +77,10 @@ pub struct HouseholdChange {
     /// this household. It is used in rotation with the other disks.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub add_disk: Option<bool>,
+    /// As `add_disk`, but the connected disk replaces this one of `bucket.disks`, whose copies no longer count. `old`
+    /// means the only other disk. The connected disk may have a backup of this household already.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub replace_disk: Option<String>,
     /// For example `30d` or `12h`; at least an hour.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub scrub_every: Option<String>,

@@ -25,9 +25,8 @@ pub(super) fn entry(bucket: &Bucket, status: &Status, epoch: EpochId) -> Option<
     })
 }
 
-/// The epochs that were confirmed with the newest key that has confirmed any, and those that lead to
-/// them. `None` if none was confirmed.
-pub(super) fn epochs(bucket: &Bucket, entries: &[Entry]) -> Option<BTreeSet<String>> {
+/// The epochs that were confirmed with the newest key that has confirmed any. `None` if none was confirmed.
+pub(crate) fn directly(bucket: &Bucket, entries: &[Entry]) -> Option<BTreeSet<String>> {
     let key_of = |entry: &Entry| match &entry.what {
         What::Confirmed { proof } => bucket
             .key_proofs(&entry.epoch)
@@ -36,9 +35,15 @@ pub(super) fn epochs(bucket: &Bucket, entries: &[Entry]) -> Option<BTreeSet<Stri
         _ => None,
     };
     let newest = entries.iter().filter_map(key_of).max()?;
+    let confirmed = entries.iter().filter(|entry| key_of(entry) == Some(newest));
+    Some(confirmed.map(|entry| entry.epoch.clone()).collect())
+}
+
+/// The same, with the epochs that lead to them.
+pub(super) fn epochs(bucket: &Bucket, entries: &[Entry]) -> Option<BTreeSet<String>> {
     let mut epochs = BTreeSet::new();
-    for entry in entries.iter().filter(|entry| key_of(entry) == Some(newest)) {
-        let mut next = Some(&entry.epoch);
+    for confirmed in directly(bucket, entries)? {
+        let mut next = Some(&confirmed);
         while let Some(epoch) = next.filter(|&epoch| epochs.insert(epoch.clone())) {
             // Only the first entry about an epoch's start counts.
             let before = entries.iter().find_map(|one| match &one.what {

@@ -6,89 +6,57 @@
 //! without each other, there are two branches. The one with more epochs behind it counts. If they
 //! are equal, the one that was recorded last counts, unless the device that started it has left it
 //! since. Once the recovery key was replaced, only branches count that a device with the new key has
-//! confirmed. Otherwise the old key could start one below the replacement.
+//! confirmed. Otherwise the old key could start one below the replacement. A restore follows that branch,
+//! and [`joining`] adopts the work of the others.
+//!
+//! This crate reads and writes when it is asked. It has no workers, and does not know the originals.
 
 mod confirmed;
+mod entries;
+mod error;
+pub mod joining;
+pub mod segments;
 
-use kinfolio_bucket::{Bucket, BucketError};
+use kinfolio_bucket::{Bucket, LedgerFile};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_node::{EpochAuthor, EpochId, EpochStart, Height, HouseholdId, Node};
-use serde::{Deserialize, Serialize};
 
-use crate::error::bucket_error;
-
-/// Largest number of entries read. Each device writes only a few.
-const ENTRIES_MAX: u64 = 4096;
-
-/// An entry about an epoch, as JSON.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Entry {
-    /// The household's id.
-    pub(crate) household: String,
-    /// The epoch's id.
-    pub(crate) epoch: String,
-    /// The id of the device that wrote the entry.
-    pub(crate) device: String,
-    /// That device's name.
-    pub(crate) name: String,
-    pub(crate) what: What,
-}
-
-/// The kind of entry.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum What {
-    /// The epoch begins above the block `fork` of the branch `before` (none: the first branch).
-    #[serde(rename = "begun")]
-    EpochStart {
-        before: Option<String>,
-        fork: Height,
-        by: String,
-        /// Whether a device that was restored from the bucket started it.
-        restored: bool,
-    },
-    /// This device has left the epoch for another branch.
-    Left,
-    /// A device that has a later recovery key than the first follows the epoch.
-    Confirmed { proof: String },
-    /// A kind that only newer versions know.
-    #[serde(untagged)]
-    Newer(serde_json::Value),
-}
+pub use entries::{Entries, Entry, Fork, What, create, encode, entries, entries_at, tell_forks};
+pub use error::{AWAY_PAUSE_MAX, as_bucket_error, bucket_error};
 
 /// A part of the history, and its place in the bucket.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Part {
+pub struct Part {
     /// The branch. `None` for the first one.
-    pub(crate) line: Option<EpochId>,
+    pub line: Option<EpochId>,
     /// Its first block.
-    pub(crate) from: Height,
+    pub from: Height,
     /// The last block that it shares with the next branch. `None` for the last branch.
-    pub(crate) to: Option<Height>,
+    pub to: Option<Height>,
 }
 
 impl Part {
     /// The branch that the household was founded on.
-    pub(crate) const FIRST: Self = Self {
+    pub const FIRST: Self = Self {
         line: None,
         from: 0,
         to: None,
     };
 
     /// The name of its folder.
-    pub(crate) fn folder(&self) -> Option<String> {
+    pub fn folder(&self) -> Option<String> {
         self.line.map(|line| line.to_string())
     }
 
     /// Its name in entries.
-    pub(crate) fn name(&self) -> String {
+    pub fn name(&self) -> String {
         self.line
             .map_or_else(|| "-".to_owned(), |line| line.to_string())
     }
 }
 
 /// The parts of a chain with these branches.
-pub(crate) fn parts(lines: &[EpochStart]) -> Vec<Part> {
+pub fn parts(lines: &[EpochStart]) -> Vec<Part> {
     let after = lines.iter().skip(1).map(|next| Some(next.fork));
     let ends = after.chain([None]);
     let parts = lines.iter().zip(ends).enumerate();
@@ -100,65 +68,33 @@ pub(crate) fn parts(lines: &[EpochStart]) -> Vec<Part> {
     parts.collect()
 }
 
-/// The entries about epochs that were read so far.
-#[derive(Debug, Default)]
-pub(crate) struct Entries {
-    /// In the order of their numbers.
-    pub(crate) all: Vec<Entry>,
-    /// The first number without an entry.
-    pub(crate) next: u64,
-}
-
-impl Entries {
-    /// Adds the entries that were created since.
-    pub(crate) async fn read_on(&mut self, bucket: &Bucket) -> Result<()> {
-        while self.next < ENTRIES_MAX {
-            let found = entries_at(bucket, self.next).await?;
-            if found.is_empty() {
-                break;
-            }
-            self.all.extend(found);
-            self.next += 1;
+/// The same parts, with the branches of those `forks` that `is_taken` accepts. It gets the epoch that follows.
+pub fn with_forks(
+    parts: &[Part],
+    forks: &[Fork],
+    is_taken: impl Fn(&Fork, Option<EpochId>) -> bool,
+) -> Vec<Part> {
+    let mut all = Vec::new();
+    for (index, mut part) in parts.iter().copied().enumerate() {
+        let next = parts.get(index + 1).and_then(|next| next.line);
+        while let Some(fork) = forks.iter().find(|fork| {
+            let is_inside = fork.fork >= part.from && part.to.is_none_or(|to| fork.fork < to);
+            fork.line == part.line && is_inside && is_taken(fork, next)
+        }) {
+            all.push(Part {
+                to: Some(fork.fork),
+                ..part
+            });
+            (part.line, part.from) = (Some(fork.id()), fork.fork + 1);
         }
-        Ok(())
+        all.push(part);
     }
-}
-
-/// All entries about epochs.
-pub(crate) async fn entries(bucket: &Bucket) -> Result<Entries> {
-    let mut entries = Entries::default();
-    entries.read_on(bucket).await?;
-    Ok(entries)
-}
-
-/// The entries with this number. Only a store without conditional writes can have several.
-pub(crate) async fn entries_at(bucket: &Bucket, number: u64) -> Result<Vec<Entry>> {
-    let all = bucket.epochs(number).await.map_err(bucket_error)?;
-    let entries = all.iter().map(|bytes| serde_json::from_slice(bytes));
-    entries.collect::<Result<_, _>>().map_err(|error| {
-        bucket_error(BucketError::Damaged {
-            bucket: bucket.to_string(),
-            object: format!("epochs/{number:020}"),
-            reason: error.to_string(),
-        })
-    })
-}
-
-/// Creates the entry with this number. Returns false if there is another one.
-pub(crate) async fn create(bucket: &Bucket, number: u64, entry: &Entry) -> Result<bool> {
-    let bytes = serde_json::to_vec(entry).map_err(|error| {
-        bucket_error(BucketError::Failed {
-            bucket: bucket.to_string(),
-            detail: error.to_string(),
-        })
-    })?;
-    let created = bucket.create_epoch(number, bytes.into()).await;
-    created.map_err(bucket_error)
+    all
 }
 
 /// Records the epochs of this device's history in the bucket, if they are missing there. Also
 /// records that this device has left the branch `left`, if that is not part of its history.
-pub(crate) async fn tell(
+pub async fn tell(
     bucket: &Bucket,
     node: &Node,
     lines: &[EpochStart],
@@ -215,7 +151,7 @@ pub(crate) async fn tell(
             same && one.epoch == entry.epoch
         };
         while !told.all.iter().any(is_told) {
-            let found = match create(bucket, told.next, &entry).await? {
+            let found = match create(bucket, LedgerFile::Epoch(told.next), &entry).await? {
                 true => vec![entry.clone()],
                 false => entries_at(bucket, told.next).await?,
             };
@@ -227,16 +163,17 @@ pub(crate) async fn tell(
 }
 
 /// The path to the newest branch, and the other branches.
-pub(crate) struct Newest {
-    pub(crate) parts: Vec<Part>,
+pub struct Newest {
+    /// The path.
+    pub parts: Vec<Part>,
     /// Whether none of these branches was started by a device restored from the bucket.
-    pub(crate) by_survivors: bool,
+    pub by_survivors: bool,
     /// Descriptions of the other branches that are still in use.
-    pub(crate) others: Vec<String>,
+    pub others: Vec<String>,
 }
 
 /// The path from the founding block to the newest branch that holds blocks.
-pub(crate) async fn newest(
+pub async fn newest(
     bucket: &Bucket,
     entries: &[Entry],
     household: Option<HouseholdId>,
@@ -267,8 +204,8 @@ pub(crate) async fn newest(
             },
         };
         let folder = Some(entry.epoch.as_str());
-        let has = bucket.has_segment(folder, 0).await;
-        if !ours || twice || !has.map_err(bucket_error)? {
+        let has = bucket.has_segment(folder, 0).await.map_err(bucket_error)?;
+        if !ours || twice || !has && !has_spare(bucket, folder).await? {
             continue;
         }
         let left =
@@ -280,7 +217,7 @@ pub(crate) async fn newest(
         {
             let name = &entry.name;
             let told = format!(
-                "“{name}” has continued after block {fork} with a recovery key that was replaced"
+                "“{name}” has continued after block {fork} with a recovery key that was replaced, so its changes are left out unless a person accepts them"
             );
             unconfirmed.extend((!is_left).then_some(told));
             continue;
@@ -298,6 +235,11 @@ pub(crate) async fn newest(
     let mut newest = choose(&known);
     newest.others.extend(unconfirmed);
     Ok(newest)
+}
+
+async fn has_spare(bucket: &Bucket, folder: Option<&str>) -> Result<bool> {
+    let spare = bucket.spare_copy(LedgerFile::Segment(folder, 0)).await;
+    Ok(spare.map_err(bucket_error)?.is_some())
 }
 
 /// An epoch that the bucket knows.

@@ -1,0 +1,111 @@
+//! Aborts unfinished uploads on S3. Their parts are charged for until then, and no listing of objects shows them.
+//!
+//! Another device may be uploading at this moment. So an upload is aborted only if its object is complete, or if it
+//! began a long time ago.
+
+use std::time::{Duration, SystemTime};
+
+use object_store::aws::AmazonS3;
+use object_store::client::{HttpClient, HttpRequest, HttpRequestBody};
+use object_store::multipart::MultipartStore;
+use object_store::path::Path;
+use object_store::signer::{Method, SignedUrlOptions, Signer};
+
+use crate::bucket::Bucket;
+use crate::error::BucketError;
+use crate::xml;
+
+/// No upload takes longer. At 1 Mbit/s this is enough for 75 GB.
+const ABANDONED_AFTER: Duration = Duration::from_hours(7 * 24);
+
+/// The folders with large objects. Uploads into others are not Kinfolio's.
+const FOLDERS: [&str; 3] = ["originals", "catalogues", "sealed"];
+
+/// How long the signature of a request is valid. It allows for a clock that is behind.
+const SIGNED_FOR: Duration = Duration::from_mins(20);
+
+/// The uploads in an S3 bucket.
+pub(crate) struct Uploads {
+    pub(crate) store: AmazonS3,
+    /// The store's connections. `object_store` has no request that lists uploads.
+    pub(crate) client: HttpClient,
+    /// The prefix of all objects.
+    pub(crate) prefix: Path,
+}
+
+impl Bucket {
+    /// Aborts the uploads that began a long time ago.
+    pub(crate) async fn abort_abandoned_uploads(&self) -> Result<(), BucketError> {
+        let oldest = SystemTime::from(kinfolio_environment::now()) - ABANDONED_AFTER;
+        let is_abandoned = |at: &Path, began: Option<SystemTime>| {
+            let is_ours = |folder: &&str| at.prefix_matches(&Path::from(*folder));
+            FOLDERS.iter().any(is_ours) && began.is_some_and(|began| began < oldest)
+        };
+        self.abort_uploads(&Path::default(), is_abandoned).await
+    }
+
+    /// Aborts all uploads of an object that is complete, given by its stored name. A device that is still sending it
+    /// then finds that object.
+    pub(crate) async fn abort_uploads_of(&self, complete: &Path) -> Result<(), BucketError> {
+        self.abort_uploads(complete, |at, _| at == complete).await
+    }
+
+    /// Aborts those of the first 1,000 uploads at or below `under` whose name and beginning are chosen.
+    async fn abort_uploads(
+        &self,
+        under: &Path,
+        is_chosen: impl Fn(&Path, Option<SystemTime>) -> bool,
+    ) -> Result<(), BucketError> {
+        let Some(uploads) = self.cloud.as_ref().and_then(|cloud| cloud.uploads.as_ref()) else {
+            return Ok(());
+        };
+        let failed = |error| self.error_writing(under, &error);
+        let listing = uploads.list(under).await.map_err(failed)?;
+        for upload in xml::elements(&listing, "Upload") {
+            let key = xml::text(upload, "Key").and_then(|key| Path::parse(key).ok());
+            let (Some(key), Some(id)) = (key, xml::text(upload, "UploadId")) else {
+                continue;
+            };
+            let began = xml::text(upload, "Initiated");
+            let began = began.and_then(|time| humantime::parse_rfc3339_weak(&time).ok());
+            let at: Option<Path> = key.prefix_match(&uploads.prefix).map(Iterator::collect);
+            if at.is_some_and(|at| is_chosen(&at, began)) {
+                match uploads.store.abort_multipart(&key, &id).await {
+                    Ok(()) | Err(object_store::Error::NotFound { .. }) => {}
+                    Err(error) => return Err(failed(error)),
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Uploads {
+    /// The store's answer to `ListMultipartUploads`.
+    async fn list(&self, under: &Path) -> object_store::Result<String> {
+        let prefix: Path = self.prefix.parts().chain(under.parts()).collect();
+        let query = [("uploads", ""), ("prefix", prefix.as_ref())];
+        let options = SignedUrlOptions::new().with_query(query);
+        let whole_bucket = Path::default();
+        let url = self
+            .store
+            .signed_url_opts(Method::GET, &whole_bucket, SIGNED_FOR, &options);
+        let mut request = HttpRequest::new(HttpRequestBody::empty());
+        *request.uri_mut() = url.await?.as_str().parse().map_err(generic)?;
+        let response = self.client.execute(request).await.map_err(generic)?;
+        let status = response.status();
+        let body = response.into_body().bytes().await.map_err(generic)?;
+        let body = String::from_utf8_lossy(&body).into_owned();
+        match status.is_success() {
+            true => Ok(body),
+            false => Err(generic(format!("status code: {status}: {body}"))),
+        }
+    }
+}
+
+fn generic(error: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> object_store::Error {
+    object_store::Error::Generic {
+        store: "S3",
+        source: error.into(),
+    }
+}

@@ -1,0 +1,29 @@
+//! Reads the few values in a cloud's listings that `object_store` leaves out. Their elements have no attributes.
+
+/// The contents of all elements with this name.
+pub(crate) fn elements<'a>(xml: &'a str, name: &str) -> impl Iterator<Item = &'a str> + use<'a> {
+    let (opening, closing) = (format!("<{name}>"), format!("</{name}>"));
+    let mut rest = xml;
+    std::iter::from_fn(move || {
+        let (_, inside) = rest.split_once(&opening)?;
+        let (content, after) = inside.split_once(&closing)?;
+        rest = after;
+        Some(content)
+    })
+}
+
+/// The text of the first element with this name.
+pub(crate) fn text(xml: &str, name: &str) -> Option<String> {
+    const ESCAPES: [(&str, &str); 7] = [
+        ("&lt;", "<"),
+        ("&gt;", ">"),
+        ("&quot;", "\""),
+        ("&#34;", "\""),
+        ("&apos;", "'"),
+        ("&#39;", "'"),
+        ("&amp;", "&"),
+    ];
+    let text = elements(xml, name).next()?.to_owned();
+    let unescape = |text: String, (escape, character)| text.replace(escape, character);
+    Some(ESCAPES.into_iter().fold(text, unescape))
+}

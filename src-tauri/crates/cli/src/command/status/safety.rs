@@ -1,0 +1,94 @@
+//! What `kinfolio status` says about the copies of photos.
+
+use kinfolio_http::dto::ledger::LedgerStatus;
+use kinfolio_http::dto::safety::{AbsentBody, PlaceKind};
+
+use crate::output::{counted, grouped, safe};
+
+/// How many photos are safe, and what to do about the others.
+pub(super) fn describe(status: &LedgerStatus) -> String {
+    let Some(safety) = status
+        .safety
+        .filter(|safety| safety.photos > 0 && status.standing != "removed")
+    else {
+        return String::new();
+    };
+    let mut safe = format!(
+        "safety     {} of {} safe",
+        grouped(safety.safe),
+        grouped(safety.photos)
+    );
+    let in_place = status.in_place.unwrap_or(0);
+    if in_place > 0 {
+        safe += &format!(
+            "; {} left in place (is:only-copy): those files do not count, so a backup and another device must have them, or import them again as copies",
+            counted(in_place, "photo was", "photos were")
+        );
+    }
+    let one_copy = safety.one_copy.saturating_sub(in_place);
+    if one_copy == 0 {
+        return safe + "\n";
+    }
+    let place = if status.only_here == Some(one_copy) {
+        "on this device"
+    } else {
+        "in one place"
+    };
+    let is_overdue = status.overdue.iter().any(|one| one.unsafe_originals > 0);
+    let remedy = match &status.bucket {
+        _ if is_overdue => "their other copies were not seen for too long",
+        None if status.members.len() == 1 => {
+            "set up a backup with `kinfolio household --bucket FOLDER`"
+        }
+        None => {
+            "set up a backup with `kinfolio household --bucket FOLDER`, or switch on another device"
+        }
+        Some(bucket) if bucket.on_library_disk => {
+            "the backup is on the library's own disk, so move it to another one"
+        }
+        Some(bucket) if bucket.waiting == Some(0) => {
+            "they need a copy on a device as well as in the backup"
+        }
+        Some(bucket) if bucket.trouble.is_some() => "correct the problem with the backup below",
+        Some(_) => {
+            "keep the app or `kinfolio serve` running on the device that has them, with the backup connected"
+        }
+    };
+    format!(
+        "{safe}; {} only {place} (is:only-copy): {remedy}\n",
+        counted(one_copy, "photo is", "photos are")
+    )
+}
+
+/// Says when a device or backup was last seen, and asks for it if that is too long ago.
+pub(crate) fn last_seen(absent: &AbsentBody) -> String {
+    let (name, id) = (safe(&absent.name), absent.id.as_deref().unwrap_or_default());
+    let (what, advice) = match absent.kind {
+        PlaceKind::Device => (
+            format!("the device {name}"),
+            "start Kinfolio there, or remove it with `kinfolio devices remove`".to_owned(),
+        ),
+        PlaceKind::Disk => (
+            format!("the backup disk {id} at {name}"),
+            format!(
+                "connect it while Kinfolio runs. If it is gone, connect another disk and run `kinfolio household \
+                --replace-disk {id}`"
+            ),
+        ),
+        PlaceKind::Cloud => (
+            format!("the backup {name}"),
+            "make sure that Kinfolio runs and can reach it".to_owned(),
+        ),
+    };
+    let day = absent
+        .seen_at
+        .as_deref()
+        .and_then(|at| at.split('T').next());
+    match (day, absent.overdue) {
+        (None, _) => format!("{what} was never seen here"),
+        (Some(day), false) => format!("{what} was last seen on {day}"),
+        (Some(day), true) => {
+            format!("{what} was last seen on {day}, so its copies no longer count: {advice}")
+        }
+    }
+}

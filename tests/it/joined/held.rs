@@ -1,0 +1,126 @@
+//! Edits of another branch that wait for a person, and what their author takes back afterwards.
+
+use harness::library::{Household, Node};
+use serde_json::json;
+
+use super::{Backup, edit, import, ledger, on, one_pc};
+use crate::links::{Visitor, link};
+
+/// Makes a trial restore with one change. A later restore follows that branch, and adopts the PC's.
+fn try_out(backup: &Backup, photo: &str) -> Household {
+    let spare = backup.restore("Spare");
+    on(&spare, |_| edit(&spare, photo, &["--favorite", "on"]));
+    spare
+}
+
+fn link_with_search(pc: &Household, node: &Node) -> String {
+    let search = json!({ "search": "tag:lake" });
+    let path = "/api/v1/albums/Lake/settings";
+    assert_eq!(node.client().send("PATCH", path, &search).status, 200);
+    link(pc, node, json!({})).0
+}
+
+fn accept(home: &Household) {
+    let late = ledger(home)["bucket"]["late"].clone();
+    let device = late[0]["name"].as_str().expect("work waits");
+    home.run(["devices", "accept", device]).succeeded();
+    assert_eq!(ledger(home)["bucket"]["late"], json!([]));
+}
+
+#[test]
+fn what_waits_is_not_lost_with_the_device_that_adopted_the_rest() {
+    let (pc, backup, first) = one_pc();
+    on(&pc, |node| link_with_search(&pc, node));
+    let spare = try_out(&backup, &first);
+    on(&pc, |_| {
+        import(&pc, 2, &["--album", "Summer"]);
+        edit(&pc, &first, &["--caption", "Grandma"]);
+    });
+    on(&spare, |_| spare.finds("album:Summer", 0));
+
+    let (new, done) = backup.try_restore("New", &[]);
+    let told = done.exited(3).json()["left_out"].to_string();
+    assert!(
+        told.contains("accept or dismiss") && !told.contains("no record"),
+        "{told}"
+    );
+    on(&new, |_| {
+        accept(&new);
+        new.finds("album:Summer", 1);
+        new.finds("Grandma", 1);
+        new.finds("is:hidden", 0);
+    });
+}
+
+#[test]
+fn accepting_does_not_bring_back_what_the_author_took_back() {
+    let (pc, backup, first) = one_pc();
+    let (private, secret) = on(&pc, |node| {
+        let private = [2, 3, 4, 5].map(|seed| import(&pc, seed, &[]));
+        for photo in &private[..2] {
+            edit(&pc, photo, &["--hide", "on"]);
+        }
+        (private, link(&pc, node, json!({})).0)
+    });
+    try_out(&backup, &first);
+    on(&pc, |_| {
+        let undo = || pc.run(["undo", "--yes"]).succeeded();
+        edit(&pc, &private[0], &["--hide", "off"]);
+        undo();
+        edit(&pc, &private[1], &["--hide", "off"]);
+        edit(&pc, &private[1], &["--hide", "on"]);
+        edit(&pc, &private[2], &["--add-album", "Lake"]);
+        undo();
+        edit(&pc, &private[3], &["--add-album", "Lake"]);
+        edit(&pc, &private[3], &["--remove-album", "Lake"]);
+    });
+
+    let (new, _) = backup.try_restore("New", &[]);
+    on(&new, |node| {
+        accept(&new);
+        new.finds("is:hidden", 2);
+        let visitor = Visitor::of(node, &secret, None);
+        let shown = |photo| visitor.photo(photo, "download").status == 200;
+        assert!(shown(&first) && !private.iter().any(|photo| shown(photo)));
+    });
+}
+
+#[test]
+fn removing_a_shared_album_ends_its_link_at_once() {
+    for (has_search, name) in [(true, "Lake"), (true, "Sea"), (false, "Sea")] {
+        let (pc, backup, first) = one_pc();
+        let secret = on(&pc, |node| match has_search {
+            true => link_with_search(&pc, node),
+            false => link(&pc, node, json!({})).0,
+        });
+        try_out(&backup, &first);
+        on(&pc, |_| {
+            if name != "Lake" {
+                pc.run(["albums", "rename", "Lake", name]).succeeded();
+            }
+            pc.run(["albums", "remove", name]).succeeded();
+        });
+
+        let new = backup.restore("New");
+        on(&new, |node| {
+            let visit = json!({ "secret": secret });
+            let answer = node.client().send("POST", "/api/v1/visits", &visit);
+            assert_eq!(answer.status, 404, "{name}, search: {has_search}");
+        });
+    }
+}
+
+#[test]
+fn undoing_an_unhiding_from_before_the_fork_hides_at_once() {
+    let (pc, backup, first) = one_pc();
+    on(&pc, |node| {
+        link(&pc, node, json!({}));
+        let second = import(&pc, 2, &["--album", "Lake"]);
+        edit(&pc, &second, &["--hide", "on"]);
+        edit(&pc, &second, &["--hide", "off"]);
+    });
+    try_out(&backup, &first);
+    on(&pc, |_| pc.run(["undo", "--yes"]).succeeded());
+
+    backup.restore("New").finds("is:hidden", 1);
+}
