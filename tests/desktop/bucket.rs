@@ -4,8 +4,9 @@
 use std::path::Path;
 
 use harness::desktop::{App, Desktop, Failure, Page, run};
-use harness::disk::Slow;
+use harness::disk::{Slow, other_disk};
 use harness::library::{Household, Node, eventually};
+use harness::session::{Kind, Preferences, UiSession};
 use serde_json::Value;
 
 const PHOTOS: u32 = 6;
@@ -125,6 +126,7 @@ fn the_app_restores_everything_from_the_bucket() -> Result<(), Failure> {
     page.click(&page.wait("[data-testid=door-restore]")?)?;
     fill(page, "input[name=bucket]", &format!("{address}x"))?;
     fill(page, "textarea[name=key]", other_key.trim())?;
+    click(page, "restore-family")?;
     page.picture("restore-1-asked")?;
     let says = |words: &str| {
         page.click(&page.wait("[data-testid=first-start] button[type=submit]")?)?;
@@ -155,15 +157,9 @@ fn the_app_restores_everything_from_the_bucket() -> Result<(), Failure> {
     page.click(&page.wait("[data-testid=first-start] button[type=submit]")?)?;
     page.wait("[data-testid=restored]")?;
     page.picture("restore-4-restored")?;
-    assert!(page.all("[data-testid=restored-missing]")?.is_empty());
+    assert!(page.all("[data-testid=restored-left-out]")?.is_empty());
     page.click(&page.wait("[data-testid=restored-open]")?)?;
-    page.until("every photo is seen", || {
-        let drawn = page.eval(
-            "return [...document.querySelectorAll('[data-testid=timeline] [data-testid=photo-tile] img[data-loaded=true]')]
-                .filter(image => image.complete && image.naturalWidth > 0).length",
-        )?;
-        Ok((drawn == PHOTOS).then_some(()))
-    })?;
+    until_all_are_drawn(page)?;
     page.picture("restore-5-back")?;
     let status = ask(&desktop, &library, &["status"])?;
     assert_eq!(status["tip"], tip);
@@ -172,6 +168,83 @@ fn the_app_restores_everything_from_the_bucket() -> Result<(), Failure> {
         PHOTOS
     );
     Ok(())
+}
+
+#[test]
+fn a_dead_disk_is_replaced_and_the_tested_backup_restores_on_a_new_pc() -> Result<(), Failure> {
+    let (home, disks) = (Household::found(), other_disk());
+    let drive = disks.path().join("E");
+    let backup = drive.join("Kinfolio Backup");
+    let address = backup.to_string_lossy();
+    std::fs::create_dir_all(&backup)?;
+    home.json(["household", "--bucket", &address, "--encrypt-bucket", "yes"]);
+    let folder = home.sample("photos", PHOTOS);
+    home.json(["import".as_ref(), folder.as_os_str()]);
+    let key = home.run(["recovery-key"]).succeeded().stdout;
+    let old = UiSession::at(Kind::Window, home, Preferences::default())?;
+    let page = &old.page;
+    click(page, "ledger-line")?;
+    until_said(page, "ledger-line", "All photos are safe and backed up")?;
+
+    // The disk dies, and a blank one gets its place.
+    std::fs::rename(&drive, disks.path().join("dead"))?;
+    std::fs::create_dir(&drive)?;
+    until_said(page, "ledger-line", "Is this a new backup disk?")?;
+    until_said(page, "disk-new", "Does it replace the old disk")?;
+    page.picture("new-disk-1-asked")?;
+    assert!(!backup.exists(), "nothing is stored before the answer");
+    click(page, "disk-replace")?;
+    page.wait("[data-testid=bucket-card][data-standing=well]")?;
+    old.household
+        .json(["edit", "-is:trashed", "--add-tag", "kept"]);
+    until_said(page, "ledger-line", "All photos are safe and backed up")?;
+
+    click(page, "backup-test")?;
+    until_said(page, "backup-test-result", "The backup works")?;
+    until_said(page, "bucket-tested", "now")?;
+    page.picture("new-disk-2-tested")?;
+    drop(old);
+
+    let new = UiSession::at_a_new_window(Preferences::default())?;
+    let page = &new.page;
+    click(page, "door-restore")?;
+    fill(page, "input[name=bucket]", &address)?;
+    fill(page, "textarea[name=key]", key.trim())?;
+    click(page, "restore-family")?;
+    page.click(&page.wait("[data-testid=first-start] button[type=submit]")?)?;
+    until_said(page, "restored", "are all here")?;
+    click(page, "restored-open")?;
+    until_all_are_drawn(page)?;
+    until_said(page, "ledger-line", "Restored from the backup")?;
+    page.picture("new-disk-3-restored")?;
+    assert_eq!(new.household.json(["search", "tag:kept"])["total"], PHOTOS);
+    assert_eq!(
+        new.household.json(["verify", "--deep"])["originals"],
+        PHOTOS
+    );
+    Ok(())
+}
+
+fn click(page: &Page, testid: &str) -> Result<(), Failure> {
+    page.click(&page.wait(&format!("[data-testid={testid}]"))?)
+}
+
+fn until_said(page: &Page, testid: &str, words: &str) -> Result<(), Failure> {
+    let script = format!("return document.querySelector('[data-testid={testid}]')?.textContent");
+    page.until(words, || {
+        let said = page.eval(&script)?;
+        Ok(said.as_str().filter(|said| said.contains(words)).map(drop))
+    })
+}
+
+fn until_all_are_drawn(page: &Page) -> Result<(), Failure> {
+    page.until("every photo is seen", || {
+        let drawn = page.eval(
+            "return [...document.querySelectorAll('[data-testid=timeline] [data-testid=photo-tile] img[data-loaded=true]')]
+                .filter(image => image.complete && image.naturalWidth > 0).length",
+        )?;
+        Ok((drawn == PHOTOS).then_some(()))
+    })
 }
 
 /// The app as a further device of the household, on its library.

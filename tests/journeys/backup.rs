@@ -1,10 +1,14 @@
 //! A parent sets up the backup on a disk or in a cloud, and gets everything back from there.
 
 use std::fs;
+use std::path::{Path, PathBuf};
 
 use harness::desktop::{Failure, Page};
+use harness::disk::other_disk;
 use harness::emulator::{Cloud, Emulator};
 use harness::library::{Household, eventually};
+use harness::pictures;
+use harness::prng::Prng;
 use harness::session::{Kind, Preferences, UiSession, resize};
 
 use crate::in_window_and_browser;
@@ -164,6 +168,7 @@ fn a_library_is_restored_from_a_cloud_on_the_welcome_page() -> Result<(), Failur
     look(&session, "restore-disk")?;
     enter_and_test_s3(page, &emulator)?;
     fill(page, "key", fs::read_to_string(lost.recovery_key())?.trim())?;
+    click(page, "restore-family")?;
     look(&session, "restore-cloud")?;
     page.click(&page.wait("button[type=submit]")?)?;
     until_said(page, "restored-without", "watched folders")?;
@@ -173,4 +178,124 @@ fn a_library_is_restored_from_a_cloud_on_the_welcome_page() -> Result<(), Failur
         (verified.code == Some(0) && verified.json()["originals"] == 2).then_some(())
     });
     Ok(())
+}
+
+/// Waits until the backup of a running device has all its changes, and this many originals.
+fn until_backed_up(page: &Page, pc: &Household, originals: u32) -> Result<(), Failure> {
+    page.until("the backup has all", || {
+        let told = &pc.ask_node("/api/v1/ledger")["bucket"];
+        Ok((told["originals"] == originals && told["blocks_behind"] == 0).then_some(()))
+    })
+}
+
+/// Restores at the first start. `answer` says what the PC is for.
+fn restore(page: &Page, backup: &Path, key: &str, answer: &str) -> Result<(), Failure> {
+    click(page, "door-restore")?;
+    until_said(page, "location-again", "again")?;
+    fill(page, "bucket", &backup.to_string_lossy())?;
+    fill(page, "key", key.trim())?;
+    click(page, answer)?;
+    page.click(&page.wait("button[type=submit]")?)
+}
+
+#[test]
+fn a_spare_pc_only_looks_at_the_backup_until_it_starts_over() -> Result<(), Failure> {
+    let (home, disk) = (library_of(2), other_disk());
+    home.json(["household", "--bucket", &disk.path().to_string_lossy()]);
+    let node = home.serve();
+    let session = UiSession::at_a_new_window(Preferences::default())?;
+    let page = &session.page;
+    until_backed_up(page, &home, 2)?;
+    node.kill();
+    let key = fs::read_to_string(home.recovery_key())?;
+    restore(page, disk.path(), &key, "restore-spare")?;
+    page.wait(&named("restored-read-only"))?;
+    click(page, "restored-open")?;
+    until_said(page, "ledger-line", "only looks at the backup")?;
+    until_said(page, "photo-count", "2 photos")?;
+    let refused = session
+        .household
+        .run(["edit", "-is:trashed", "--add-tag", "spare"]);
+    assert!(
+        refused.stderr.contains("only to look at the backup"),
+        "{refused:?}"
+    );
+    click(page, "ledger-line")?;
+    page.wait(&named("household-settings"))?;
+    assert!(page.all(&named("household-risk"))?.is_empty());
+    look(&session, "spare")?;
+    click(page, "start-over-go")?;
+    click(page, "start-over-dialog-go")?;
+    page.wait(&named("door-restore")).map(drop)
+}
+
+/// The segments of the ledger in a backup that is not encrypted, and their spares.
+fn segments(backup: &Path) -> Result<Vec<PathBuf>, Failure> {
+    let all =
+        fs::read_dir(backup.join("ledger"))?.chain(fs::read_dir(backup.join("spare/ledger"))?);
+    all.map(|entry| Ok(entry?.path())).collect()
+}
+
+/// The app recognises the library's sentences about a gap, so this uses the real ones.
+#[test]
+fn after_a_restore_with_a_gap_links_and_phones_wait_for_a_person() -> Result<(), Failure> {
+    let (home, disk) = (library_of(2), other_disk());
+    home.json(["household", "--bucket", &disk.path().to_string_lossy()]);
+    let node = home.serve();
+    home.json(["tokens", "add", "Frame", "--scope", "read"]);
+    let session = UiSession::at_a_new_window(Preferences::default())?;
+    let page = &session.page;
+    until_backed_up(page, &home, 2)?;
+    home.json(["verify", "--backup"]);
+    let (before, photo) = (segments(disk.path())?, home.folder("later.jpg"));
+    fs::write(&photo, pictures::small(&mut Prng::new(1)))?;
+    home.json(["import".as_ref(), photo.as_os_str()]);
+    until_backed_up(page, &home, 3)?;
+    node.kill();
+    for lost in segments(disk.path())?
+        .iter()
+        .filter(|file| !before.contains(file))
+    {
+        fs::remove_file(lost)?;
+    }
+
+    let key = fs::read_to_string(home.recovery_key())?;
+    restore(page, disk.path(), &key, "restore-family")?;
+    until_said(
+        page,
+        "restored-left-out",
+        "1 photo came back without its name",
+    )?;
+    until_said(page, "restored-left-out", "Links and phones are off")?;
+    look(&session, "gap")?;
+    click(page, "restored-open")?;
+    until_said(page, "ledger-line", "Links and phones are off")?;
+    click(page, "ledger-line")?;
+    page.wait(&named("bucket-card"))?;
+    look(&session, "paused")?;
+    click(page, "access-resume")?;
+    until_gone(page, "access-paused")?;
+    until_said(page, "ledger-line", "safe and backed up")
+}
+
+#[test]
+fn a_check_says_when_the_backup_was_last_seen_and_what_to_do_with_an_empty_file()
+-> Result<(), Failure> {
+    let (home, disk) = (library_of(2), other_disk());
+    let (backup, card) = (disk.path().join("E/backup"), home.folder("photos"));
+    fs::create_dir_all(&backup)?;
+    fs::write(card.join("IMG_0007.JPG"), "")?;
+    home.json(["household", "--bucket", &backup.to_string_lossy()]);
+    let session = UiSession::at(Kind::Window, home, Preferences::default())?;
+    let page = &session.page;
+    until_said(page, "ledger-line", "safe and backed up")?;
+    fs::rename(disk.path().join("E"), disk.path().join("drawer"))?;
+    click(page, "import-button")?;
+    click(page, "menu-check")?;
+    page.wait(&named("check-choose"))?;
+    session.drop_files(&[card])?;
+    until_said(page, "check-verdict", "that could be read are safe")?;
+    until_said(page, "check-absent", "last saw the backup disk on")?;
+    until_said(page, "check-rejected-item", "get it again from its camera")?;
+    look(&session, "check")
 }

@@ -471,7 +471,10 @@ export class App {
 
   private onLedger(before: Ledger, now: Ledger): void {
     // What was found meanwhile was incomplete.
-    if (before.indexing && !now.indexing && this.search.active) void this.search.run();
+    if (before.indexing && !now.indexing) {
+      if (this.search.active) void this.search.run();
+      this.tell(MISSED);
+    }
     if (JSON.stringify(before.safety) !== JSON.stringify(now.safety)) this.search.onSafety();
   }
 }

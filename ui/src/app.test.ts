@@ -61,6 +61,21 @@ describe('a slow library', () => {
     await waitFor(() => expect(summary.textContent).toBe('Preparing the search: 25 %'));
     expect(screen.getByTestId('ledger-line').textContent).toContain('Preparing the search: 25 %');
   });
+
+  it.each(['favorites', 'trash', 'places'] as const)(
+    'shows that progress on the page %s, then its content',
+    async (name) => {
+      const backend = await open();
+      backend.status.indexing = { done: 300, of: 1200 };
+      await app?.status.refresh();
+      app?.show({ name });
+      expect((await screen.findByTestId('indexing')).textContent).toContain('Preparing the search: 25 %');
+      const request = (name === 'places' ? backend.placeTree : backend.search).mockClear();
+      delete backend.status.indexing;
+      await screen.findByTestId(`${name}-empty`);
+      await waitFor(() => expect(request).toHaveBeenCalled());
+    },
+  );
 });
 
 describe('the first start', () => {

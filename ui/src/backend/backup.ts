@@ -12,7 +12,11 @@ export const backup = {
   /** Creates the folder or saves the credentials, and throws if the place does not work. */
   prepare: (body: BackupLocation, token?: string) =>
     data(api.POST('/api/v1/backup/prepare', { body, headers: bearer(token) })),
-  /** Accepts or dismisses the changes that a device left in the backup after it was removed. */
+  /** Reads all that a restore needs, and repairs it. That can take minutes. */
+  rehearse: () => data(api.POST('/api/v1/backup/rehearsal')),
+  /** Switches on the links and tokens that a restore has switched off. */
+  resumeAccess: () => data(api.POST('/api/v1/backup/resume-access')),
+  /** Accepts or dismisses the changes of a device that wait for a person. */
   settleLateChanges: async (id: string, accept: boolean) => {
     await api.POST('/api/v1/devices/{id}/late-changes', { ...at({ id }), body: { accept } });
   },

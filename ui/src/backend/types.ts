@@ -21,6 +21,11 @@ export type {
   AlbumBody as Album,
   AlikeBody as AlikePage,
   BucketBody as BucketState,
+  DiskBody as BackupDisk,
+  AbsentBody as Absent,
+  LateChangesBody as LateChanges,
+  RehearsalBody as Rehearsal,
+  RemarkBody as Remark,
   ChangeBody as Change,
   ClusterBody as Cluster,
   ConflictBody as Conflict,
@@ -140,7 +145,7 @@ export interface Joined {
 }
 
 /** The source of a restore. These routes also exist before there is a library. */
-export type RestoreSource = BackupLocation & { recovery_key: string; device: string };
+export type RestoreSource = BackupLocation & { recovery_key: string; device: string; read_only: boolean };
 export interface Restored {
   household: string;
   device: string;
@@ -148,7 +153,7 @@ export interface Restored {
   as_of_ms: number | null;
   /** Descriptions of other branches of the household's history in the bucket. */
   others: string[];
-  /** Why pending changes in the bucket were left out, in English. */
+  /** What is missing in the bucket, and what waits for a person, in English. */
   left_out: string[];
   /** What no backup holds. */
   not_restored: ('password' | 'certificate' | 'webhooks' | 'watched_folders')[];

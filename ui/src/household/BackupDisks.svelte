@@ -1,14 +1,17 @@
 <script lang="ts">
   import { getApp } from '../app.svelte';
-  import type { BucketState } from '../backend/types';
+  import type { BackupDisk } from '../backend/types';
   import { t } from '../i18n/i18n';
+  import { diskName } from './bucket';
   import { ago } from './device';
 
   interface Props {
-    disks: NonNullable<BucketState['disks']>;
+    disks: readonly BackupDisk[];
+    /** Called for a disk that is gone for good. Null if none can be taken off the list now. */
+    onreplace: ((old: BackupDisk) => void) | null;
   }
 
-  const { disks }: Props = $props();
+  const { disks, onreplace }: Props = $props();
 
   const { household } = getApp();
 </script>
@@ -17,7 +20,7 @@
 <ul aria-label={t('disk.list')} data-testid="disks">
   {#each disks as disk (disk.disk)}
     <li>
-      <span>{disk.disk === 'first' ? t('disk.first') : t('disk.other', { disk: disk.disk })}</span>
+      <span>{diskName(disk)}</span>
       <span class="when">
         {#if disk.here}
           {t('disk.here')}
@@ -28,6 +31,11 @@
         {/if}
         · {t('disk.holds', { count: disk.originals })}
       </span>
+      {#if onreplace && !disk.here}
+        <button class="when" data-testid="disk-remove" onclick={() => onreplace(disk)}
+          >{t('disk.remove')}</button
+        >
+      {/if}
     </li>
   {/each}
 </ul>
@@ -48,5 +56,13 @@
   .when {
     color: var(--ink-soft);
     font-size: var(--text-small);
+  }
+
+  button {
+    justify-self: start;
+    min-height: 24px;
+    text-align: start;
+    text-decoration: underline;
+    text-underline-offset: 3px;
   }
 </style>

@@ -1,53 +1,94 @@
 <script lang="ts">
   import { getApp } from '../app.svelte';
-  import type { BucketState } from '../backend/types';
+  import type { BackupDisk, BucketState, HouseholdSettingsChange } from '../backend/types';
+  import { AsyncAction } from '../design/async-action.svelte';
   import { t } from '../i18n/i18n';
+  import { diskName, isNewDisk } from './bucket';
   import { whyNot } from './household-state.svelte';
 
   interface Props {
+    bucket: BucketState;
     refused: NonNullable<BucketState['refused']>;
+    /** Asks before originals are given up that only this disk has. */
+    onreplace: (old: BackupDisk) => void;
   }
 
-  const { refused }: Props = $props();
+  const { bucket, refused, onreplace }: Props = $props();
 
   const { household } = getApp();
+  const starting = new AsyncAction();
 
   let asking = $state(false);
-  let busy = $state(false);
-  let fault = $state<string | null>(null);
 
+  const disks = $derived(bucket.disks ?? []);
   /** Another household's backup is never overwritten. */
   const canStart = $derived(refused !== 'other_household');
 
-  async function start() {
-    busy = true;
-    fault = null;
-    try {
-      await household.settings.change({ add_disk: true });
-      asking = false;
-    } catch (error) {
-      fault = t('disk.failed', { reason: whyNot(error) });
-    } finally {
-      busy = false;
-    }
+  function start(change: HouseholdSettingsChange) {
+    void starting.run(
+      async () => {
+        await household.settings.change(change);
+        asking = false;
+      },
+      (error) => t('disk.failed', { reason: whyNot(error) }),
+    );
+  }
+
+  function replace(old: BackupDisk | undefined) {
+    if (old?.sole_originals) onreplace(old);
+    else start({ replace_disk: old?.disk ?? 'old' });
   }
 </script>
 
+{#snippet replaces(old: BackupDisk | undefined, text: string)}
+  <button class="button" data-testid="disk-replace" disabled={starting.busy} onclick={() => replace(old)}
+    >{text}</button
+  >
+{/snippet}
+
 <!-- Explains why nothing is backed up to the folder, and what to do. -->
 <div class="refused">
-  <p role="alert" data-testid="disk-refused">{t(`disk.refused.${refused}`)}</p>
-  {#if canStart && !asking}
-    <button class="button" data-testid="disk-add" onclick={() => (asking = true)}>{t('disk.add')}</button>
-  {:else if canStart}
-    <p>{t('disk.add.ask')}</p>
-    {#if fault}<p class="fault" role="alert">{fault}</p>{/if}
+  {#if isNewDisk(bucket)}
+    <p role="alert" data-testid="disk-new">{t('disk.new')}</p>
     <div class="ends">
-      <button class="button" disabled={busy} onclick={() => (asking = false)}>{t('ask.cancel')}</button>
-      <button class="button primary" data-testid="disk-add-now" disabled={busy} onclick={start}>
-        {t('disk.add.go')}
+      {#if disks.length > 1}
+        {#each disks as old (old.disk)}
+          {@render replaces(old, t('disk.new.replaces.one', { disk: diskName(old) }))}
+        {/each}
+      {:else}
+        {@render replaces(disks[0], t('disk.new.replaces'))}
+      {/if}
+      <button
+        class="button"
+        data-testid="disk-turns"
+        disabled={starting.busy}
+        onclick={() => start({ add_disk: true })}
+      >
+        {t('disk.new.turns')}
       </button>
     </div>
+  {:else}
+    <p role="alert" data-testid="disk-refused">{t(`disk.refused.${refused}`)}</p>
+    {#if canStart && !asking}
+      <button class="button" data-testid="disk-add" onclick={() => (asking = true)}>{t('disk.add')}</button>
+    {:else if canStart}
+      <p>{t('disk.add.ask')}</p>
+      <div class="ends">
+        <button class="button" disabled={starting.busy} onclick={() => (asking = false)}
+          >{t('ask.cancel')}</button
+        >
+        <button
+          class="button primary"
+          data-testid="disk-add-now"
+          disabled={starting.busy}
+          onclick={() => start({ add_disk: true })}
+        >
+          {t('disk.add.go')}
+        </button>
+      </div>
+    {/if}
   {/if}
+  {#if starting.fault}<p class="fault" role="alert">{starting.fault}</p>{/if}
 </div>
 
 <style>

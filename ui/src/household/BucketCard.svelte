@@ -1,20 +1,31 @@
 <script lang="ts">
-  import type { HouseholdSettings, BucketState } from '../backend/types';
+  import { getApp } from '../app.svelte';
+  import type { BackupDisk, BucketState, HouseholdSettings } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
   import BackupDisks from './BackupDisks.svelte';
   import BackupRefused from './BackupRefused.svelte';
-  import { isFolder, isOwn, standing } from './bucket';
+  import BackupTest from './BackupTest.svelte';
+  import { isFolder, isNewDisk, isOwn, isShared, standing } from './bucket';
   import './card.css';
+  import CloudRemarks from './CloudRemarks.svelte';
+  import { ago } from './device';
   import { kindOf, shownAddress, shownTrouble } from './location.svelte';
+  import ReplaceDisk from './ReplaceDisk.svelte';
 
   interface Props {
     shared: HouseholdSettings;
     bucket: BucketState;
+    /** Whether this device writes to the backup. Only such a device can test it, or take a disk off its list. */
+    isWriter: boolean;
     oncredentials: () => void;
   }
 
-  const { shared, bucket, oncredentials }: Props = $props();
+  const { shared, bucket, isWriter, oncredentials }: Props = $props();
+
+  const { household } = getApp();
+
+  let replacing = $state.raw<BackupDisk | null>(null);
 
   const stands = $derived(standing(bucket));
   const waiting = $derived(bucket.waiting ?? 0);
@@ -23,6 +34,14 @@
   const lacksChanges = $derived(Boolean(bucket.changes_behind) || Boolean(bucket.blocks_behind));
   const isUnchecked = $derived(!lacksChanges && bucket.blocks_behind !== 0);
   const shown = $derived(stands === 'well' && bucket.on_library_disk ? 'same-disk' : stands);
+  /** Whether there is a `trouble` that the rest of the card does not explain. */
+  const hasFault = $derived(Boolean(bucket.trouble) && !bucket.refused && !isShared(bucket));
+  /** Whether a remark below says the same as the library's `trouble`, or more. */
+  const isRemarked = $derived(
+    Boolean(bucket.archived || bucket.remarks?.some(({ text }) => text === bucket.trouble)),
+  );
+
+  const onreplace = (old: BackupDisk) => (replacing = old);
 </script>
 
 <article class="household-card is-{shown}" data-testid="bucket-card" data-standing={stands}>
@@ -42,13 +61,15 @@
       </p>
       {#if bucket.lacks_credentials}
         <p class="trouble" role="alert" data-testid="bucket-no-credentials">{t('credentials.missing')}</p>
-      {:else if bucket.trouble && !bucket.refused && isFolder(bucket)}
-        <p class="trouble" role="alert">{t('bucket.check.disk')}</p>
+      {:else if bucket.leaves_out_history}
+        <p class="trouble">{t('status.left.out')}.</p>
+      {:else if hasFault && (isFolder(bucket) || isRemarked)}
+        {#if isFolder(bucket)}<p class="trouble" role="alert">{t('bucket.check.disk')}</p>{/if}
         <details class="address">
           <summary>{t('bucket.details')}</summary>
           <p lang="en">{shownTrouble(bucket)}</p>
         </details>
-      {:else if bucket.trouble && !bucket.refused}
+      {:else if hasFault}
         <p class="trouble" role="alert" dir="auto">{shownTrouble(bucket)}</p>
       {/if}
       {#if bucket.on_library_disk}
@@ -60,38 +81,50 @@
     </div>
   </div>
   <div class="body">
-    {#if bucket.refused}<BackupRefused refused={bucket.refused} />{/if}
-    <dl>
-      <dt>{t('bucket.changes')}</dt>
-      <dd data-testid="bucket-ledger">
-        {#if bucket.blocks === null || bucket.blocks === undefined || isUnchecked}
-          {t('device.unheard')}
-        {:else if lacksChanges}
-          <span class="behind">{t('bucket.changes.behind')}</span>
-        {:else}
-          <span class="current">{t('device.current')}</span>
+    {#if bucket.refused}<BackupRefused {bucket} refused={bucket.refused} {onreplace} />{/if}
+    {#if isShared(bucket)}<p class="trouble" data-testid="bucket-shared">{t('bucket.shared')}</p>{/if}
+    <CloudRemarks remarks={bucket.remarks} archived={bucket.archived} />
+    <!-- These facts are about the old disk until a new one is in use. -->
+    {#if !isNewDisk(bucket)}<dl>
+        <dt>{t('bucket.changes')}</dt>
+        <dd data-testid="bucket-ledger">
+          {#if bucket.blocks === null || bucket.blocks === undefined || isUnchecked}
+            {t('device.unheard')}
+          {:else if lacksChanges}
+            <span class="behind">{t('bucket.changes.behind')}</span>
+          {:else}
+            <span class="current">{t('device.current')}</span>
+          {/if}
+        </dd>
+        <dt>{t('device.placement')}</dt>
+        <dd data-testid="bucket-originals">
+          {bucket.originals === null || bucket.originals === undefined
+            ? t('device.unheard')
+            : texts.number(bucket.originals)}
+        </dd>
+        <dt>{t('bucket.waiting')}</dt>
+        <dd class:behind={waiting > 0} data-testid="bucket-waiting">
+          {#if bucket.waiting === null || bucket.waiting === undefined}
+            {t('device.unheard')}
+          {:else}
+            {waiting > 0 ? texts.number(waiting) : t('device.pending.none')}
+          {/if}
+        </dd>
+        {#if bucket.failed > 0}
+          <dt>{t('bucket.failed')}</dt>
+          <dd class="behind">{texts.number(bucket.failed)}</dd>
         {/if}
-      </dd>
-      <dt>{t('device.placement')}</dt>
-      <dd data-testid="bucket-originals">
-        {bucket.originals === null || bucket.originals === undefined
-          ? t('device.unheard')
-          : texts.number(bucket.originals)}
-      </dd>
-      <dt>{t('bucket.waiting')}</dt>
-      <dd class:behind={waiting > 0} data-testid="bucket-waiting">
-        {#if bucket.waiting === null || bucket.waiting === undefined}
-          {t('device.unheard')}
-        {:else}
-          {waiting > 0 ? texts.number(waiting) : t('device.pending.none')}
+        {#if isWriter}
+          <dt>{t('bucket.tested')}</dt>
+          <dd data-testid="bucket-tested">
+            {bucket.rehearsed_at ? ago(bucket.rehearsed_at, household.now) : t('bucket.tested.never')}
+          </dd>
         {/if}
-      </dd>
-      {#if bucket.failed > 0}
-        <dt>{t('bucket.failed')}</dt>
-        <dd class="behind">{texts.number(bucket.failed)}</dd>
-      {/if}
-    </dl>
-    {#if disks.length > 1}<BackupDisks {disks} />{/if}
+      </dl>{/if}
+    {#if isWriter && !bucket.refused}<BackupTest {bucket} />{/if}
+    {#if disks.length > 1}
+      <BackupDisks {disks} onreplace={isWriter && disks.some(({ here }) => here) ? onreplace : null} />
+    {/if}
     {#if kindOf(bucket.bucket ?? '') !== 'file'}
       <button class="button" data-testid="bucket-credentials" onclick={oncredentials}
         >{t('credentials.open')}</button
@@ -99,6 +132,7 @@
     {/if}
   </div>
 </article>
+{#if replacing}<ReplaceDisk old={replacing} onclose={() => (replacing = null)} />{/if}
 
 <style>
   .address,

@@ -2,11 +2,12 @@
   import { onMount, untrack } from 'svelte';
   import { getApp } from '../app.svelte';
   import { codeOf } from '../backend/backend';
-  import type { HouseholdSettings, HouseholdSettingsChange } from '../backend/types';
+  import type { HouseholdSettings, HouseholdSettingsChange, Remark } from '../backend/types';
   import Dialog from '../design/Dialog.svelte';
   import IndefiniteProgress from '../design/IndefiniteProgress.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { isOwn, standing } from './bucket';
+  import { isNewDisk, isOwn, standing } from './bucket';
+  import CloudRemarks from './CloudRemarks.svelte';
   import { whyNot } from './household-state.svelte';
   import { LocationForm, shownAddress, shownTrouble } from './location.svelte';
   import LocationFields from './LocationFields.svelte';
@@ -29,6 +30,7 @@
   const before = untrack(() => shared.bucket ?? '');
   let form = $state(new LocationForm(before));
   let canVote = $state(false);
+  let remarks = $state.raw<Remark[]>();
   const wasEncrypted = untrack(() => before !== '' && shared.bucket_encrypted);
   let encrypted = $state(before === '' || wasEncrypted);
   let hasKey = $state(false);
@@ -65,7 +67,7 @@
     try {
       const location = form.value;
       const prepare = (given?: string) => app.backend.backup.prepare(location, given);
-      canVote = update.bucket !== null && (await token.with(prepare)).can_vote;
+      if (update.bucket !== null) ({ can_vote: canVote, remarks } = await token.with(prepare));
       const state = await settings.change(update, token);
       saved = state === 'pending' ? 'only here' : 'in force';
       if (update.bucket === null) onclose();
@@ -148,7 +150,9 @@
         <p>{t('bucket.saved.own')}</p>
       {:else if bucket && stands === 'trouble'}
         <p class="fault">{t('bucket.saved.trouble')}</p>
-        <p class="said" dir="auto">{shownTrouble(bucket)}</p>
+        <p class="said" dir="auto">
+          {isNewDisk(bucket) ? t('status.new.disk.advice') : shownTrouble(bucket)}
+        </p>
         <p>{t('bucket.saved.trouble.after')}</p>
       {:else if stands === 'looking'}
         <p>{t('bucket.saved.looking')}</p>
@@ -157,6 +161,7 @@
         <p>{t('bucket.saved', { bucket: texts.isolated(shownAddress(bucket?.bucket ?? '')) })}</p>
         <p>{t('bucket.saved.after')}</p>
       {/if}
+      <CloudRemarks {remarks} archived={bucket?.archived} />
       {#if saved === 'only here'}<p data-testid="bucket-only-here">{t('bucket.saved.here')}</p>{/if}
       {#if form.kind !== 'file' && shared.placements.length > 1}<p>{t('credentials.others')}</p>{/if}
       {#if canVote}<VoteOffer />{/if}

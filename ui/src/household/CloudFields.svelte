@@ -1,7 +1,9 @@
 <script lang="ts">
   import { getApp } from '../app.svelte';
   import { messageOf } from '../backend/backend';
+  import type { Remark } from '../backend/types';
   import { t, texts } from '../i18n/i18n';
+  import CloudRemarks from './CloudRemarks.svelte';
   import type { LocationForm } from './location.svelte';
   import type { TokenSource } from './token.svelte';
 
@@ -17,7 +19,7 @@
   const cloud = $derived(form.kind === 'az' ? 'az' : 's3');
   const entered = $derived(form.value);
   let busy = $state(false);
-  let last = $state.raw<{ of: typeof entered; works: boolean; text: string }>();
+  let last = $state.raw<{ of: typeof entered; works: boolean; text: string; remarks?: Remark[] }>();
   /** A result says nothing about what was typed after it. */
   const result = $derived(!busy && last?.of === entered ? last : undefined);
 
@@ -25,9 +27,9 @@
     const of = entered;
     busy = true;
     try {
-      const { has_backup } = await token.with((given) => backup.test(of, restoring, given));
+      const { has_backup, remarks = [] } = await token.with((given) => backup.test(of, restoring, given));
       const works = has_backup || !restoring;
-      last = { of, works, text: t(works ? 'location.works' : 'restore.wrong.no_ledger') };
+      last = { of, works, remarks, text: t(works ? 'location.works' : 'restore.wrong.no_ledger') };
     } catch (error) {
       last = { of, works: false, text: form.why(error) ?? texts.capitalised(messageOf(error)) };
     } finally {
@@ -75,6 +77,7 @@
     {result?.text}
   </p>
 </div>
+<CloudRemarks remarks={result?.remarks} />
 
 <style>
   .pair {

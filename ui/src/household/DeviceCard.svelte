@@ -198,7 +198,7 @@
     <div bind:this={title} class="title">
       {#if typed === null}
         <h3>
-          {#if mayChange(ledger.standing)}
+          {#if mayChange(ledger)}
             <button title={t('device.rename')} data-testid="device-name" onclick={rename}>
               <span dir="auto" title={member.name}>{member.name}</span>
             </button>
@@ -249,7 +249,7 @@
         <p class="trouble" role="alert" dir="auto">{member.trouble}</p>
       {/if}
     </div>
-    {#if mayChange(ledger.standing)}
+    {#if mayChange(ledger)}
       <Menu testid="device-menu" label={t('device.more', { device: short })} look="icon-button" {items}>
         <Icon name="more" />
       </Menu>
@@ -391,7 +391,7 @@
     }
   }
 
-  .presence {
+  .title:not(:last-child) .presence {
     /* The text may extend below the menu button. */
     margin-inline-end: calc(var(--space-6) * -1);
   }

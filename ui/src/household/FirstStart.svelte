@@ -29,7 +29,7 @@
   /** Check words to compare before this device joins. */
   let words = $state<string | null>(null);
   let welcome = $state.raw<Welcome | null>(null);
-  let restored = $state.raw<Restored | null>(null);
+  let done = $state.raw<{ restored: Restored; isReadOnly: boolean } | null>(null);
   /** Undefined until it is known, and null in a browser. */
   let folder = $state.raw<LibraryFolder | null | undefined>(desktop ? undefined : null);
 
@@ -45,8 +45,8 @@
 
 {#if welcome}
   <Joined {welcome} />
-{:else if restored}
-  <RestoredPage {restored} />
+{:else if done}
+  <RestoredPage {...done} />
 {:else if desktop && folder?.missing}
   <LogoPage
     testid="folder-missing"
@@ -80,7 +80,11 @@
     {:else if door === 'join'}
       <Join bind:device bind:busy bind:words onjoined={(joined) => (welcome = joined)} />
     {:else}
-      <Restore bind:device bind:busy onrestored={(what) => (restored = what)} />
+      <Restore
+        bind:device
+        bind:busy
+        onrestored={(restored, isReadOnly) => (done = { restored, isReadOnly })}
+      />
     {/if}
     {#if door !== 'restore' && words === null}
       <p class="rescue">

@@ -7,6 +7,7 @@
   import Page from '../design/Page.svelte';
   import { ClickGuard } from '../design/click-guard.svelte';
   import { t, texts } from '../i18n/i18n';
+  import AccessPaused from './AccessPaused.svelte';
   import AddDevice from './AddDevice.svelte';
   import SharedSettings from './SharedSettings.svelte';
   import Attention from './Attention.svelte';
@@ -60,6 +61,7 @@
   const copied = $derived(ledger !== null && isLoneCopy(ledger));
   const lost = $derived(
     ledger?.standing === 'good' &&
+      !ledger.read_only &&
       app.status.alone !== null &&
       household.now - app.status.alone >= ALONE_MIN_MS &&
       missed(members).length > 0,
@@ -99,7 +101,7 @@
 {#snippet remedies(risk: Risk)}
   <RiskActions
     {risk}
-    may={ledger !== null && mayChange(ledger.standing)}
+    may={ledger !== null && mayChange(ledger)}
     onchoose={() => (asking = 'bucket')}
     onshow={showBackup}
   />
@@ -107,7 +109,7 @@
 
 <Page testid="household" title={ledger?.household ?? t('household.label')} column={1080}>
   {#snippet actions()}
-    {#if ledger && mayChange(ledger.standing)}
+    {#if ledger && mayChange(ledger)}
       <button class="button primary" data-testid="add-device" onclick={() => (adding = true)}>
         <Icon name="plus" size={18} />
         {t('invite.button')}
@@ -122,7 +124,7 @@
       <div role="status">
         <h3>{line.sentence}</h3>
         {#if line.advice}<p class="advice">{line.advice}</p>{/if}
-        {#if ledger.restored}<p class="advice">{t('restored.note')}</p>{/if}
+        {#if ledger.restored && !ledger.read_only}<p class="advice">{t('restored.note')}</p>{/if}
       </div>
       {#if line.risk}<div class="remedies">{@render remedies(line.risk)}</div>{/if}
       <p class="facts">
@@ -134,9 +136,10 @@
       </p>
     </section>
 
-    {#if ledger.standing === 'removed' && app.backend.desktop}<StartOver />{/if}
+    {#if !mayChange(ledger) && app.backend.desktop}<StartOver />{/if}
+    {#if ledger.access_paused && mayChange(ledger)}<AccessPaused />{/if}
 
-    {#if mayChange(ledger.standing)}<Theft {ledger} oncredentials={() => (asking = 'credentials')} />{/if}
+    {#if mayChange(ledger)}<Theft {ledger} oncredentials={() => (asking = 'credentials')} />{/if}
 
     <!-- Risks of losing photos come before the devices. -->
     {#if settings.bucket && standing(settings.bucket) === 'trouble' && !leadsToBackup}
@@ -171,11 +174,12 @@
           <BucketCard
             shared={settings.shared}
             bucket={settings.bucket}
+            isWriter={mayChange(ledger) && !ledger.restored}
             oncredentials={() => (asking = 'credentials')}
           />
         </li>
       {/if}
-      {#if devices.length === 1 && mayChange(ledger.standing)}
+      {#if devices.length === 1 && mayChange(ledger)}
         <li class="alone">
           <Icon name="devices" size={32} />
           <h3>{t('household.alone.title')}</h3>
@@ -226,7 +230,7 @@
     {#if settings.shared}
       <SharedSettings
         shared={settings.shared}
-        may={mayChange(ledger.standing)}
+        may={mayChange(ledger)}
         onbucket={() => (asking = 'bucket')}
         onkey={() => (asking = 'key')}
       />

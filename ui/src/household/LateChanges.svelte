@@ -1,5 +1,6 @@
 <script lang="ts">
   import { getApp } from '../app.svelte';
+  import type { LateChanges } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
   import { t } from '../i18n/i18n';
   import Attention from './Attention.svelte';
@@ -7,7 +8,7 @@
   import { whyNot } from './household-state.svelte';
 
   interface Props {
-    late: { device: string; name: string };
+    late: LateChanges;
   }
 
   const { late }: Props = $props();
@@ -25,8 +26,8 @@
     );
 </script>
 
-<!-- Changes that a removed device left in the backup may be a thief's, so a person decides about them. -->
-<Attention testid="late-changes" text={t('late.text', { device: spoken(late) })}>
+<!-- Changes in the backup that may be a thief's, or that show more to others. A person decides about them. -->
+<Attention testid="late-changes" text={t(`late.${late.reason ?? 'removed'}`, { device: spoken(late) })}>
   <button class="button" data-testid="late-dismiss" disabled={answering.busy} onclick={() => answer(false)}>
     {t('late.dismiss')}
   </button>

@@ -14,7 +14,7 @@
   interface Props {
     device: string;
     busy: boolean;
-    onrestored: (restored: Restored) => void;
+    onrestored: (restored: Restored, isReadOnly: boolean) => void;
   }
 
   let { device = $bindable(), busy = $bindable(), onrestored }: Props = $props();
@@ -22,6 +22,7 @@
   const app = getApp();
   const id = $props.id();
   const LOOK_MS = 500;
+  const USES = ['family', 'spare'] as const;
 
   type At = 'bucket' | 'key' | 'device';
   const ABOUT_KEY = ['bad_key', 'wrong_key', 'key_replaced'];
@@ -29,6 +30,8 @@
 
   let form = $state(new LocationForm());
   let key = $state('');
+  /** Nothing is chosen at first: a spare PC that goes on as the family's PC takes the place of the real one. */
+  let use = $state<(typeof USES)[number]>();
   let fault = $state<{ at: At; message: string } | null>(null);
   let progress = $state.raw<RestoreProgress | null>(null);
   /** Whether an earlier page started this restore. This page then has to read the result. */
@@ -38,7 +41,9 @@
   let keyField = $state<HTMLTextAreaElement>();
   let deviceField = $state<DeviceField>();
 
-  const complete = $derived([form.name, key, device].every((one) => one.trim() !== '') && !isTooLong(device));
+  const complete = $derived(
+    [form.name, key, device].every((one) => one.trim() !== '') && !isTooLong(device) && use !== undefined,
+  );
 
   // An error is about the place that was entered then.
   $effect(() => {
@@ -86,8 +91,8 @@
     progress = null;
     stopping = false;
     try {
-      const source = { ...form.value, recovery_key, device: device.trim() };
-      onrestored(await app.backend.welcome.restoreHousehold(source));
+      const source = { ...form.value, recovery_key, device: device.trim(), read_only: use === 'spare' };
+      onrestored(await app.backend.welcome.restoreHousehold(source), source.read_only);
     } catch (error) {
       const code = codeOf(error);
       busy = false;
@@ -206,6 +211,15 @@
       fault={fault?.at === 'device' ? fault.message : null}
       testid="restore-fault"
     />
+    <div class="uses" role="radiogroup" aria-labelledby="{id}-use">
+      <span id="{id}-use">{t('restore.use')}</span>
+      {#each USES as value (value)}
+        <label class="choice">
+          <input type="radio" name="use" {value} data-testid="restore-{value}" required bind:group={use} />
+          <span>{t(`restore.use.${value}`)}<small>{t(`restore.use.${value}.hint`)}</small></span>
+        </label>
+      {/each}
+    </div>
     <button class="button primary" type="submit" disabled={!complete}>{t('restore.go')}</button>
   {/if}
 </form>
@@ -242,6 +256,17 @@
   .file:has(:focus-visible) {
     outline: 2px solid var(--accent);
     outline-offset: 2px;
+  }
+
+  .uses {
+    display: grid;
+    gap: var(--space-2);
+  }
+
+  .uses > span {
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+    font-weight: 500;
   }
 
   .progress {

@@ -3,19 +3,22 @@
   import { getApp } from '../app.svelte';
   import type { Restored } from '../backend/types';
   import { t, texts } from '../i18n/i18n';
+  import { plainLeftOut } from './left-out';
   import LogoPage from './LogoPage.svelte';
 
   interface Props {
     restored: Restored;
+    isReadOnly: boolean;
   }
 
-  const { restored }: Props = $props();
+  const { restored, isReadOnly }: Props = $props();
 
   const app = getApp();
   const without = $derived(restored.not_restored.map((name) => t(`restored.without.${name}`)));
   let open: HTMLButtonElement;
 
-  onMount(() => open.focus());
+  // On a small screen, scrolling to the button would pass what is missing.
+  onMount(() => open.focus({ preventScroll: true }));
 </script>
 
 <LogoPage
@@ -25,13 +28,16 @@
   wide
 >
   {#if restored.left_out.length > 0}
-    <div class="others" role="alert" data-testid="restored-left-out">
-      <p>{t('restored.left.out')}</p>
-      <ul lang="en">
-        {#each restored.left_out as why, index (index)}
-          <li>{texts.capitalised(why)}.</li>
-        {/each}
-      </ul>
+    <div class="left-out" role="alert" data-testid="restored-left-out">
+      {#each plainLeftOut(restored.left_out, texts) as sentence (sentence)}<p>{sentence}</p>{/each}
+      <details>
+        <summary>{t('bucket.details')}</summary>
+        <ul lang="en">
+          {#each restored.left_out as why, index (index)}
+            <li>{texts.capitalised(why)}.</li>
+          {/each}
+        </ul>
+      </details>
     </div>
   {/if}
   {#if restored.as_of_ms !== null}
@@ -42,19 +48,18 @@
     </p>
   {/if}
   {#if restored.others.length > 0}
-    <div class="others" data-testid="restored-others">
-      <p>{t('restored.others')}</p>
-      <ul>
-        {#each restored.others as one (one)}
-          <li dir="auto">{one}</li>
-        {/each}
-      </ul>
-    </div>
+    <p class="note" data-testid="restored-others">{t('restored.others')}</p>
   {/if}
-  <p class="note" data-testid="restored-without">
-    {t('restored.without', { things: texts.list(without, 'conjunction') })}
-  </p>
-  <p class="note">{t('restored.note')}</p>
+  {#if isReadOnly}
+    <p class="note" data-testid="restored-read-only">
+      {t('status.read.only')}. {t('status.read.only.advice')}
+    </p>
+  {:else}
+    <p class="note" data-testid="restored-without">
+      {t('restored.without', { things: texts.list(without, 'conjunction') })}
+    </p>
+    <p class="note">{t('restored.note')}</p>
+  {/if}
   <button
     bind:this={open}
     class="button primary"
@@ -66,7 +71,7 @@
 </LogoPage>
 
 <style>
-  .others {
+  .left-out {
     display: grid;
     gap: var(--space-2);
     width: 100%;
@@ -80,7 +85,18 @@
   ul {
     display: grid;
     gap: var(--space-1);
+    margin-top: var(--space-1);
+    overflow-wrap: anywhere;
+  }
+
+  details {
     font-size: var(--text-small);
+  }
+
+  summary {
+    min-height: 24px;
+    text-decoration: underline;
+    text-underline-offset: 3px;
   }
 
   .note {

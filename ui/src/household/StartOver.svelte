@@ -5,19 +5,19 @@
   import { t } from '../i18n/i18n';
   import Attention from './Attention.svelte';
 
-  const { backend } = getApp();
+  const app = getApp();
 
   let asking = $state(false);
 
   async function startOver() {
-    await backend.desktop?.startOver();
+    await app.backend.desktop?.startOver();
     // Everything that the page knows is about the old library.
     history.replaceState(null, '', '/');
     location.reload();
   }
 </script>
 
-<Attention testid="start-over" text={t('over.offer')}>
+<Attention testid="start-over" text={t(app.ledger?.read_only ? 'over.offer.spare' : 'over.offer')}>
   <button class="button" data-testid="start-over-go" onclick={() => (asking = true)}>{t('over.go')}</button>
 </Attention>
 {#if asking}

@@ -1,5 +1,5 @@
 /** The status of the bucket, and the durations to choose from. Pure. */
-import type { HouseholdSettings, BucketState } from '../backend/types';
+import type { BackupDisk, BucketState, HouseholdSettings } from '../backend/types';
 import { texts, type Texts } from '../i18n/i18n';
 
 /** `looking`: not known yet. */
@@ -20,11 +20,25 @@ export const ADDRESS_TYPED_MAX = 2000;
 const UNITS = { h: 'hour', d: 'day' } as const;
 
 export function standing(bucket: BucketState): BucketStanding {
-  if (bucket.trouble || bucket.refused) return 'trouble';
+  if (bucket.refused || bucket.leaves_out_history || (bucket.trouble && !isShared(bucket))) return 'trouble';
   const { blocks_behind: behind, waiting } = bucket;
   if (behind === null || behind === undefined) return 'looking';
   if (waiting === null || waiting === undefined) return behind > 0 ? 'behind' : 'looking';
   return behind > 0 || waiting > 0 ? 'behind' : 'well';
+}
+
+/** Whether its `trouble` only tells that another PC goes on separately. The backup still works for both. */
+export function isShared({ trouble }: BucketState): boolean {
+  return trouble?.includes('two ledgers') ?? false;
+}
+
+/** Whether a disk without a backup is connected in the backup's place, so that a person must say what it is for. */
+export function isNewDisk({ other_disk, refused }: BucketState): boolean {
+  return Boolean(other_disk) && refused !== 'other_household';
+}
+
+export function diskName({ disk }: BackupDisk, words: Texts = texts): string {
+  return disk === 'first' ? words.t('disk.first') : words.t('disk.other', { disk });
 }
 
 /** Whether it is known to hold every original and every change, even if it is not connected now. */

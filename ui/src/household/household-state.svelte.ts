@@ -7,8 +7,10 @@ import type {
   InvitationEntry,
   Invitation,
   InvitationOptions,
+  Ledger,
   Member,
   Recovered,
+  Rehearsal,
 } from '../backend/types';
 import { t } from '../i18n/i18n';
 import { stage, type Stage } from './invitation';
@@ -122,6 +124,19 @@ export class HouseholdState {
     } finally {
       // After an error too: someone may have answered in another window.
       await this.look();
+    }
+  }
+
+  async resumeAccess(): Promise<void> {
+    await this.settle(this.backend.backup.resumeAccess());
+  }
+
+  /** Rehearses a restore. */
+  async testBackup(): Promise<Rehearsal> {
+    try {
+      return await this.settle(this.backend.backup.rehearse());
+    } finally {
+      await this.settings.load();
     }
   }
 
@@ -260,9 +275,9 @@ export function whyNot(error: unknown): string {
   return messageOf(error);
 }
 
-/** Whether changes are possible. Other devices ignore a removed device. */
-export function mayChange(standing: string): boolean {
-  return standing !== 'removed';
+/** Whether changes are possible. Other devices ignore a removed device, and a spare PC only looks at the backup. */
+export function mayChange({ standing, read_only }: Ledger): boolean {
+  return standing !== 'removed' && !read_only;
 }
 
 /** The device that joined with an invitation, if it is a member now. */

@@ -84,7 +84,10 @@ export function folderName(path: string): string {
 }
 
 /** The library's sentence about a problem of the backup, with the address as the user knows it. */
-export function shownTrouble({ bucket, trouble }: BucketState): string {
-  const sentence = texts.capitalised(trouble ?? '');
+export function shownTrouble(state: BucketState): string {
+  return withShownAddress(texts.capitalised(state.trouble ?? ''), state);
+}
+
+export function withShownAddress(sentence: string, { bucket }: BucketState): string {
   return bucket ? sentence.replaceAll(bucket, () => shownAddress(bucket)) : sentence;
 }

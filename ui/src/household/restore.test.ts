@@ -15,7 +15,13 @@ const RESTORED: Restored = {
   device: 'Study PC',
   as_of_ms: Date.UTC(2026, 2, 12),
   others: ['it was left at block 12, where “Laptop” went on alone'],
-  left_out: ['a file with changes from Laptop is damaged'],
+  left_out: [
+    'a file with changes from Laptop is damaged',
+    'segment 3 of the ledger in the backup is missing or damaged',
+    '4 originals have no record in the backup: they are on the page Hidden',
+    'links and tokens are off, because what is missing may have hidden a photo',
+    'changes from Laptop could unhide photos: start Kinfolio, and accept or dismiss them',
+  ],
   not_restored: ['password', 'watched_folders'],
 };
 
@@ -30,9 +36,10 @@ async function openRestore(): Promise<ScriptedBackend> {
   return backend;
 }
 
-async function restore(key = KEY): Promise<void> {
+async function restore(key = KEY, use = 'family'): Promise<void> {
   await fireEvent.input(screen.getByLabelText('Backup folder'), { target: { value: 's3://home' } });
   await fireEvent.input(screen.getByLabelText('Recovery key'), { target: { value: key } });
+  if (use) await fireEvent.click(screen.getByTestId(`restore-${use}`));
   await fireEvent.click(screen.getByRole('button', { name: 'Restore everything' }));
 }
 
@@ -50,7 +57,7 @@ describe('restoring a household', () => {
     await restore();
     await expectSent(
       backend.welcome.restoreHousehold,
-      expect.objectContaining({ bucket: 's3://home', device: 'Study PC' }),
+      expect.objectContaining({ bucket: 's3://home', device: 'Study PC', read_only: false }),
     );
     backend.welcome.restoring.mockResolvedValue({ running: true, blocks: 204 });
     const progress = await screen.findByTestId('restore-progress');
@@ -61,12 +68,31 @@ describe('restoring a household', () => {
     const restored = await screen.findByTestId('restored');
     expect(restored.textContent).toContain('The Millers\u2069 is back');
     expect(screen.getByTestId('restored-as-of').textContent).toContain('2026');
-    expect(screen.getByTestId('restored-others').textContent).toContain('left at block 12');
+    expect(screen.getByTestId('restored-others').textContent).toContain('are included too');
     expect(screen.getByTestId('restored-without').textContent).toContain('password and watched folders');
-    expect(screen.getByTestId('restored-left-out').textContent).toMatch(/are missing.*from Laptop/s);
+    const leftOut = screen.getByTestId('restored-left-out');
+    expect([...leftOut.querySelectorAll('p')].map(({ textContent }) => textContent)).toEqual([
+      expect.stringContaining('A part of the backup is damaged or missing'),
+      expect.stringContaining('4 photos came back without their names'),
+      expect.stringContaining('Links and phones are off'),
+      expect.stringContaining('wait for your decision'),
+    ]);
+    expect(leftOut.querySelector('details')?.textContent).toContain('from Laptop is damaged');
     expect(restored.textContent).not.toContain('all here');
     await fireEvent.click(screen.getByTestId('restored-open'));
     expect(await screen.findByTestId('ledger-line')).toBeTruthy();
+  });
+
+  it('waits for the answer what this PC is for, and a spare PC only looks', async () => {
+    const backend = await openRestore();
+    backend.welcome.restoreHousehold.mockResolvedValue({ ...RESTORED, left_out: [] });
+    await restore(KEY, '');
+    expect(backend.welcome.restoreHousehold).not.toHaveBeenCalled();
+    await restore(KEY, 'spare');
+    await expectSent(backend.welcome.restoreHousehold, expect.objectContaining({ read_only: true }));
+    const { textContent } = await screen.findByTestId('restored');
+    expect(textContent).toContain('only looks at the backup');
+    expect(textContent).not.toContain('Once you change something');
   });
 
   it('can be stopped, and keeps what was typed', async () => {

@@ -160,7 +160,7 @@ describe('a removed device', () => {
     'leaves changes that a person can %s, also after an error',
     async (answer) => {
       const backend = await open(counts(0), { late });
-      expect(text('ledger-line')).toContain('A removed device left changes');
+      expect(text('ledger-line')).toContain('wait for your decision');
       expect(householdProblems(await backend.ledger(), texts).at(-1)?.body).toContain('Old PC');
       const settle = backend.backup.settleLateChanges.mockClear();
       settle.mockRejectedValueOnce(new BackendError('odd', 'no disk'));

@@ -1,7 +1,7 @@
 /** Which photos are not safe, and what to do about it. Pure. The library alone judges what is safe. */
 import type { Ledger, Member } from '../backend/types';
 import type { Texts } from '../i18n/i18n';
-import { isFolder, standing } from './bucket';
+import { isFolder, isNewDisk, standing } from './bucket';
 import { devicesOf, keepers } from './copies';
 import { spoken } from './device';
 import { pausedDevice } from './transfers';
@@ -28,6 +28,8 @@ export function areAllSafe({ safety }: Ledger): boolean {
 
 /** The worst one first. `isRemote`: the page is in a browser, where "this PC" could mean another one. */
 export function risks(ledger: Ledger, words: Texts, isRemote: boolean): Risk[] {
+  // A PC that only looks at the backup does not count the copies there, and can make none.
+  if (ledger.read_only) return [];
   const [lost, inPlace] = [ledger.safety?.lost ?? 0, ledger.in_place ?? 0];
   const one_copy = (ledger.safety?.one_copy ?? 0) - inPlace;
   const found: Risk[] = [];
@@ -122,5 +124,8 @@ function copyingTo(device: Pick<Member, 'name'>, words: Texts): Remedy {
 
 /** What to do about a backup that does not work. */
 export function repairAdvice({ bucket }: Ledger, words: Texts): string {
-  return words.t(bucket && isFolder(bucket) ? 'safety.connect' : 'safety.repair');
+  if (bucket && isNewDisk(bucket)) return words.t('status.new.disk.advice');
+  return words.t(
+    bucket && isFolder(bucket) && !bucket.leaves_out_history ? 'safety.connect' : 'safety.repair',
+  );
 }

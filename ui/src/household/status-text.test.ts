@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { BucketState, Ledger, Member } from '../backend/types';
+import type { Absent, BucketState, Ledger, Member } from '../backend/types';
 import { Texts } from '../i18n/i18n';
 import { atRest, Heights, statusText, majority, type Tone } from './status-text';
 
@@ -243,6 +243,101 @@ describe('while the other PC is off', () => {
   ];
   it.each(cases)('the line tells of %s', (_, more, tone, sentence) => {
     expect(said(ledger([on, off], { pending: 9000, ...more }))).toEqual([tone, sentence]);
+  });
+});
+
+describe('of several things, the line tells', () => {
+  const here = counts(341);
+  const indexing = { done: 1, of: 4 };
+  const leftOut = backup({ leaves_out_history: true });
+  const unprotected = 'The backup does not protect this PC’s photos';
+  const shared = {
+    bucket: 's3://a',
+    trouble: 'this household has two ledgers: “Spare” continues separately',
+  };
+  const disk: Absent = {
+    kind: 'disk',
+    id: 'first',
+    name: 'file:///usb',
+    seen_at: '2026-03-12T12:00:00Z',
+    overdue: true,
+  };
+  const overdue = (unsafe_originals: number, place: Partial<Absent> = {}) => ({
+    overdue: [{ place: { ...disk, ...place }, unsafe_originals }],
+  });
+  const cases: [string, Partial<Ledger>, Tone, string][] = [
+    ['that a complete backup leaves out this PC', leftOut, 'trouble', unprotected],
+    [
+      'that also while other things happen',
+      { ...leftOut, ...counts(5, 5, 2), indexing },
+      'trouble',
+      unprotected,
+    ],
+    [
+      'that photos are safe beside a second history',
+      backup(shared),
+      'good',
+      'All photos are safe and backed up',
+    ],
+    [
+      'which disk makes photos safe again',
+      { ...here, ...overdue(341) },
+      'warning',
+      'Connect the backup disk',
+    ],
+    [
+      'which PC does',
+      { ...here, ...overdue(341, { kind: 'device', name: 'Laptop' }) },
+      'warning',
+      'Turn on Laptop',
+    ],
+    [
+      'of photos before a disk that they do not need',
+      { ...here, ...overdue(0) },
+      'warning',
+      '341 photos are only on this PC',
+    ],
+    [
+      'of that disk afterwards',
+      { ...backup(), ...overdue(0, { id: '3f2a91c0' }) },
+      'warning',
+      'Connect the backup disk 3f2a91c0',
+    ],
+    ['of the index before a missing backup', { ...here, indexing }, 'waiting', 'Preparing the search: 25 %'],
+    [
+      'of lost originals before the index',
+      { ...counts(0, 0, 2), indexing },
+      'trouble',
+      '2 originals are missing on all devices',
+    ],
+    [
+      'that a spare PC only looks',
+      { ...counts(5, 5, 2), read_only: true },
+      'good',
+      'This PC only looks at the backup',
+    ],
+    [
+      'that too while it downloads',
+      { read_only: true, coming: 2 },
+      'waiting',
+      'This PC only looks at the backup · Downloading 2 originals',
+    ],
+    ['that links are off', { ...here, access_paused: true }, 'warning', 'Links and phones are off'],
+    [
+      'of changes that wait on a restored PC',
+      { restored: true, ...backup({ late: [{ device: 'ab', name: 'Old PC' }] }) },
+      'warning',
+      'Changes wait for your decision',
+    ],
+  ];
+  it.each(cases)('%s', (_, more, tone, sentence) => {
+    expect(said(ledger([on], more))).toEqual([tone, sentence]);
+  });
+
+  it('when a disk that it asks for was last seen', () => {
+    expect(statusText(ledger([on], overdue(0)), english).advice).toContain(
+      'the backup disk on 12 March 2026',
+    );
   });
 });
 

@@ -1,7 +1,8 @@
 /** The text of the status line. Pure. It names offline devices, so that the user knows what to turn on. */
 import { texts, type Key, type Texts } from '../i18n/i18n';
-import type { Ledger, Member } from '../backend/types';
-import { hasEverything, isFolder, standing as bucketStanding } from './bucket';
+import type { Absent, Ledger, Member } from '../backend/types';
+import { absentName, lastSeen } from './absent';
+import { hasEverything, isFolder, isNewDisk, standing as bucketStanding } from './bucket';
 import { spoken } from './device';
 import { areAllSafe, repairAdvice, risks, type Risk } from './safety';
 import { pausedDevice } from './transfers';
@@ -46,12 +47,13 @@ export function statusText(
 ): StatusText {
   const tip = `${ledger.tip.slice(0, HASH_SHOWN)}…`;
   const [risk] = risks(ledger, words, isRemote);
-  const fault = sayFault(ledger, words);
   const progress = sayProgress(ledger, words, settled);
+  const first =
+    sayFault(ledger, words) ?? (risk?.tone === 'trouble' ? null : sayBeforeRisks(ledger, words, progress));
   // A second copy that is on its way says less than the progress of the work that makes it.
-  if (risk && !fault && !(risk.tone === 'waiting' && progress))
+  if (risk && !first && !(risk.tone === 'waiting' && progress))
     return { tone: risk.tone, sentence: risk.sentence, tip, advice: risk.advice, risk };
-  const [tone, sentence, advice = null] = fault ?? progress ?? sayAtRest(ledger, words);
+  const [tone, sentence, advice = null] = first ?? progress ?? sayAtRest(ledger, words);
   return { tone, sentence, tip, advice, risk: null };
 }
 
@@ -103,7 +105,7 @@ export function isLoneCopy({ standing, members, device }: Ledger): boolean {
   return standing === 'healing' && !members.some((one) => one.role !== 'observer' && one.id !== device.id);
 }
 
-/** What is wrong with this device's ledger. Its counts of safe photos cannot be relied on then. */
+/** What is wrong with this device's ledger, here or in the backup. Its counts of safe photos cannot be relied on then. */
 function sayFault(ledger: Ledger, words: Texts): Status | null {
   if (isLoneCopy(ledger)) return ['trouble', words.t('status.copied'), words.t('status.copied.advice')];
   if (ledger.standing !== 'good') return sayStanding(ledger.standing, words);
@@ -112,7 +114,31 @@ function sayFault(ledger: Ledger, words: Texts): Status | null {
     const what = words.t('status.differ', { device: spoken(other, words) });
     return ['trouble', what, words.t('status.forked.advice')];
   }
+  if (ledger.bucket?.leaves_out_history)
+    return ['trouble', words.t('status.left.out'), words.t('status.left.out.advice')];
   return ledger.needs_update ? ['trouble', words.t('status.update'), words.t('status.update.advice')] : null;
+}
+
+/** What matters more than photos with one copy: why the app does less than usual, or what gives them a second one. */
+function sayBeforeRisks(ledger: Ledger, words: Texts, progress: Status | null): Status | null {
+  // The index catches up with each part of a large change, so its progress would begin again and again.
+  const indexing = !ledger.changing && sayIndexing(ledger, words);
+  if (indexing) return ['waiting', indexing];
+  if (ledger.read_only) {
+    const [sentence, advice] = [words.t('status.read.only'), words.t('status.read.only.advice')];
+    return progress ? [progress[0], `${sentence} · ${progress[1]}`, advice] : ['good', sentence, advice];
+  }
+  if (ledger.access_paused) return ['warning', words.t('status.access.paused')];
+  if (ledger.bucket && isNewDisk(ledger.bucket))
+    return ['warning', words.t('status.new.disk'), words.t('status.new.disk.advice')];
+  const needed = ledger.overdue?.find(({ unsafe_originals }) => unsafe_originals > 0);
+  return needed ? askFor(needed.place, words) : null;
+}
+
+/** Asks for a PC or backup that was not seen for so long that its copies no longer count. */
+function askFor(place: Absent, words: Texts): Status {
+  const sentence = words.t(`status.overdue.${place.kind}`, { name: absentName(place, words) });
+  return ['warning', sentence, `${lastSeen(place, words)} ${words.t(`status.overdue.${place.kind}.advice`)}`];
 }
 
 function sayProgress(ledger: Ledger, words: Texts, settled: number): Status | null {
@@ -122,9 +148,6 @@ function sayProgress(ledger: Ledger, words: Texts, settled: number): Status | nu
     const { height, of } = ledger.proving;
     return ['waiting', words.t('status.proving', percent(height, of))];
   }
-  // The index catches up with each part of a large change, so its progress would begin again and again.
-  const indexing = !ledger.changing && sayIndexing(ledger, words);
-  if (indexing) return ['waiting', indexing];
   if (ledger.coming && pausedDevice(ledger)) return ['warning', words.t('status.paused')];
   return ledger.coming ? ['waiting', words.t('status.coming', { count: ledger.coming })] : null;
 }
@@ -133,7 +156,10 @@ function sayProgress(ledger: Ledger, words: Texts, settled: number): Status | nu
 function sayAtRest(ledger: Ledger, words: Texts): Status {
   const { members, pending, quorum, safety, bucket } = ledger;
   if (!safety) return ['waiting', words.t('status.counting')];
+  if (bucket?.late?.length) return ['warning', words.t('status.late.changes')];
   if (ledger.restored) return ['good', words.t('status.restored')];
+  const [overdue] = ledger.overdue ?? [];
+  if (overdue) return askFor(overdue.place, words);
   if (pending > 0 && quorum) return ['waiting', words.t('status.pending')];
   const backup = sayBackup(ledger, words);
   if (backup) return backup;
@@ -155,7 +181,6 @@ function sayAtRest(ledger: Ledger, words: Texts): Status {
 function sayBackup(ledger: Ledger, words: Texts): Status | null {
   const { bucket } = ledger;
   if (!bucket) return null;
-  if (bucket.late?.length) return ['warning', words.t('status.late.changes')];
   const stands = bucketStanding(bucket);
   // A disk that has everything may be unplugged.
   if (stands === 'well' || (isFolder(bucket) && hasEverything(bucket))) return null;

@@ -30,8 +30,14 @@ const libraryMessages: Record<Language, Partial<Record<MessageText, string>>> = 
 
 /** Translations of the library's errors by code, for errors without a translated message. */
 const errorsByCode: Record<Language, Partial<Record<string, string>>> = {
-  // The API's own text is about scopes and tokens.
-  en: { insufficient_scope: 'You are not allowed to do this here. Use the Kinfolio app on a PC.' },
+  // The API's own texts are about scopes, tokens and commands.
+  en: {
+    insufficient_scope: 'You are not allowed to do this here. Use the Kinfolio app on a PC.',
+    not_restorable:
+      'The backup would not bring back this PC’s photos and changes. The Household page says what to do.',
+    read_only:
+      'This PC only looks at the backup, so nothing can be changed here. Change it on the family’s PC.',
+  },
   de: {},
 };
 

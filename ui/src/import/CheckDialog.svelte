@@ -4,6 +4,7 @@
   import { messageOf, type Desktop } from '../backend/backend';
   import type { CheckJob } from '../backend/types';
   import Dialog from '../design/Dialog.svelte';
+  import { lastSeen } from '../household/absent';
   import { shownAddress } from '../household/location.svelte';
   import { t, texts } from '../i18n/i18n';
   import FileGroup from './FileGroup.svelte';
@@ -54,6 +55,12 @@
     fault = messageOf(error);
   }
 
+  function verdict({ all_safe, rest_safe, found }: CheckJob) {
+    if (all_safe) return 'yes';
+    if (rest_safe) return 'rest';
+    return found === 0 ? 'empty' : 'no';
+  }
+
   function shown(path: string): string {
     return texts.isolated(shownAddress(path));
   }
@@ -68,9 +75,18 @@
       {paths.length > 1 ? t('import.more', { count: paths.length - 1 }) : ''}
     </p>
     {#if job && isOver(job.state)}
-      <p class="verdict" class:fault={!job.all_safe} role="status" data-testid="check-verdict">
-        {t(job.all_safe ? 'check.yes' : job.found === 0 ? 'check.empty' : 'check.no')}
+      <p
+        class="verdict"
+        class:fault={!job.all_safe && !job.rest_safe}
+        role="status"
+        data-testid="check-verdict"
+      >
+        {t(`check.${verdict(job)}`)}
       </p>
+      {#if verdict(job) === 'rest'}<p class="note">{t('check.rest.advice')}</p>{/if}
+      {#each job.absent ?? [] as place, index (index)}
+        <p class="note" data-testid="check-absent">{lastSeen(place, texts)}</p>
+      {/each}
       <div class="lists">
         {#each lists as { name, count, files }, index (name)}
           <FileGroup
@@ -118,6 +134,12 @@
     margin: var(--space-3) 0 var(--space-2);
     font-size: var(--text-large);
     font-weight: 600;
+  }
+
+  .note {
+    margin-bottom: var(--space-2);
+    color: var(--ink-soft);
+    overflow-wrap: anywhere;
   }
 
   .lists {

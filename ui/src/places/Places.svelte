@@ -11,6 +11,7 @@
   import { addressOf, quoted, type PathPage } from '../navigation/pages';
   import { Found } from '../search/found.svelte';
   import FoundGrid from '../search/FoundGrid.svelte';
+  import Indexing from '../search/Indexing.svelte';
   import PlaceCard from './PlaceCard.svelte';
   import PlaceReviews from './PlaceReviews.svelte';
   import { nameOf, parentOf, PlacesState } from './places-state.svelte';
@@ -81,6 +82,8 @@
     </Empty>
   {:else if query && below.length === 0}
     <FoundGrid {found} {query} testid="place-photos" label={title} {empty} />
+  {:else if app.ledger?.indexing && below.length === 0}
+    <Indexing />
   {:else if places.all}
     {#key path}
       <div class="scrolls">

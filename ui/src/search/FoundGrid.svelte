@@ -6,6 +6,7 @@
   import { t } from '../i18n/i18n';
   import Grid from '../timeline/Grid.svelte';
   import type { Found } from './found.svelte';
+  import Indexing from './Indexing.svelte';
 
   interface Props {
     /** Owned by the page, with the same lifetime. */
@@ -38,6 +39,8 @@
     <p role="alert">{messageOf(found.fault.error)}</p>
     <button class="button" onclick={() => void found.retry()}>{t('app.retry')}</button>
   </Empty>
+{:else if app.ledger?.indexing && found.total === 0}
+  <Indexing />
 {:else if found.answered !== null && found.total === 0}
   {@render empty()}
 {:else}

@@ -64,7 +64,7 @@
           autocomplete="off"
           maxlength={NAME_TYPED_MAX}
           aria-invalid={long !== null}
-          disabled={!app.ledger || !mayChange(app.ledger.standing)}
+          disabled={!app.ledger || !mayChange(app.ledger)}
           value={name}
           oninput={(event) => (typed = event.currentTarget.value)}
           onkeydown={(event) => event.key === 'Escape' && (typed = null)}

@@ -22,7 +22,7 @@ export function householdProblems(ledger: Ledger, words: Texts): HouseholdProble
     found.push({ key: `ledger:${ledger.standing}`, title: words.t('notice.ledger'), body });
   }
   for (const late of ledger.bucket?.late ?? []) {
-    const body = words.t('late.text', { device: spoken(late, words) });
+    const body = words.t(`late.${late.reason ?? 'removed'}`, { device: spoken(late, words) });
     found.push({ key: `late:${late.device}`, title: words.t('notice.ledger'), body });
   }
   return found;

@@ -333,6 +333,8 @@ function settingsRequests({ outage }: Script) {
       folder: sample.aFolder,
       test: tested,
       prepare: tested,
+      rehearse: { ok: true, files: 12, repaired: 0, lost_originals: 0, waiting_originals: 0 },
+      resumeAccess: { resumed: true },
       settleLateChanges: undefined,
     }),
   };

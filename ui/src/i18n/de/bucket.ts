@@ -21,6 +21,35 @@ export const bucket: In<typeof english> = {
   'bucket.changes': 'Letzte Änderungen',
   'bucket.changes.behind': 'noch nicht gesichert',
   'bucket.failed': 'Nicht gesichert',
+  'bucket.tested': 'Zuletzt getestet',
+  'bucket.tested.never': 'Noch nie',
+  'bucket.test': 'Backup jetzt testen',
+  'bucket.testing': 'Das Backup wird getestet. Das kann einige Minuten dauern.',
+  'bucket.test.ok': 'Das Backup funktioniert. Alles darin lässt sich wiederherstellen.',
+  'bucket.test.repaired': {
+    one: '{count} beschädigte oder fehlende Datei wurde repariert.',
+    other: '{count} beschädigte oder fehlende Dateien wurden repariert.',
+  },
+  'bucket.test.lost': {
+    one: '{count} Original ist im Backup beschädigt oder fehlt. Lassen Sie Kinfolio laufen, damit es neu gesichert wird, und testen Sie dann noch einmal.',
+    other:
+      '{count} Originale sind im Backup beschädigt oder fehlen. Lassen Sie Kinfolio laufen, damit sie neu gesichert werden, und testen Sie dann noch einmal.',
+  },
+  'bucket.test.failed': 'Das Backup konnte nicht getestet werden. {reason}',
+  'bucket.shared':
+    'Ein anderer PC verwendet dieses Backup getrennt von diesem. Seine Fotos und Änderungen kommen hier an, seine Links, Handys und Einstellungen aber nicht. Um beide zusammenzuführen, warten Sie, bis einer alle Fotos hat. Wählen Sie dann dort „Gerät hinzufügen“, und treten Sie auf dem anderen mit einer leeren Bibliothek bei.',
+  'cloud.archived': {
+    one: 'Ihr Anbieter hat {count} Original archiviert. Von dort lässt es sich nicht wiederherstellen und zählt deshalb nicht als gesichert. Schalten Sie das Archivieren auf der Website Ihres Anbieters ab, und holen Sie die Datei zurück.',
+    other:
+      'Ihr Anbieter hat {count} Originale archiviert. Von dort lassen sie sich nicht wiederherstellen und zählen deshalb nicht als gesichert. Schalten Sie das Archivieren auf der Website Ihres Anbieters ab, und holen Sie die Dateien zurück.',
+  },
+  'cloud.keeps_versions':
+    'Diese Cloud bewahrt gelöschte Dateien als frühere Versionen auf. Endgültig gelöschte Fotos bleiben dort und kosten Geld. Auf der Website Ihres Anbieters können Sie frühere Versionen nach einigen Tagen löschen lassen.',
+  'cloud.refuses_deletion':
+    'Diese Cloud lässt Kinfolio keine Dateien löschen. Alles wird gesichert, aber endgültig gelöschte Fotos bleiben dort. Auf der Website Ihres Anbieters können Sie das Löschen erlauben.',
+  'cloud.keeps_unfinished_uploads':
+    'Diese Cloud lässt Kinfolio abgebrochene Uploads nicht aufräumen, und ihr Platz kostet Geld. Auf der Website Ihres Anbieters können Sie das erlauben.',
+  'cloud.token_expires': 'Die Zugangsdaten auf diesem Gerät laufen am {date} ab. Geben Sie vorher neue ein.',
   'bucket.vote.on': 'Bestätigt Änderungen',
   'bucket.vote.off': 'Bestätigt keine Änderungen',
   'bucket.vote.lead':
@@ -124,6 +153,21 @@ export const bucket: In<typeof english> = {
     'Im Backup-Ordner liegen andere Dateien, nicht Ihr Backup. Schließen Sie die Backup-Festplatte an. Bis dahin wird nichts gesichert.',
   'disk.refused.other_household':
     'Im Backup-Ordner liegt das Backup eines anderen Haushalts. Schließen Sie Ihre eigene Festplatte an, oder wählen Sie einen anderen Ordner. Bis dahin wird nichts gesichert.',
+  'disk.new':
+    'Auf der angeschlossenen Festplatte liegt Ihr Backup noch nicht. Ersetzt sie die alte, oder wechseln sich beide ab? In beiden Fällen wird alles auf sie kopiert.',
+  'disk.new.replaces': 'Sie ersetzt die alte',
+  'disk.new.replaces.one': 'Sie ersetzt „{disk}“',
+  'disk.new.turns': 'Sie wechseln sich ab',
+  'disk.remove': 'Diese Festplatte gibt es nicht mehr …',
+  'disk.replace.title': 'Ohne „{disk}“ weitermachen?',
+  'disk.replace.meaning':
+    'Die Kopien auf jener Festplatte zählen dann nicht mehr. Wenn Sie sie wieder anschließen, ist sie wieder ein Backup.',
+  'disk.replace.sole': {
+    one: '{count} Original liegt nur auf jener Festplatte und wird fehlen. Falls sie noch funktioniert, schließen Sie sie zuerst an, und wählen Sie für eines Ihrer Geräte „Alle Originale behalten“.',
+    other:
+      '{count} Originale liegen nur auf jener Festplatte und werden fehlen. Falls sie noch funktioniert, schließen Sie sie zuerst an, und wählen Sie für eines Ihrer Geräte „Alle Originale behalten“.',
+  },
+  'disk.replace.go': 'Ohne sie weitermachen',
   'disk.add': 'Weitere Festplatte …',
   'disk.add.ask':
     'Haben Sie eine weitere Backup-Festplatte angeschlossen? Sie bekommt eine vollständige Kopie. Danach können Sie die Festplatten beliebig tauschen.',
@@ -184,9 +228,15 @@ export const bucket: In<typeof english> = {
   'restore.ask': 'Alle Geräte verloren?',
   'restore.door': 'Alles aus dem Backup wiederherstellen',
   'restore.door.lead':
-    'Wenn alle Geräte verloren sind und Sie das Backup und den Wiederherstellungsschlüssel haben',
+    'Wenn alle Geräte verloren sind, oder um das Backup auf einem Ersatz-PC auszuprobieren. Sie brauchen den Wiederherstellungsschlüssel.',
   'restore.key.how': 'Alle 72 Zeichen, wie gedruckt oder gespeichert.',
   'restore.key.file': 'Aus einer Datei …',
+  'restore.use': 'Wofür ist dieser PC?',
+  'restore.use.family': 'Er wird der PC der Familie',
+  'restore.use.family.hint': 'Er ersetzt die verlorenen Geräte und führt das Backup weiter.',
+  'restore.use.spare': 'Er zeigt das Backup nur an',
+  'restore.use.spare.hint':
+    'Für einen Ersatz-PC. Sie sehen Ihre Fotos, können aber nichts ändern, und das Backup bleibt, wie es ist.',
   'restore.go': 'Alles wiederherstellen',
   'restore.going': 'Wird wiederhergestellt',
   'restore.opening': 'Backup wird geöffnet …',
@@ -214,13 +264,22 @@ export const bucket: In<typeof english> = {
   'restored.lead':
     'Tags, Alben, Beschreibungen und alle Änderungen sind wieder da. Die Originale werden noch geladen, zuerst die der Fotos, die Sie ansehen.',
   'restored.lead.partly':
-    'Ein Teil des Backups war nicht verwendbar. Der Rest ist wieder da, und seine Originale werden noch geladen.',
+    'Nicht alles ließ sich wiederherstellen. Der Rest ist wieder da, und seine Originale werden noch geladen.',
   'restored.left.out':
-    'Einige neuere Fotos oder Änderungen fehlen. Bewahren Sie das Backup und alte Geräte auf, die Sie noch haben. Vielleicht sind sie auf einer anderen Backup-Festplatte.',
+    'Ein Teil des Backups ist beschädigt oder fehlt, deshalb können auch Fotos oder Änderungen fehlen. Bewahren Sie das Backup und alte Geräte auf, die Sie noch haben. Vielleicht sind sie auf einer anderen Backup-Festplatte.',
+  'restored.unrecorded': {
+    one: '{count} Foto ist ohne Namen und Alben zurückgekommen. Es liegt auf der Seite „Verborgen“, weil es vorher verborgen gewesen sein könnte.',
+    other:
+      '{count} Fotos sind ohne Namen und Alben zurückgekommen. Sie liegen auf der Seite „Verborgen“, weil sie vorher verborgen gewesen sein könnten.',
+  },
+  'restored.paused':
+    'Links und Handys sind abgeschaltet, bis Sie geprüft haben, was verborgen sein muss. Schalten Sie sie dann auf der Seite „Haushalt“ wieder ein.',
+  'restored.waiting':
+    'Einige Änderungen von einem anderen PC warten auf der Seite „Haushalt“ auf Ihre Entscheidung.',
   'restored.as.of':
     'Die letzte Änderung in diesem Backup ist vom {date}. Spätere Änderungen fehlen. Falls Sie eine weitere Backup-Festplatte haben, ist sie vielleicht aktueller.',
   'restored.others':
-    'Das Backup enthält mehrere Stände dieses Haushalts. Der neueste wurde wiederhergestellt. Der andere:',
+    'Mehrere PCs haben dieses Backup getrennt voneinander verwendet. Auch die Fotos und Änderungen der anderen sind dabei.',
   'restored.without':
     'Nicht im Backup sind {things}. Falls Sie etwas davon verwendet haben, richten Sie es neu ein.',
   'restored.without.password': 'Ihr Passwort',

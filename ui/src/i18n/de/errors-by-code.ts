@@ -31,6 +31,8 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'Das ist keine gültige Adresse für ein Backup. Sie sieht so aus: s3://bucket/prefix, az://container/prefix oder /pfad/zum/ordner.',
   bucket_archived:
     'Diese Datei ist im Backup archiviert und nicht lesbar. Stellen Sie sie bei Ihrem Anbieter wieder her, und schalten Sie dort die Regel ab, die Dateien archiviert.',
+  bucket_cap:
+    'Ihr Konto beim Anbieter des Backups hat eine Obergrenze erreicht. Erhöhen Sie sie dort. Eine Grenze pro Tag endet auch von selbst.',
   bucket_checksum:
     'Das Backup hat eine Objektsperre und verlangt Prüfsummen. Setzen Sie die Umgebungsvariable AWS_CHECKSUM_ALGORITHM=sha256, und starten Sie Kinfolio neu.',
   bucket_clock:
@@ -128,6 +130,8 @@ export const errorsByCode: Partial<Record<string, string>> = {
   not_in_trash:
     'Eines dieser Fotos ist nicht mehr im Papierkorb. Legen Sie es wieder hinein, wenn Sie es endgültig löschen möchten.',
   not_listening: 'Dieses Gerät ist gerade nicht mit den anderen verbunden. Starten Sie Kinfolio neu.',
+  not_restorable:
+    'Das Backup würde die Fotos und Änderungen dieses PCs nicht zurückbringen. Auf der Seite „Haushalt“ steht, was zu tun ist.',
   not_this_machine:
     'Das geht nur auf dem Computer, auf dem diese Bibliothek liegt. Öffnen Sie Kinfolio dort.',
   nothing_to_import:
@@ -167,6 +171,8 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'Dieses Foto wurde endgültig gelöscht. Importieren Sie die Datei noch einmal, falls Sie sie noch haben.',
   quorum:
     'Es sind genug Geräte online, deshalb gibt es nichts wiederherzustellen. Entfernen Sie die Geräte, die Sie nicht mehr haben.',
+  read_only:
+    'Dieser PC zeigt das Backup nur an, deshalb lässt sich hier nichts ändern. Ändern Sie es auf dem PC der Familie.',
   recovering: 'Das läuft schon. Warten Sie einige Sekunden.',
   restore_unfinished:
     'In diesem Ordner wurde eine Wiederherstellung unterbrochen. Setzen Sie sie fort, oder wählen Sie einen anderen Ordner.',

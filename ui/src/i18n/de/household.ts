@@ -156,17 +156,27 @@ export const household: In<typeof english> = {
     'Falls das Backup nicht verbunden ist, verbinden Sie es zuerst. Sonst werden Sie später nach den Fotos und Änderungen gefragt, die das Gerät dort hinterlassen hat.',
   'over.offer':
     'Um wieder beizutreten oder einen neuen Haushalt zu gründen, braucht dieses Gerät eine leere Bibliothek.',
+  'over.offer.spare': 'Wenn Sie alles angesehen haben, können Sie mit einer leeren Bibliothek neu anfangen.',
   'over.go': 'Neu anfangen',
   'over.title': 'Mit einer leeren Bibliothek neu anfangen?',
   'over.meaning': 'Kinfolio startet dann wie beim ersten Mal.',
   'over.kept':
     'Nichts wird gelöscht. Der Ordner der Bibliothek bleibt erhalten, mit „-until-“ und dem heutigen Datum am Ende seines Namens. Fotos, die nur dieses Gerät hat, bleiben dort: Exportieren Sie sie vorher, wenn Sie sie mitnehmen möchten.',
   'over.failed': 'Neu anfangen ist fehlgeschlagen: {reason}',
-  'late.text':
+  'late.removed':
     '{device} wurde entfernt, aber im Backup liegen Fotos oder Änderungen von dort, die Ihrer Bibliothek fehlen. Sie können von Ihrer Familie stammen und die einzige Kopie sein. Ignorieren Sie sie nur, wenn Fremde sie gemacht haben könnten.',
+  'late.old_key':
+    'Im Backup liegen Fotos oder Änderungen von {device}. Jener PC verwendet einen Wiederherstellungsschlüssel, den Sie ersetzt haben. Übernehmen Sie sie nur, wenn er Ihrer Familie gehört. Ignorieren Sie sie, wenn Fremde den alten Schlüssel haben könnten.',
+  'late.shows_more':
+    'Änderungen von {device} könnten verborgene Fotos wieder sichtbar machen oder dazu führen, dass ein Link mehr Fotos zeigt. Übernehmen Sie sie nur, wenn Sie das möchten.',
   'late.accept': 'Änderungen übernehmen',
   'late.dismiss': 'Ignorieren',
   'late.accepted': 'Die Änderungen wurden in Ihre Bibliothek übernommen.',
   'late.dismissed': 'Die Änderungen wurden nicht in Ihre Bibliothek übernommen.',
   'late.failed': 'Ihre Antwort wurde nicht gespeichert: {reason}',
+  'paused.text':
+    'Ein Teil des Backups fehlte. Deshalb kann ein verborgenes Foto wieder sichtbar oder ein entfernter Link oder ein entferntes Handy wieder da sein. Verbergen Sie, was andere nicht sehen dürfen, bevor Sie Links und Handys einschalten. Entfernen Sie danach die, die Sie nicht mehr möchten.',
+  'paused.go': 'Links und Handys einschalten',
+  'paused.done': 'Links und Handys funktionieren wieder.',
+  'paused.failed': 'Links und Handys sind noch abgeschaltet: {reason}',
 };

@@ -122,6 +122,8 @@ export const importing: In<typeof english> = {
     'Ziehen Sie einen Ordner, eine Karte oder ein Archiv hierher. Kinfolio prüft, ob jede Datei in Ihrer Bibliothek sicher ist. Nichts wird importiert oder gelöscht.',
   'check.running': { one: '{count} Datei geprüft…', other: '{count} Dateien geprüft…' },
   'check.yes': 'Ja. Alle Fotos und Videos sind sicher.',
+  'check.rest': 'Alle lesbaren Fotos und Videos sind sicher.',
+  'check.rest.advice': 'Sehen Sie sich die nicht lesbaren Dateien an, bevor Sie etwas löschen.',
   'check.no': 'Noch nicht. Behalten Sie diese Dateien.',
   'check.empty': 'Hier sind keine Dateien. Ist das Laufwerk angeschlossen?',
   'check.not_in_library': {

@@ -279,4 +279,24 @@ export const libraryMessages: Record<MessageText, string> = {
     'das Original ist nicht in dieser Mediathek; lassen Sie in den Einstellungen von Fotos die Originale auf den Mac laden und importieren Sie die Mediathek noch einmal',
   'it could not be downloaded ({error}): import again, which skips what is here':
     'der Download ist fehlgeschlagen ({error}); importieren Sie noch einmal, Vorhandenes wird übersprungen',
+  'its second copy is on {device}, which was last seen on {day}':
+    'die zweite Kopie liegt auf {device}, zuletzt gesehen am {day}',
+  'its second copy is in the backup, which was last seen on {day}':
+    'die zweite Kopie liegt im Backup, zuletzt gesehen am {day}',
+  'a copy is on {device}, which was not seen since {day}: start Kinfolio there, and check again':
+    'eine Kopie liegt auf {device}, zuletzt gesehen am {day}; starten Sie dort Kinfolio und prüfen Sie noch einmal',
+  'a copy is in the backup, which was not seen since {day}: connect it, and check again':
+    'eine Kopie liegt im Backup, zuletzt gesehen am {day}; schließen Sie es an und prüfen Sie noch einmal',
+  'the backup is not on the disk or in the cloud that is in its place: connect the right disk, or start a new backup there':
+    'auf der angeschlossenen Festplatte oder in der Cloud liegt das Backup nicht; schließen Sie die richtige Festplatte an oder beginnen Sie dort ein neues Backup',
+  'its copy in the backup is missing or damaged: leave Kinfolio running until it is stored again, and check again':
+    'die Kopie im Backup fehlt oder ist beschädigt; lassen Sie Kinfolio laufen, bis sie neu gesichert ist, und prüfen Sie noch einmal',
+  'its copy in the backup may be on the same disk as the other one: put the backup on another disk':
+    'die Kopie im Backup liegt vielleicht auf derselben Festplatte wie die andere; verlegen Sie das Backup auf eine andere Festplatte',
+  'it is empty (0 bytes): if it should be a photo, get it again from its camera or cloud and import it. Otherwise delete it, and check again':
+    'die Datei ist leer (0 Bytes). Sollte sie ein Foto sein, holen Sie es noch einmal von der Kamera oder aus der Cloud und importieren Sie es. Sonst löschen Sie die Datei und prüfen Sie noch einmal',
+  'your account may not read it: change its access rights, and check again':
+    'Ihr Benutzerkonto darf die Datei nicht lesen; ändern Sie ihre Zugriffsrechte und prüfen Sie noch einmal',
+  'it cannot be read ({error}): connect its disk again or try another card reader, and check again':
+    'die Datei ist nicht lesbar ({error}); schließen Sie ihren Datenträger neu an oder nehmen Sie einen anderen Kartenleser, und prüfen Sie noch einmal',
 };

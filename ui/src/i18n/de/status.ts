@@ -52,7 +52,32 @@ export const status: In<typeof english> = {
   'status.backup.behind': 'Backup läuft …',
   'status.backup.looking': 'Backup wird geprüft …',
   'status.backup.trouble': 'Das Backup ist vielleicht nicht aktuell',
-  'status.late.changes': 'Ein entferntes Gerät hat Änderungen hinterlassen',
+  'status.late.changes': 'Änderungen warten auf Ihre Antwort',
+  'status.left.out': 'Das Backup schützt die Fotos dieses PCs nicht',
+  'status.left.out.advice':
+    'Ihr Haushalt wird ohne diesen PC auf einem anderen weitergeführt. Eine Wiederherstellung würde deshalb auslassen, was Sie hier hinzufügen oder ändern. Treten Sie dem anderen PC erneut bei, oder wählen Sie hier ein anderes Backup.',
+  'status.read.only': 'Dieser PC zeigt das Backup nur an',
+  'status.read.only.advice':
+    'Hier lässt sich nichts ändern, und das Backup bleibt, wie es ist. Soll dieser PC der PC der Familie werden, stellen Sie mit einer leeren Bibliothek noch einmal alles wieder her.',
+  'status.access.paused': 'Links und Handys sind abgeschaltet',
+  'status.new.disk': 'Ist das eine neue Backup-Festplatte?',
+  'status.new.disk.advice':
+    'Auf die angeschlossene Festplatte wird erst gesichert, wenn Sie unter „Backup“ angeben, wofür sie ist.',
+  'status.overdue.device': 'Schalten Sie {name} ein',
+  'status.overdue.device.advice':
+    'Die Kopien dort zählen wieder, sobald Kinfolio dort läuft. Gibt es das Gerät nicht mehr, entfernen Sie es unten.',
+  'status.overdue.disk': 'Schließen Sie {name} an',
+  'status.overdue.disk.advice':
+    'Die Kopien darauf zählen wieder, sobald sie angeschlossen ist. Gibt es sie nicht mehr, schließen Sie an ihrer Stelle eine andere an, und geben Sie das unter „Backup“ an.',
+  'status.overdue.cloud': 'Prüfen Sie {name}',
+  'status.overdue.cloud.advice':
+    'Die Kopien dort zählen wieder, sobald Kinfolio sie erreicht. Unter „Backup“ steht, woran es liegt.',
+  'absent.disk': 'die Backup-Festplatte',
+  'absent.disk.other': 'die Backup-Festplatte {disk}',
+  'absent.cloud': 'das Cloud-Backup',
+  'absent.seen': 'Kinfolio hat {name} zuletzt am {date} gesehen.',
+  'absent.never': 'Kinfolio hat {name} von diesem PC aus noch nie gesehen.',
+  'indexing.lead': 'Danach füllt sich diese Seite. Bis dahin können Sie unter „Fotos“ alles ansehen.',
   'safety.here': { one: '{what} ist nur auf diesem PC', other: '{what} sind nur auf diesem PC' },
   'safety.on': { one: '{what} ist nur auf {device}', other: '{what} sind nur auf {device}' },
   'safety.once': { one: '{what} gibt es nur einmal', other: '{what} gibt es nur einmal' },

@@ -18,6 +18,35 @@ export const bucket = {
   'bucket.changes': 'Latest changes',
   'bucket.changes.behind': 'not backed up yet',
   'bucket.failed': 'Failed to back up',
+  'bucket.tested': 'Last tested',
+  'bucket.tested.never': 'Not yet',
+  'bucket.test': 'Test the backup now',
+  'bucket.testing': 'Testing the backup. This can take a few minutes.',
+  'bucket.test.ok': 'The backup works. Everything in it can be restored.',
+  'bucket.test.repaired': {
+    one: '{count} damaged or missing file was repaired.',
+    other: '{count} damaged or missing files were repaired.',
+  },
+  'bucket.test.lost': {
+    one: '{count} original is damaged or missing in the backup. Keep Kinfolio running so that it is backed up again, then repeat the test.',
+    other:
+      '{count} originals are damaged or missing in the backup. Keep Kinfolio running so that they are backed up again, then repeat the test.',
+  },
+  'bucket.test.failed': 'The backup could not be tested. {reason}',
+  'bucket.shared':
+    'Another PC uses this backup separately from this one. Its photos and edits arrive here, but its links, phones and settings don’t. To bring the two together, wait until one has all photos. Then choose “Add a device” there, and join on the other one with an empty library.',
+  'cloud.archived': {
+    one: 'Your provider has archived {count} original. It cannot be restored from there, so it does not count as backed up. On your provider’s website, turn archiving off and move the file back.',
+    other:
+      'Your provider has archived {count} originals. They cannot be restored from there, so they do not count as backed up. On your provider’s website, turn archiving off and move the files back.',
+  },
+  'cloud.keeps_versions':
+    'This cloud keeps deleted files as earlier versions. Photos that you delete permanently stay there, and you pay for them. On your provider’s website, you can have earlier versions deleted after some days.',
+  'cloud.refuses_deletion':
+    'This cloud does not let Kinfolio delete files. Everything is backed up, but photos that you delete permanently stay there. You can allow deleting on your provider’s website.',
+  'cloud.keeps_unfinished_uploads':
+    'This cloud does not let Kinfolio clear away interrupted uploads, and you pay for their space. You can allow that on your provider’s website.',
+  'cloud.token_expires': 'The sign-in details on this device expire on {date}. Enter new ones before then.',
   'bucket.vote.on': 'Confirms changes',
   'bucket.vote.off': 'Doesn’t confirm changes',
   'bucket.vote.lead':
@@ -114,6 +143,21 @@ export const bucket = {
     'The backup folder holds other files, not your backup. Connect the backup disk. Until then, nothing is backed up.',
   'disk.refused.other_household':
     'The backup folder holds another household’s backup. Connect your own disk or choose another folder. Until then, nothing is backed up.',
+  'disk.new':
+    'The connected disk does not hold your backup yet. Does it replace the old disk, or do they take turns? Either way, everything is copied to it.',
+  'disk.new.replaces': 'It replaces the old disk',
+  'disk.new.replaces.one': 'It replaces “{disk}”',
+  'disk.new.turns': 'They take turns',
+  'disk.remove': 'This disk is gone…',
+  'disk.replace.title': 'Continue without “{disk}”?',
+  'disk.replace.meaning':
+    'The copies on that disk no longer count. If you connect it again, it is a backup again.',
+  'disk.replace.sole': {
+    one: '{count} original is only on that disk, and will be missing. If the disk still works, connect it first and choose “Keep all originals” for one of your devices.',
+    other:
+      '{count} originals are only on that disk, and will be missing. If the disk still works, connect it first and choose “Keep all originals” for one of your devices.',
+  },
+  'disk.replace.go': 'Continue without it',
   'disk.add': 'Add another disk…',
   'disk.add.ask':
     'Have you connected another backup disk? It gets a full copy. After that you can swap the disks whenever you like.',
@@ -172,9 +216,16 @@ export const bucket = {
   'key.save.failed': 'The key was not saved: {reason}',
   'restore.ask': 'Lost all devices?',
   'restore.door': 'Restore everything from the backup',
-  'restore.door.lead': 'For when all devices are lost and you have the backup and its recovery key',
+  'restore.door.lead':
+    'For when all devices are lost, or to try the backup on a spare PC. You need the recovery key.',
   'restore.key.how': 'All 72 characters, as printed or saved.',
   'restore.key.file': 'From a file…',
+  'restore.use': 'What is this PC for?',
+  'restore.use.family': 'It goes on as the family’s PC',
+  'restore.use.family.hint': 'It takes the place of the lost devices, and continues the backup.',
+  'restore.use.spare': 'It only looks at the backup',
+  'restore.use.spare.hint':
+    'For a spare PC. You see your photos, but nothing can be changed, and the backup stays as it is.',
   'restore.go': 'Restore everything',
   'restore.going': 'Restoring',
   'restore.opening': 'Opening the backup…',
@@ -197,13 +248,21 @@ export const bucket = {
   'restored.lead':
     'Your tags, albums, captions and edits are all here. The originals are still downloading, starting with the photos you look at.',
   'restored.lead.partly':
-    'A part of the backup could not be used. The rest is here, and its originals are still downloading.',
+    'Not everything could be restored. The rest is here, and its originals are still downloading.',
   'restored.left.out':
-    'Some recent photos or changes are missing. Keep the backup and any old device that you still have. If you have another backup disk, it may hold them.',
+    'A part of the backup is damaged or missing, so some photos or changes may be missing too. Keep the backup and any old device that you still have. If you have another backup disk, it may hold them.',
+  'restored.unrecorded': {
+    one: '{count} photo came back without its name and albums. It is on the page “Hidden”, because it may have been hidden before.',
+    other:
+      '{count} photos came back without their names and albums. They are on the page “Hidden”, because they may have been hidden before.',
+  },
+  'restored.paused':
+    'Links and phones are off until you have checked what must be hidden. Then turn them on again on the Household page.',
+  'restored.waiting': 'Some changes from another PC wait for your decision on the Household page.',
   'restored.as.of':
     'The latest change in this backup is from {date}. Later changes are missing. If you have another backup disk, it may be more recent.',
   'restored.others':
-    'The backup holds more than one version of this household. The latest one was restored. The other one:',
+    'More than one PC has used this backup separately. The photos and edits of the others are included too.',
   'restored.without': 'A backup does not hold {things}. If you used them, set them up again.',
   'restored.without.password': 'your password',
   'restored.without.certificate': 'the certificate for phones and browsers',

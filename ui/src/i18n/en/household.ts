@@ -147,17 +147,27 @@ export const household = {
   'remove.backup.away':
     'If the backup is not connected, connect it first. Otherwise you are asked later about the photos and changes that the device left there.',
   'over.offer': 'To join again, or to start a new household, this device needs an empty library.',
+  'over.offer.spare': 'When you have finished looking, you can start over with an empty library.',
   'over.go': 'Start over',
   'over.title': 'Start over with an empty library?',
   'over.meaning': 'Kinfolio then starts as it did the first time.',
   'over.kept':
     'Nothing is deleted. The library’s folder is kept, with “-until-” and today’s date at the end of its name. Photos that only this device has stay there: export them first if you want to bring them along.',
   'over.failed': 'Could not start over: {reason}',
-  'late.text':
+  'late.removed':
     '{device} was removed, but the backup has photos or changes from it that your library lacks. They may be your family’s last work there, and the only copy. Dismiss them only if a stranger may have made them.',
+  'late.old_key':
+    'The backup has photos or changes from {device}, which uses a recovery key that you have replaced. Accept them only if that PC is your family’s. Dismiss them if a stranger may have the old key.',
+  'late.shows_more':
+    'Changes from {device} could show hidden photos again, or make a link show more photos. Accept them only if you want that.',
   'late.accept': 'Accept changes',
   'late.dismiss': 'Dismiss',
   'late.accepted': 'The changes were added to your library.',
   'late.dismissed': 'The changes were not added to your library.',
   'late.failed': 'Your answer was not saved: {reason}',
+  'paused.text':
+    'A part of the backup was missing, so a photo that you had hidden may be visible again, or a link or phone that you had removed may be back. Hide what others must not see before you turn links and phones on. Then remove those that you no longer want.',
+  'paused.go': 'Turn links and phones on',
+  'paused.done': 'Links and phones work again.',
+  'paused.failed': 'Links and phones are still off: {reason}',
 } as const;

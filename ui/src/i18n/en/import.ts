@@ -109,6 +109,8 @@ export const importing = {
     'Drop a folder, a card or an archive here. Kinfolio checks whether each file is safe in your library. Nothing is imported or deleted.',
   'check.running': { one: '{count} file checked…', other: '{count} files checked…' },
   'check.yes': 'Yes. All photos and videos are safe.',
+  'check.rest': 'All photos and videos that could be read are safe.',
+  'check.rest.advice': 'Look at the files that could not be read before you delete anything.',
   'check.no': 'Not yet. Keep these files.',
   'check.empty': 'There are no files. Is the disk connected?',
   'check.not_in_library': {

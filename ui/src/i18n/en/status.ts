@@ -49,7 +49,33 @@ export const status = {
   'status.backup.behind': 'Backing up…',
   'status.backup.looking': 'Checking the backup…',
   'status.backup.trouble': 'The backup may not be up to date',
-  'status.late.changes': 'A removed device left changes',
+  'status.late.changes': 'Changes wait for your decision',
+  'status.left.out': 'The backup does not protect this PC’s photos',
+  'status.left.out.advice':
+    'Your household goes on without this PC on another one, so a restore would leave out what you add or change here. Join the other PC again, or choose another backup here.',
+  'status.read.only': 'This PC only looks at the backup',
+  'status.read.only.advice':
+    'Nothing can be changed here, and the backup stays as it is. To go on with this PC as the family’s PC, restore again with an empty library.',
+  'status.access.paused': 'Links and phones are off',
+  'status.new.disk': 'Is this a new backup disk?',
+  'status.new.disk.advice':
+    'Nothing is backed up to the connected disk until you say under “Backup” what it is for.',
+  'status.overdue.device': 'Turn on {name}',
+  'status.overdue.device.advice':
+    'Its copies count again once Kinfolio runs there. If it is gone for good, remove it below.',
+  'status.overdue.disk': 'Connect {name}',
+  'status.overdue.disk.advice':
+    'Its copies count again once it is connected. If it is gone for good, connect another disk in its place and say so under “Backup”.',
+  'status.overdue.cloud': 'Check {name}',
+  'status.overdue.cloud.advice':
+    'Its copies count again once Kinfolio reaches it. See what is wrong under “Backup”.',
+  'absent.disk': 'the backup disk',
+  'absent.disk.other': 'the backup disk {disk}',
+  'absent.cloud': 'the cloud backup',
+  'absent.seen': 'Kinfolio last saw {name} on {date}.',
+  'absent.never': 'Kinfolio has never seen {name} from this PC.',
+  'indexing.lead':
+    'This page fills in when that is done. Until then, you can look at everything under “Photos”.',
   'safety.here': { one: '{what} is only on this PC', other: '{what} are only on this PC' },
   'safety.on': { one: '{what} is only on {device}', other: '{what} are only on {device}' },
   'safety.once': { one: '{what} has only one copy', other: '{what} have only one copy' },

@@ -1,0 +1,27 @@
+<script lang="ts">
+  import { getApp } from '../app.svelte';
+  import { messageOf } from '../backend/backend';
+  import { AsyncAction } from '../design/async-action.svelte';
+  import { t } from '../i18n/i18n';
+  import Attention from './Attention.svelte';
+
+  const app = getApp();
+  const resuming = new AsyncAction();
+
+  const resume = () =>
+    resuming.run(
+      async () => {
+        await app.household.resumeAccess();
+        app.notify(t('paused.done'), 'done');
+      },
+      (error) => t('paused.failed', { reason: messageOf(error) }),
+    );
+</script>
+
+<!-- After a restore from a backup with a gap, which may have hidden a photo or revoked a link. -->
+<Attention testid="access-paused" text={t('paused.text')}>
+  <button class="button" data-testid="access-resume" disabled={resuming.busy} onclick={resume}>
+    {t('paused.go')}
+  </button>
+</Attention>
+{#if resuming.fault}<p class="fault" role="alert" data-testid="access-fault">{resuming.fault}</p>{/if}

@@ -1,0 +1,14 @@
+<script lang="ts">
+  import { getApp } from '../app.svelte';
+  import Empty from '../design/Empty.svelte';
+  import { sayIndexing } from '../household/status-text';
+  import { t } from '../i18n/i18n';
+
+  const app = getApp();
+  const progress = $derived(app.ledger && sayIndexing(app.ledger, { t }));
+</script>
+
+<!-- Stands in for the content of a page that waits for the search index. -->
+{#if progress}
+  <Empty testid="indexing" icon="clock" title={progress}><p>{t('indexing.lead')}</p></Empty>
+{/if}
