@@ -123,8 +123,9 @@ impl Privacy {
                 let mut now = retraction(&change);
                 // A search may match a photo because it is not in an album.
                 now.remove_albums.retain(|album| self.is_linked(album));
-                Some(Parts {
-                    shows_more: now != change,
+                let shows_more = now != change;
+                (shows_more || self.has_held).then(|| Parts {
+                    shows_more,
                     now: Some(changed(photos.clone(), now)),
                     held: changed(photos, change),
                 })
