@@ -93,9 +93,7 @@ fn requests_in(store: &Store, count: u32) -> usize {
     for _ in 0..count {
         house::pass(hours(1));
     }
-    let requests = store.take_requests();
-    println!("requests in {count} hours: {requests:?}");
-    requests.values().sum()
+    store.take_requests().values().sum()
 }
 
 #[test]

@@ -377,7 +377,7 @@ fn edits_that_would_unhide_or_share_wait_for_a_person() {
         assert_eq!(ledger(&pc)["bucket"]["late"], json!([]));
     });
     on(&spare, |_| {
-        assert_eq!(ledger(&spare)["bucket"]["late"], json!([]))
+        assert_eq!(ledger(&spare)["bucket"]["late"], json!([]));
     });
 }
 

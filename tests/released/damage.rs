@@ -70,7 +70,8 @@ impl Backup {
     fn survives_each_bad_file(&self) {
         let mut find = Command::new("find");
         let files = ran(find.arg(&self.folder).args(["-type", "f"])).succeeded();
-        let harms: [(&str, fn(&Path)); 3] = [
+        type Harm = fn(&Path);
+        let harms: [(&str, Harm); 3] = [
             ("deleted", |file| fs::remove_file(file).unwrap()),
             ("emptied", |file| replace(file, b"")),
             ("damaged", flip),

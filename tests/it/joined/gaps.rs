@@ -1,7 +1,7 @@
 //! A backup with a gap: what a restore brings back, and how a rehearsal repairs it.
 
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use harness::house::{self, days};
 use harness::http::Client;
@@ -25,7 +25,7 @@ fn files_of(backup: &Backup, work: impl FnOnce()) -> Vec<PathBuf> {
     new.map(|(path, _)| path).collect()
 }
 
-fn is_of_ledger(path: &PathBuf) -> bool {
+fn is_of_ledger(path: &Path) -> bool {
     path.to_str().unwrap().contains("/ledger/")
 }
 

@@ -82,7 +82,7 @@ impl Knowledge {
     /// Has the files of the ledger in this backup read and repaired.
     pub(crate) fn request_repair(&self, backup: &str) -> Result<()> {
         self.change(backup, |known| {
-            (known.is_read, known.rehearsed_to) = (false, None)
+            (known.is_read, known.rehearsed_to) = (false, None);
         })?;
         self.rehearsals.send_replace(());
         Ok(())

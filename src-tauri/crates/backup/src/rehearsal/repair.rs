@@ -140,7 +140,7 @@ async fn of_part(
         if number > first && number % SAVE_EVERY == 0 {
             let (knowledge, place) = (&backup.link().knowledge, (part.name(), number, next));
             knowledge.change(&bucket.to_string(), |known| {
-                known.rehearsed_to = Some(place)
+                known.rehearsed_to = Some(place);
             })?;
             if rehearsed.files >= files_max {
                 return Ok(false);

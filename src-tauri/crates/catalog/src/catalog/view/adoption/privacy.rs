@@ -235,7 +235,7 @@ impl Privacy {
             albums,
             ..SettingsChange::default()
         };
-        (!held.albums.is_empty()).then(|| Parts {
+        (!held.albums.is_empty()).then_some(Parts {
             now: Some(LibraryEdit::Settings(change)),
             held: LibraryEdit::Settings(held),
             shows_more,
