@@ -129,7 +129,7 @@ fn read(path: &Path, text: &str) -> Option<Descriptions> {
                 .is_some_and(|first| has_media_name(Path::new(first))) =>
         {
             Some(Descriptions::failed(
-                "its columns do not have the English names, such as imgName, so hidden photos are shown",
+                "its columns do not have the English names, such as imgName, so its details are not used",
             ))
         }
         _ => None,
@@ -168,8 +168,9 @@ fn details(path: &Path, header: &[String], rows: &[StringRecord]) -> Description
         .chain(&deleted)
         .map(|word| word.to_lowercase())
         .find(|word| !YES.contains(&&**word) && !NO.contains(&&**word));
-    let fault = unknown
-        .map(|word| format!("{word:.40} is neither yes nor no, so hidden photos may be shown"));
+    let fault = unknown.map(|word| {
+        format!("{word:.40} is neither yes nor no; in the column about hiding it counts as yes")
+    });
     found.fault = fault.or(dates.clone().err());
     found
 }

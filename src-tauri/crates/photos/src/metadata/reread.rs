@@ -8,8 +8,8 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use jiff::tz::TimeZone;
 
 use super::{Read, or, place, read};
-use crate::described::{Described, kept};
 use crate::described::sidecar_finder::SidecarDetails;
+use crate::described::{Described, kept};
 use crate::original_store::{OriginalError, OriginalStore};
 use crate::preview_store::{PreviewError, PreviewStore};
 use crate::sniff::Format;

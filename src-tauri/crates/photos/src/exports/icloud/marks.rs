@@ -11,7 +11,7 @@ use kinfolio_common::limits::{
     EXPORT_FILE_DETAILS_BYTES_MAX, EXPORT_PARSING_BYTES_MAX, SIDECAR_BYTES_MAX,
 };
 
-use super::{YES, has_name_of_details, may_describe, table};
+use super::{NO, YES, has_name_of_details, may_describe, table};
 use crate::described::sidecar_finder::{folded, read_bounded};
 use crate::exports::{decoded, name};
 
@@ -21,6 +21,18 @@ const NAME_BYTES: usize = 128;
 const FIELD_BYTES: usize = 16;
 /// The name of the first column is within this many bytes, in any encoding.
 const HEAD_BYTES: u64 = 64;
+
+/// The columns that Apple writes, in lower case.
+const COLUMNS: [&str; 8] = [
+    "imgname",
+    "filechecksum",
+    "favorite",
+    "hidden",
+    "deleted",
+    "originalcreationdate",
+    "viewcount",
+    "importdate",
+];
 
 /// What all lists of an import say.
 #[derive(Default)]
@@ -166,7 +178,7 @@ fn is_list_of_details(path: &Path) -> bool {
     may_describe(path) && path.is_file() && (has_name_of_details(path) || has_column())
 }
 
-/// `None` if the list is too large or cannot be read, or if `visit` gives up. A list with other columns has no rows.
+/// `None` if the list is too large, cannot be read or understood, or if `visit` gives up.
 fn for_each_row(list: &Path, mut visit: impl FnMut(Row) -> Option<()>) -> Option<()> {
     let text = decoded(&read_bounded(list, SIDECAR_BYTES_MAX as u64).ok()?);
     // Quotes can make the whole text one row.
@@ -179,17 +191,19 @@ fn for_each_row(list: &Path, mut visit: impl FnMut(Row) -> Option<()>) -> Option
         let mut names = header.iter();
         names.position(|one| one.trim().eq_ignore_ascii_case(name))
     };
-    let [Some(0), hidden, deleted] = ["imgname", "hidden", "deleted"].map(column) else {
-        return Some(());
-    };
+    let [name, hidden, deleted] = ["imgname", "hidden", "deleted"].map(column);
+    // An unknown column may be the one about hiding, in another language.
+    let is_known = |one: &str| COLUMNS.contains(&&*one.trim().to_lowercase());
+    if name.is_none() || hidden.is_none() && !header.iter().all(is_known) {
+        return None;
+    }
     let mut record = csv::StringRecord::new();
     while table.read_record(&mut record).ok()? {
         let text = |at: Option<usize>| at.and_then(|at| record.get(at)).unwrap_or_default().trim();
-        let is = |at| YES.contains(&&*text(at).to_lowercase());
         visit(Row {
-            name: folded(text(Some(0))),
-            is_hidden: is(hidden),
-            is_deleted: is(deleted),
+            name: folded(text(name)),
+            is_hidden: !NO.contains(&&*text(hidden).to_lowercase()),
+            is_deleted: YES.contains(&&*text(deleted).to_lowercase()),
         })?;
     }
     Some(())
