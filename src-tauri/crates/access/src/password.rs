@@ -11,14 +11,12 @@ use unicode_normalization::UnicodeNormalization;
 use crate::error::{AccessError, CHARS_MAX, CHARS_MIN};
 use crate::{Access, Credential, Grant, Scope, secrets};
 
-const SECRET: &str = "password";
-
 /// Each hash takes 19 MiB and a processor, so they are computed one at a time.
 static HASHING: PerProcess<Semaphore> = PerProcess::new(|| Semaphore::new(1));
 
 /// A number that changes with the password; `None` if the household has none.
 pub fn version(access: &Access) -> Option<i64> {
-    secrets::get(access, SECRET).map(|secret| secret.written_ms)
+    secrets::get(access, secrets::PASSWORD).map(|secret| secret.written_ms)
 }
 
 /// Sets or removes the password. Browsers that signed in with the earlier one are signed out.
@@ -30,7 +28,7 @@ pub async fn set(access: &Access, password: Option<&str>) -> Result<(), AccessEr
         None => None,
         Some(password) => Some(hashed(access, password).await?),
     };
-    Ok(secrets::set(access, SECRET, hash).await?)
+    Ok(secrets::set(access, secrets::PASSWORD, hash).await?)
 }
 
 /// What this password allows.
@@ -38,7 +36,7 @@ pub async fn set(access: &Access, password: Option<&str>) -> Result<(), AccessEr
 /// # Errors
 /// It is not the household's.
 pub async fn check(access: &Access, given: &str) -> Result<Grant, AccessError> {
-    let secret = secrets::get(access, SECRET).ok_or(AccessError::WrongPassword)?;
+    let secret = secrets::get(access, secrets::PASSWORD).ok_or(AccessError::WrongPassword)?;
     let grant = Grant {
         credential: Credential::Password(secret.written_ms),
         scope: Scope::Edit,

@@ -12,7 +12,7 @@ use bytes::Bytes;
 use futures_util::{TryStreamExt, stream};
 use kinfolio_catalog::{FeatureLevel, SettingsChange};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
-use kinfolio_core::error::Result;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::features;
 use kinfolio_core::files::StateFile;
 use kinfolio_core::peers::FileKind;
@@ -26,12 +26,18 @@ use tokio::sync::watch;
 
 use crate::Access;
 
+/// The hash of the household's password.
+pub(crate) const PASSWORD: &str = "password";
+
 /// The names of the root certificates begin with this.
 pub const CERTIFICATES: &str = "root-certificate/";
 
 /// Part of what signs the sessions on every device, so a new value ends all of them. It is written after a theft,
 /// and divides the other secrets into earlier and later ones, whatever the clocks say.
 pub const SESSIONS: &str = "sessions";
+
+/// The time of a secret whose value is lost. Any other value replaces it.
+const UNKNOWN_MS: i64 = i64::MIN;
 
 /// Maximum size of another device's secrets.
 const BYTES_MAX: usize = 4 << 20;
@@ -74,10 +80,21 @@ pub struct Secrets {
 }
 
 impl Secrets {
-    /// A damaged file counts as empty: the other devices have its content.
+    /// If the file is lost or damaged, the other devices have its content. It may have had a password. So no password
+    /// is right until one of them tells, or a person sets or removes it.
     pub fn read(path: PathBuf) -> Result<Self> {
         let file = StateFile::json(path);
-        let entries = file.read_if_intact()?.unwrap_or_default();
+        let entries = match file.read_guarded() {
+            Err(error @ LibraryError::DamagedFile { .. }) => {
+                tracing::warn!(%error, "no password is accepted: start another PC, or run `kinfolio password set`");
+                let unknown = Entry {
+                    written_ms: UNKNOWN_MS,
+                    value: Some(String::new()),
+                };
+                Entries::from([(PASSWORD.to_owned(), unknown)])
+            }
+            read => read?.unwrap_or_default(),
+        };
         Ok(Self {
             file,
             entries: Mutex::new(entries),
@@ -88,7 +105,9 @@ impl Secrets {
 
     /// What other members fetch.
     pub fn serve(&self) -> OpenedFile {
-        let bytes = Bytes::from(encode(&self.entries.lock()));
+        let mut entries = self.entries.lock().clone();
+        entries.retain(|_, entry| entry.written_ms != UNKNOWN_MS);
+        let bytes = Bytes::from(encode(&entries));
         OpenedFile {
             size: bytes.len() as u64,
             pieces: Box::pin(stream::iter([Ok(bytes)])),
@@ -101,7 +120,7 @@ impl Secrets {
         let mut entries = self.entries.lock().clone();
         change(&mut entries);
         if entries != *self.entries.lock() {
-            self.file.write(&entries)?;
+            self.file.write_guarded(&entries)?;
             *self.entries.lock() = entries;
             self.changes.send_replace(());
         }

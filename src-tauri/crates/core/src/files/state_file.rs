@@ -63,6 +63,48 @@ impl<T> StateFile<T> {
         read_if_present(&self.path)?.map(decode).transpose()
     }
 
+    /// Reads a value that protects something, so a file that has vanished counts as damaged. An empty file beside it
+    /// says that it has existed.
+    ///
+    /// # Errors
+    /// As [`Self::read`].
+    pub fn read_guarded(&self) -> Result<Option<T>> {
+        match self.read()? {
+            Some(value) => {
+                self.note_existence();
+                Ok(Some(value))
+            }
+            None if self.witness().exists() => Err(LibraryError::DamagedFile {
+                path: self.path.clone(),
+            }),
+            None => Ok(None),
+        }
+    }
+
+    /// Writes a value for [`Self::read_guarded`].
+    ///
+    /// # Errors
+    /// As [`Self::write`].
+    pub fn write_guarded(&self, value: &T) -> Result<()> {
+        self.write(value)?;
+        self.note_existence();
+        Ok(())
+    }
+
+    fn witness(&self) -> PathBuf {
+        self.path.with_extension("written")
+    }
+
+    /// A full disk must not keep a library from opening, so a failure is only logged.
+    fn note_existence(&self) {
+        let witness = self.witness();
+        if !witness.exists()
+            && let Err(error) = super::write_durably(&witness, b"")
+        {
+            tracing::warn!(%error, "the loss of a file would not be noticed");
+        }
+    }
+
     /// Reads a value that can be found out or asked for again, so a damaged file counts as missing.
     ///
     /// # Errors
