@@ -69,7 +69,7 @@ fn scope(node: &Node, cookie: &str) -> Value {
     with_cookie(node, cookie, "GET", "/api/v1/session").json()["scope"].clone()
 }
 
-fn set_password(home: &Household, password: &str) -> bool {
+pub fn set_password(home: &Household, password: &str) -> bool {
     let mut command = home.command(["password", "set"]);
     ran_with_input(&mut command, format!("{password}\n").as_bytes()).code == Some(0)
 }

@@ -1,5 +1,7 @@
 //! Hidden and archived photos: imports, commands, the backup and older devices.
 
+mod callers;
+
 use std::path::{Path, PathBuf};
 
 use harness::house;
@@ -219,6 +221,31 @@ fn a_list_that_is_too_large_to_read_hides_the_photos_beside_it_and_says_so() {
     assert!(receipt.contains(IN_DOUBT), "{receipt}");
     assert_eq!(shown(&home, &node), [""; 0]);
     home.finds("is:hidden", 1);
+}
+
+#[test]
+fn a_list_that_is_not_understood_shows_no_photo_that_may_be_hidden() {
+    for (list, expected) in [
+        (
+            "imgName,Ausgeblendet\nhidden.png,yes\nshown.png,no\n",
+            &[][..],
+        ),
+        ("Bildname,hidden\nhidden.png,yes\nshown.png,no\n", &[]),
+        (
+            "hidden,imgName\nyes,hidden.png\nkyllä,deleted.png\nno,shown.png\n",
+            &["shown.png"],
+        ),
+    ] {
+        let home = Household::found();
+        let (node, folder) = (home.serve(), icloud(&home, ""));
+        put(&folder.join("Photo Details.csv"), list.as_bytes());
+        let receipt = import(&home, &folder).to_string();
+        assert!(
+            !expected.is_empty() || receipt.contains(IN_DOUBT),
+            "{receipt}"
+        );
+        assert_eq!(shown(&home, &node), expected, "{list}");
+    }
 }
 
 #[test]

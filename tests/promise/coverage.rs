@@ -60,6 +60,7 @@ const COVERED: &[(Kind, &str)] = &[
         "Sender upload_notes phones/inbox.rs",
     ),
     (Kind::Arrive(Way::Program), "Program"),
+    (Kind::Arrive(Way::WithoutKey), "PersonWithoutKey"),
     (Kind::Arrive(Way::Tus), "routes/uploads.rs"),
     (Kind::Arrive(Way::ImmichApp), "src/assets.rs"),
     (

@@ -30,6 +30,7 @@ use tokio::time::Instant;
 use crate::Ingest;
 use crate::error::IngestError;
 use crate::file_list::FileList;
+use crate::origin::Origin;
 use journal::Plan;
 use source_snapshot::SourceSnapshot;
 
@@ -261,7 +262,7 @@ pub async fn start(ingest: &Ingest, request: Request) -> Result<Job> {
                 paths: request.paths,
                 tags,
                 albums,
-                is_automatic: false,
+                origin: Origin::Person,
             };
             // If a dead process left the same import behind, or the same import is waiting, this
             // one replaces it. An import whose card is missing goes on waiting: now there may be
@@ -321,7 +322,7 @@ pub(crate) async fn automatically(
         uploaded_to: None,
         in_place,
         seen: SourceSnapshot::default(),
-        is_automatic: true,
+        origin: Origin::WatchedFolder,
     };
     let (publisher, job) = watch::channel(Job::new(&plan));
     let task = run::run(ingest.clone(), plan, publisher, Cancel::new(), false);

@@ -9,11 +9,13 @@ use kinfolio_core::error::Result;
 use sha2::{Digest, Sha256};
 
 /// Who brings a file.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Origin {
     /// Somebody of the household has asked for it: an import, a drop on the browser, or moving in.
     #[default]
     Person,
+    /// The same over the network, from somebody who has not given the password for hidden photos.
+    PersonWithoutKey,
     /// It has appeared in a watched folder.
     WatchedFolder,
     /// A phone or an app sends it by tus, WebDAV or Immich's protocol.
@@ -25,7 +27,7 @@ pub enum Origin {
 }
 
 /// The limits for a visitor's file.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Guest {
     /// The id of the link. All its guests are one uploader.
     pub link: SenderId,
@@ -50,7 +52,8 @@ impl Origin {
     #[rustfmt::skip]
     pub(crate) fn rights(&self) -> Rights {
         match self {
-            Self::Person =>        Rights { is_undoable: true,  restores_purged: true,  has_labels: true },
+            Self::Person | Self::PersonWithoutKey =>
+                                   Rights { is_undoable: true,  restores_purged: true,  has_labels: true },
             Self::WatchedFolder => Rights { is_undoable: false, restores_purged: false, has_labels: true },
             Self::Program(_) =>    Rights { is_undoable: true,  restores_purged: false, has_labels: true },
             Self::Sender(..) =>    Rights { is_undoable: false, restores_purged: false, has_labels: true },
@@ -69,7 +72,7 @@ impl Origin {
     /// The uploader, if it is one.
     pub(crate) fn uploader(&self) -> Option<SenderId> {
         match self {
-            Self::Person | Self::WatchedFolder => None,
+            Self::Person | Self::PersonWithoutKey | Self::WatchedFolder => None,
             Self::Sender(id, scope) => (!scope.allows(Scope::Edit)).then_some(*id),
             Self::Program(id) | Self::Guest(Guest { link: id, .. }) => Some(*id),
         }

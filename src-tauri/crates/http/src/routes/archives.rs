@@ -1,13 +1,14 @@
 //! Imports of ZIP files that a client uploads.
 
-use axum::Json;
 use axum::body::Body;
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
+use axum::{Extension, Json};
 use kinfolio_library::Library;
 use kinfolio_library::import::UploadedArchives;
 
 use super::files::form::{self, FormFiles, UploadForm};
+use crate::access::Caller;
 use crate::dto::import::ImportJob;
 use crate::problem::Problem;
 
@@ -24,6 +25,7 @@ use crate::problem::Problem;
 )]
 pub(crate) async fn import_archives(
     State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
     headers: HeaderMap,
     body: Body,
 ) -> Result<(StatusCode, Json<ImportJob>), Problem> {
@@ -32,6 +34,7 @@ pub(crate) async fn import_archives(
             "the body is not a form: send one, for example with `curl -F file=@photos.zip`";
         Problem::bad_request("bad_body", detail)
     })?;
+    let origin = super::files::origin(&library, &caller)?;
     let (mut form, ingest) = (FormFiles::new(body, boundary), library.ingest());
     let mut archives = UploadedArchives::new(ingest);
     while let Some((name, bytes)) = form.next(0).await? {
@@ -39,6 +42,6 @@ pub(crate) async fn import_archives(
     }
     Ok((
         StatusCode::ACCEPTED,
-        Json(ImportJob::new(&archives.start(ingest)?)),
+        Json(ImportJob::new(&archives.start(ingest, origin)?)),
     ))
 }

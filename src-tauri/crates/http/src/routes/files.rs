@@ -164,7 +164,7 @@ pub(crate) async fn upload(
         zone: params.zone,
         beside: Vec::new(),
         import: params.import,
-        origin: origin(&caller)?,
+        origin: origin(&library, &caller)?,
         ..Upload::default()
     };
     let stored = match boundary {
@@ -185,9 +185,10 @@ pub(crate) async fn upload(
 }
 
 /// The origin of a caller's files.
-pub(super) fn origin(caller: &Caller) -> Result<Origin, PhoneError> {
-    let origin = caller.grant().map(uploads::origin_of);
-    origin.ok_or(PhoneError::Scope)
+pub(super) fn origin(library: &Library, caller: &Caller) -> Result<Origin, PhoneError> {
+    let grant = caller.grant().ok_or(PhoneError::Scope)?;
+    let library = crate::hidden::unless_locked(library.clone(), caller);
+    Ok(uploads::origin_of(&library, grant))
 }
 
 /// Stores a body that has sidecars of these lengths, and then the file.

@@ -96,7 +96,7 @@ pub(crate) async fn create_upload(
     let id = resumable::create(
         library.ingest(),
         Upload {
-            origin: super::files::origin(&caller)?,
+            origin: super::files::origin(&library, &caller)?,
             ..about(&headers)?
         },
         number(&headers, LENGTH)?,

@@ -19,6 +19,7 @@ use tokio::io::AsyncWriteExt;
 use super::{Job, Plan, SourceSnapshot, begin, found};
 use crate::Ingest;
 use crate::error::IngestError;
+use crate::origin::Origin;
 use crate::upload::space;
 
 /// The free space is measured again after this many bytes.
@@ -91,7 +92,7 @@ impl UploadedArchives {
     ///
     /// # Errors
     /// There are none.
-    pub fn start(self, ingest: &Ingest) -> Result<Job> {
+    pub fn start(self, ingest: &Ingest, origin: Origin) -> Result<Job> {
         if self.paths.is_empty() {
             return Err(IngestError::NothingToImport.into());
         }
@@ -105,7 +106,7 @@ impl UploadedArchives {
             uploaded_to: Some(self.folder.clone()),
             in_place: false,
             seen: SourceSnapshot::default(),
-            is_automatic: false,
+            origin,
         };
         let job = begin(ingest, plan, false);
         let entry = found(ingest, job.id)?;

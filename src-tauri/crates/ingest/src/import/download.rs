@@ -17,6 +17,7 @@ use super::journal::Plan;
 use super::run::{TELL_EVERY, event};
 use super::source_snapshot::SourceSnapshot;
 use super::{Job, JobState};
+use crate::origin::Origin;
 use crate::upload::{self, Upload};
 use crate::{Ingest, messages};
 
@@ -43,7 +44,7 @@ impl Download {
             uploaded_to: None,
             in_place: false,
             seen,
-            is_automatic: false,
+            origin: Origin::Person,
         };
         let ((job, watcher), cancel, begun) = (
             watch::channel(Job::new(&plan)),

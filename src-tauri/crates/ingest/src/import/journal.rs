@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use super::path_text;
 use super::source_snapshot::{self, SourceSnapshot};
+use crate::Origin;
 
 /// The description of an import.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,11 +28,16 @@ pub(super) struct Plan {
     pub(super) in_place: bool,
     /// What was found at the paths at the start.
     pub(super) seen: SourceSnapshot,
-    /// Whether a worker has started it. It has no journal then, and is neither reported nor undone.
-    pub(super) is_automatic: bool,
+    /// Who brings its files. Only a person's import of paths has a journal.
+    pub(super) origin: Origin,
 }
 
 impl Plan {
+    /// Whether a worker has started it. It is neither reported nor undone then.
+    pub(super) fn is_automatic(&self) -> bool {
+        self.origin == Origin::WatchedFolder
+    }
+
     /// An escaped path for the receipt, where the temporary folder of an upload would mean nothing.
     pub(super) fn shown(&self, path: String) -> String {
         let folder = self
@@ -145,7 +151,7 @@ fn read(path: &Path) -> Option<Plan> {
         uploaded_to: None,
         in_place: written.in_place,
         seen: written.seen.into(),
-        is_automatic: false,
+        origin: Origin::Person,
     })
 }
 
@@ -176,7 +182,7 @@ mod tests {
             uploaded_to: None,
             in_place: id == 2,
             seen: seen.clone(),
-            is_automatic: false,
+            origin: Origin::Person,
         };
         write(&folder, &plan(2)).unwrap();
         write(&folder, &plan(1)).unwrap();

@@ -22,7 +22,6 @@ use super::journal::{self, Plan};
 use super::{Job, JobState, WARNED_MAX};
 use crate::admission::{Admission, File, Verdict, Written};
 use crate::error::IngestError;
-use crate::origin::Origin;
 use crate::{Ingest, drawing, messages};
 use waiting::{Waited, needs_backup};
 
@@ -47,12 +46,7 @@ pub(super) async fn run(
     resumed: bool,
 ) {
     let begun = Instant::now();
-    let origin = if plan.is_automatic {
-        Origin::WatchedFolder
-    } else {
-        Origin::Person
-    };
-    let mut admission = Admission::new(&ingest, plan.id, &origin);
+    let mut admission = Admission::new(&ingest, plan.id, &plan.origin);
     (admission.tags, admission.albums) = (plan.tags.clone(), plan.albums.clone());
     let mut import = Import {
         ingest: &ingest,
@@ -76,7 +70,7 @@ pub(super) async fn run(
             return;
         }
         let (waited, summary) = match ended {
-            _ if plan.is_automatic => break ended,
+            _ if plan.is_automatic() => break ended,
             Ok(summary) if !summary.cancelled => match import.gone().await {
                 gone if gone.is_empty() && import.has_skipped => (Waited::Back, summary),
                 gone if gone.is_empty() => break ended,
@@ -101,7 +95,7 @@ pub(super) async fn run(
     // The source is not needed any more. After a crash, the missing previews are drawn in the background.
     journal::remove(&ingest.layout().imports(), plan.id);
     let ended = match ended {
-        Ok(summary) if !summary.cancelled && !plan.is_automatic => {
+        Ok(summary) if !summary.cancelled && !plan.is_automatic() => {
             import.draw_previews(summary).await
         }
         ended => ended,
@@ -384,7 +378,7 @@ impl Import<'_> {
 
     /// Publishes the progress, immediately or when the next event is due.
     fn tell(&mut self, now: bool) {
-        if self.plan.is_automatic || (!now && self.told.elapsed() < TELL_EVERY) {
+        if self.plan.is_automatic() || (!now && self.told.elapsed() < TELL_EVERY) {
             return;
         }
         self.told = Instant::now();

@@ -100,6 +100,9 @@ pub struct Progress {
     /// The sender's scope. 088a1b0 knew only `phone`, and wrote none.
     scope: Option<Scope>,
     uploader: Option<SenderId>,
+    /// Whether a person sends it who has no key for hidden photos.
+    #[serde(default)]
+    lacks_key: bool,
 }
 
 /// The uploads that requests work on.
@@ -163,6 +166,7 @@ pub async fn create(
             _ => None,
         },
         uploader: about.origin.uploader(),
+        lacks_key: about.origin == Origin::PersonWithoutKey,
     };
     turn.save(&progress).await?;
     Ok(turn.id)
@@ -367,6 +371,7 @@ impl Turn {
             import: progress.import,
             origin: match progress.sender {
                 Some(id) => Origin::Sender(id, progress.scope.unwrap_or(Scope::Phone)),
+                None if progress.lacks_key => Origin::PersonWithoutKey,
                 None => progress.uploader.map_or(Origin::Person, Origin::Program),
             },
             ..Upload::default()

@@ -23,15 +23,16 @@ impl From<Sender> for Origin {
     }
 }
 
-/// The origin of a file that is sent with this access to Kinfolio's own routes.
-pub fn origin_of(grant: Grant) -> Origin {
+/// The origin of a file that is sent with this access to Kinfolio's own routes. `library` is what the sender may see.
+pub fn origin_of(library: &Library, grant: Grant) -> Origin {
     let id = match grant.credential {
         Credential::Token(hash) => sender_id(&hash),
         _ => SenderId([0; 8]),
     };
     match grant.scope {
         scope if scope.is_phone() => Origin::Sender(id, scope),
-        scope if scope.allows(Scope::Edit) => Origin::Person,
+        scope if scope.allows(Scope::Edit) && library.shows_hidden() => Origin::Person,
+        scope if scope.allows(Scope::Edit) => Origin::PersonWithoutKey,
         _ => Origin::Program(id),
     }
 }
