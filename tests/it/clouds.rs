@@ -104,15 +104,16 @@ fn an_idle_household_with_one_pc_off_makes_at_most_1500_requests_a_day() {
     assert!((700..=1500).contains(&requests), "{requests}");
 
     // These minutes are played completely, and a page that is open reads the status.
-    for _ in 0..15 {
-        house::pass(minutes(2));
-        assert_eq!(trouble(&at_pc), "");
-    }
-    let requests = store.take_requests();
-    assert!(
-        requests.values().sum::<usize>() <= 1500 / 48,
-        "{requests:?}"
-    );
+    let half_hours = [(); 2].map(|()| {
+        for _ in 0..15 {
+            house::pass(minutes(2));
+            assert_eq!(trouble(&at_pc), "");
+        }
+        store.take_requests().values().sum::<usize>()
+    });
+    // One of them may have the work that is due once in some hours. The whole day has counted that.
+    let least = half_hours[0].min(half_hours[1]);
+    assert!(least <= 1500 / 48, "{half_hours:?}");
 }
 
 #[test]
