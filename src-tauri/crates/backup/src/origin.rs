@@ -27,7 +27,7 @@ pub(crate) struct Noted {
     pub(crate) bucket: String,
     /// How many epochs it listed.
     pub(crate) told: u64,
-    /// The last block that it held. The largest number if the household was founded anew.
+    /// The last block that it held. The largest number if the restore founded a new household.
     pub(crate) height: Height,
     /// The household's name for it, if that differs from the address because disks alternate there.
     pub(crate) name: Option<String>,

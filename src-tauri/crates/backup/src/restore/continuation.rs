@@ -43,7 +43,7 @@ impl ContinuationCheck {
             Some(noted) if noted.is_read_only => {
                 return Err(PermissionError::Refused(RestoreError::ReadOnly.to_string()));
             }
-            // A household that was founded anew has no ledger there that it could leave.
+            // A newly founded household has no ledger there that it could leave.
             Some(noted) if noted.height == Height::MAX => return Ok(()),
             _ => {}
         }

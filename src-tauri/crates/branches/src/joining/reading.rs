@@ -61,7 +61,7 @@ pub(super) struct Cursor {
 
 /// The own chain.
 pub struct Own<'a> {
-    /// Its parts in the bucket. It has none if it was founded anew.
+    /// Its parts in the bucket. It has none if the restore founded it.
     pub parts: &'a [Part],
     /// During a restore: the history that it would be if the backup had no gap.
     pub restored: Option<&'a [Part]>,
