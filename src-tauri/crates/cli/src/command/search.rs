@@ -53,6 +53,9 @@ pub(crate) async fn run(api: &Api, args: &SearchArgs, output: &Output) -> Result
     let is_person = !output.is_json() && stdout().is_terminal();
     if args.guesses || !is_person || results.descriptions.is_empty() {
         output.print(&results, describe)?;
+        if !is_person && !output.is_json() {
+            hints(&results).lines().for_each(print_error);
+        }
         if !args.guesses
             && !output.is_json()
             && results.total == 0
@@ -164,6 +167,24 @@ fn describe(results: &SearchResults) -> String {
         );
         push_line!(text, "{}", line.trim_end());
     }
+    if stdout().is_terminal() {
+        text += &hints(results);
+    }
+    let shown = results.photos.len() as u64;
+    match results.total {
+        0 => push_line!(text, "No photo matches."),
+        total if shown < total => {
+            let total = counted(total, "photo", "photos");
+            push_line!(text, "{} of {total} (more with --limit)", grouped(shown));
+        }
+        total => push_line!(text, "{}", counted(total, "photo", "photos")),
+    }
+    text
+}
+
+/// What may help to find more. A program that reads the lines of photos must not get it among them.
+fn hints(results: &SearchResults) -> String {
+    let mut text = String::new();
     for other in &results.did_you_mean {
         push_line!(text, "Did you mean `{}`?", safe(&other.query));
     }
@@ -193,15 +214,6 @@ fn describe(results: &SearchResults) -> String {
             "Without `{}`, the search finds {found}.",
             safe(&shorter.part)
         );
-    }
-    let shown = results.photos.len() as u64;
-    match results.total {
-        0 => push_line!(text, "No photo matches."),
-        total if shown < total => {
-            let total = counted(total, "photo", "photos");
-            push_line!(text, "{} of {total} (more with --limit)", grouped(shown));
-        }
-        total => push_line!(text, "{}", counted(total, "photo", "photos")),
     }
     text
 }
