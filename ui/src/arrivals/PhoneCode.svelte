@@ -33,6 +33,7 @@
     {/if}
     <CopyField name="phone" label={t('link.label')} text={link?.url ?? connected.token} rows={3} />
     <p class="soft">{t('access.once')}</p>
+    <p class="soft" data-testid="phone-free">{t('phones.free')}</p>
     <button class="button primary" data-testid="phone-done" onclick={onclose}>{t('access.done')}</button>
   </div>
 </Dialog>

@@ -34,6 +34,7 @@
       >
     </div>
   {/each}
+  <p data-testid="immich-free">{t('apps.immich.free')}</p>
   <p>
     {t('apps.others')}:
     {#each sending.addresses as { url, device } (url)}<br />{url}{device ? ` (${device})` : ''}{/each}

@@ -33,6 +33,8 @@ export const arrivals: In<typeof english> = {
   'phones.connect.lead':
     'Ein Code zum Ansehen und zum Senden von Fotos, im Browser oder mit einer Sicherungs-App.',
   'phones.connect.go': 'Verbinden …',
+  'phones.free':
+    'Für Backup-Apps wie Immich ist ein Foto gesichert, sobald ein Computer es hat. Lassen Sie sie nur dann Platz auf dem Handy freigeben, wenn Kinfolio sagt, dass alle Fotos sicher sind.',
   'phones.name': 'Wessen Handy ist es?',
   'phones.kind': 'Was es darf',
   'phones.sender': 'Nur senden',

@@ -52,6 +52,8 @@ export const phone: In<typeof english> = {
   'certificate.download': 'Zertifikat laden',
   'apps.webdav': 'Adresse für WebDAV-Apps wie PhotoSync und FolderSync',
   'apps.immich': 'Adresse für die Immich-App (experimentell)',
+  'apps.immich.free':
+    'Für die Immich-App ist ein Foto gesichert, sobald ein Computer es hat. Lassen Sie sie nur dann Speicherplatz freigeben, wenn Kinfolio an einem Computer sagt, dass alle Fotos sicher sind.',
   'apps.password': 'Passwort, mit beliebigem Benutzernamen oder beliebiger E-Mail-Adresse',
   'apps.others': 'Adressen der Computer',
   copy: 'Kopieren',

@@ -26,6 +26,8 @@ export const arrivals = {
   'phones.connect.lead':
     'One code for looking at photos and for sending them, in the browser or with a backup app.',
   'phones.connect.go': 'Connect…',
+  'phones.free':
+    'Backup apps such as Immich count a photo as backed up as soon as one computer has it. Let them free up space on the phone only while Kinfolio says that all photos are safe.',
   'phones.name': 'Whose phone is it?',
   'phones.kind': 'What it may do',
   'phones.sender': 'Send only',

@@ -47,6 +47,8 @@ export const phone = {
   'certificate.download': 'Download the certificate',
   'apps.webdav': 'Address for WebDAV apps, such as PhotoSync and FolderSync',
   'apps.immich': 'Address for the Immich app (experimental)',
+  'apps.immich.free':
+    'The Immich app counts a photo as backed up as soon as one computer has it. Use its “Free up space” only while Kinfolio on a computer says that all photos are safe.',
   'apps.password': 'Password, with any user name or email address',
   'apps.others': 'Addresses of the computers',
   copy: 'Copy',

@@ -13,6 +13,10 @@ use crate::output::{Output, counted, print_error, push_line, safe};
 
 const PATH: &str = "/api/v1/phones";
 
+/// The app has one list for what it need not send again and for what it may delete, so it cannot be told later.
+const IMMICH_WARNING: &str = "The Immich app counts a photo as backed up as soon as one PC has it. Use its \"Free up space\" only while \
+    `kinfolio status` says that all photos are safe.";
+
 #[derive(Debug, Args)]
 pub(crate) struct PhonesArgs {
     #[command(subcommand)]
@@ -56,6 +60,7 @@ pub(crate) async fn run(api: &Api, args: &PhonesArgs, output: &Output) -> Result
             let connected: PhoneConnected = api.post(PATH, &NewPhone { name, family }).await?;
             if !output.is_json() {
                 show_links(&connected);
+                print_error(IMMICH_WARNING);
             }
             output.print(&connected, |connected| format!("{}\n", connected.token))
         }
