@@ -216,16 +216,59 @@ impl Client {
 
     /// Posts a form with one file.
     pub fn form(&self, path: &str, field: &str, name: &str, bytes: &[u8]) -> Answer {
-        let head = format!(
-            "--boundary\r\ncontent-disposition: form-data; name=\"{field}\"; filename=\"{name}\"\r\n\r\n"
-        );
-        let body = [head.as_bytes(), bytes, b"\r\n--boundary--\r\n"].concat();
-        self.ask(
-            "POST",
-            path,
-            &[("content-type", "multipart/form-data; boundary=boundary")],
-            &body,
-        )
+        self.form_of(path, field, &[(name.to_owned(), bytes)])
+    }
+
+    fn form_of(&self, path: &str, field: &str, files: &[(String, &[u8])]) -> Answer {
+        let mut body = Vec::new();
+        for (name, bytes) in files {
+            let head = format!(
+                "--boundary\r\ncontent-disposition: form-data; name=\"{field}\"; filename=\"{name}\"\r\n\r\n"
+            );
+            body.extend([head.as_bytes(), bytes, b"\r\n"].concat());
+        }
+        body.extend(b"--boundary--\r\n");
+        let headers = [("content-type", "multipart/form-data; boundary=boundary")];
+        self.ask("POST", path, &headers, &body)
+    }
+
+    /// Uploads a folder with an export as the browser does. Returns the warnings by path, or `None` if a request was
+    /// refused.
+    pub fn drop_folder(&self, files: &[(&str, Vec<u8>)]) -> Option<Vec<(String, String)>> {
+        let accepted = |answer: Answer| (answer.status < 300).then(|| answer.json());
+        let position = |number: &Value| number.as_u64().expect("a position") as usize;
+        let paths =
+            serde_json::json!({ "paths": Vec::from_iter(files.iter().map(|(path, _)| path)) });
+        let plan = accepted(self.send("POST", "/api/v1/upload-plan", &paths))?;
+        let paths = paths.to_string();
+        let mut form = vec![("paths".to_owned(), paths.as_bytes())];
+        let lists = plan["lists"].as_array().expect("an export").iter();
+        form.extend(lists.map(|at| (at.to_string(), &files[position(at)].1[..])));
+        let details = accepted(self.form_of("/api/v1/upload-details", "file", &form))?;
+        let mut warnings = Vec::new();
+        for upload in plan["uploads"].as_array()? {
+            let (path, bytes) = &files[position(&upload["file"])];
+            let told = details["files"]
+                .as_array()?
+                .iter()
+                .find(|one| one["file"] == upload["file"]);
+            let warning = told.and_then(|told| told["warning"].as_str());
+            warnings.extend(warning.map(|text| ((*path).to_owned(), text.to_owned())));
+            let Some(sidecar) = told.map_or(Some(""), |told| told["sidecar"].as_str()) else {
+                continue;
+            };
+            let beside = if sidecar.is_empty() {
+                String::new()
+            } else {
+                sidecar.len().to_string()
+            };
+            let address = format!(
+                "/api/v1/files?name={}&beside={beside}",
+                path.replace(' ', "%20")
+            );
+            accepted(self.ask("POST", &address, &[], &[sidecar.as_bytes(), bytes].concat()))?;
+        }
+        Some(warnings)
     }
 
     /// Waits until an import is done, and returns it.

@@ -1,6 +1,8 @@
 //! Hidden and archived photos: imports, commands, the backup and older devices.
 
 mod callers;
+mod exports;
+mod small_files;
 
 use std::path::{Path, PathBuf};
 
@@ -200,14 +202,17 @@ fn shown(home: &Household, node: &Node) -> Vec<String> {
 const IN_DOUBT: &str = "it was hidden, because";
 
 #[test]
-fn a_list_with_too_many_details_still_hides_and_deletes() {
+fn a_list_with_very_many_other_rows_still_hides_and_deletes() {
     let home = Household::found();
     let node = home.serve();
     let folder = icloud(&home, &"x\n".repeat(270_000));
     // A watched folder also gives only the photo.
     import(&home, &folder.join("hidden.png"));
     let receipt = import(&home, &folder).to_string();
-    assert!(receipt.contains("too many details"), "{receipt}");
+    assert!(
+        receipt.contains("have no file among those imported (270000): x."),
+        "{receipt}"
+    );
     assert_eq!(shown(&home, &node), ["shown.png"]);
     home.finds("is:hidden", 2);
 }

@@ -171,6 +171,7 @@ fn system_archives_and_databases_that_describe_too_much_are_refused_in_little_me
         ("takeout-large.zip", "100 times its size"),
         ("takeout-header.tgz", "is too long"),
         ("takeout-name.tgz", "is too long"),
+        ("takeout-deep.tgz", "64 levels of folders"),
         ("takeout-lying.zip", "larger than its archive says"),
         ("view/digikam4.db", "cannot be read"),
         ("join/digikam4.db", "too much time or memory"),
@@ -243,6 +244,24 @@ fn other_details_cannot_use_up_the_memory_for_hidden_photos() {
     let receipt = ran(home.command(["import", "--json"]).args(files)).succeeded();
     assert!(receipt.stdout.contains("too many details"), "{receipt:?}");
     home.finds("is:hidden type:photo", 1);
+}
+
+#[test]
+fn a_track_that_is_too_large_is_kept_and_named_in_the_receipt() {
+    let home = Household::found();
+    let track = home.folder("year.gpx");
+    fs::File::create(&track)
+        .unwrap()
+        .set_len((64 << 20) + 1)
+        .unwrap();
+    let receipt = ran(home.command(["import", "--json"]).arg(track))
+        .succeeded()
+        .json();
+    assert_eq!(receipt["added"], 1);
+    assert!(
+        receipt["warned"].to_string().contains("more than 64 MB"),
+        "{receipt}"
+    );
 }
 
 #[test]

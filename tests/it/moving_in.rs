@@ -6,6 +6,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use harness::library::{Household, ran};
+use harness::pictures::{database, put, with_raw_and_video};
+use harness::prng::Prng;
 use harness::tools::{Server, free_address, project};
 use serde_json::{Value, json};
 
@@ -163,6 +165,68 @@ fn an_apple_photos_import_includes_names_albums_and_people_but_not_the_trash() {
     );
     assert_eq!(home.json(["albums"])["albums"].as_array().unwrap().len(), 1);
     assert!(contents(&library.join("database")) == before);
+}
+
+#[test]
+fn a_raw_file_and_its_jpeg_stay_one_photo_in_their_collections_of_lightroom() {
+    let home = Household::found();
+    let folder = home.folder("Pictures");
+    let [photo, raw, _] = with_raw_and_video(&mut Prng::new(1), 1);
+    for (ending, bytes) in [&photo, &raw] {
+        put(&folder.join(format!("a.{ending}")), bytes);
+    }
+    let sql = format!(
+        "CREATE TABLE AgLibraryRootFolder AS SELECT 1 id_local, 'C:/' absolutePath, 'Pictures' name, './' relativePathFromCatalog;
+        CREATE TABLE AgLibraryFolder AS SELECT 1 id_local, 1 rootFolder, '' pathFromRoot;
+        CREATE TABLE AgLibraryFile AS SELECT 1 id_local, 1 folder, 'a.{}' idx_filename, '{},xmp' sidecarExtensions;
+        CREATE TABLE Adobe_images AS SELECT 1 id_local, 1 rootFile, 4 rating, '2019-07-12T16:20:30' captureTime;
+        CREATE TABLE AgLibraryKeyword (id_local, name, parent);
+        CREATE TABLE AgLibraryCollection (id_local, name, parent, creationId DEFAULT 'com.adobe.ag.library.collection', systemOnly);
+        INSERT INTO AgLibraryCollection VALUES (1, '2019', NULL, 'com.adobe.ag.library.group', 0), (2, 'Trips', 1, 'com.adobe.ag.library.group', 0);
+        INSERT INTO AgLibraryCollection (id_local, name, parent) VALUES (3, 'Best', 1), (4, 'Best', NULL), (5, 'Crete', 2);
+        CREATE TABLE AgLibraryCollectionImage (image, collection);
+        INSERT INTO AgLibraryCollectionImage VALUES (1, 3), (1, 4), (1, 5);",
+        raw.0,
+        photo.0.to_uppercase(),
+    );
+    database(&folder.join("Catalog.lrcat"), &sql);
+    let node = home.serve();
+    import(&home, &[folder], 0);
+    home.finds("rating:4", 2);
+
+    let found = node
+        .client()
+        .get("/api/v1/search?group=true&q=rating:4")
+        .json();
+    assert_eq!(found["total"], 1, "{found}");
+    assert!(
+        found["photos"][0]["taken_at"]
+            .as_str()
+            .unwrap()
+            .starts_with("2019-07-12T16:20")
+    );
+    let albums = node.client().get("/api/v1/albums").json();
+    let albums = albums["albums"].as_array().unwrap().iter();
+    assert_eq!(
+        json!(Vec::from_iter(
+            albums.map(|album| [&album["name"], &album["folder"]])
+        )),
+        json!([
+            ["Best", null],
+            ["Best (2019)", "2019"],
+            ["Crete", "2019 / Trips"]
+        ])
+    );
+}
+
+#[test]
+fn the_photos_of_an_apple_library_wait_if_its_database_is_damaged() {
+    let home = Household::found();
+    let library = made("apple", &home).join("Photos Library.photoslibrary");
+    fs::write(library.join("database/Photos.sqlite"), [7; 4096]).unwrap();
+    import(&home, &[library], 3);
+    home.finds(r#"is:hidden type:photo tag:"Possibly hidden""#, 3);
+    home.finds("-is:hidden", 0);
 }
 
 #[test]

@@ -21,6 +21,7 @@ def tgz(name: str, inner: str, kind: bytes, megabytes: int) -> None:
 tgz("large", "a.jpg", tarfile.REGTYPE, 4000)
 tgz("header", "a.jpg", tarfile.GNUTYPE_LONGNAME, 4000)
 tgz("name", "a" * 5000, tarfile.REGTYPE, 0)
+tgz("deep", "x/" * 500 + "a.jpg", tarfile.REGTYPE, 0)
 
 for name, claimed in [("large", 100_000_000), ("lying", 10)]:
     path = Path(f"takeout-{name}.zip")

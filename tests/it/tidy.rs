@@ -302,6 +302,22 @@ fn files_and_lines_are_not_too_long() {
 }
 
 /// A story cannot poll at all. This keeps the system tests from growing a habit of it.
+/// Only there is the question asked whether a link would show more.
+#[test]
+fn the_library_writes_the_actions_of_people_in_one_place() {
+    let mut files = Vec::new();
+    collect(&root().join("src-tauri/crates/library/src"), &mut files);
+    files.retain(|path| {
+        let text = fs::read_to_string(path).unwrap_or_default();
+        let code = text.split("#[cfg(test)]").next().unwrap_or_default();
+        !path.ends_with("tests.rs") && code.contains("undoable_context")
+    });
+    assert_eq!(
+        files,
+        [root().join("src-tauri/crates/library/src/action.rs")]
+    );
+}
+
 #[test]
 fn few_tests_wait_for_a_condition() {
     let texts = sources()

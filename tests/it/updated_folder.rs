@@ -206,3 +206,31 @@ fn a_changed_sidecar_that_lacks_an_edit_is_reported_until_it_is_deleted() {
     assert!(trouble().is_null(), "{}", trouble());
     assert!(fs::read_to_string(sidecar).unwrap().contains("Lighthouse"));
 }
+
+#[test]
+fn a_photo_that_is_hidden_leaves_the_folder_although_its_list_was_damaged() {
+    for rest in [Some(0), Some(20), None] {
+        let home = library();
+        let out = home.folder("out");
+        keep(&home, &out).succeeded();
+        let given = out.join("Given/a.png");
+        put(&given, &small(&mut Prng::new(1)));
+        fs::rename(
+            out.join("1985/1985-01/c.png.xmp"),
+            out.join("Given/a.png.xmp"),
+        )
+        .unwrap();
+        let mut files = fs::read_dir(&out).unwrap().map(|file| file.unwrap().path());
+        let list = files.find(|path| path.is_file()).unwrap();
+        match rest {
+            Some(length) => fs::write(&list, &fs::read(&list).unwrap()[..length]).unwrap(),
+            None => fs::remove_file(&list).unwrap(),
+        }
+        home.json(["edit", "a.png", "--hide", "on"]);
+        keep(&home, &out).succeeded();
+        let left = ["a.png", "a.png.xmp", "b.png"]
+            .map(|name| out.join("1985/1985-01").join(name).exists());
+        assert_eq!(left, [false, false, true], "{rest:?}");
+        assert!(given.exists(), "{rest:?}");
+    }
+}

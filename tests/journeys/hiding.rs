@@ -1,6 +1,8 @@
 //! Hiding and archiving photos, and getting them back.
 
 use harness::desktop::Failure;
+use harness::pictures::{put, small};
+use harness::prng::Prng;
 use harness::program::Program;
 use harness::session::{Kind, Preferences, UiSession};
 use serde_json::json;
@@ -10,7 +12,10 @@ use crate::steps::{
     TILES, click, library_of, named, open_page, until_drawn, until_found, until_gone, until_said,
 };
 
-crate::in_window_and_browser! { differs: a_hidden_photo_is_shown_only_with_the_password; }
+crate::in_window_and_browser! {
+    differs: a_hidden_photo_is_shown_only_with_the_password;
+    same: photos_of_an_unclear_list_wait_for_one_decision;
+}
 
 const PASSWORD: &str = "blue lake 1965";
 
@@ -84,4 +89,43 @@ fn a_hidden_photo_is_shown_only_with_the_password(kind: Kind) -> Result<(), Fail
     page.wait(&named("hidden-password"))?;
     open_page(page, "photos")?;
     until_tiles(3)
+}
+
+fn photos_of_an_unclear_list_wait_for_one_decision(kind: Kind) -> Result<(), Failure> {
+    let session = UiSession::at(kind, library_of(1), Preferences::default())?;
+    let (page, home) = (&session.page, &session.household);
+    let look = |name: &str| match kind {
+        Kind::Window => session.picture(name),
+        _ => look_at_all_sizes(page, name),
+    };
+    let folder = home.folder("iCloud Photos/Photos");
+    for number in 1..=2 {
+        put(
+            &folder.join(format!("{number}.png")),
+            &small(&mut Prng::new(number)),
+        );
+    }
+    put(
+        &folder.join("Photo Details.csv"),
+        b"Bildname,Ausgeblendet\n1.png,nein\n2.png,nein",
+    );
+    put(&home.folder("iCloud Photos/rest.7z"), b"7z");
+    home.run([
+        std::path::Path::new("import"),
+        &home.folder("iCloud Photos"),
+    ])
+    .succeeded();
+
+    open_page(page, "hidden")?;
+    click(page, "hidden-unlock")?;
+    until_said(page, "hidden-undecided", "2 photos wait")?;
+    until_drawn(page)?;
+    look("hidden-undecided")?;
+    click(page, "hidden-files")?;
+    page.wait(&format!("{} {TILES}", named("hidden-photos")))?;
+    look("hidden-files")?;
+    click(page, "hidden-back")?;
+    click(page, "undecided-show")?;
+    until_found(&session, "is:hidden type:photo", 0)?;
+    until_gone(page, "hidden-undecided")
 }

@@ -50,7 +50,7 @@ impl World {
         ) {
             photos.extend([1, 2].map(|nth| self.new_picture(step, nth)));
         }
-        if matches!(way, Way::Export | Way::Catalogue) {
+        if matches!(way, Way::Export | Way::DroppedExport | Way::Catalogue) {
             let notes = self.new_picture(step, 1);
             let bytes = described(&folder, way, &self.photos[photo].bytes, step.number);
             (self.photos[notes].id, self.photos[notes].bytes) = (sha256(&bytes), bytes);
@@ -92,6 +92,12 @@ impl World {
             Way::UploadedZip => expect_sum(&upload_zip(device, &zip(&folder, &bytes))?, 3, &OTHERS),
             Way::Export | Way::Catalogue | Way::Heic => {
                 expect_sum(&import(device, &folder)?, 2, &[]);
+            }
+            Way::DroppedExport => {
+                let names = ["iCloud/Photos/a.png", "iCloud/Photos/Photo Details.csv"];
+                let files =
+                    Vec::from_iter(names.into_iter().zip(bytes.iter().map(|one| one.to_vec())));
+                device.client().drop_folder(&files)?;
             }
             Way::Scanner => {
                 // The print, its enhanced copy and its back are shown as one photo.
@@ -215,7 +221,7 @@ fn upload_zip(device: &Device, zip: &Path) -> Option<Value> {
 /// stored too. The `number` makes it a new file.
 fn described(folder: &Path, way: Way, picture: &[u8], number: usize) -> Vec<u8> {
     put(&folder.join("iCloud/Photos/a.png"), picture);
-    if way == Way::Export {
+    if way != Way::Catalogue {
         let list =
             format!("imgName,deleted,viewCount\na.png,yes,0\na.png,no,{number}\n").into_bytes();
         put(&folder.join("iCloud/Photos/Photo Details.csv"), &list);

@@ -58,6 +58,7 @@ fn a_released_bucket_restores_completely(release: &Release) {
     });
     all_originals_are_whole(release, &home);
     assert_eq!(home.json(["verify", "--deep"])["faults"], json!([]));
+    assert_eq!(home.json(["status"])["lost_files"], Value::Null);
 }
 
 fn system_a_restored_bucket_stays_usable(release: &Release) {

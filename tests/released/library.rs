@@ -65,6 +65,7 @@ fn reading_a_released_library_shows_everything_and_changes_nothing(release: &Rel
 
     let node = home.serve();
     shows_all(release, &node.client());
+    assert_eq!(home.json(["status"])["lost_files"], Value::Null);
     assert!(node.terminate().success());
     // A node adds to the ledger.
     let altered = self::altered(&before, &truth, |then, now| now.starts_with(then));

@@ -1,10 +1,9 @@
-//! Callers gain nothing by sending a ZIP file, or when a small file of the library is lost.
+//! Callers gain nothing by sending a ZIP file, and learn no labels of hidden photos.
 
 use std::fs;
 
-use harness::house;
 use harness::http::Client;
-use harness::library::{Household, Node};
+use harness::library::Household;
 use harness::pictures::{put, small, zip};
 use harness::prng::Prng;
 use serde_json::json;
@@ -12,10 +11,10 @@ use serde_json::json;
 use super::import;
 use crate::access::{add_token, set_password};
 
-const PASSWORD: &str = "four words are enough";
+pub(super) const PASSWORD: &str = "four words are enough";
 
 /// Imports a picture into a folder of its own, and hides it. Returns its id.
-fn hidden_photo(home: &Household) -> String {
+pub(super) fn hidden_photo(home: &Household) -> String {
     let file = home.folder("Camera").join("a.png");
     put(&file, &small(&mut Prng::new(1)));
     let id = import(home, &file)["ids"][0].as_str().unwrap().to_owned();
@@ -80,63 +79,49 @@ fn a_zip_file_from_a_phone_brings_back_no_purged_photo() {
 }
 
 #[test]
-fn hidden_photos_stay_locked_when_the_secrets_are_lost() {
-    for content in [None, Some(""), Some("{\"pass")] {
-        let home = Household::found();
-        hidden_photo(&home);
-        assert!(set_password(&home, PASSWORD));
-        let (token, file) = (
-            add_token(&home, "Program", "edit"),
-            home.root().join("secrets.json"),
-        );
-        match content {
-            None => fs::remove_file(file).unwrap(),
-            Some(content) => fs::write(file, content).unwrap(),
-        }
-        for is_set_again in [false, false, true] {
-            assert!(!is_set_again || set_password(&home, PASSWORD));
-            let node = home.serve();
-            let client = Client::new(node.api(), Some(&token));
-            let unlock = |body| client.send("POST", "/api/v1/hidden/unlock", &body).status == 200;
-            assert!(!unlock(json!({})), "{content:?}");
-            assert_eq!(unlock(json!({ "password": PASSWORD })), is_set_again);
-        }
-    }
-}
-
-#[test]
-fn another_pc_brings_back_a_lost_password() {
-    let [(pc, at_pc), (_laptop, _at_laptop)] = Household::two();
-    assert!(set_password(&pc, PASSWORD));
-    house::switch_off(at_pc);
-    fs::remove_file(pc.root().join("secrets.json")).unwrap();
-    let node = pc.serve();
-    house::settle();
-    let password = json!({ "password": PASSWORD });
-    let answer = node
-        .client()
-        .send("POST", "/api/v1/hidden/unlock", &password);
-    assert_eq!(answer.status, 200);
-}
-
-#[test]
-fn a_browser_stays_signed_out_when_the_record_of_that_is_lost() {
+fn the_receipt_of_a_zip_file_does_not_tell_the_name_of_a_hidden_photo() {
     let home = Household::found();
-    assert!(set_password(&home, PASSWORD));
     let node = home.serve();
-    let password = json!({ "password": PASSWORD });
-    let signed_in = node.stranger().send("POST", "/api/v1/session", &password);
-    let cookie = signed_in.header("set-cookie");
-    let cookie = cookie.split(';').next().unwrap().to_owned();
-    let status = |node: &Node| {
-        let headers = [("cookie", cookie.as_str())];
-        node.stranger()
-            .ask("GET", "/api/v1/search", &headers, b"")
-            .status
-    };
-    assert_eq!(status(&node), 200);
-    home.run(["sign-out"]).succeeded();
-    node.terminate();
-    fs::remove_file(home.root().join("access.json")).unwrap();
-    assert_eq!(status(&home.serve()), 401);
+    hidden_photo(&home);
+    let phone = Client::new(node.api(), Some(&family_phone(&home)));
+    let [known, unknown] = ["a.png", "b.png"].map(|name| {
+        let folder = home.folder("Takeout");
+        let details = json!({ "title": name, "photoTakenTime": { "timestamp": "1500000000" } });
+        put(
+            &folder.join(format!("Camera/{name}.json")),
+            details.to_string().as_bytes(),
+        );
+        let archive = fs::read(zip(&folder)).unwrap();
+        let job = phone.form("/api/v1/archives", "file", "takeout-001.zip", &archive);
+        let receipt = phone.receipt(&job.is(202).json());
+        ["added", "duplicate", "completed"].map(|count| receipt[count].clone())
+    });
+    assert_eq!(known, unknown);
+}
+
+#[test]
+fn a_search_for_the_label_of_a_hidden_photo_offers_no_other_word() {
+    let home = Household::found();
+    let node = home.serve();
+    let id = hidden_photo(&home);
+    home.run(["edit", &id, "--add-tag", "cats"]).succeeded();
+    let other = crate::adjustments::upload(&node.client(), "b.png", &small(&mut Prng::new(2)));
+    home.run(["edit", &other, "--add-tag", "cars"]).succeeded();
+    home.finds("tag:cars", 1);
+    let reader = Client::new(node.api(), Some(&add_token(&home, "Frame", "read")));
+    for word in ["cats", "cars"] {
+        let found = reader
+            .get(&format!("/api/v1/search?q={word}"))
+            .is(200)
+            .json();
+        assert!(
+            found["did_you_mean"].as_array().is_none_or(Vec::is_empty),
+            "{found}"
+        );
+    }
+
+    // A program that reads the lines of photos gets no hint among them.
+    let found = home.run(["search", "cats"]).succeeded();
+    assert_eq!(found.stdout.lines().count(), 2, "{found:?}");
+    assert_eq!(found.stderr, "Did you mean `cars`?\n");
 }

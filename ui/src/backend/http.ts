@@ -346,8 +346,17 @@ export class HttpClient {
     );
 
   /** Which of the files with these paths are uploaded, and with which sidecars. */
-  planUploads = async (paths: string[], signal: AbortSignal) =>
-    (await data(api.POST('/api/v1/upload-plan', { body: { paths }, signal }))).uploads;
+  planUploads = (paths: string[], signal: AbortSignal) =>
+    data(api.POST('/api/v1/upload-plan', { body: { paths }, signal }));
+
+  /** What the text files of an export say about the others. `lists` has them by their positions in `paths`. */
+  uploadDetails = async (paths: string[], lists: ReadonlyMap<number, File>, signal: AbortSignal) => {
+    const form = new FormData();
+    form.append('file', new Blob([JSON.stringify({ paths })]), 'paths');
+    for (const [position, list] of lists) form.append('file', list, String(position));
+    const request = { body: { file: '' }, bodySerializer: () => form, signal };
+    return (await data(api.POST('/api/v1/upload-details', request))).files;
+  };
 
   /** Uploads one file. For the browser, which has no file paths. */
   upload = (file: File, { path, beside, import: batch }: AboutUpload, signal: AbortSignal) => {

@@ -9,6 +9,8 @@
   import { Found } from '../search/found.svelte';
   import FoundGrid from '../search/FoundGrid.svelte';
   import HidingLimits from './HidingLimits.svelte';
+  import Undecided from './Undecided.svelte';
+  import { VIEWS, type HiddenView } from './views';
 
   const { lock }: { lock: () => void } = $props();
 
@@ -16,38 +18,54 @@
   const found = new Found(app.backend, (error) =>
     codeOf(error) === 'hidden_locked' ? lock() : app.trouble(error),
   );
-  const note = $derived(found.total > 0 ? t('app.photos', { count: found.total }) : undefined);
-  const query = $derived(app.showsHiddenTrash ? 'is:hidden is:trashed' : 'is:hidden');
-  const title = $derived(t(app.showsHiddenTrash ? 'hidden.trash' : 'page.hidden'));
+  let shown = $state<HiddenView>('photos');
+  const view = $derived(VIEWS[shown]);
+  const title = $derived(t(view.title));
+  const hasCount = $derived(found.total > 0 && shown !== 'files');
+  const note = $derived(hasCount ? t('app.photos', { count: found.total }) : undefined);
 
-  function toggleTrash() {
+  function show(next: HiddenView) {
     app.selection.clear();
-    app.showsHiddenTrash = !app.showsHiddenTrash;
+    shown = next;
+    app.showsHiddenTrash = next === 'trash';
   }
 
   onDestroy(() => (app.showsHiddenTrash = false));
 </script>
 
 {#snippet actions()}
-  <button class="button" data-testid="hidden-trash" onclick={toggleTrash}
-    >{t(app.showsHiddenTrash ? 'hidden.back' : 'page.trash')}</button
-  >
+  {#if shown === 'photos'}
+    <button class="button" data-testid="hidden-files" onclick={() => show('files')}>{t('page.files')}</button>
+    <button class="button" data-testid="hidden-trash" onclick={() => show('trash')}>{t('page.trash')}</button>
+  {:else}
+    <button class="button" data-testid="hidden-back" onclick={() => show('photos')}>{t('hidden.back')}</button
+    >
+  {/if}
   <button class="button" data-testid="hidden-lock" onclick={lock}>{t('hidden.lock')}</button>
 {/snippet}
 
 {#snippet empty()}
-  <Empty
-    testid="hidden-empty"
-    icon="hidden"
-    title={t(app.showsHiddenTrash ? 'hidden.trash.empty' : 'hidden.empty')}
-  >
-    {#if !app.showsHiddenTrash}<p>{t('hidden.how')}</p>{/if}
+  <Empty testid="hidden-empty" icon="hidden" title={t(view.empty)}>
+    {#if shown === 'photos'}<p>{t('hidden.how')}</p>{/if}
   </Empty>
 {/snippet}
 
 <Page testid="hidden" {title} {note} {actions}>
   <Explained>
-    {#snippet lead()}<HidingLimits />{/snippet}
-    <FoundGrid {found} {query} testid="hidden-photos" label={title} {empty} />
+    {#snippet lead()}
+      {#if shown === 'files'}
+        <p>{t('hidden.files')}</p>
+      {:else}
+        <HidingLimits />
+      {/if}
+      {#if shown === 'photos' || shown === 'undecided'}
+        <Undecided
+          isShown={shown === 'undecided'}
+          onlook={() => show('undecided')}
+          ondecided={() => show('photos')}
+        />
+      {/if}
+    {/snippet}
+    <FoundGrid {found} query={view.query} testid="hidden-photos" label={title} {empty} />
   </Explained>
 </Page>

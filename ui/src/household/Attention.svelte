@@ -7,7 +7,7 @@
     count?: number;
     text: string;
     /** The buttons. */
-    children: Snippet;
+    children?: Snippet;
   }
 
   const { testid, count, text, children }: Props = $props();
@@ -17,7 +17,7 @@
 <section data-testid={testid} data-count={count}>
   <Icon name="warning" />
   <p role="status">{text}</p>
-  <div>{@render children()}</div>
+  {#if children}<div>{@render children()}</div>{/if}
 </section>
 
 <style>

@@ -22,7 +22,7 @@
   import { mayChange, newcomer } from './household-state.svelte';
   import { countdown } from './invitation';
   import RecoveryKeyDialog from './RecoveryKeyDialog.svelte';
-  import { isLoneCopy, majority, missed, TONE_ICONS } from './status-text';
+  import { aboutLostFile, isLoneCopy, majority, missed, TONE_ICONS } from './status-text';
   import LateChanges from './LateChanges.svelte';
   import Newcomer from './Newcomer.svelte';
   import Recover from './Recover.svelte';
@@ -55,6 +55,9 @@
   const rule = $derived(majority(members));
   /** Those that the heading does not tell of. */
   const risks = $derived(app.status.risks.filter(({ query }) => query !== line?.risk?.query));
+  const lostFiles = $derived(
+    (ledger?.lost_files ?? []).filter((file) => aboutLostFile(file) !== line?.advice),
+  );
   const leadsToBackup = $derived(app.status.risks.some(({ action }) => action === 'show'));
   /** Just after the start, other devices may still be connecting. */
   const ALONE_MIN_MS = 20_000;
@@ -138,6 +141,7 @@
 
     {#if !mayChange(ledger) && app.backend.desktop}<StartOver />{/if}
     {#if ledger.access_paused && mayChange(ledger)}<AccessPaused />{/if}
+    {#each lostFiles as file (file.name)}<Attention testid="lost-file" text={aboutLostFile(file)} />{/each}
 
     {#if mayChange(ledger)}<Theft {ledger} oncredentials={() => (asking = 'credentials')} />{/if}
 

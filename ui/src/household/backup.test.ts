@@ -167,6 +167,15 @@ describe('a restored PC', () => {
     expect(screen.getByTestId('start-over-go')).toBeTruthy();
   });
 
+  it('tells of a file that was put back, without a warning in the status line', async () => {
+    const sentence =
+      'the file {name} of this PC was lost or damaged, and was put back from its copy. If that happens again, have the disk checked';
+    const said = { sentence, values: { name: 'purges.json' } } as const;
+    await open({}, { lost_files: [{ name: 'purges.json', detail: '', said, repaired: true }] });
+    expect(text('lost-file')).toContain('The file purges.json of this PC was lost or damaged');
+    expect(text('ledger-line')).not.toContain('damaged');
+  });
+
   it('keeps links and phones off until someone turns them on, also after an error', async () => {
     const backend = await open({}, { restored: true, access_paused: true });
     expect(text('ledger-line')).toContain('Links and phones are off');

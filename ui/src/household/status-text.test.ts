@@ -3,6 +3,12 @@ import type { Absent, BucketState, Ledger, Member } from '../backend/types';
 import { Texts } from '../i18n/i18n';
 import { atRest, Heights, statusText, majority, type Tone } from './status-text';
 
+const SECRETS_LOST = {
+  sentence:
+    'the file {name} of this PC was lost or damaged, so no password works here and hidden photos stay locked. Turn on another PC of the household, or set or remove the password in the settings',
+  values: { name: 'secrets.json' },
+} as const;
+
 const english = new Texts(['en-GB']);
 const german = new Texts(['de-DE']);
 const NAMES = ['Study PC', 'Laptop', 'Attic', 'Tablet', 'Server'];
@@ -321,6 +327,15 @@ describe('of several things, the line tells', () => {
       { read_only: true, coming: 2 },
       'waiting',
       'This PC only looks at the backup · Downloading 2 originals',
+    ],
+    [
+      'that a file with secrets was lost',
+      {
+        ...here,
+        lost_files: [{ name: 'secrets.json', detail: 'lost', said: SECRETS_LOST, repaired: false }],
+      },
+      'warning',
+      'A file of Kinfolio was damaged on this PC',
     ],
     ['that links are off', { ...here, access_paused: true }, 'warning', 'Links and phones are off'],
     [

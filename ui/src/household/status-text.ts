@@ -1,6 +1,6 @@
 /** The text of the status line. Pure. It names offline devices, so that the user knows what to turn on. */
 import { texts, type Key, type Texts } from '../i18n/i18n';
-import type { Absent, Ledger, Member } from '../backend/types';
+import type { Absent, Ledger, LostFileBody, Member } from '../backend/types';
 import { absentName, lastSeen } from './absent';
 import { hasEverything, isFolder, isNewDisk, standing as bucketStanding } from './bucket';
 import { spoken } from './device';
@@ -128,11 +128,19 @@ function sayBeforeRisks(ledger: Ledger, words: Texts, progress: Status | null): 
     const [sentence, advice] = [words.t('status.read.only'), words.t('status.read.only.advice')];
     return progress ? [progress[0], `${sentence} · ${progress[1]}`, advice] : ['good', sentence, advice];
   }
+  const lost = ledger.lost_files?.find(({ repaired }) => !repaired);
+  if (lost) return ['warning', words.t('status.file.lost'), aboutLostFile(lost, words)];
   if (ledger.access_paused) return ['warning', words.t('status.access.paused')];
   if (ledger.bucket && isNewDisk(ledger.bucket))
     return ['warning', words.t('status.new.disk'), words.t('status.new.disk.advice')];
   const needed = ledger.overdue?.find(({ unsafe_originals }) => unsafe_originals > 0);
   return needed ? askFor(needed.place, words) : null;
+}
+
+/** What the loss of one of the library's small files means, as whole sentences. */
+export function aboutLostFile({ said, detail }: LostFileBody, words: Texts = texts): string {
+  const text = words.messages([said], detail);
+  return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 }
 
 /** Asks for a PC or backup that was not seen for so long that its copies no longer count. */

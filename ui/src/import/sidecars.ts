@@ -2,12 +2,14 @@
  * Gives dropped files their sidecars. The library pairs them by name (`photos/pipeline/upload_plan.rs`). What a JSON
  * file contains is checked here, because the library has not seen it yet.
  */
-import type { PlannedUpload } from '../backend/types';
+import type { FileDetails, PlannedUpload } from '../backend/types';
 import type { Found } from './uploads';
 
 /** A file with its sidecars. */
 export interface FileWithSidecars extends Found {
   beside: readonly File[];
+  /** What the export that it is from says about it. */
+  details?: FileDetails;
 }
 
 type Content = 'photo' | 'trashed' | 'album' | 'other';
@@ -21,7 +23,9 @@ const PHOTO_KEYS = ['googlePhotosOrigin', 'imageViews', 'creationTime', 'people'
 export async function withSidecars(
   found: readonly Found[],
   plan: readonly PlannedUpload[],
+  ofExports: readonly FileDetails[] = [],
 ): Promise<FileWithSidecars[]> {
+  const told = new Map(ofExports.map((details) => [details.file, details]));
   const contents = new Map<Found, Content>();
   const alone = new Set<Found>();
   const uploads: FileWithSidecars[] = [];
@@ -31,12 +35,14 @@ export async function withSidecars(
     );
     for (const one of [json, album]) if (one && !contents.has(one)) contents.set(one, await contentOf(one));
     if (!photo || (json && contents.get(json) === 'trashed')) continue;
-    const beside: File[] = [];
+    const details = told.get(planned.file);
+    if (details && !details.sidecar) continue;
+    const beside = details?.sidecar ? [new File([details.sidecar], 'details')] : [];
     const add = (one: Found, fits: boolean) => (fits && one.file ? beside.push(one.file) : alone.add(one));
     if (xmp) add(xmp, true);
     if (json) add(json, contents.get(json) === 'photo');
     if (album) add(album, contents.get(album) === 'album');
-    uploads.push({ ...photo, beside });
+    uploads.push({ ...photo, beside, details });
   }
   return [...uploads, ...[...alone].map((one) => ({ ...one, beside: [] }))];
 }

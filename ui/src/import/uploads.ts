@@ -1,7 +1,7 @@
 /** Imports from a browser: reads dropped files and uploads them one by one. */
 import { codeOf, isAbort, messageOf, type Backend } from '../backend/backend';
 import { t } from '../i18n/i18n';
-import type { ImportJob, Rejected, Uploaded } from '../backend/types';
+import type { FileDetails, ImportJob, Rejected, Uploaded } from '../backend/types';
 import { withSidecars, type FileWithSidecars } from './sidecars';
 
 /** A file with its path in the dropped folder. `file` is null if the browser cannot open it. */
@@ -69,16 +69,23 @@ export async function uploadAll(
   };
   tell({});
   let queue: FileWithSidecars[];
+  let details: FileDetails[] = [];
   try {
     const paths = found.map(({ path }) => path);
-    queue = await withSidecars(found, await untilAnswered(() => backend.planUploads(paths, signal), signal));
+    const { uploads, lists } = await untilAnswered(() => backend.planUploads(paths, signal), signal);
+    // No photo is sent without them, because they say which are hidden.
+    if (lists) {
+      const files = await readable(found, lists);
+      details = await untilAnswered(() => backend.uploadDetails(paths, files, signal), signal);
+    }
+    queue = await withSidecars(found, uploads, details);
   } catch (error) {
     const nothing = { found: 0, left: found.length };
     if (isAbort(error)) tell({ ...nothing, state: 'cancelled' });
     else tell({ ...nothing, state: 'failed', error: messageOf(error) });
     return;
   }
-  const left_out = leftOut(found, queue);
+  const left_out = leftOut(found, queue, details);
   tell({ left_out, left_out_count: left_out.length, processed: left_out.length });
   const archives = queue.flatMap(({ file }) => (file && /\.zip$/i.test(file.name) ? [file] : []));
   if (archives.length > 0) {
@@ -97,7 +104,7 @@ export async function uploadAll(
       tell({ current: next.path.slice(next.path.lastIndexOf('/') + 1) });
       const outcome = await uploadOne(backend, next, name, signal);
       if (outcome === null) return;
-      if ('status' in outcome) count(job, next.path, outcome);
+      if ('status' in outcome) count(job, next.path, withWarningOf(next.details, outcome));
       else job.rejected_count = job.rejected.push(outcome);
       tell({ processed: job.processed + 1, bytes: job.bytes + (next.file?.size ?? 0) });
     }
@@ -109,17 +116,41 @@ export async function uploadAll(
   else tell({ state: 'done', current: null });
 }
 
+/** The files at these positions that the browser can open. The library takes the others for damaged. */
+async function readable(found: readonly Found[], positions: readonly number[]): Promise<Map<number, File>> {
+  const files = new Map<number, File>();
+  for (const position of positions) {
+    const file = found[position]?.file;
+    if (file && (await isReadable(file))) files.set(position, file);
+  }
+  return files;
+}
+
 /** The files without an upload of their own. */
-function leftOut(found: readonly Found[], uploads: readonly FileWithSidecars[]): Rejected[] {
+function leftOut(
+  found: readonly Found[],
+  uploads: readonly FileWithSidecars[],
+  details: readonly FileDetails[],
+): Rejected[] {
   const sent = new Set(uploads.map(({ file, path }) => file ?? path));
   const read = new Set<File | null>(uploads.flatMap(({ beside }) => beside));
-  return found
-    .filter(({ file, path }) => !sent.has(file ?? path))
-    .map(({ file, path }) => ({
-      path,
-      reason: t(read.has(file) ? 'import.sidecar' : 'import.passed-over'),
-      said: [],
-    }));
+  const deleted = new Map(details.filter(({ sidecar }) => !sidecar).map((one) => [one.file, one]));
+  return found.flatMap(({ file, path }, position) => {
+    if (sent.has(file ?? path)) return [];
+    const why = deleted.get(position);
+    const reason = why?.warning ?? t(read.has(file) ? 'import.sidecar' : 'import.passed-over');
+    return [{ path, reason, said: why?.warning_said ?? [] }];
+  });
+}
+
+/** The result of an upload, with what its export has to say. */
+function withWarningOf(details: FileDetails | undefined, uploaded: Uploaded): Uploaded {
+  if (!details?.warning) return uploaded;
+  return {
+    ...uploaded,
+    warning: uploaded.warning ? `${details.warning}; ${uploaded.warning}` : details.warning,
+    warning_said: [...details.warning_said, ...uploaded.warning_said],
+  };
 }
 
 /** Sixteen random hex digits. The library undoes all files with the same id together. */

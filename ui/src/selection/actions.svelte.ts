@@ -180,6 +180,12 @@ export class PhotoActions {
     await this.leaving({ hidden: false }, 'actions.unhidden');
   }
 
+  /** Shows photos that an import has hidden in doubt, or keeps them hidden. They lose the tag that marks them. */
+  async decideHidden(subject: Subject, tag: string, hidden: boolean): Promise<void> {
+    if (hidden) await this.leaving({ remove_tags: [tag] }, 'actions.kept.hidden', subject);
+    else await this.leaving({ hidden, remove_tags: [tag, 'Hidden'] }, 'actions.unhidden', subject);
+  }
+
   async archive(archived: boolean): Promise<void> {
     await this.leaving({ archived }, archived ? 'actions.archived' : 'actions.unarchived');
   }
@@ -218,7 +224,7 @@ export class PhotoActions {
 
   private async leaving(
     change: Change,
-    said: `actions.${'trashed' | 'restored' | 'taken.out' | 'unhidden' | 'archived' | 'unarchived'}`,
+    said: `actions.${'trashed' | 'restored' | 'taken.out' | 'unhidden' | 'kept.hidden' | 'archived' | 'unarchived'}`,
     subject = this.subject(),
   ): Promise<void> {
     if (!subject) return;

@@ -249,7 +249,8 @@ function libraryRequests(script: Script) {
     cancelExport: { ...sample.RUNNING_EXPORT, state: 'cancelled' },
     photoList: unscripted,
     prepareZip: () => '/photos.zip',
-    planUploads: (paths) => paths.map((_, file) => ({ file })),
+    planUploads: (paths) => ({ uploads: paths.map((_, file) => ({ file })) }),
+    uploadDetails: [],
     upload: sample.anUpload,
     importArchives: sample.RUNNING_IMPORT,
   });

@@ -37,7 +37,7 @@ impl Content {
 impl DeviceRecord {
     pub(crate) fn read(path: PathBuf) -> Self {
         let file = StateFile::json(path);
-        let content = file.read_guarded().map(Option::unwrap_or_default);
+        let content = file.read().map(Option::unwrap_or_default);
         let content = content.unwrap_or_else(|error| {
             tracing::warn!(%error, "all browsers are signed out");
             let mut content = Content::default();
@@ -63,6 +63,6 @@ impl DeviceRecord {
             content.signed_out.retain(|_, end_ms| *end_ms > now);
             content.clone()
         };
-        self.file.write_guarded(&content)
+        self.file.write(&content)
     }
 }

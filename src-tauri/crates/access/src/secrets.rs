@@ -64,7 +64,8 @@ pub struct Secret {
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 struct Entry {
     written_ms: i64,
-    /// `None` if it was removed.
+    /// `None` if it was removed. A damaged file that lacks the field must not be read so.
+    #[serde(deserialize_with = "Option::deserialize")]
     value: Option<String>,
 }
 
@@ -84,7 +85,7 @@ impl Secrets {
     /// is right until one of them tells, or a person sets or removes it.
     pub fn read(path: PathBuf) -> Result<Self> {
         let file = StateFile::json(path);
-        let entries = match file.read_guarded() {
+        let entries = match file.read() {
             Err(error @ LibraryError::DamagedFile { .. }) => {
                 tracing::warn!(%error, "no password is accepted: start another PC, or run `kinfolio password set`");
                 let unknown = Entry {
@@ -120,7 +121,7 @@ impl Secrets {
         let mut entries = self.entries.lock().clone();
         change(&mut entries);
         if entries != *self.entries.lock() {
-            self.file.write_guarded(&entries)?;
+            self.file.write(&entries)?;
             *self.entries.lock() = entries;
             self.changes.send_replace(());
         }
@@ -138,6 +139,11 @@ fn merge(entries: &mut Entries, others: Entries) {
             entries.insert(name, other);
         }
     }
+}
+
+/// Whether this device has lost its secrets, and nobody has told it the password since.
+pub fn is_password_unknown(access: &Access) -> bool {
+    get(access, PASSWORD).is_some_and(|secret| secret.written_ms == UNKNOWN_MS)
 }
 
 /// Tells when the secrets on this device change.

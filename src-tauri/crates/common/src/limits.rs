@@ -83,8 +83,8 @@ limits! {
     FFMPEG_TIME_MAX: Duration = Duration::from_secs(20);
     /// A sidecar or XMP packet, and all sidecars of one upload.
     SIDECAR_BYTES_MAX: usize = 16 << 20;
-    /// Levels of XMP.
-    XMP_DEPTH_MAX: usize = 64;
+    /// Levels of XMP, and of the folders in an archive.
+    READER_DEPTH_MAX: usize = 64;
     /// Namespace prefixes of XMP that are bound at once.
     XMP_BINDINGS_MAX: usize = 256;
     /// Tags, albums or people that are read from one file.
@@ -100,6 +100,10 @@ limits! {
     EXPORT_FILE_DETAILS_BYTES_MAX: usize = 64 << 20;
     /// The details from all exports in one import.
     EXPORT_DETAILS_BYTES_MAX: usize = 256 << 20;
+    /// The text files of exports in one folder that is dropped on a browser.
+    DROPPED_LISTS_BYTES_MAX: u64 = 256 << 20;
+    /// A GPX track. A day with one point in each second has about 10 MB.
+    TRACK_BYTES_MAX: u64 = 64 << 20;
     /// The unpacked size of an archive, as a multiple of its own.
     ARCHIVE_GROWTH_MAX: u64 = 100;
     /// What any archive may unpack to on top of that.

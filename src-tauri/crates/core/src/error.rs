@@ -286,6 +286,11 @@ pub trait FeatureError: Error + Send + Sync + 'static {
     /// The kind of error with its stable name.
     fn code(&self) -> Code;
 
+    /// The part of its text that the UI translates by itself.
+    fn said(&self) -> Option<&kinfolio_messages::Message> {
+        None
+    }
+
     /// The longest pause before a worker whose errors people see tries again.
     fn longest_pause(&self) -> Duration {
         Duration::MAX

@@ -1,6 +1,7 @@
 //! The small files of a library, and its lock.
 
 mod append_log;
+pub mod small_files;
 mod state_file;
 
 use std::fs::{self, File, TryLockError};

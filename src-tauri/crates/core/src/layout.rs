@@ -5,13 +5,26 @@ use std::path::{Path, PathBuf};
 
 use kinfolio_common::files;
 
-use crate::error::{LibraryError, Result};
+use crate::error::{Code, FeatureError, LibraryError, Result};
 use crate::folder_access::FolderError;
 
 /// The root folder of a library and the names inside it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Layout {
     root: PathBuf,
+}
+
+/// A library lacks `library.toml`.
+#[derive(Debug, thiserror::Error)]
+#[error(
+    "the file {0} is missing, so the library was not opened: create an empty file with that name"
+)]
+struct SettingsLost(PathBuf);
+
+impl FeatureError for SettingsLost {
+    fn code(&self) -> Code {
+        Code::BadInput("bad_settings")
+    }
 }
 
 /// Defines a method of [`Layout`] for each file or folder directly in the root.
@@ -86,6 +99,8 @@ paths! {
     pub held_purges = "purges.json";
     /// Removals of devices that were begun here and are not finished.
     pub removals = "removals.json";
+    /// What tells a lost small file from one that never existed.
+    pub(crate) spare = "spare";
     /// The progress of the latest scrub.
     pub scrub = "scrub.json";
     /// A node's log files, as JSON lines.
@@ -133,6 +148,7 @@ impl Layout {
         match self.settings().exists() {
             true => Ok(()),
             false if self.is_half_restored() => Err(LibraryError::RestoreUnfinished { path }),
+            false if self.has_lost_its_settings() => Err(SettingsLost(self.settings()).into()),
             false => Err(LibraryError::NotALibrary { path }),
         }
     }
@@ -149,6 +165,12 @@ impl Layout {
             }
             _ => Ok(()),
         }
+    }
+
+    /// A library that is being joined, moved or restored has no settings yet, or no longer.
+    fn has_lost_its_settings(&self) -> bool {
+        let marks = [self.joining(), self.moving(), self.moved_to()];
+        self.spare().join("library.toml").exists() && !marks.iter().any(|mark| mark.exists())
     }
 
     /// Whether a restore into this folder began and did not finish.

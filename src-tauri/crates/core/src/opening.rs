@@ -22,7 +22,7 @@ use crate::device_settings::DeviceSettings;
 use crate::download_progress::DownloadProgress;
 use crate::error::{IoContext, LibraryError, Result, node_error, original_error, preview_error};
 use crate::event::{Event, Listener};
-use crate::files::lock;
+use crate::files::{lock, small_files};
 use crate::follow_progress::Followed;
 use crate::in_place::InPlace;
 use crate::layout::{Layout, folder_marks};
@@ -30,6 +30,7 @@ use crate::rebuilding::{Progress, Rebuilding, Reporter};
 use crate::services::BackupPlace;
 use crate::shown::{self, Shown};
 use crate::suspect_copies::SuspectCopies;
+use crate::token::Token;
 use crate::{
     Core, Inner, background, changing, copy_counts, features, follow, pending, replay, reserve,
 };
@@ -84,6 +85,8 @@ impl Stores {
     pub fn open(layout: Layout) -> Result<Self> {
         layout.expect_library()?;
         let lock = lock(&layout)?;
+        small_files::check_all(layout.root());
+        Token::replace_if_lost(&layout.token());
         let settings = DeviceSettings::read(&layout.settings())?;
         checkpoint::clear_false(&layout)?;
         // What cannot be deleted only takes room.

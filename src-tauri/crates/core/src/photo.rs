@@ -1,10 +1,10 @@
 //! What the library knows about one photo.
 
-use kinfolio_catalog::{DeviceId, Photo, PhotoId};
+use kinfolio_catalog::{DeviceId, Photo, PhotoId, View};
 use kinfolio_photos::PreviewSize;
 
 use crate::Core;
-use crate::error::{LibraryError, Result};
+use crate::error::{Code, FeatureError, LibraryError, Result};
 use crate::shown::At;
 
 /// The folder of the files that visitors of a link have sent. It tells the household who has added them.
@@ -37,6 +37,30 @@ pub async fn photo(core: &Core, id: PhotoId) -> Result<At<WithDeviceNames<Photo>
         Ok(WithDeviceNames { what, devices })
     })
     .await
+}
+
+/// A file is not handed out, because it may contain or describe a hidden photo.
+#[derive(Debug, thiserror::Error)]
+#[error(
+    "this file may contain or describe hidden photos, so it is locked like them: save it from Other files on the page Hidden, or send the key for hidden photos"
+)]
+pub struct ContentWithheld;
+
+impl FeatureError for ContentWithheld {
+    fn code(&self) -> Code {
+        Code::Forbidden("may_have_hidden_photos")
+    }
+}
+
+/// Checks that whoever has this view may get the bytes of a file. Every way out calls it.
+///
+/// # Errors
+/// [`ContentWithheld`], or the catalogue cannot be read.
+pub fn expect_content(view: &View, file: &Photo) -> Result<()> {
+    if view.withholds_content(file)? {
+        return Err(ContentWithheld.into());
+    }
+    Ok(())
 }
 
 /// The own place, town or landmark where a photo was taken, with its region and country. `None` on the open sea, and if

@@ -67,15 +67,22 @@ impl Sent {
 }
 
 /// The edits that apply a change to these files.
+pub fn changes(files: &[PhotoId], change: &Change) -> impl Iterator<Item = LibraryEdit> {
+    files
+        .chunks(PHOTOS_PER_PAYLOAD)
+        .map(|photos| LibraryEdit::Change {
+            photos: photos.to_vec(),
+            change: change.clone(),
+        })
+}
+
+/// The same, encoded.
 pub fn payloads(
     files: &[PhotoId],
     change: &Change,
     context: EditContext,
 ) -> impl Iterator<Item = Bytes> {
-    files.chunks(PHOTOS_PER_PAYLOAD).map(move |photos| {
-        let (photos, change) = (photos.to_vec(), change.clone());
-        LibraryEdit::Change { photos, change }.encode_on(context)
-    })
+    changes(files, change).map(move |edit| edit.encode_on(context))
 }
 
 /// Submits the edits that change this number of photos, if there are any.

@@ -7,7 +7,7 @@ use kinfolio_environment::random;
 use subtle::ConstantTimeEq;
 
 use crate::error::{IoContext, LibraryError, Result};
-use crate::files::write_durably;
+use crate::files::{small_files, write_durably};
 
 /// A secret for HTTP clients. `Debug` does not print it.
 #[derive(Clone, PartialEq, Eq, derive_more::Debug)]
@@ -21,6 +21,18 @@ impl Token {
         let token = Self::temporary();
         write_durably(path, format!("{}\n", token.0).as_bytes())?;
         Ok(token)
+    }
+
+    /// Creates a token if the file is missing or damaged, because no server starts without one. A failure is reported
+    /// when the token is read.
+    pub(crate) fn replace_if_lost(path: &Path) {
+        let is_lost = match std::fs::read(path) {
+            Ok(content) => !small_files::may_be_token(&content),
+            Err(error) => error.kind() == std::io::ErrorKind::NotFound,
+        };
+        if is_lost {
+            let _ = Self::create(path);
+        }
     }
 
     /// Creates a token that is never stored.

@@ -67,6 +67,7 @@ pub async fn make(exporter: &Exporter, mut photo: Photo, purpose: Purpose) -> Re
     if photo.purged {
         return Err(LibraryError::Purged { id });
     }
+    kinfolio_core::photo::expect_content(&exporter.view(), &photo)?;
     photo.name = name(&photo, purpose);
     let mut warning = None;
     let content = if leaves_as_is(exporter, &photo, purpose).await? {

@@ -1,5 +1,6 @@
 //! Folders that this device keeps up to date: all originals with sidecars, readable without Kinfolio. Hidden and
-//! trashed photos are not in them. The list is this device's own, because paths mean nothing on others.
+//! trashed photos are not in them, nor the files that may contain a hidden one.
+//! The list is this device's own, because paths mean nothing on others.
 
 mod own_files;
 mod tree;
@@ -99,6 +100,9 @@ pub async fn add(exporter: &Exporter, folder: Folder) -> Result<()> {
             path: path.clone(),
             source,
         })?;
+        if list(&here)?.iter().any(|(_, known)| known.path == path) {
+            return OwnFiles::begin_again(&path, here.device());
+        }
         OwnFiles::begin(&path, here.device())
     };
     exporter.blocking(prepare).await?;

@@ -126,6 +126,9 @@ impl From<LibraryError> for Problem {
             problem.at = u32::try_from(query.at).ok();
             problem.said = Some(Box::new((&query.said).into()));
         }
+        if let LibraryError::Feature(error) = &error {
+            problem.said = error.said().map(|said| Box::new(said.into()));
+        }
         problem
     }
 }

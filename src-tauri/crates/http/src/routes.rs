@@ -79,7 +79,7 @@ api! {
     archives: import_archives;
     uploads: create_upload, upload_options, upload_progress, continue_upload, cancel_upload,
         override_upload;
-    upload_plan: plan_uploads;
+    upload_plan: plan_uploads, upload_details;
     photos: record, change, original, motion, sidecar, history;
     pictures: thumbnail, picture, improvement, restoration, rotate;
     downloads: exported, prepare_download, download;

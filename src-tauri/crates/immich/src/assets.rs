@@ -9,6 +9,7 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use futures_util::TryStreamExt;
 use jiff::Timestamp;
 use kinfolio_common::limits::{FORM_FIELD_BYTES_MAX, SIDECAR_BYTES_MAX};
+use kinfolio_library::Origin;
 use kinfolio_library::access::Scope;
 use kinfolio_library::browse::PreviewSize;
 use kinfolio_library::catalog::{Adjustments, Change, Kind, Position, SenderId, Sha1};
@@ -54,6 +55,7 @@ pub(crate) fn about(owner: SenderId, (photo, sha1): &Hashed) -> Value {
 /// Reads the form. Its fields can come before or after the file.
 async fn read_form(
     library: &Library,
+    origin: Origin,
     headers: &HeaderMap,
     body: Body,
 ) -> Result<(Upload, Received), Refusal> {
@@ -73,7 +75,9 @@ async fn read_form(
         Constraints::new().size_limit(limits.for_field("assetData", u64::MAX).whole_stream(whole));
     let boundary = multer::parse_boundary(kind.unwrap_or_default()).map_err(broken)?;
     let mut form = Multipart::with_constraints(body.into_data_stream(), boundary, limits);
-    let (mut about, mut entry, mut received) = (Upload::default(), LibraryEntry::default(), None);
+    let mut about = Upload::new(origin, "");
+    let mut entry = LibraryEntry::default();
+    let mut received = None;
     while let Some(field) = form.next_field().await.map_err(broken)? {
         match field.name().unwrap_or_default() {
             "assetData" if received.is_some() => {
@@ -125,17 +129,9 @@ pub(crate) async fn upload(
     headers: HeaderMap,
     body: Body,
 ) -> Result<(StatusCode, Json<Value>), Refusal> {
-    let (about, received) = read_form(&library, &headers, body).await?;
+    let (about, received) = read_form(&library, user.sender.into(), &headers, body).await?;
     let id = ids::of_asset(&received.sha1().unwrap_or_default());
-    let stored = upload::record(
-        library.ingest(),
-        Upload {
-            origin: user.sender.into(),
-            ..about
-        },
-        received,
-    )
-    .await?;
+    let stored = upload::record(library.ingest(), about, received).await?;
     let (code, status) = if stored.new {
         (StatusCode::CREATED, "created")
     } else {

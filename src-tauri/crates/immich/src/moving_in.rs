@@ -11,6 +11,7 @@ use futures_util::{StreamExt, TryStreamExt, stream};
 use jiff::Timestamp;
 use jiff::tz::Offset;
 use kinfolio_common::limits::{IMMICH_ANSWER_BYTES_MAX, LABEL_CHARS_MAX, TAG_PARTS_MAX};
+use kinfolio_library::Origin;
 use kinfolio_library::catalog::Sha1;
 use kinfolio_library::import::{Download, Job};
 use kinfolio_library::messages::of_imports;
@@ -296,7 +297,7 @@ async fn copy(server: &Server, download: &Download, labels: &LibraryEntry) -> Re
                 sha1,
                 Upload {
                     entry,
-                    ..Upload::named(&name)
+                    ..Upload::new(Origin::Person, &name)
                 },
             )
         })

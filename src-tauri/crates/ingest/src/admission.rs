@@ -1,19 +1,18 @@
 //! The one way into a library. Imports and uploads only get a file stored and read. Everything that the ledger then
 //! records about it is decided here, by the rights of its [`Origin`].
 
+mod writing;
+
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use bytes::Bytes;
 use jiff::tz::TimeZone;
-use kinfolio_catalog::{
-    ActionId, Change, EditContext, FeatureLevel, ImportId, LabelKind, LibraryEdit, Photo, PhotoId,
-};
+use kinfolio_catalog::{ActionId, Change, EditContext, ImportId, LabelKind, Photo, PhotoId};
 use kinfolio_core::error::Result;
 use kinfolio_core::features;
 use kinfolio_core::photo::GUEST_FOLDER;
 use kinfolio_core::settings::{self, settings};
-use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, Sent, edit_context, send};
+use kinfolio_core::submit::{Sent, edit_context};
 use kinfolio_messages::Message;
 use kinfolio_photos::{Described, FileInPlace, Pipeline, PipelineOptions, Prepared};
 use tokio::time::Instant;
@@ -23,14 +22,10 @@ use crate::arrangements::Arrangements;
 use crate::batch::Batch;
 use crate::delivered::is_import_undone;
 use crate::folders::Folders;
-use crate::merge::{MetadataMerger, change_of, together};
+use crate::merge::{MetadataMerger, change_of};
 use crate::origin::{Origin, Rights};
 use crate::record::{self, ImportSource};
-use crate::shared_labels::missing_labels;
 use crate::takeout_parts::TakeoutParts;
-
-/// Most files in place that wait to be written. Those of new photos go with their batch long before.
-const IN_PLACE_MAX: usize = 256;
 
 /// A file whose bytes are durably stored, or stay in place.
 pub(crate) enum File {
@@ -178,7 +173,10 @@ impl Admission {
             Arc::new(known),
             options,
         )
-        .with_earlier_parts(Arc::new(TakeoutParts::new(ingest.clone())))
+        .with_earlier_parts(Arc::new(TakeoutParts::new(
+            ingest.clone(),
+            self.origin.clone(),
+        )))
         .without(Arc::new(self.refusal()))
     }
 
@@ -336,123 +334,6 @@ impl Admission {
             self.ingest.suspect_copies().here(id);
         }
         Ok(Verdict::Duplicate(duplicate))
-    }
-
-    /// When [`Admission::write_due`] must be called at the latest.
-    pub(crate) fn deadline(&self) -> Option<Instant> {
-        self.batch.deadline()
-    }
-
-    /// Writes the edits that have waited long enough. `is_idle` says that no further file is ready.
-    pub(crate) async fn write_due(&mut self, is_idle: bool) -> Result<()> {
-        let paths = self.in_place.len() + self.duplicates_in_place.len();
-        if self.batch.is_due(Instant::now(), is_idle) || paths >= IN_PLACE_MAX {
-            self.write_records().await?;
-        }
-        if self.merger.is_due() || self.delivered.len() >= PHOTOS_PER_PAYLOAD {
-            self.write_merged().await?;
-        }
-        Ok(())
-    }
-
-    /// Writes all edits, and shares labels among the files of each new photo. A `note` about the files is written with
-    /// their records, or last if there are none.
-    pub(crate) async fn finish(&mut self, mut note: Option<Bytes>) -> Result<()> {
-        if let Some(note) = note.take_if(|_| !self.batch.ids().is_empty()) {
-            self.batch.attach(note);
-        }
-        self.write_merged().await?;
-        let added = self.written.added.clone();
-        for (id, change) in self
-            .ingest
-            .read(move |view| missing_labels(view, &added))
-            .await?
-        {
-            self.merger.note(id, String::new(), change, &[]);
-        }
-        self.write_merged().await?;
-        // A duplicate can be reported before the first copy has its record, so these come last.
-        let folders = std::mem::take(&mut self.folders);
-        let edits = self.ingest.read(move |view| folders.edits(view)).await?;
-        if !edits.is_empty()
-            && features::need(&self.ingest, FeatureLevel::FOLDERS)
-                .await
-                .is_ok()
-        {
-            for edits in together(edits) {
-                self.send(edits).await?;
-            }
-        }
-        std::mem::take(&mut self.arrangements)
-            .write(&self.ingest)
-            .await?;
-        if let Some(note) = note {
-            self.send(vec![note]).await?;
-        }
-        Ok(())
-    }
-
-    /// Writes the records of new photos. Afterwards the catalogue shows them.
-    async fn write_records(&mut self) -> Result<()> {
-        // They stay in the batch meanwhile, so that their claims are released if the caller leaves.
-        let mut edits = self.batch.payloads().to_vec();
-        edits.extend(self.write_paths().await?);
-        if edits.is_empty() {
-            return Ok(());
-        }
-        let sent = self.send(edits).await;
-        let ids = self.batch.take();
-        self.ingest.claims().release(ids.iter().copied());
-        sent.map(|()| self.written.added.extend(ids))
-    }
-
-    /// Saves where the files in place are, and returns the edits about them. These must be in one batch with the
-    /// records, because the device that adds a photo counts as having a copy.
-    async fn write_paths(&mut self) -> Result<Vec<Bytes>> {
-        if !self.duplicates_in_place.is_empty() {
-            let files = std::mem::take(&mut self.duplicates_in_place);
-            let here = self.ingest.clone();
-            let note = move || here.in_place().add_duplicates(&files);
-            self.ingest.blocking(note).await?;
-        }
-        if self.in_place.is_empty() {
-            return Ok(Vec::new());
-        }
-        let (here, files) = (self.ingest.clone(), std::mem::take(&mut self.in_place));
-        let ids = Vec::from_iter(files.iter().map(|(id, _)| *id));
-        self.ingest
-            .blocking(move || here.in_place().add(files))
-            .await?;
-        Ok(LibraryEdit::left_in_place(&ids).into())
-    }
-
-    /// Writes what files say about existing photos, including photos that were added just now.
-    async fn write_merged(&mut self) -> Result<()> {
-        self.write_records().await?;
-        crate::delivered::record(
-            &self.ingest,
-            self.origin.sender().or(self.origin.uploader()),
-            std::mem::take(&mut self.delivered),
-        )
-        .await?;
-        while !self.merger.is_empty() {
-            let (waiting, context) = (self.merger.take(), self.context());
-            let merged = self
-                .ingest
-                .read(move |view| waiting.edits(view, context))
-                .await?;
-            for edits in together(merged.edits) {
-                self.send(edits).await?;
-            }
-            self.written.completed += merged.completed;
-            self.written.differing.extend(merged.differing);
-        }
-        Ok(())
-    }
-
-    async fn send(&mut self, edits: Vec<Bytes>) -> Result<()> {
-        self.written.last = Some(send(&self.ingest, edits).await?);
-        Ok(())
     }
 
     /// All edits of an import are undone together.

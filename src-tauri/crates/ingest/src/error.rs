@@ -25,6 +25,11 @@ pub enum IngestError {
         /// The limit in bytes.
         max: u64,
     },
+    /// The text files of an export are too large to be sent before its photos.
+    #[error(
+        "the lists of this export are too large for a browser, so nothing was imported: drop its ZIP files, or import it in the app on a PC"
+    )]
+    ListsTooLarge,
     /// The import failed.
     #[error(transparent)]
     Import(ImportError),
@@ -37,6 +42,7 @@ impl FeatureError for IngestError {
             Self::ImportUnknown { .. } => Code::NotFound("import_unknown"),
             Self::NothingToImport => Code::BadInput("nothing_to_import"),
             Self::UploadTooLarge { .. } => Code::TooLarge("upload_too_large"),
+            Self::ListsTooLarge => Code::TooLarge("lists_too_large"),
         }
     }
 }

@@ -228,7 +228,7 @@ impl jobs::Job for Job {
     }
 }
 
-/// Starts an import and returns immediately.
+/// Starts an import and returns immediately. It reads any path, so it is only for the PC's own user.
 ///
 /// # Errors
 /// No path is given, a tag is not valid, or the job cannot be written to disk.

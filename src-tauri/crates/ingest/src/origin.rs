@@ -8,11 +8,10 @@ use kinfolio_catalog::{ImportId, PhotoId, SenderId, View};
 use kinfolio_core::error::Result;
 use sha2::{Digest, Sha256};
 
-/// Who brings a file.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+/// Who brings a file, and whether they see hidden photos. It has no default, so every way in has to say it.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Origin {
     /// Somebody of the household has asked for it: an import, a drop on the browser, or moving in.
-    #[default]
     Person,
     /// The same over the network, from somebody who has not given the password for hidden photos.
     PersonWithoutKey,
@@ -102,7 +101,11 @@ impl Origin {
 
     /// Whether it may learn what is recorded about a photo whose bytes it has.
     pub(crate) fn may_know(&self, view: &View, id: &PhotoId) -> Result<bool> {
-        Ok(matches!(self, Self::Person | Self::WatchedFolder) || !view.is_hidden(id)?)
+        Ok(self.sees_hidden() || !view.is_hidden(id)?)
+    }
+
+    pub(crate) fn sees_hidden(&self) -> bool {
+        matches!(self, Self::Person | Self::WatchedFolder)
     }
 
     /// Those of the albums that it may put photos into. A phone names albums by itself, and nobody can be asked there.

@@ -10,17 +10,19 @@ use kinfolio_core::query::SEARCH_LIMIT_MAX;
 use kinfolio_photos::described::late_json::{
     DescribedPhoto, EarlierJsons, LateJson, folder_name, is_edited_copy,
 };
-use kinfolio_photos::pipeline::EarlierParts;
+use kinfolio_photos::pipeline::{EarlierJson, EarlierParts};
 use kinfolio_search::{Query, Sort};
 
-use crate::Ingest;
+use crate::{Ingest, Origin};
 
 /// Photos with a similar name among which edited versions are looked for.
 const SIMILAR_MAX: usize = 200;
 
-/// The library, as one import sees it.
+/// The library, as one import sees it. Photos that its origin may not change are unknown to it, so that its receipt
+/// does not tell their names.
 pub(crate) struct TakeoutParts {
     ingest: Ingest,
+    origin: Origin,
     /// Listed when the first photo of a Takeout has no JSON.
     jsons: OnceLock<EarlierJsons>,
 }
@@ -35,19 +37,23 @@ impl EarlierParts for TakeoutParts {
         else {
             return Vec::new();
         };
-        let copies = self.edited_copies(&view, &photo).unwrap_or_default();
+        let mut copies = self.edited_copies(&view, &photo).unwrap_or_default();
+        copies.retain(|copy| self.may_change(&view, copy));
         [photo].into_iter().chain(copies).map(described).collect()
     }
 
-    fn json(&self, folder: &str, photo: &str) -> Option<PhotoId> {
-        self.jsons().find(folder, photo)
+    fn json(&self, folder: &str, photo: &str) -> Option<EarlierJson> {
+        let id = self.jsons().find(folder, photo)?;
+        let is_hidden = self.ingest.shown().view().is_hidden(&id).unwrap_or(true);
+        Some(EarlierJson { id, is_hidden })
     }
 
     fn in_folder(&self, folder: &str) -> Vec<DescribedPhoto> {
         let (name, mut photos) = (folder_name(folder), Vec::new());
         let words = name.replace(['"', '“', '”', '„', '\\'], " ");
+        let view = self.ingest.shown().view();
         let listed = self.for_each(&format!("folder:\"{words}\" -type:file"), |photo| {
-            if folder_name(&photo.folder) == name {
+            if folder_name(&photo.folder) == name && self.may_change(&view, &photo) {
                 photos.push(described(photo));
             }
         });
@@ -69,12 +75,12 @@ impl EarlierParts for TakeoutParts {
 /// The catalogue cannot be read.
 pub async fn with_takeout_jsons(ingest: &Ingest, mut files: Vec<PhotoId>) -> Result<Vec<PhotoId>> {
     wait_for_index(ingest).await;
-    let parts = TakeoutParts::new(ingest.clone());
+    let parts = TakeoutParts::new(ingest.clone(), Origin::Person);
     let read = move |view: &View| {
         for id in files.clone() {
             files.extend(
                 view.photo(&id)?
-                    .and_then(|photo| parts.json(&photo.folder, &photo.name)),
+                    .and_then(|photo| parts.jsons().find(&photo.folder, &photo.name)),
             );
         }
         files.sort_unstable();
@@ -100,14 +106,22 @@ fn described(photo: Photo) -> DescribedPhoto {
 }
 
 impl TakeoutParts {
-    pub(crate) fn new(ingest: Ingest) -> Self {
-        let jsons = OnceLock::new();
-        Self { ingest, jsons }
+    pub(crate) fn new(ingest: Ingest, origin: Origin) -> Self {
+        Self {
+            ingest,
+            origin,
+            jsons: OnceLock::new(),
+        }
+    }
+
+    fn may_change(&self, view: &View, photo: &Photo) -> bool {
+        self.origin.may_change(view, &photo.id).unwrap_or(false)
     }
 
     /// The photo with this name whose capture time or folder fits. `None` also if several do.
     fn described(&self, view: &View, name: &str, json: &LateJson) -> Option<Photo> {
         let mut photos = named(&self.ingest, view, name).ok()?;
+        photos.retain(|photo| self.may_change(view, photo));
         let is_at_time = |photo: &Photo| is_taken_at(photo.metadata.taken.at, json.taken_ms);
         let folder = folder_name(&json.folder);
         match photos.iter().any(is_at_time) {

@@ -1,5 +1,6 @@
 //! Adds one file from a stream: stores it, reads its metadata, and records it in the ledger.
 
+pub mod dropped;
 pub mod resumable;
 pub mod space;
 
@@ -17,6 +18,7 @@ use kinfolio_messages::Message;
 use kinfolio_photos::Pipeline;
 use kinfolio_photos::original_store::Staged;
 use kinfolio_photos::other_libraries::LibraryEntry;
+use kinfolio_photos::pipeline::dropped::lists;
 use kinfolio_photos::pipeline::upload_plan::{self, PlannedUpload};
 use ring::digest;
 
@@ -29,7 +31,7 @@ use crate::origin::Origin;
 pub const FIRST_PHONE_PHOTO_MS: i64 = 788_918_400_000;
 
 /// The description of an uploaded file.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub struct Upload {
     /// Its name, including its original folders. Never used as a path.
     pub name: String,
@@ -50,12 +52,18 @@ pub struct Upload {
 }
 
 impl Upload {
-    /// A description with only a name.
+    /// A description with only the sender and a name.
     #[must_use]
-    pub fn named(name: &str) -> Self {
+    pub fn new(origin: Origin, name: &str) -> Self {
         Self {
             name: name.to_owned(),
-            ..Self::default()
+            modified: None,
+            zone: None,
+            beside: Vec::new(),
+            import: None,
+            origin,
+            inbox_path: None,
+            entry: None,
         }
     }
 }
@@ -86,12 +94,17 @@ pub struct Uploaded {
     pub height: u64,
 }
 
-/// Which of the files with these paths are uploaded, and with which sidecars.
+/// Which of the files with these paths are uploaded, and with which sidecars. If they are from an export, this also
+/// returns the lists for [`dropped::DroppedLists`].
 ///
 /// # Errors
 /// The library is closing.
-pub async fn plan(ingest: &Ingest, paths: Vec<String>) -> Result<Vec<PlannedUpload>> {
-    ingest.blocking(move || Ok(upload_plan::plan(&paths))).await
+pub async fn plan(
+    ingest: &Ingest,
+    paths: Vec<String>,
+) -> Result<(Vec<PlannedUpload>, Option<Vec<usize>>)> {
+    let plan = move || Ok((upload_plan::plan(&paths), lists(&paths)));
+    ingest.blocking(plan).await
 }
 
 /// Stores the bytes of a stream. Returns once the bytes are durable and the record is committed or

@@ -125,6 +125,14 @@ async fn counts(library: &Library, of_items: bool) -> Result<Vec<LabelCount>> {
     Ok(counts)
 }
 
+/// Whether the links of an album show a photo that is in it. Documents and other files are not shared.
+pub(crate) fn is_shown(photo: &Photo) -> bool {
+    !photo.trashed
+        && !photo.purged
+        && !photo.hidden
+        && photo.metadata.kind != kinfolio_catalog::Kind::File
+}
+
 /// The query for the photos of an album.
 pub fn query(name: &str, album: &Album) -> String {
     let added = query::term("album", name);
@@ -148,38 +156,31 @@ pub(crate) async fn known(library: &Library, name: &str) -> Result<String> {
     }
 }
 
-/// Changes settings of an album.
-///
-/// # Errors
-/// The album or the cover is unknown, a value is not valid, a device needs an update, or the ledger cannot write.
-pub async fn change(
+/// Checks new settings of an album. Returns its name in the household's spelling.
+pub(crate) async fn checked(
     library: &Library,
     name: &str,
-    settings: Vec<AlbumSetting>,
-) -> Result<CommitState> {
+    settings: &[AlbumSetting],
+) -> Result<String> {
     let name = known(library, name).await?;
-    for setting in &settings {
+    for setting in settings {
         match setting {
             AlbumSetting::Cover(Some(id)) => drop(photo::photo(library, *id).await?),
             AlbumSetting::Search(search @ Some(alone)) => {
                 query::parse(library, alone)?;
-                query::parse(
-                    library,
-                    &query(
-                        &name,
-                        &Album {
-                            search: search.clone(),
-                            ..Album::default()
-                        },
-                    ),
-                )?;
+                let album = Album {
+                    search: search.clone(),
+                    ..Album::default()
+                };
+                query::parse(library, &query(&name, &album))?;
             }
             _ => {}
         }
     }
-    write(library, &name, settings).await
+    Ok(name)
 }
 
+/// A new search may make links show more, so it goes through `edit::album`.
 pub(crate) async fn write(
     library: &Library,
     name: &str,
@@ -190,21 +191,18 @@ pub(crate) async fn write(
         .into_iter()
         .map(|setting| (name.to_owned(), setting))
         .collect();
-    change_settings(
-        library,
-        SettingsChange {
-            albums,
-            ..SettingsChange::default()
-        },
-    )
-    .await
+    let change = SettingsChange {
+        albums,
+        ..SettingsChange::default()
+    };
+    change_settings(library, change).await
 }
 
 /// Moves photos before another one, or to the end, and makes the album's order manual. The moved photos keep their
 /// order among each other.
 ///
 /// # Errors
-/// The same as [`change`].
+/// The album is unknown, a device needs an update, or the ledger cannot write.
 pub async fn reorder(
     library: &Library,
     name: &str,

@@ -16,10 +16,12 @@ use kinfolio_catalog::{
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::safety::Places;
 use kinfolio_core::selection::known;
-use kinfolio_core::submit::{Done, payloads, send, undoable_context};
+use kinfolio_core::submit::{Done, changes};
 use kinfolio_photos::{OriginalStore, frames, messages, original_check};
 
 use crate::Library;
+use crate::action::Action;
+use crate::exposure::Share;
 
 /// Most groups on one page.
 pub const GROUPS_MAX: usize = 500;
@@ -111,6 +113,7 @@ pub async fn keep(
     kept: PhotoId,
     mut others: Vec<PhotoId>,
     of_items: bool,
+    share: Share,
 ) -> Result<(Done, Vec<String>)> {
     others.sort_unstable();
     others.dedup();
@@ -119,24 +122,18 @@ pub async fn keep(
         return Err(LibraryError::BadChange(ChangeError::Nothing));
     }
     let count = 1 + others.len() as u64;
-    let Merged {
-        gains,
-        replaced,
-        stayed,
-    } = plan(library, kept, others, of_items).await?;
-    let (trash, context) = (
-        Change {
-            trash: Some(true),
-            ..Change::default()
-        },
-        undoable_context(),
-    );
-    let edits = gains
-        .iter()
-        .map(|edit| edit.encode_on(context))
-        .chain(payloads(&replaced, &trash, context))
-        .collect();
-    Ok((send(library, edits).await?.done(count), stayed))
+    let places = Places::of(library);
+    let originals = library.originals().clone();
+    let merged = library.read(move |view| merge(view, &places, &originals, kept, others, of_items));
+    let merged = merged.await?;
+    let trash = Change {
+        trash: Some(true),
+        ..Change::default()
+    };
+    let mut edits = merged.gains;
+    edits.extend(changes(&merged.replaced, &trash));
+    let action = Action::allowed(library, edits, share).await?;
+    Ok((action.write(library, count).await?, merged.stayed))
 }
 
 /// What keeping one of several photos comes to.
@@ -150,18 +147,6 @@ pub(crate) struct Merged {
 }
 
 /// Works that out, and changes nothing.
-pub(crate) async fn plan(
-    library: &Library,
-    kept: PhotoId,
-    others: Vec<PhotoId>,
-    of_items: bool,
-) -> Result<Merged> {
-    let (places, originals) = (Places::of(library), library.originals().clone());
-    let merged = library.read(move |view| merge(view, &places, &originals, kept, others, of_items));
-    merged.await
-}
-
-/// As [`plan`], within one view.
 pub(crate) fn merge(
     view: &View,
     places: &Places,

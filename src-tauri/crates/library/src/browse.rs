@@ -8,6 +8,7 @@ use kinfolio_catalog::{
 };
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::safety::Places;
+use kinfolio_core::services::ByteStream;
 use kinfolio_photos::playback;
 
 use crate::{Library, days};
@@ -16,7 +17,20 @@ pub use crate::days::Day;
 pub use kinfolio_core::photo::{WithDeviceNames, photo, place};
 pub use kinfolio_core::shown::At;
 pub use kinfolio_photos::{PREVIEW_REVISION, PreviewSize};
-pub use kinfolio_replication::reading::{original, preview};
+pub use kinfolio_replication::reading::preview;
+
+/// Streams an original, or the part in `range`, from wherever it is.
+///
+/// # Errors
+/// It may contain a hidden photo that the caller does not see, or it cannot be had.
+pub async fn original(
+    library: &Library,
+    photo: &Photo,
+    range: Option<std::ops::Range<u64>>,
+) -> Result<ByteStream> {
+    kinfolio_core::photo::expect_content(&library.view(), photo)?;
+    kinfolio_replication::reading::original(library.replication(), photo, range).await
+}
 
 /// The counts of the timeline.
 #[derive(Clone, Debug)]

@@ -1,17 +1,18 @@
 //! Changes photos. Up to [`PHOTOS_MAX`] change in one atomic batch, and more in parts.
 
-pub(crate) mod parts;
-
-use kinfolio_catalog::{Change, LabelKind, WallTime};
+use kinfolio_catalog::{Change, LabelKind, LibraryEdit, SettingsChange, WallTime};
 use kinfolio_core::error::Result;
 use kinfolio_core::items::Items;
 use kinfolio_core::selection::selected;
-use kinfolio_core::submit::{payloads, undoable_context};
+use kinfolio_core::submit::changes;
 use kinfolio_core::{features, labels};
 
+use crate::action::Action;
+use crate::albums::{self, AlbumSetting};
 use crate::error::EditError;
-use crate::{Library, fields, pictures};
+use crate::{Library, exposure, fields, pictures};
 
+pub use crate::exposure::Share;
 pub use kinfolio_core::selection::{PHOTOS_MAX, Selection};
 pub use kinfolio_core::submit::{CommitState, Done};
 
@@ -19,8 +20,14 @@ pub use kinfolio_core::submit::{CommitState, Done};
 /// [`PHOTOS_MAX`] photos can stop halfway. The catalogue shows the change when this returns.
 ///
 /// # Errors
-/// A value is out of range, a photo is unknown, the query is invalid, or the ledger cannot write.
-pub async fn apply(library: &Library, selection: Selection, change: Change) -> Result<Done> {
+/// A value is out of range, a photo is unknown, the query is invalid, a link would show more, or the ledger cannot
+/// write.
+pub async fn apply(
+    library: &Library,
+    selection: Selection,
+    change: Change,
+    share: Share,
+) -> Result<Done> {
     let change = change.checked()?;
     let change = fields::checked(library, change)?;
     let change = as_known(library, change).await?;
@@ -29,25 +36,40 @@ pub async fn apply(library: &Library, selection: Selection, change: Change) -> R
     let files = library
         .read(move |view| Ok(view.in_import_order(files)?))
         .await?;
-    let parts = parts::split(payloads(&files, &change, undoable_context()).collect());
-    let files = files.len() as u64;
-    if parts.len() == 1 {
-        let done = parts::write(library, parts, files, count).await?;
-        if change.hidden == Some(true) {
-            // The map and the facets come from the index alone. If that fails, the edit is still made.
-            let _ = library.wait_until_indexed().await;
-        }
-        return Ok(done);
+    let action = Action::allowed(library, changes(&files, &change).collect(), share).await?;
+    let done = action.write(library, count).await?;
+    if change.hidden == Some(true) {
+        // The map and the facets come from the index alone. If that fails, the edit is still made.
+        let _ = library.wait_until_indexed().await;
     }
-    parts::write_to_the_end(library, parts, files, count).await
+    Ok(done)
+}
+
+/// Changes settings of an album.
+///
+/// # Errors
+/// The album or the cover is unknown, a value is not valid, a link would show more, a device needs an update, or the
+/// ledger cannot write.
+pub async fn album(
+    library: &Library,
+    name: &str,
+    settings: Vec<AlbumSetting>,
+    share: Share,
+) -> Result<CommitState> {
+    let name = albums::checked(library, name, &settings).await?;
+    let change = SettingsChange {
+        albums: settings
+            .iter()
+            .map(|setting| (name.clone(), setting.clone()))
+            .collect(),
+        ..SettingsChange::default()
+    };
+    exposure::check(library, &[LibraryEdit::Settings(change)], share).await?;
+    albums::write(library, &name, settings).await
 }
 
 /// The files that get a change. Hiding and archiving apply to all files of a photo.
-pub(crate) async fn affected(
-    library: &Library,
-    selection: Selection,
-    change: &Change,
-) -> Result<Items> {
+async fn affected(library: &Library, selection: Selection, change: &Change) -> Result<Items> {
     let Items { files, count } = match change.adjustments {
         Some(adjustments) => pictures::adjustable(library, selection, adjustments).await?,
         None => selected(library.searcher(), selection).await?,
@@ -63,7 +85,7 @@ pub(crate) async fn affected(
 }
 
 /// The change with its labels in the household's spelling.
-pub(crate) async fn as_known(library: &Library, change: Change) -> Result<Change> {
+async fn as_known(library: &Library, change: Change) -> Result<Change> {
     let known = library.read(move |view| {
         let of = |list, labels| labels::as_known(view, list, labels);
         Ok(Change {

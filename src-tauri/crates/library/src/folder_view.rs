@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use kinfolio_catalog::View;
 use kinfolio_catalog::{LabelKind, Photo, Revision};
 use kinfolio_core::error::Result;
 use kinfolio_core::{labels, query};
@@ -131,9 +132,17 @@ async fn read(library: &Library, parts: &[&str]) -> Result<BTreeMap<String, Entr
         },
         _ => Vec::new(),
     };
-    library
-        .read(move |view| Ok(files(view.photos(&ids)?)))
-        .await
+    let read = move |view: &View| {
+        let mut open = Vec::new();
+        for photo in view.photos(&ids)? {
+            // A program that copies the folder would fail at each such file.
+            if !view.withholds_content(&photo)? {
+                open.push(photo);
+            }
+        }
+        Ok(files(open))
+    };
+    library.read(read).await
 }
 
 fn folders(names: impl Iterator<Item = String>) -> BTreeMap<String, Entry> {

@@ -8,6 +8,7 @@ use kinfolio_core::checkpoint::{self, CheckpointVerification};
 use kinfolio_core::copy_counts::{self, CopyCounts};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::features::{self, Features};
+use kinfolio_core::files::small_files::{self, LostFile};
 use kinfolio_core::safety::{self, SafetyCounts};
 use kinfolio_core::{changing, rebuilding};
 use kinfolio_node::{
@@ -37,6 +38,8 @@ pub struct Status {
     pub is_read_only: bool,
     /// Whether a restore has switched links and tokens off, because the backup had a gap.
     pub is_access_paused: bool,
+    /// The small files that were lost or damaged not long ago.
+    pub lost_files: Vec<LostFile>,
     /// Number of photos, including the trash.
     pub photos: u64,
     /// The status of the current or latest scrub.
@@ -89,6 +92,7 @@ pub async fn status(library: &Library) -> Result<Status> {
         restored: library.node().is_restored(),
         is_read_only: kinfolio_backup::restore::is_read_only(library.backup()),
         is_access_paused: kinfolio_backup::restore::is_access_paused(library.backup()),
+        lost_files: lost_files(library).await?,
         photos,
         scrub: scrub::status(library.replication()),
         bucket: kinfolio_backup::status(library.backup()),
@@ -104,6 +108,24 @@ pub async fn status(library: &Library) -> Result<Status> {
         lost,
         overdue: overdue.unwrap_or_default(),
     })
+}
+
+/// The loss of the secrets is reported for as long as it keeps access closed, and no longer.
+async fn lost_files(library: &Library) -> Result<Vec<LostFile>> {
+    let root = library.layout().root().to_owned();
+    let mut lost = library
+        .blocking(move || Ok(small_files::lost(&root)))
+        .await?;
+    lost.retain(|file| file.name != small_files::SECRETS);
+    if kinfolio_access::secrets::is_password_unknown(library.access()) {
+        let secrets = LostFile {
+            name: small_files::SECRETS,
+            said: kinfolio_core::messages::SECRETS_LOST.with("name", small_files::SECRETS),
+            is_repaired: false,
+        };
+        lost.insert(0, secrets);
+    }
+    Ok(lost)
 }
 
 /// Up to `limit` blocks starting at height `from`, each converted by `view`.

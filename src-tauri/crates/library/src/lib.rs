@@ -11,6 +11,7 @@
 //!   rebuilt.
 //! * A durably pending edit is shown exactly once, from its acknowledgement on.
 
+mod action;
 pub mod albums;
 pub mod alike;
 pub mod browse;
@@ -18,10 +19,12 @@ mod days;
 pub mod edit;
 mod error;
 mod event;
+mod exposure;
 pub mod fields;
 pub mod folder_view;
 pub mod household;
 pub mod household_tasks;
+pub mod labels;
 pub mod ledger;
 pub mod links;
 pub mod messages;
@@ -58,13 +61,13 @@ pub use kinfolio_core::device_settings::{DeviceSettings, Limits};
 pub use kinfolio_core::error::{Code, LibraryError};
 pub use kinfolio_core::event::PHOTOS_NAMED_MAX;
 pub use kinfolio_core::features::Features;
-pub use kinfolio_core::files::StateFile;
+pub use kinfolio_core::files::{StateFile, small_files};
 pub use kinfolio_core::folder_access::FolderError;
 pub use kinfolio_core::founding::{self, Founding};
 pub use kinfolio_core::layout::{self, device_name};
 pub use kinfolio_core::token::Token;
 pub use kinfolio_core::{
-    changes, checkpoint, file_names, items, labels, location, outgoing, query, rebuilding, safety,
+    changes, checkpoint, file_names, items, location, outgoing, query, rebuilding, safety,
     wrong_clock,
 };
 pub use kinfolio_export as export;

@@ -3,7 +3,6 @@
 //! The ledger has only the hashes of a link's secret and password. A [`Visit`] is the only way from a secret to photos.
 
 mod error;
-pub mod exposure;
 mod visit;
 
 use kinfolio_access::password;

@@ -13,12 +13,14 @@ use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::features;
 use kinfolio_core::items::Items;
 use kinfolio_core::selection::{Selection, resolve};
-use kinfolio_core::submit::{Done, payloads, undoable_context, write};
+use kinfolio_core::submit::{Done, changes};
 use kinfolio_messages::Message;
 use kinfolio_photos::{PreviewSize, preview};
 use kinfolio_replication::reading;
 
 use crate::Library;
+use crate::action::Action;
+use crate::exposure::Share;
 
 /// The pictures in a selection, as the result of `keep` for each. Of files that belong together, only the one that
 /// lists show is adjusted.
@@ -76,7 +78,7 @@ pub async fn rotate(library: &Library, selection: Selection, turns: u8) -> Resul
         Ok((photo.adjustments.turned(turns), photo.id))
     })
     .await?;
-    let (count, context) = (turned.len() as u64, undoable_context());
+    let count = turned.len() as u64;
     let mut by_result = BTreeMap::<Adjustments, Vec<PhotoId>>::new();
     for (adjustments, id) in turned {
         by_result.entry(adjustments).or_default().push(id);
@@ -88,9 +90,10 @@ pub async fn rotate(library: &Library, selection: Selection, turns: u8) -> Resul
             ..Change::default()
         };
         features::need(library, change.level()).await?;
-        edits.extend(payloads(&files, &change, context));
+        edits.extend(changes(&files, &change));
     }
-    write(library, edits, count).await
+    let action = Action::allowed(library, edits, Share::Yes).await?;
+    action.write_locked(library, count).await
 }
 
 /// A photo's current adjustments.

@@ -3,11 +3,13 @@
 use kinfolio_catalog::own_place::OWN_PLACES_MAX;
 use kinfolio_catalog::{FeatureLevel, LibraryEdit, OwnPlace, PlaceChange};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::submit::{CommitState, send, undoable_context};
+use kinfolio_core::submit::CommitState;
 use kinfolio_core::{features, query};
 use kinfolio_search::folded;
 
+use crate::action::Action;
 use crate::error::EditError;
+use crate::exposure::Share;
 use crate::{Library, albums};
 
 /// The own places by name.
@@ -44,8 +46,9 @@ pub async fn change(library: &Library, change: PlaceChange) -> Result<CommitStat
         return Err(EditError::PlaceTaken { name }.into());
     }
     features::need(library, FeatureLevel::OWN_PLACES).await?;
-    let edit = LibraryEdit::Place(change).encode_on(undoable_context());
-    Ok(send(library, vec![edit]).await?.settled)
+    // Links leave out what an album gains by that, until somebody has reviewed it.
+    let action = Action::allowed(library, vec![LibraryEdit::Place(change)], Share::Yes).await?;
+    Ok(action.write(library, 0).await?.settled)
 }
 
 /// A smart album that people should look at. Setting its search again says that they have.

@@ -3,13 +3,14 @@
 //! The ledger stores each new time, not the amount. If two devices correct the same photos without knowing of each
 //! other, the photos move once.
 
-use bytes::Bytes;
 use kinfolio_catalog::{Change, LibraryEdit, Photo, Precision, WallTime};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::selection::{Selection, resolve};
-use kinfolio_core::submit::{Done, undoable_context, write};
+use kinfolio_core::submit::Done;
 
 use crate::Library;
+use crate::action::Action;
+use crate::exposure::Share;
 
 /// Most files in one shift. Each needs an edit of its own, and all have to fit one batch of 4 MiB.
 pub const FILES_MAX: usize = 30_000;
@@ -20,8 +21,14 @@ const DAY_MS: i64 = 86_400_000;
 /// for this amount stay as they are, and are not counted.
 ///
 /// # Errors
-/// A photo is unknown, there are more than [`FILES_MAX`], the query is invalid, or the ledger cannot write.
-pub async fn apply(library: &Library, selection: Selection, by_ms: i64) -> Result<Done> {
+/// A photo is unknown, there are more than [`FILES_MAX`], the query is invalid, a link would show more, or the
+/// ledger cannot write.
+pub async fn apply(
+    library: &Library,
+    selection: Selection,
+    by_ms: i64,
+    share: Share,
+) -> Result<Done> {
     // Two shifts at the same time would begin from the same times.
     let _alone = library.undoing().lock().await;
     let items = resolve(library.searcher(), selection).await?;
@@ -29,9 +36,8 @@ pub async fn apply(library: &Library, selection: Selection, by_ms: i64) -> Resul
         let (given, max) = (items.files.len() as u64, FILES_MAX as u64);
         return Err(LibraryError::TooManyPhotos { given, max });
     }
-    let context = undoable_context();
-    let edits = library.read(move |view| {
-        let mut payloads = Vec::<Bytes>::new();
+    let read = library.read(move |view| {
+        let mut edits = Vec::new();
         for id in &items.files {
             let Some(taken_at) = view.photo(id)?.and_then(|photo| shifted(&photo, by_ms)) else {
                 continue;
@@ -40,23 +46,21 @@ pub async fn apply(library: &Library, selection: Selection, by_ms: i64) -> Resul
                 taken_at: Some(taken_at),
                 ..Change::default()
             };
-            payloads.push(
-                LibraryEdit::Change {
-                    photos: vec![*id],
-                    change,
-                }
-                .encode_on(context),
-            );
+            edits.push(LibraryEdit::Change {
+                photos: vec![*id],
+                change,
+            });
         }
-        let stay = (items.files.len() - payloads.len()) as u64;
+        let stay = (items.files.len() - edits.len()) as u64;
         let photos = items
             .count
             .saturating_sub(stay)
-            .max(u64::from(!payloads.is_empty()));
-        Ok((payloads, photos))
+            .max(u64::from(!edits.is_empty()));
+        Ok((edits, photos))
     });
-    let (payloads, photos) = edits.await?;
-    write(library, payloads, photos).await
+    let (edits, photos) = read.await?;
+    let action = Action::allowed(library, edits, share).await?;
+    action.write_locked(library, photos).await
 }
 
 /// The new time. With a position, it gets the UTC offset that was in force there, which daylight saving may change.
@@ -87,6 +91,7 @@ fn shifted(photo: &Photo, by_ms: i64) -> Option<WallTime> {
 #[cfg(test)]
 mod tests {
     use kinfolio_catalog::PhotoId;
+    use kinfolio_core::submit::undoable_context;
 
     use super::*;
 

@@ -6,11 +6,12 @@ use kinfolio_catalog::{Answer, Change, FeatureLevel, LibraryEdit, PhotoId, View}
 use kinfolio_core::error::{Code, FeatureError, Result};
 use kinfolio_core::features;
 use kinfolio_core::safety::Places;
-use kinfolio_core::submit::{Done, PHOTOS_PER_PAYLOAD, undoable_context};
+use kinfolio_core::submit::{Done, PHOTOS_PER_PAYLOAD};
 
 pub use kinfolio_tidy::{Card, Folder, Proposal, Reason, Step, version};
 
-use crate::edit::parts;
+use crate::action::Action;
+use crate::exposure::Share;
 use crate::{Library, alike};
 
 /// What people answer.
@@ -57,7 +58,7 @@ impl FeatureError for TidyError {
 #[derive(Debug, Default)]
 pub struct Plan {
     /// The edits.
-    pub edits: Vec<LibraryEdit>,
+    edits: Vec<LibraryEdit>,
     /// The names of the copies that stay, because the better photo's original is lost or damaged.
     pub stayed: Vec<String>,
     photos: HashSet<PhotoId>,
@@ -94,11 +95,10 @@ pub async fn plan(library: &Library, decision: Decision) -> Result<Plan> {
 /// Writes a plan.
 ///
 /// # Errors
-/// The ledger cannot write.
-pub async fn carry_out(library: &Library, plan: &Plan) -> Result<Done> {
-    let (context, photos) = (undoable_context(), plan.photos.len() as u64);
-    let payloads = plan.edits.iter().map(|edit| edit.encode_on(context));
-    parts::write_to_the_end(library, parts::split(payloads.collect()), photos, photos).await
+/// A link would show more, or the ledger cannot write.
+pub async fn carry_out(library: &Library, plan: &Plan, share: Share) -> Result<Done> {
+    let action = Action::allowed(library, plan.edits.clone(), share).await?;
+    action.write(library, plan.photos.len() as u64).await
 }
 
 impl Plan {

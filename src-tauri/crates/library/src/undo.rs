@@ -63,6 +63,7 @@ pub async fn undo(library: &Library) -> Result<Undone> {
         };
         let edits = view.repetition(action.name)?;
         expect_shown(view, &edits)?;
+        expect_label_shown(view, &action)?;
         Ok(Some((view.to_undo(device)?.0, edits, action)))
     });
     let (idle, edits, action) = last.await?.ok_or(EditError::NothingToUndo)?;
@@ -126,6 +127,14 @@ fn expect_shown(view: &View, edits: &[LibraryEdit]) -> Result<()> {
     }
 }
 
+/// Refuses the renaming or removal of a label that only such photos had.
+fn expect_label_shown(view: &View, action: &Action) -> Result<()> {
+    if view.withholds_all(view.relabelled_by(action.name)?)? {
+        return Err(EditError::OfHiddenPhotos.into());
+    }
+    Ok(())
+}
+
 /// A preview of an undo.
 #[derive(Clone, Debug)]
 pub struct Consequences {
@@ -156,6 +165,7 @@ pub async fn consequences(library: &Library) -> Result<Consequences> {
             return Ok(None);
         };
         expect_shown(view, &view.repetition(action.name)?)?;
+        expect_label_shown(view, &action)?;
         let mut foreseen = Consequences {
             gone: 0,
             gone_names: Vec::new(),

@@ -23,10 +23,12 @@ pub fn is_withheld(view: &View, payload: &Payload, is_admin: bool) -> Result<boo
         Ok(LibraryEdit::Settings(change)) => {
             let mut albums = change.albums.iter();
             let has_link = albums.any(|(_, setting)| matches!(setting, AlbumSetting::Link(..)));
+            let has_labels = !change.albums.is_empty() || !change.birthdays.is_empty();
             !is_admin && (has_link || !change.tokens.is_empty())
+                || has_labels && view.withholds_any()?
         }
-        // A file that has left an inbox is named without its id.
-        Ok(LibraryEdit::Uploads(_)) => view.withholds_any()?,
+        // These name a file that has left an inbox, or a label, without the ids of the photos.
+        Ok(LibraryEdit::Uploads(_) | LibraryEdit::LabelMoved(_)) => view.withholds_any()?,
         Ok(_) => false,
         Err(_) => !is_admin,
     };

@@ -87,6 +87,11 @@ pub fn has_media_name(path: &Path) -> bool {
     })
 }
 
+/// Whether a file is a list that says which of the photos beside it are hidden.
+pub fn is_list_of_photos(path: &Path) -> bool {
+    crate::exports::has_name_of_details(path)
+}
+
 /// Why a file that has arrived by itself is not imported.
 pub fn why_left_out(path: &Path) -> Message {
     if is_passed_over(path, path.is_dir(), Path::exists) {

@@ -46,6 +46,9 @@ pub use sidecar_writer::{
 };
 pub use xmp::regions::face_regions;
 
+/// The tag of the photos that wait for a person to say whether they are hidden. The page Hidden searches for it.
+const IN_DOUBT_TAG: &str = "Possibly hidden";
+
 /// Details that people recorded about one photo, from all sources.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Described {
@@ -153,6 +156,13 @@ impl Account {
             archived,
             ..self
         }
+    }
+
+    /// Hides the photo until a person decides, because a source leaves open whether it was hidden.
+    pub(crate) fn in_doubt(mut self) -> Account {
+        self.tags.insert(0, IN_DOUBT_TAG.to_owned());
+        self.hidden = true;
+        self
     }
 
     /// The caption, or else the title, unless Kinfolio has written that there is no caption.

@@ -1,157 +1,179 @@
 //! The exports of iCloud, Facebook, Instagram and Flickr. Their text files describe many photos each, also in other
 //! folders and parts, so all are read before the first of these photos is imported.
 //!
-//! To add a service, write a module with a [`Format`], and list it in [`FORMATS`].
+//! To add a service that names each photo by a key, write a module with a [`Format`], and list it in [`FORMATS`].
+//! iCloud has only file names, which repeat, so [`icloud`] matches its lists as a whole.
 
+mod files;
 mod flickr;
 mod icloud;
 mod meta;
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap};
 use std::path::{Path, PathBuf};
 
+use kinfolio_common::budget::{Budget, Excess};
 use kinfolio_common::limits::{
     EXPORT_DETAILS_BYTES_MAX, EXPORT_FILE_DETAILS_BYTES_MAX, EXPORT_PARSING_BYTES_MAX,
-    SIDECAR_BYTES_MAX,
 };
 use kinfolio_messages::Message;
 use serde_json::Value;
 
-use crate::described::sidecar_finder::read_bounded;
 use crate::described::words;
 use crate::other_libraries::LibraryEntry;
 use crate::pipeline::messages;
 use crate::position::json_number as number;
-use icloud::marks::{Mark, Marks};
+pub(crate) use files::{Files, OnDisk};
+pub(crate) use icloud::has_name_of_details;
 
-const FORMATS: [Format; 3] = [icloud::FORMAT, meta::FORMAT, flickr::FORMAT];
+const FORMATS: [Format; 2] = [meta::FORMAT, flickr::FORMAT];
 
-/// How one service describes its photos.
+/// How one service describes its photos in JSON.
 struct Format {
     /// Whether a file may be one of its text files, by its path.
-    may_describe: fn(&Path) -> bool,
+    may_describe: fn(&dyn Files, &Path) -> bool,
     /// Reads such a file. `None` if it is something else after all.
-    read: fn(&Path, &str) -> Option<Descriptions>,
+    read: fn(&dyn Files, &Path, &str) -> Option<Descriptions>,
     /// The keys under which a photo may be described. Empty for nearly all photos that are from elsewhere, so that
     /// their import searches for no text files.
-    keys: fn(&Path) -> Vec<String>,
+    keys: fn(&dyn Files, &Path) -> Vec<String>,
 }
 
 /// The content of one text file. Its size is limited, because a short file can give one long text to many photos.
-#[derive(Default)]
 struct Descriptions {
     /// Filled by [`Descriptions::push`].
     by_key: Vec<(String, LibraryEntry)>,
-    /// The memory that they take.
-    bytes: usize,
+    budget: Budget,
     /// Whether some were left out for their size.
     is_cut: bool,
     /// Why some or all of it cannot be used.
     fault: Option<String>,
 }
 
+/// What the text files say about one file.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Told {
+    pub(crate) entry: LibraryEntry,
+    /// What the receipt says about it.
+    pub(crate) advice: Option<Message>,
+}
+
 /// What all text files of an import say.
 #[derive(Default)]
 pub(crate) struct Exports {
     by_key: [HashMap<String, LibraryEntry>; FORMATS.len()],
-    /// The text files, each with its fault. They are stored too, because they have more than is read.
-    files: HashMap<PathBuf, Option<Message>>,
-    /// Only iCloud's export has hidden and deleted photos.
-    marks: Marks,
+    /// iCloud's photos, and all text files. Those are stored too, because they have more than is read.
+    by_path: HashMap<PathBuf, Told>,
 }
 
 impl Exports {
     /// Whether a file may belong to an export.
-    pub(crate) fn may_concern(path: &Path) -> bool {
-        Self::may_describe(path) || FORMATS.iter().any(|format| !(format.keys)(path).is_empty())
+    pub(crate) fn may_concern(files: &dyn Files, path: &Path) -> bool {
+        let has_keys = |format: &Format| !(format.keys)(files, path).is_empty();
+        icloud::is_in_part(files, path)
+            || Self::may_describe(files, path)
+            || FORMATS.iter().any(has_keys)
     }
 
     /// Whether a file may be a text file of an export.
-    pub(crate) fn may_describe(path: &Path) -> bool {
-        FORMATS.iter().any(|format| (format.may_describe)(path))
+    pub(crate) fn may_describe(files: &dyn Files, path: &Path) -> bool {
+        let is_of = |format: &Format| (format.may_describe)(files, path);
+        icloud::may_describe(files, path) || FORMATS.iter().any(is_of)
     }
 
-    /// Reads those of the files that describe photos.
-    pub(crate) fn read(files: impl Iterator<Item = PathBuf>) -> Exports {
-        let mut seen = HashSet::new();
-        let files = files.filter(|path| Self::may_describe(path) && seen.insert(path.clone()));
-        let files = Vec::from_iter(files);
+    /// Reads those of the paths that describe photos. `paths` are all files of the import, and may repeat.
+    pub(crate) fn read(files: &dyn Files, paths: impl Iterator<Item = PathBuf>) -> Exports {
+        let mut in_icloud = BTreeSet::new();
+        let mut texts = BTreeSet::new();
+        for path in paths {
+            if let Some(format) = FORMATS
+                .iter()
+                .position(|format| (format.may_describe)(files, &path))
+            {
+                texts.insert((format, path));
+            } else if icloud::is_in_part(files, &path) {
+                in_icloud.insert(path);
+            }
+        }
+        let budget = Budget::of_bytes(EXPORT_DETAILS_BYTES_MAX);
+        // iCloud comes first, because only its lists say which photos are hidden.
         let mut all = Exports {
-            marks: Marks::read(&files),
+            by_path: icloud::read(files, &in_icloud, &budget),
             ..Exports::default()
         };
-        let mut bytes_left = EXPORT_DETAILS_BYTES_MAX;
-        for path in files {
-            let mut formats = FORMATS.iter().zip(&mut all.by_key);
-            let Some((format, by_key)) = formats.find(|(format, _)| (format.may_describe)(&path))
-            else {
-                continue;
-            };
-            let read = match read_bounded(&path, SIDECAR_BYTES_MAX as u64) {
-                Ok(bytes) if parsing_bytes(&path, &bytes) > EXPORT_PARSING_BYTES_MAX => {
-                    Some(Descriptions {
-                        is_cut: true,
-                        ..Descriptions::default()
-                    })
-                }
-                Ok(bytes) => (format.read)(&path, &decoded(&bytes)),
-                Err(fault) => Some(Descriptions::failed(fault)),
-            };
-            let Some(mut read) = read else { continue };
-            for (key, entry) in read.by_key {
-                let Some(left) = bytes_left.checked_sub(key.len() + entry.bytes()) else {
-                    read.is_cut = true;
-                    continue;
-                };
-                bytes_left = left;
-                by_key.entry(key).or_default().add(entry);
-            }
-            let fault = if read.is_cut {
-                Some(messages::EXPORT_TOO_LARGE.into())
-            } else {
-                read.fault
-                    .map(|error| messages::EXPORT_UNREADABLE.with("error", error))
-            };
-            all.files.insert(path, fault);
+        for (format, path) in texts {
+            all.read_text(files, format, path, &budget);
         }
         all
     }
 
-    /// Why some or all of a text file could not be used, or why a file is hidden although no list says so.
-    pub(crate) fn fault(&self, path: &Path) -> Option<Message> {
-        if self.marks.of(path) == Some(Mark::InDoubt) {
-            return Some(messages::HIDDEN_IN_DOUBT.into());
+    fn read_text(&mut self, files: &dyn Files, format: usize, path: PathBuf, budget: &Budget) {
+        let read = match files.read(&path) {
+            Ok(bytes) if check_parsing(&bytes).is_err() => Some(Descriptions {
+                is_cut: true,
+                ..Descriptions::default()
+            }),
+            Ok(bytes) => (FORMATS[format].read)(files, &path, &decoded(&bytes)),
+            Err(fault) => Some(Descriptions::failed(fault)),
+        };
+        let Some(mut read) = read else { return };
+        for (key, entry) in read.by_key {
+            if budget.take_entry(bytes_of(&key, &entry)).is_ok() {
+                self.by_key[format].entry(key).or_default().add(entry);
+            } else {
+                read.is_cut = true;
+            }
         }
-        self.files.get(path)?.clone()
+        let advice = if read.is_cut {
+            Some(messages::EXPORT_TOO_LARGE.into())
+        } else {
+            read.fault.map(unreadable)
+        };
+        self.by_path.insert(path, Told::of_notes(advice));
     }
 
     /// What they say about a file.
-    pub(crate) fn entry(&self, path: &Path) -> Option<LibraryEntry> {
-        let mut entry = self.details(path);
-        match self.marks.of(path) {
-            Some(Mark::Hidden | Mark::InDoubt) => entry.get_or_insert_default().hidden = true,
-            Some(Mark::Deleted) => entry.get_or_insert_default().is_deleted = true,
-            None => {}
+    pub(crate) fn about(&self, files: &dyn Files, path: &Path) -> Option<Told> {
+        let mut told = self.by_path.get(path).cloned();
+        if told.as_ref().is_some_and(|told| told.entry.is_notes()) {
+            return told;
         }
-        entry
+        for (format, by_key) in FORMATS.iter().zip(&self.by_key) {
+            for key in (format.keys)(files, path) {
+                if let Some(entry) = by_key.get(&key) {
+                    told.get_or_insert_default().entry.add(entry.clone());
+                }
+            }
+        }
+        told
+    }
+}
+
+impl Told {
+    fn of_notes(advice: Option<Message>) -> Self {
+        Self {
+            entry: LibraryEntry::of_notes(),
+            advice,
+        }
     }
 
-    fn details(&self, path: &Path) -> Option<LibraryEntry> {
-        if self.files.contains_key(path) {
-            return Some(LibraryEntry::of_notes());
+    /// Hides the file until a person decides, unless it is hidden anyway.
+    pub(crate) fn doubt(&mut self, why: impl Into<Message>) {
+        if !self.entry.hidden {
+            self.entry.doubt();
+            self.advice = Some(why.into());
         }
-        let entries = FORMATS
-            .iter()
-            .zip(&self.by_key)
-            .flat_map(|(format, by_key)| {
-                (format.keys)(path)
-                    .into_iter()
-                    .filter_map(|key| by_key.get(&key).cloned())
-            });
-        entries.reduce(|mut all, one| {
-            all.add(one);
-            all
-        })
+    }
+}
+
+impl Default for Descriptions {
+    fn default() -> Self {
+        Self {
+            by_key: Vec::new(),
+            budget: Budget::of_bytes(EXPORT_FILE_DETAILS_BYTES_MAX),
+            is_cut: false,
+            fault: None,
+        }
     }
 }
 
@@ -177,28 +199,30 @@ impl Descriptions {
 
     /// Adds an entry, unless the limit is reached.
     fn push(&mut self, key: String, entry: LibraryEntry) {
-        self.bytes = self.bytes.saturating_add(key.len() + entry.bytes());
-        self.is_cut = self.bytes > EXPORT_FILE_DETAILS_BYTES_MAX;
+        self.is_cut |= self.budget.take_entry(bytes_of(&key, &entry)).is_err();
         if !self.is_cut {
             self.by_key.push((key, entry));
         }
     }
 }
 
-/// About how much memory a JSON or CSV file takes once it is parsed. An object or a row of a few bytes takes hundreds.
-fn parsing_bytes(path: &Path, text: &[u8]) -> usize {
-    let is_json = has_extension(path, "json");
-    let cost = |pair: &[u8]| match pair {
-        [b'{', _] if is_json => 640,
-        [b'[', _] if is_json => 128,
-        [b',', _] if is_json => 64,
-        _ if is_json => 1,
-        [b'\r', b'\n'] => 1,
-        [b'\r' | b'\n', _] => 512,
-        [b',' | b';' | b'\t' | b'/', _] => 16,
+fn bytes_of(key: &str, entry: &LibraryEntry) -> u64 {
+    (key.len() + entry.bytes()) as u64
+}
+
+/// Estimates the memory that a JSON file takes once it is parsed. An object of a few bytes takes hundreds.
+fn check_parsing(json: &[u8]) -> Result<(), Excess> {
+    let cost = |byte: &u8| match byte {
+        b'{' => 640,
+        b'[' => 128,
+        b',' => 64,
         _ => 1,
     };
-    text.windows(2).map(cost).fold(0, usize::saturating_add)
+    Budget::of_bytes(EXPORT_PARSING_BYTES_MAX).take_bytes(json.iter().map(cost).sum())
+}
+
+fn unreadable(error: String) -> Message {
+    messages::EXPORT_UNREADABLE.with("error", error)
 }
 
 fn decoded(bytes: &[u8]) -> String {
@@ -222,72 +246,4 @@ fn list(value: &Value) -> impl Iterator<Item = &Value> {
 }
 
 #[cfg(test)]
-mod tests {
-    use std::fs;
-
-    use serde_json::json;
-
-    use super::*;
-
-    /// Reads files with these names and texts. Returns the bytes that are kept, and the files that were too large.
-    fn read(files: &[(String, String)]) -> (usize, Vec<String>) {
-        let folder = tempfile::tempdir().unwrap();
-        let path = |name: &str| folder.path().join(name);
-        for (name, text) in files {
-            fs::create_dir_all(path(name).parent().unwrap()).unwrap();
-            fs::write(path(name), text).unwrap();
-        }
-        let exports = Exports::read(files.iter().map(|(name, _)| path(name)));
-        let entries = exports.by_key.iter().flat_map(HashMap::values);
-        let too_large: Message = messages::EXPORT_TOO_LARGE.into();
-        let names = files.iter().map(|(name, _)| name.clone());
-        (
-            entries.map(LibraryEntry::bytes).sum(),
-            names
-                .filter(|name| exports.fault(&path(name)).as_ref() == Some(&too_large))
-                .collect(),
-        )
-    }
-
-    /// A Facebook post whose text of 10 kB belongs to each of its photos.
-    fn post(number: usize, photos: usize) -> (String, String) {
-        let photo = |at| json!({ "uri": format!("{number}/{at}.jpg") });
-        let post = json!([{
-            "data": [{ "post": "word ".repeat(1990) }],
-            "attachments": Vec::from_iter((0..photos).map(photo)),
-        }]);
-        let name = format!("your_facebook_activity/posts_{number}.json");
-        (name, post.to_string())
-    }
-
-    #[test]
-    fn one_text_for_many_photos_is_cut_at_the_limit() {
-        let flickr =
-            json!({ "albums": [{ "title": "a".repeat(200), "photos": vec![1; 200_000] }] });
-        let icloud = format!("Images\n{}", "a.jpg\n".repeat(200_000));
-        for file in [
-            post(1, 20_000),
-            ("albums.json".to_owned(), flickr.to_string()),
-            (format!("iCloud/Albums/{}.csv", "a".repeat(100)), icloud),
-        ] {
-            let (bytes, too_large) = read(std::slice::from_ref(&file));
-            assert!((1..=EXPORT_FILE_DETAILS_BYTES_MAX).contains(&bytes));
-            assert_eq!(too_large, [file.0]);
-        }
-    }
-
-    #[test]
-    fn many_files_share_one_limit() {
-        let files = Vec::from_iter((0..5).map(|number| post(number, 6_000)));
-        let (bytes, too_large) = read(&files);
-        assert!(bytes <= EXPORT_DETAILS_BYTES_MAX);
-        assert_eq!(too_large, ["your_facebook_activity/posts_4.json"]);
-    }
-
-    #[test]
-    fn a_file_with_too_many_small_values_is_not_parsed() {
-        let name = "your_facebook_activity/posts_1.json".to_owned();
-        let text = format!("[{}0]", r#"{"uri":"a"},"#.repeat(300_000));
-        assert_eq!(read(&[(name.clone(), text)]), (0, vec![name]));
-    }
-}
+pub(crate) mod tests;

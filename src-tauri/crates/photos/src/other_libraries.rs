@@ -4,6 +4,7 @@
 mod apple;
 mod database;
 mod digikam;
+mod entry;
 mod lightroom;
 mod shotwell;
 mod tag_tree;
@@ -17,121 +18,12 @@ use std::path::{Path, PathBuf};
 
 use kinfolio_common::limits::DATABASE_TIME_MAX;
 use kinfolio_messages::Message;
-use kinfolio_metadata::{Grouping, Position, Variant};
 
-use crate::described::{Account, words};
 use crate::names::escaped_path;
 use crate::pipeline::messages;
-use crate::taken::from_iso;
 use database::Database;
+pub use entry::LibraryEntry;
 use tag_tree::TagTree;
-
-/// What another program knows about a photo. Invalid values are ignored.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct LibraryEntry {
-    /// The name of the file, if the program stores it under another one.
-    pub name: Option<String>,
-    /// Tags, each as its parts from general to specific.
-    pub tags: Vec<Vec<String>>,
-    /// Names of albums.
-    pub albums: Vec<String>,
-    /// Names of people.
-    pub people: Vec<String>,
-    /// The caption.
-    pub caption: Option<String>,
-    /// The title.
-    pub title: Option<String>,
-    /// What it knows about the other files of the photo.
-    pub grouping: Grouping,
-    /// One to five stars.
-    pub rating: Option<f64>,
-    /// Whether it is a favourite.
-    pub favorite: bool,
-    /// Whether it is hidden.
-    pub hidden: bool,
-    /// Whether it is archived.
-    pub archived: bool,
-    /// The capture time in ISO 8601, with or without an offset.
-    pub taken: Option<String>,
-    /// A time in Unix milliseconds that counts only if the file has none, such as that of a post.
-    pub dated_ms: Option<i64>,
-    /// Latitude and longitude.
-    pub position: Option<(f64, f64)>,
-    /// Whether it is in the program's trash, and so not imported.
-    pub is_deleted: bool,
-}
-
-impl LibraryEntry {
-    /// The entry for a catalogue or the text file of an export. It belongs to no photo, even to one with its name.
-    pub(crate) fn of_notes() -> Self {
-        let grouping = Grouping {
-            stem: "/".to_owned(),
-            variant: Variant::Notes,
-            ..Grouping::default()
-        };
-        Self {
-            grouping,
-            ..Self::default()
-        }
-    }
-
-    /// Takes the labels of another entry for the same photo, and the values that this one lacks.
-    pub(crate) fn add(&mut self, other: LibraryEntry) {
-        self.tags.extend(other.tags);
-        self.albums.extend(other.albums);
-        self.people.extend(other.people);
-        self.name = self.name.take().or(other.name);
-        self.caption = self.caption.take().or(other.caption);
-        self.title = self.title.take().or(other.title);
-        self.taken = self.taken.take().or(other.taken);
-        self.rating = self.rating.or(other.rating);
-        self.dated_ms = self.dated_ms.or(other.dated_ms);
-        self.position = self.position.or(other.position);
-        self.favorite |= other.favorite;
-        self.hidden |= other.hidden;
-        self.archived |= other.archived;
-        self.is_deleted |= other.is_deleted;
-    }
-
-    /// About how much memory it takes.
-    pub(crate) fn bytes(&self) -> usize {
-        let labels = self.tags.iter().flatten();
-        let labels = labels.chain(&self.albums).chain(&self.people);
-        let texts = [&self.name, &self.caption, &self.title, &self.taken];
-        size_of::<Self>()
-            + labels
-                .map(|label| size_of::<String>() + label.len())
-                .sum::<usize>()
-            + texts.into_iter().flatten().map(String::len).sum::<usize>()
-    }
-
-    pub(crate) fn account(&self) -> Account {
-        let names = |names: &[String]| names.iter().filter_map(|name| words::name(name)).collect();
-        let tag = |parts: &Vec<String>| {
-            let parts: Vec<_> = parts
-                .iter()
-                .map(|part| words::with_inner_slashes(part))
-                .collect();
-            words::tag(parts.iter().map(String::as_str))
-        };
-        Account {
-            tags: self.tags.iter().filter_map(tag).collect(),
-            albums: names(&self.albums),
-            people: names(&self.people),
-            caption: self.caption.as_deref().and_then(words::caption),
-            title: self.title.as_deref().and_then(words::caption),
-            rating: self.rating.and_then(words::stars),
-            favorite: self.favorite,
-            position: self
-                .position
-                .filter(|at| *at != (0.0, 0.0))
-                .and_then(|(lat, lon)| Position::new(lat, lon)),
-            original: self.taken.as_deref().and_then(from_iso),
-            ..Account::default()
-        }
-        .with_visibility(self.hidden, self.archived)
-    }
-}
 
 /// The databases among the paths of an import.
 #[derive(Default)]
@@ -145,7 +37,7 @@ pub(crate) struct Libraries {
     /// What they list outside of the source, with the reason.
     pub(crate) elsewhere: Vec<(String, Message)>,
     opened: HashSet<PathBuf>,
-    /// The libraries of Apple Photos whose database is over a limit.
+    /// The libraries of Apple Photos whose database cannot be read.
     in_doubt: Vec<PathBuf>,
 }
 
@@ -216,6 +108,7 @@ impl Libraries {
                     && folder.join(apple::ORIGINALS).is_dir() =>
             {
                 if self.opened.insert(file.clone()) {
+                    self.doubt(&file);
                     self.faults.push((
                         escaped_path(&file),
                         messages::DATABASE_UNREADABLE.with("error", error),
@@ -284,14 +177,19 @@ impl Libraries {
             (escaped_path(file), reason)
         };
         let read = from_copy();
-        if file.ends_with(apple::FILE) && read.as_ref().is_err_and(is_excess) {
-            let library = file.ancestors().nth(2).map(fs::canonicalize);
-            self.in_doubt.extend(library.and_then(Result::ok));
+        if read.is_err() {
+            self.doubt(file);
         }
         read.map_err(|error| self.faults.push(failed(error))).ok()
     }
 
-    /// Whether a limit has kept a database from saying if this file is hidden.
+    /// Notes that a database cannot be read. Only that of Apple Photos has hidden photos.
+    fn doubt(&mut self, database: &Path) {
+        let library = apple_library_of(database).map(fs::canonicalize);
+        self.in_doubt.extend(library.and_then(Result::ok));
+    }
+
+    /// Whether the database that says if this file is hidden could not be read.
     pub(crate) fn is_in_doubt(&self, path: &Path) -> bool {
         !self.in_doubt.is_empty() && is_in(path, &self.in_doubt)
     }
@@ -315,6 +213,13 @@ impl Libraries {
 #[must_use]
 pub fn is_apple_library(folder: &Path) -> bool {
     folder.join(apple::FILE).is_file()
+}
+
+/// The library of Apple Photos whose database this is.
+pub(crate) fn apple_library_of(file: &Path) -> Option<&Path> {
+    file.ancestors()
+        .nth(2)
+        .filter(|_| file.ends_with(apple::FILE))
 }
 
 /// The reader for a database that people can give by itself. It returns the folders of its photos.

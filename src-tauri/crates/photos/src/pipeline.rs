@@ -10,11 +10,16 @@
 
 pub(crate) mod archives;
 mod doubt;
+pub mod dropped;
+mod earlier;
+#[cfg(test)]
+mod growth;
 pub mod inventory;
 pub mod messages;
 pub mod room;
 mod scan;
 pub mod upload_plan;
+mod uploads;
 mod walk;
 mod work;
 
@@ -22,22 +27,23 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::SystemTime;
 
-use bytes::Bytes;
 use jiff::tz::TimeZone;
+use kinfolio_common::limits::TRACK_BYTES_MAX;
 use kinfolio_messages::Message;
 use thiserror::Error;
 use tokio::sync::mpsc;
 
+use crate::Cancel;
 use crate::described::Described;
-use crate::described::late_json::{self, DescribedPhoto, LateJson};
-use crate::described::sidecar_finder::{SidecarDetails, is_in_takeout};
+use crate::described::late_json;
+use crate::described::sidecar_finder::SidecarDetails;
 use crate::metadata;
-use crate::original_store::{FileInPlace, OriginalError, OriginalStore, Stored};
+use crate::original_store::{FileInPlace, OriginalError, OriginalStore};
 use crate::other_libraries::LibraryEntry;
 use crate::preview_store::{PreviewError, PreviewStore};
 use crate::source::Source;
 use crate::taken::FileDates;
-use crate::{Cancel, names};
+pub use earlier::{EarlierJson, EarlierParts};
 use kinfolio_metadata::{Kind, Metadata, PhotoId, TakenSource};
 pub use walk::passed_over::is_passed_over;
 pub use walk::reason;
@@ -69,21 +75,6 @@ impl Default for PipelineOptions {
 
 /// Returns whether the ledger already has an original.
 pub type Known = dyn Fn(&PhotoId) -> bool + Send + Sync;
-
-/// The files of a Takeout that earlier imports have added.
-pub trait EarlierParts: Send + Sync {
-    /// The photo that a JSON file describes, and its edited versions.
-    fn photos(&self, json: &LateJson) -> Vec<DescribedPhoto>;
-
-    /// The JSON file about the photo with this name in this folder.
-    fn json(&self, folder: &str, photo: &str) -> Option<PhotoId>;
-
-    /// The photos that were imported from a folder with this name.
-    fn in_folder(&self, folder: &str) -> Vec<DescribedPhoto>;
-
-    /// The JSON file about the album that this folder is.
-    fn album_json(&self, folder: &str) -> Option<PhotoId>;
-}
 
 /// Imports files into one library; clones share it.
 #[derive(Clone, derive_more::Debug)]
@@ -136,7 +127,28 @@ fn advice(path: &Path, name: &str, folder: &str, metadata: &Metadata) -> Option<
     if archives::has_any_ending(Path::new(name), &archives::ALL_ENDINGS) {
         return Some(archives::survey::advice(path, Path::new(name)));
     }
+    let is_track = name
+        .rsplit('.')
+        .next()
+        .is_some_and(|ending| ending.eq_ignore_ascii_case("gpx"));
+    if is_track
+        && path
+            .metadata()
+            .is_ok_and(|file| file.len() > TRACK_BYTES_MAX)
+    {
+        return Some(messages::TRACK_TOO_LARGE.with("max", TRACK_BYTES_MAX >> 20));
+    }
     late_json::read(path, folder).map(|_| messages::PHOTO_ABSENT.into())
+}
+
+/// Whether a new file is from the Locked Folder of Google Photos, or is the JSON about such a file. `path` has its
+/// content.
+fn is_locked(path: &Path, name: &str, folder: &str) -> bool {
+    let is_json = name
+        .rsplit('.')
+        .next()
+        .is_some_and(|ending| ending.eq_ignore_ascii_case("json"));
+    late_json::is_locked_folder(folder) || is_json && late_json::is_hidden(path)
 }
 
 impl Prepared {
@@ -352,60 +364,6 @@ impl Pipeline {
         Self { entry, ..self }
     }
 
-    /// The photos in the library that a JSON file describes, with what the file adds to them. Empty for other files.
-    fn described_photos(&self, path: &Path, folder: &str) -> Vec<(DescribedPhoto, Described)> {
-        let (Some(earlier), Some((json, bytes))) = (&self.earlier, late_json::read(path, folder))
-        else {
-            return Vec::new();
-        };
-        let described = |photo: DescribedPhoto| {
-            let source = Source::new(&self.originals.path(&photo.id), photo.size, None);
-            let sidecars = SidecarDetails::sent(&photo.name, std::slice::from_ref(&bytes));
-            let file = self.dates(&photo.name, None);
-            let details = metadata::duplicate_details(source, &file, sidecars);
-            (photo, details)
-        };
-        earlier.photos(&json).into_iter().map(described).collect()
-    }
-
-    /// The photos in the library that belong to the album which a JSON file describes. Empty for other files.
-    fn album_photos(&self, path: &Path, folder: &str) -> Vec<(DescribedPhoto, Described)> {
-        let is_album =
-            path.parent().is_some_and(is_in_takeout) && late_json::is_about_album(path, folder);
-        let earlier = self.earlier.as_ref().filter(|_| is_album);
-        let Some((earlier, title)) =
-            earlier.and_then(|earlier| Some((earlier, late_json::album_title(path)?)))
-        else {
-            return Vec::new();
-        };
-        let described = Described {
-            albums: vec![title],
-            ..Described::default()
-        };
-        let photos = earlier.in_folder(folder).into_iter();
-        photos.map(|photo| (photo, described.clone())).collect()
-    }
-
-    /// The title of the album that a photo's folder is, if an earlier import has added the JSON about it.
-    fn earlier_album(&self, photo: &Path, folder: &str) -> Option<Arc<str>> {
-        let is_json = photo
-            .extension()
-            .is_some_and(|end| end.eq_ignore_ascii_case("json"));
-        let earlier = self.earlier.as_ref();
-        let earlier = earlier.filter(|_| !is_json && photo.parent().is_some_and(is_in_takeout))?;
-        late_json::album_title(&self.originals.path(&earlier.album_json(folder)?)).map(Into::into)
-    }
-
-    /// The stored JSON about a photo of a Takeout, if an earlier import has added it.
-    fn earlier_json(&self, photo: &Path, folder: &str) -> Option<PathBuf> {
-        let earlier = self
-            .earlier
-            .as_ref()
-            .filter(|_| photo.parent().is_some_and(is_in_takeout))?;
-        let id = earlier.json(folder, &names::escaped(photo.file_name()?))?;
-        Some(self.originals.path(&id)).filter(|path| path.is_file())
-    }
-
     /// Imports files and folders, recursively and including symbolic links. Blocks until everything is processed, so
     /// call it on a separate thread. If the receiver of `sink` is slow, the import waits.
     pub fn run(
@@ -415,61 +373,6 @@ impl Pipeline {
         cancel: &Cancel,
     ) -> Result<Summary, ImportError> {
         work::run(self, paths, sink, cancel)
-    }
-
-    /// Reads the metadata of a stored original (an upload) and makes its previews. `name` can start with folders;
-    /// `beside` contains the uploaded sidecars. Blocks as long as decoding takes.
-    pub fn prepare_stored(
-        &self,
-        stored: Stored,
-        name: &str,
-        modified: Option<SystemTime>,
-        beside: &[Bytes],
-    ) -> Result<Prepared, ImportError> {
-        let folder = names::uploaded_folder(name);
-        let name = names::uploaded(name);
-        let path = self.originals.path(&stored.id);
-        let source = Source::new(&path, stored.size, None);
-        let sidecars = SidecarDetails::sent(&name, beside).with(self.entry.as_ref());
-        let (metadata, described) = self.inspect(source, &stored.id, &name, modified, sidecars)?;
-        Ok(Prepared {
-            advice: advice(&path, &name, &folder, &metadata),
-            path,
-            name,
-            folder,
-            id: stored.id,
-            size: stored.size,
-            new: stored.new,
-            metadata,
-            described,
-            in_place: None,
-        })
-    }
-
-    /// The details from an upload whose file is already known, as in [`Outcome::Duplicate`]. Deletes previews that
-    /// were made from a damaged original.
-    pub fn met_stored(
-        &self,
-        stored: Stored,
-        name: &str,
-        modified: Option<SystemTime>,
-        beside: &[Bytes],
-    ) -> Result<Described, ImportError> {
-        if stored.repaired {
-            // They may show the damage.
-            self.previews.remove(&stored.id)?;
-        }
-        if beside.is_empty() && self.entry.is_none() {
-            return Ok(Described::default());
-        }
-        let name = names::uploaded(name);
-        let source = Source::new(&self.originals.path(&stored.id), stored.size, None);
-        let sidecars = SidecarDetails::sent(&name, beside).with(self.entry.as_ref());
-        Ok(metadata::duplicate_details(
-            source,
-            &self.dates(&name, modified),
-            sidecars,
-        ))
     }
 
     fn dates<'a>(&'a self, name: &'a str, modified: Option<SystemTime>) -> FileDates<'a> {

@@ -16,6 +16,8 @@ pub(crate) struct KnownWord {
     pub(crate) word: String,
     /// Whether it is a person or a country, which have no other forms.
     pub(crate) is_name: bool,
+    /// Whether it is a label that the view does not list.
+    pub(crate) is_unlisted: bool,
     /// Its near misses among the labels.
     pub(crate) near: Vec<(String, LabelWord)>,
 }
@@ -124,6 +126,7 @@ impl LabelWords {
         Some(KnownWord {
             word: word.to_owned(),
             is_name,
+            is_unlisted: label.is_some_and(|label| !label.is_listed),
             near,
         })
     }

@@ -1,11 +1,9 @@
 //! Reads the points of a GPX track.
 
 use kinfolio_catalog::{Kind, Photo, Position};
+use kinfolio_common::limits::TRACK_BYTES_MAX;
 use quick_xml::Reader;
 use quick_xml::events::{BytesStart, Event};
-
-/// A larger file is not read. A day with one point in each second has about 10 MB.
-const BYTES_MAX: u64 = 64 << 20;
 
 /// Points that follow sooner are left out.
 const INTERVAL_MS: u64 = 20_000;
@@ -21,7 +19,7 @@ pub(crate) fn is_track(photo: &Photo) -> bool {
     let ending = photo.name.rsplit('.').next();
     photo.metadata.kind == Kind::File
         && photo.folder != kinfolio_core::photo::GUEST_FOLDER
-        && photo.size <= BYTES_MAX
+        && photo.size <= TRACK_BYTES_MAX
         && ending.is_some_and(|ending| ending.eq_ignore_ascii_case("gpx"))
 }
 
@@ -71,4 +69,25 @@ fn position_of(point: &BytesStart<'_>) -> Option<Position> {
             .ok()
     };
     Position::new(degrees("lat")?, degrees("lon")?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn ten_times_as_many_points_take_at_most_ten_times_the_allocations() {
+        let allocations = |count: i64| {
+            let point = |minute| {
+                let time = jiff::Timestamp::from_second(1_563_000_000 + 60 * minute).unwrap();
+                format!(r#"<trkpt lat="48.85" lon="2.35"><time>{time}</time></trkpt>"#)
+            };
+            let text = format!("<gpx>{}</gpx>", String::from_iter((0..count).map(point)));
+            let read = || assert_eq!(read(&text).len() as i64, count);
+            allocation_counter::measure(read).count_total
+        };
+        // The first look for a time zone loads their data.
+        allocations(1);
+        assert!(allocations(1000) <= 11 * allocations(100));
+    }
 }

@@ -138,6 +138,10 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'Dort gibt es nichts zu importieren. Wählen Sie mindestens eine Datei oder einen Ordner.',
   edit_withheld: 'Diese Änderung dürfen Sie nicht lesen. Fragen Sie auf dem PC der Bibliothek danach.',
   hidden_locked: 'Die verborgenen Fotos sind wieder gesperrt. Öffnen Sie die Seite „Verborgen“ noch einmal.',
+  lists_too_large:
+    'Die Listen dieses Exports sind für einen Browser zu groß, deshalb wurde nichts importiert. Ziehen Sie seine ZIP-Dateien hierher, oder importieren Sie ihn in der App an einem PC.',
+  may_have_hidden_photos:
+    'Diese Datei kann verborgene Fotos enthalten oder beschreiben und ist deshalb gesperrt. Speichern Sie sie auf der Seite „Verborgen“ unter „Andere Dateien“.',
   of_hidden_photos:
     'Diese Änderung betrifft verborgene Fotos. Öffnen Sie an einem PC die Seite „Verborgen“, und versuchen Sie es dort.',
   nothing_to_undo:

@@ -15,6 +15,16 @@ export const hidden: In<typeof english> = {
   'hidden.back': 'Zurück',
   'hidden.trash': 'Verborgen, im Papierkorb',
   'hidden.trash.empty': 'Keine verborgenen Fotos im Papierkorb',
+  'hidden.files':
+    'Archive, Kataloge und die Listen von Exporten können verborgene Fotos enthalten oder beschreiben. Deshalb lassen sie sich nur von hier aus speichern.',
+  'hidden.undecided': {
+    one: '{count} Foto wartet auf Ihre Entscheidung. Beim Import war unklar, ob Sie es verborgen hatten.',
+    other: '{count} Fotos warten auf Ihre Entscheidung. Beim Import war unklar, ob Sie sie verborgen hatten.',
+  },
+  'hidden.undecided.title': 'Warten auf Ihre Entscheidung',
+  'hidden.undecided.look': 'Ansehen',
+  'hidden.undecided.show': 'Allen zeigen',
+  'hidden.undecided.keep': 'Verborgen lassen',
   'hidden.empty': 'Keine verborgenen Fotos',
   'hidden.how': 'Um Fotos zu verbergen, wählen Sie sie aus, und klicken Sie im Menü auf „Verbergen“.',
   'hidden.not.encrypted':
@@ -47,6 +57,7 @@ export const hidden: In<typeof english> = {
     one: '{count} Foto wird wieder gezeigt.',
     other: '{count} Fotos werden wieder gezeigt.',
   },
+  'actions.kept.hidden': { one: '{count} Foto bleibt verborgen.', other: '{count} Fotos bleiben verborgen.' },
   'actions.archived': { one: '{count} Foto archiviert.', other: '{count} Fotos archiviert.' },
   'actions.unarchived': {
     one: '{count} Foto ist wieder in der Zeitleiste.',

@@ -124,8 +124,42 @@ export const libraryMessages: Record<MessageText, string> = {
     'nicht alle Angaben in dieser Datei eines Exports ließen sich verwenden ({error}): laden Sie den Export erneut herunter und importieren Sie ihn unverändert',
   'this file of an export has too many details for the memory, so some albums, captions, favourites and dates are missing. If the export has several parts, import fewer at a time':
     'diese Datei eines Exports hat zu viele Angaben für den Arbeitsspeicher, deshalb fehlen einige Alben, Beschreibungen, Favoriten und Aufnahmedaten. Wenn der Export mehrere Teile hat, importieren Sie weniger auf einmal',
-  'it was hidden, because the file that says whether it is hidden is too large or cannot be read. Look at it among the hidden photos, and show it again if others may see it':
-    'die Datei wurde ausgeblendet, weil die Datei, in der steht, ob sie ausgeblendet ist, zu groß ist oder sich nicht lesen lässt. Sehen Sie sie bei den ausgeblendeten Fotos an und blenden Sie sie wieder ein, wenn andere sie sehen dürfen',
+  'it was hidden, because the file that says whether it is hidden is too large or cannot be read. Open the page Hidden, and decide whether others may see it':
+    'die Datei wurde verborgen, weil die Datei, in der steht, ob sie verborgen ist, zu groß ist oder sich nicht lesen lässt. Öffnen Sie die Seite „Verborgen“ und entscheiden Sie, ob andere sie sehen dürfen',
+  "it was hidden, because iCloud's lists leave open whether it is one of the hidden photos. Open the page Hidden, and decide whether others may see it":
+    'die Datei wurde verborgen, weil die Listen von iCloud offenlassen, ob sie zu den verborgenen Fotos gehört. Öffnen Sie die Seite „Verborgen“ und entscheiden Sie, ob andere sie sehen dürfen',
+  'it was hidden, because a browser cannot tell which photos of Apple Photos are hidden. Open the page Hidden, and decide whether others may see it. To get albums and names, import the library in the app on a PC':
+    'die Datei wurde verborgen, weil ein Browser nicht erkennen kann, welche Fotos in Apple Fotos verborgen sind. Öffnen Sie die Seite „Verborgen“ und entscheiden Sie, ob andere sie sehen dürfen. Alben und Namen bekommen Sie, wenn Sie die Mediathek in der App an einem PC importieren',
+  'the columns of this list are not those that Apple writes, such as imgName and hidden. Download the export again, and import it unchanged':
+    'diese Liste hat nicht die Spalten, die Apple schreibt, etwa imgName und hidden. Laden Sie den Export noch einmal herunter und importieren Sie ihn unverändert',
+  'rows of this list have no file among those imported ({count}): {names}. If the export has further parts, import all together':
+    'zu Zeilen dieser Liste gibt es keine importierte Datei ({count}): {names}. Hat der Export weitere Teile, importieren Sie alle zusammen',
+  'names in this list fit several photos ({count}): {names}. Look whether the album has the right ones':
+    'Namen in dieser Liste passen zu mehreren Fotos ({count}): {names}. Sehen Sie nach, ob das Album die richtigen enthält',
+  'this list of iCloud says which photos are hidden, but it came without them, so they may be shown: import its whole folder':
+    'diese Liste von iCloud sagt, welche Fotos verborgen sind, kam aber ohne sie; vielleicht werden sie deshalb gezeigt. Importieren Sie ihren ganzen Ordner',
+  "iCloud's lists do not have its name, so it has no date or favourite from there":
+    'ihr Name steht nicht in den Listen von iCloud, deshalb hat sie von dort weder ein Datum noch eine Markierung als Favorit',
+  'it may be one that was deleted in iCloud, because several photos have its name. Look whether you want it':
+    'die Datei wurde in iCloud vielleicht gelöscht, denn mehrere Fotos haben ihren Namen. Sehen Sie nach, ob Sie sie behalten möchten',
+  'this track has more than {max} MB, so it is kept but gives no photo a place: split it into shorter ones, and import these':
+    'dieser Track hat mehr als {max} MB; er wird aufbewahrt, gibt aber keinem Foto einen Ort. Teilen Sie ihn in kürzere auf und importieren Sie diese',
+  'this archive has more than {max} levels of folders, so nothing in it was imported. If you trust it, unpack it and import the folder':
+    'dieses Archiv hat mehr als {max} Ebenen von Ordnern, deshalb wurde nichts daraus importiert. Wenn Sie ihm vertrauen, entpacken Sie es und importieren Sie den Ordner',
+  'the file {name} of this PC was lost or damaged, so no password works here and hidden photos stay locked. Turn on another PC of the household, or set or remove the password in the settings':
+    'die Datei {name} dieses PCs ging verloren oder war beschädigt. Deshalb gilt hier kein Passwort, und verborgene Fotos bleiben gesperrt. Schalten Sie einen anderen PC des Haushalts ein, oder legen Sie das Passwort in den Einstellungen neu fest oder entfernen Sie es',
+  'the file {name} of this PC was lost or damaged, so all browsers were signed out. Sign in again':
+    'die Datei {name} dieses PCs ging verloren oder war beschädigt. Deshalb wurden alle Browser abgemeldet. Melden Sie sich neu an',
+  'the file {name} of this PC was lost or damaged, so it may not find photos that were left in place. Import their folders again':
+    'die Datei {name} dieses PCs ging verloren oder war beschädigt. Vielleicht findet er deshalb Fotos nicht, die an ihrem Platz geblieben sind. Importieren Sie deren Ordner noch einmal',
+  'the file {name} of this PC was lost or damaged, so it has a new token, and all browsers were signed out. Give the new token to the programs that used the old one':
+    'die Datei {name} dieses PCs ging verloren oder war beschädigt. Deshalb hat er ein neues Token, und alle Browser wurden abgemeldet. Geben Sie das neue Token den Programmen, die das alte benutzt haben',
+  'the file {name} of this PC is empty, so its limits and addresses are the usual ones. If you had changed them, enter them again':
+    'die Datei {name} dieses PCs ist leer, deshalb gelten die üblichen Grenzen und Adressen. Falls Sie sie geändert hatten, tragen Sie sie neu ein',
+  'the file {name} of this PC was lost or damaged, and was put back from its copy. If that happens again, have the disk checked':
+    'die Datei {name} dieses PCs ging verloren oder war beschädigt und wurde aus ihrer Kopie wiederhergestellt. Wenn das noch einmal geschieht, lassen Sie die Festplatte prüfen',
+  'the file {name} of this PC was lost or damaged, and so was its copy. Look whether your devices, watched and updated folders and backup are as you left them':
+    'die Datei {name} dieses PCs ging verloren oder war beschädigt, ihre Kopie ebenso. Sehen Sie nach, ob Ihre Geräte, die beobachteten und aktuell gehaltenen Ordner und das Backup noch so eingestellt sind wie zuvor',
   "Picasa's file in this folder has too many details for the memory, so its albums, people and captions are missing":
     'die Datei von Picasa in diesem Ordner hat zu viele Angaben für den Arbeitsspeicher, deshalb fehlen ihre Alben, Personen und Beschreibungen',
   'the photo that it describes has not arrived. If the Takeout has another part, import that too':

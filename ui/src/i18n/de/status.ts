@@ -59,6 +59,7 @@ export const status: In<typeof english> = {
   'status.read.only': 'Dieser PC zeigt das Backup nur an',
   'status.read.only.advice':
     'Hier lässt sich nichts ändern, und das Backup bleibt, wie es ist. Soll dieser PC der PC der Familie werden, stellen Sie mit einer leeren Bibliothek noch einmal alles wieder her.',
+  'status.file.lost': 'Eine Datei von Kinfolio wurde auf diesem PC beschädigt',
   'status.access.paused': 'Links und Handys sind abgeschaltet',
   'status.new.disk': 'Ist das eine neue Backup-Festplatte?',
   'status.new.disk.advice':

@@ -12,6 +12,16 @@ export const hidden = {
   'hidden.back': 'Back',
   'hidden.trash': 'Hidden, in the trash',
   'hidden.trash.empty': 'No hidden photos are in the trash',
+  'hidden.files':
+    'Archives, catalogues and the lists of exports may contain or describe hidden photos. So you can save them only from here.',
+  'hidden.undecided': {
+    one: '{count} photo waits for your decision. Its import could not tell whether you had hidden it.',
+    other: '{count} photos wait for your decision. Their import could not tell whether you had hidden them.',
+  },
+  'hidden.undecided.title': 'Waiting for your decision',
+  'hidden.undecided.look': 'Look at them',
+  'hidden.undecided.show': 'Show them to everyone',
+  'hidden.undecided.keep': 'Keep them hidden',
   'hidden.empty': 'No hidden photos',
   'hidden.how': 'To hide photos, select them and choose Hide in the menu.',
   'hidden.not.encrypted':
@@ -40,6 +50,7 @@ export const hidden = {
     other: '{count} photos are hidden here. Your other devices hide them once they get this change.',
   },
   'actions.unhidden': { one: '{count} photo is shown again.', other: '{count} photos are shown again.' },
+  'actions.kept.hidden': { one: '{count} photo stays hidden.', other: '{count} photos stay hidden.' },
   'actions.archived': { one: 'Archived {count} photo.', other: 'Archived {count} photos.' },
   'actions.unarchived': {
     one: '{count} photo is back on the timeline.',

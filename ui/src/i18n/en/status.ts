@@ -56,6 +56,7 @@ export const status = {
   'status.read.only': 'This PC only looks at the backup',
   'status.read.only.advice':
     'Nothing can be changed here, and the backup stays as it is. To go on with this PC as the family’s PC, restore again with an empty library.',
+  'status.file.lost': 'A file of Kinfolio was damaged on this PC',
   'status.access.paused': 'Links and phones are off',
   'status.new.disk': 'Is this a new backup disk?',
   'status.new.disk.advice':

@@ -161,6 +161,12 @@ impl Snapshot {
         Ok(self.shown_among(all)?.into_iter().collect())
     }
 
+    /// Whether only photos that the reads leave out have a label that `moved` affects.
+    pub fn withholds_labelled(&self, moved: &LabelRename) -> Result<bool, CatalogError> {
+        let table = self.transaction.open_table(tables::LABELLED)?;
+        self.withholds_all(labelled(&table, moved)?)
+    }
+
     /// The photos whose labels the edit at this position changed.
     pub(super) fn relabelled(&self, at: EditPosition) -> Result<Vec<PhotoId>, CatalogError> {
         relabelled(&self.transaction.open_table(tables::RELABELLED)?, at)

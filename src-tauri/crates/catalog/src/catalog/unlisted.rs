@@ -217,6 +217,28 @@ impl Snapshot {
         Ok(!self.shows_hidden && self.transaction.open_table(tables::HIDDEN)?.len()? > 0)
     }
 
+    /// Whether they leave out these photos, and there are any. A label that only they have must not be named.
+    pub fn withholds_all(
+        &self,
+        ids: impl IntoIterator<Item = PhotoId>,
+    ) -> Result<bool, CatalogError> {
+        let mut has_any = false;
+        for id in ids {
+            if !self.withholds(&id)? {
+                return Ok(false);
+            }
+            has_any = true;
+        }
+        Ok(has_any)
+    }
+
+    /// All hidden files, even if the other reads leave them out.
+    pub fn hidden(&self) -> Result<Vec<PhotoId>, CatalogError> {
+        let table = self.transaction.open_table(tables::HIDDEN)?;
+        let rows = table.range::<Id>(&[0; 32]..=&[255; 32])?;
+        rows.map(|row| Ok(PhotoId(*row?.0.value()))).collect()
+    }
+
     /// The ids that the reads do not leave out.
     pub fn shown_among(
         &self,

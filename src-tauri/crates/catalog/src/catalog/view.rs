@@ -5,6 +5,7 @@
 
 mod adoption;
 mod changes;
+mod content;
 mod items;
 mod month;
 mod people;

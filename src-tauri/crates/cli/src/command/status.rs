@@ -120,6 +120,9 @@ fn describe(status: &LedgerStatus) -> String {
             then join again"
         );
     }
+    for file in &status.lost_files {
+        push_line!(text, "file       {}", safe(&file.detail));
+    }
     if status.access_paused {
         push_line!(
             text,

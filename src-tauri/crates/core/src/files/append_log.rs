@@ -191,6 +191,12 @@ impl AppendLog {
         Ok((Cursor { offset, ..end }, bytes, end.offset - offset > limit))
     }
 
+    /// Whether these first bytes of a file are those of a log whose first record, if any, is intact.
+    pub fn begins_intact(bytes: &[u8]) -> bool {
+        let frames = bytes.get(HEAD_BYTES..);
+        frames.is_some_and(|frames| frames.is_empty() || first_record(frames).is_some())
+    }
+
     /// The records in the intact frames at the start of `frames`, and the length of these frames.
     pub fn records(frames: &[u8]) -> (Vec<&[u8]>, usize) {
         let (mut records, mut rest) = (Vec::new(), frames);

@@ -8,6 +8,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::read_if_present;
+use super::small_files::Guarded;
 use crate::error::{IoContext, LibraryError, Result};
 
 /// The file of a value. Only its owner can read it. Those who write it take turns by their own lock.
@@ -51,57 +52,25 @@ impl StateFile<String> {
 
 impl<T> StateFile<T> {
     /// Reads a value that cannot be found out again. `None` if it was never written.
+    /// [`small_files`](super::small_files) says which files are put back after a loss.
     ///
     /// # Errors
-    /// The file cannot be read or is damaged. It is left as it is.
+    /// The file cannot be read or is damaged, or it protects access and has vanished. It is left as it is.
     pub fn read(&self) -> Result<Option<T>> {
-        let decode = |bytes: Vec<u8>| {
-            (self.decode)(&bytes).ok_or_else(|| LibraryError::DamagedFile {
-                path: self.path.clone(),
-            })
+        let content = read_if_present(&self.path)?;
+        let value = content.as_deref().and_then(self.decode);
+        let is_damaged = content.is_some() && value.is_none();
+        let damage = || LibraryError::DamagedFile {
+            path: self.path.clone(),
         };
-        read_if_present(&self.path)?.map(decode).transpose()
-    }
-
-    /// Reads a value that protects something, so a file that has vanished counts as damaged. An empty file beside it
-    /// says that it has existed.
-    ///
-    /// # Errors
-    /// As [`Self::read`].
-    pub fn read_guarded(&self) -> Result<Option<T>> {
-        match self.read()? {
-            Some(value) => {
-                self.note_existence();
-                Ok(Some(value))
-            }
-            None if self.witness().exists() => Err(LibraryError::DamagedFile {
-                path: self.path.clone(),
-            }),
-            None => Ok(None),
-        }
-    }
-
-    /// Writes a value for [`Self::read_guarded`].
-    ///
-    /// # Errors
-    /// As [`Self::write`].
-    pub fn write_guarded(&self, value: &T) -> Result<()> {
-        self.write(value)?;
-        self.note_existence();
-        Ok(())
-    }
-
-    fn witness(&self) -> PathBuf {
-        self.path.with_extension("written")
-    }
-
-    /// A full disk must not keep a library from opening, so a failure is only logged.
-    fn note_existence(&self) {
-        let witness = self.witness();
-        if !witness.exists()
-            && let Err(error) = super::write_durably(&witness, b"")
-        {
-            tracing::warn!(%error, "the loss of a file would not be noticed");
+        let lost = Guarded::at(&self.path);
+        let Some(lost) = lost.filter(|file| is_damaged || file.is_lost(content.as_deref())) else {
+            return if is_damaged { Err(damage()) } else { Ok(value) };
+        };
+        match lost.recover() {
+            Some(copy) => (self.decode)(&copy).map(Some).ok_or_else(damage),
+            None if content.is_none() && !lost.closes() => Ok(None),
+            None => Err(damage()),
         }
     }
 
@@ -146,10 +115,12 @@ impl<T> StateFile<T> {
     ) -> Result<()> {
         let write = || {
             super::create_parent(&self.path)?;
-            replace(
-                &self.path,
-                &(self.encode)(value).ok_or(io::ErrorKind::InvalidData)?,
-            )
+            let bytes = (self.encode)(value).ok_or(io::ErrorKind::InvalidData)?;
+            replace(&self.path, &bytes)?;
+            if let Some(guarded) = Guarded::at(&self.path) {
+                guarded.keep(&bytes);
+            }
+            io::Result::Ok(())
         };
         write().doing("write", &self.path)
     }

@@ -3,6 +3,9 @@
 //!
 //! The files of the household's former devices are ours too, so that the folder continues after a restore. Their lists
 //! are only read: such a device may still be in use.
+//!
+//! After damage to the list, the files that are where we would write them are ours. Otherwise a photo that is
+//! hidden later would stay there.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fs;
@@ -11,14 +14,20 @@ use std::time::SystemTime;
 
 use kinfolio_catalog::{DeviceId, PhotoId};
 use kinfolio_common::files;
+use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 use kinfolio_core::error::{IoContext, Result};
 use kinfolio_core::files::AppendLog;
+use kinfolio_photos::described::checksum::is_unchanged;
 use kinfolio_photos::original_check::hash;
 
 use crate::ExportError;
+use crate::details::beside;
 
 /// The photo, the relative path, and the hash of the content. Without a hash, the file is no longer ours.
 type Record = (PhotoId, PathBuf, Option<PhotoId>);
+
+/// Whether a photo of the library would be written to this relative path.
+pub(super) type Belongs<'a> = dyn Fn(PhotoId, &Path) -> Result<bool> + 'a;
 
 pub(super) struct OwnFiles {
     root: PathBuf,
@@ -39,6 +48,29 @@ fn size_and_time(path: &Path) -> Option<(u64, SystemTime)> {
     Some((found.len(), found.modified().ok()?))
 }
 
+/// The originals in the folder that are where this device would have written them, and those of their sidecars that are
+/// as Kinfolio wrote them.
+fn find_again(root: &Path, belongs: &Belongs<'_>) -> Result<Vec<Record>> {
+    let mut records = Vec::new();
+    let files = walkdir::WalkDir::new(root).into_iter().flatten();
+    for file in files.filter(|file| file.file_type().is_file()) {
+        let (Ok(path), Ok(photo)) = (file.path().strip_prefix(root), hash(file.path())) else {
+            continue;
+        };
+        if !belongs(photo, path)? {
+            continue;
+        }
+        records.push((photo, path.to_owned(), Some(photo)));
+        let sidecar = beside(file.path());
+        let is_small =
+            fs::metadata(&sidecar).is_ok_and(|file| file.len() <= SIDECAR_BYTES_MAX as u64);
+        if is_small && fs::read_to_string(&sidecar).is_ok_and(|text| is_unchanged(&text)) {
+            records.push((photo, beside(path), hash(&sidecar).ok()));
+        }
+    }
+    Ok(records)
+}
+
 impl OwnFiles {
     /// Writes an empty list, unless the folder has one.
     pub(super) fn begin(root: &Path, device: DeviceId) -> Result<()> {
@@ -48,8 +80,20 @@ impl OwnFiles {
         }
     }
 
+    /// The same for a folder that has had a list. Without one, it gets an empty file, which counts as damaged.
+    pub(super) fn begin_again(root: &Path, device: DeviceId) -> Result<()> {
+        let list = list_in(root, device);
+        let opened = fs::File::options().create(true).append(true).open(&list);
+        opened.map(drop).doing("write", &list)
+    }
+
     /// `former` are the devices whose files this one takes over.
-    pub(super) fn open(root: &Path, device: DeviceId, former: &[DeviceId]) -> Result<Self> {
+    pub(super) fn open(
+        root: &Path,
+        device: DeviceId,
+        former: &[DeviceId],
+        belongs: &Belongs<'_>,
+    ) -> Result<Self> {
         let (list, mut records) = (list_in(root, device), Vec::<Record>::new());
         let mut take = |record: &[u8]| records.extend(serde_json::from_slice::<Record>(record));
         let earlier = former.iter().map(|device| list_in(root, *device));
@@ -59,7 +103,24 @@ impl OwnFiles {
             AppendLog::read(&earlier, &mut take)?;
             Self::begin(root, device)?;
         }
-        let log = AppendLog::open(list.clone(), take, || Ok(()))?;
+        let mut found = None;
+        let on_loss = || {
+            // Without any list, this may be another disk.
+            found = list
+                .exists()
+                .then(|| find_again(root, belongs))
+                .transpose()?;
+            Ok(())
+        };
+        let mut log = AppendLog::open(list.clone(), take, on_loss)?;
+        if let Some(found) = found {
+            tracing::warn!(folder = %root.display(), "its list of files was damaged, and is made again");
+            let encoded = found
+                .iter()
+                .filter_map(|record| serde_json::to_vec(record).ok());
+            log.append(encoded)?;
+            records.extend(found);
+        }
         let mut own = Self {
             root: root.to_owned(),
             seen: size_and_time(&list),
@@ -106,7 +167,7 @@ impl OwnFiles {
             None if whole.symlink_metadata().is_ok() => {
                 whole.is_file() && hash(&whole).ok() == Some(photo)
             }
-            None => crate::details::beside(&whole).symlink_metadata().is_err(),
+            None => beside(&whole).symlink_metadata().is_err(),
         }
     }
 

@@ -28,6 +28,8 @@ pub(super) struct Tree {
     template: Template,
     own: Arc<Mutex<OwnFiles>>,
     position: Position,
+    /// Whether the library had hidden photos then.
+    had_hidden: bool,
     waiting: BTreeSet<PhotoId>,
     failed: BTreeMap<PhotoId, String>,
     /// Sidecars that lack a change of their photo, and are not ours to replace.
@@ -35,6 +37,24 @@ pub(super) struct Tree {
 }
 
 impl Tree {
+    fn open(exporter: &Exporter, view: &View, folder: Folder) -> Result<Self> {
+        let template = folder.template.parse().map_err(ExportError::from)?;
+        let all = exporter.shown().view();
+        let belongs = |id, path: &Path| belongs_at(&all, &template, id, path);
+        let former = former_devices(exporter, view)?;
+        let own = OwnFiles::open(&folder.path, exporter.device(), &former, &belongs)?;
+        Ok(Self {
+            root: folder.path,
+            template,
+            own: Arc::new(own.into()),
+            position: Position::default(),
+            had_hidden: false,
+            waiting: BTreeSet::new(),
+            failed: BTreeMap::new(),
+            outdated: BTreeMap::new(),
+        })
+    }
+
     /// Updates the next photos. A folder that is not `known` yet, or is on another disk now, is compared as a whole.
     pub(super) async fn step(
         known: Option<Self>,
@@ -45,19 +65,13 @@ impl Tree {
         let look = exporter.read(move |view| {
             let mut tree = match known.filter(|tree| tree.own.lock().expect_disk().is_ok()) {
                 Some(tree) => tree,
-                None => Self {
-                    template: folder.template.parse().map_err(ExportError::from)?,
-                    own: Arc::new(
-                        OwnFiles::open(&folder.path, here.device(), &former_devices(&here, view)?)?
-                            .into(),
-                    ),
-                    root: folder.path,
-                    position: Position::default(),
-                    waiting: BTreeSet::new(),
-                    failed: BTreeMap::new(),
-                    outdated: BTreeMap::new(),
-                },
+                None => Self::open(&here, view, folder)?,
             };
+            // That decides about archives and catalogues, whose own records do not change.
+            let has_hidden = view.withholds_any()?;
+            if std::mem::replace(&mut tree.had_hidden, has_hidden) != has_hidden {
+                tree.position = Position::default();
+            }
             let changed = tree.position.changes(&here, view)?;
             tree.waiting.extend(changed.files);
             if changed.is_all {
@@ -109,6 +123,11 @@ impl Tree {
         let plan = exporter.read(move |view| {
             let mut files = view.photos(&view.item(&id)?)?;
             files.retain(|file| !file.trashed && !file.purged);
+            if let Some(first) = files.first()
+                && view.withholds_content(first)?
+            {
+                files.clear();
+            }
             Ok((paths(&files, &template, &own.lock()), files))
         });
         let (by_album, files) = plan.await?;
@@ -279,6 +298,29 @@ fn can_do_without(exporter: &Exporter, view: &View, id: PhotoId, copy: &Path) ->
     }
     // A file in place was hashed above.
     Ok(exporter.originals().can_read(&id) || !Places::of(exporter).lacks_copy(view, &id)?)
+}
+
+/// Whether the template gives a file this path, with any number. A purged photo has none, because its file there may be
+/// the last one.
+fn belongs_at(view: &View, template: &Template, id: PhotoId, path: &Path) -> Result<bool> {
+    let files = view.photos(&view.item(&id)?)?;
+    let Some(file) = files.iter().find(|file| file.id == id && !file.purged) else {
+        return Ok(false);
+    };
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    let number = name
+        .rsplit_once(" (")
+        .and_then(|(_, rest)| rest.split_once(')')?.0.parse().ok());
+    let mut albums = files
+        .iter()
+        .flat_map(|file| &file.albums)
+        .map(String::as_str)
+        .chain([""]);
+    Ok(albums.any(|album| {
+        [1, number.unwrap_or(1)]
+            .iter()
+            .any(|number| template.path(file, album, *number) == path)
+    }))
 }
 
 /// For each album of a photo, the paths of its files.

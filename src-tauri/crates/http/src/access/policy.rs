@@ -35,7 +35,7 @@ const WRITES: [(Scope, &[&str]); 3] = [
             "session/codes",
         ],
     ),
-    (Scope::Add, &["files", "upload-plan"]),
+    (Scope::Add, &["files", "upload-plan", "upload-details"]),
     (
         Scope::Edit,
         &[

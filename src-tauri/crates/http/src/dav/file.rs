@@ -61,13 +61,9 @@ impl Reading {
                     .map_err(file_error)?
                     .value
                     .what;
-                browse::original(
-                    self.library.replication(),
-                    &photo,
-                    Some(self.at..photo.size),
-                )
-                .await
-                .map_err(file_error)
+                browse::original(&self.library, &photo, Some(self.at..photo.size))
+                    .await
+                    .map_err(file_error)
             }
             Content::File(path) => {
                 let mut file = tokio::fs::File::open(path).await?;

@@ -5,11 +5,13 @@ use kinfolio_library::ledger::Status;
 use kinfolio_library::node::engine::VotingStatus;
 use kinfolio_library::node::{MemberStatus, Role};
 use kinfolio_library::rebuilding::Progress;
+use kinfolio_library::small_files::LostFile;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::moment;
 use super::safety::{OverdueBody, SafetyBody};
+use super::said::SaidBody;
 use super::tasks::BucketBody;
 use super::transfers::{BehindBody, TransfersBody};
 
@@ -42,6 +44,9 @@ pub struct LedgerStatus {
     /// `POST /api/v1/backup/resume-access` switches them on again.
     #[serde(default)]
     pub access_paused: bool,
+    /// Files of this device that were lost or damaged not long ago, the most urgent first. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub lost_files: Vec<LostFileBody>,
     /// Known photos, including the trash.
     pub photos: u64,
     /// On a new device: how much of the state that it received from another device or the bucket is verified against
@@ -101,6 +106,30 @@ pub struct LedgerStatus {
     pub addresses: Vec<String>,
     /// All members, including this device.
     pub members: Vec<MemberBody>,
+}
+
+/// A small file of the library that was lost or damaged.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct LostFileBody {
+    /// Its path in the library's folder.
+    pub name: String,
+    /// What that means, and what to do.
+    pub detail: String,
+    /// The same for translation.
+    pub said: SaidBody,
+    /// Whether Kinfolio has put it back, so that nobody has to act.
+    pub repaired: bool,
+}
+
+impl From<&LostFile> for LostFileBody {
+    fn from(file: &LostFile) -> Self {
+        Self {
+            name: file.name.to_owned(),
+            detail: file.said.to_string(),
+            said: (&file.said).into(),
+            repaired: file.is_repaired,
+        }
+    }
 }
 
 /// How far work on many photos is.
@@ -242,6 +271,7 @@ impl LedgerStatus {
             restored: status.restored,
             read_only: status.is_read_only,
             access_paused: status.is_access_paused,
+            lost_files: status.lost_files.iter().map(Into::into).collect(),
             photos: status.photos,
             coming: status.coming,
             lost: status.lost,

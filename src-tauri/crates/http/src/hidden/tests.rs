@@ -3,6 +3,7 @@
 mod household;
 
 use std::collections::BTreeSet;
+use std::io::{Cursor, Read};
 
 use base64::prelude::{BASE64_STANDARD, Engine};
 use serde_json::{Value, json};
@@ -36,7 +37,7 @@ fn routes(home: &Household) -> BTreeSet<String> {
 fn values(home: &Household, route: &str, name: &str) -> Vec<String> {
     let all: &[&str] = match (name, route.split('/').nth(3).unwrap_or_default()) {
         ("id", _) if !route.starts_with("/api/v1/") => &[&home.asset, &home.immich_album],
-        ("id", "photos" | "visits") => &[&home.id],
+        ("id", "photos" | "visits") => &[&home.id, &home.files[0], &home.files[1]],
         ("id", "imports") => &[&home.import],
         ("link", _) => &[&home.link],
         ("height", _) if route.contains("blocks") => {
@@ -61,6 +62,8 @@ fn values(home: &Household, route: &str, name: &str) -> Vec<String> {
             "Years/2019/2019-07/surprise.jpg",
             "Albums/Holidays/",
             "Albums/Holidays/surprise.jpg",
+            "Albums/Holidays/export.zip",
+            "Albums/Holidays/photo_12345678.json",
             "People/Anna/",
         ],
         _ => &[],
@@ -123,9 +126,26 @@ fn body(home: &Household, operation: &Value) -> Value {
     body
 }
 
-/// The answer, with all that its texts hold in hex or base64.
+/// A file, and if it is a ZIP file, all that is in it and in the ZIP files inside.
+fn unpacked(file: &[u8]) -> Vec<u8> {
+    let mut all = file.to_vec();
+    if let Ok(mut zip) = zip::ZipArchive::new(Cursor::new(file)) {
+        for at in 0..zip.len() {
+            let mut inner = Vec::new();
+            zip.by_index(at).unwrap().read_to_end(&mut inner).unwrap();
+            all.extend(unpacked(&inner));
+        }
+    }
+    all
+}
+
+/// The answer, with all that it holds packed, in hex or in base64.
 fn readable(answer: &Answer) -> Vec<u8> {
-    let mut all = [format!("{:?}", answer.headers).as_bytes(), &answer.body].concat();
+    let mut all = [
+        format!("{:?}", answer.headers).into_bytes(),
+        unpacked(&answer.body),
+    ]
+    .concat();
     for text in answer
         .body
         .split(|byte| *byte == b'"')
@@ -192,7 +212,7 @@ async fn the_search_for_traces_finds_a_photo_that_is_not_hidden() {
     }
     let reads = "search map places tags suggestions albums changes events ledger/proof ledger/blocks/{height} \
         timeline/{month} photos/{id}/thumbnail photos/{id}/face phone/uploads visits/{link}/photos/{id} \
-        downloads/{id} visits/{link}/download";
+        downloads/{id} visits/{link}/download birthdays";
     let reads = reads.split(' ').map(|route| format!("GET /api/v1/{route}"));
     let others = [
         "POST /api/v1/names",
@@ -207,6 +227,19 @@ async fn the_search_for_traces_finds_a_photo_that_is_not_hidden() {
         .filter(|one| !found.contains(one))
         .collect();
     assert_eq!(missed, [""; 0]);
+    for file in &home.files {
+        let route = format!("photos/{file}/original");
+        let all = readable(
+            &home
+                .caller("read")
+                .await
+                .api("GET", &route, &Value::Null)
+                .await,
+        );
+        let is_in =
+            |(_, trace): &(String, Vec<u8>)| all.windows(trace.len()).any(|part| part == trace);
+        assert!(home.traces.iter().any(is_in), "{file}");
+    }
     home.library.close().await;
 }
 
@@ -221,12 +254,12 @@ async fn no_route_tells_any_caller_of_a_hidden_photo() {
         "admin",
         "window",
     ] {
-        let home = Household::new().await;
+        let mut home = Household::new().await;
         let mut callers = Vec::new();
         for kind in kinds.split(' ') {
             callers.push((kind, home.caller(kind).await));
         }
-        home.change(json!({ "hidden": true })).await;
+        home.hide().await;
         // `PUT` adds another file with the photo's name, which a later search would find.
         for methods in [&METHODS[..5], &METHODS[5..]] {
             for (kind, caller) in &callers {

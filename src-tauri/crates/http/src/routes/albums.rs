@@ -2,9 +2,8 @@
 
 use axum::Json;
 use axum::extract::State;
-use kinfolio_library::links::exposure::Planned;
 use kinfolio_library::query::SEARCH_LIMIT_MAX;
-use kinfolio_library::{Library, albums};
+use kinfolio_library::{Library, albums, edit};
 use tokio::time::Instant;
 
 use super::search::{LIMIT_DEFAULT, bounded};
@@ -70,10 +69,7 @@ pub(crate) async fn change_album(
     Segment(name): Segment<String>,
     extract::Json(body): extract::Json<AlbumChange>,
 ) -> Result<Json<Defined>, Problem> {
-    let settings: Vec<albums::AlbumSetting> = body.into();
-    let planned = Planned::Settings(name.clone(), settings.clone());
-    share.check(&library, planned).await?;
-    let state = albums::change(&library, &name, settings).await?;
+    let state = edit::album(&library, &name, body.into(), share.or_yes()).await?;
     Ok(Json(state.into()))
 }
 

@@ -4,7 +4,6 @@ use axum::Json;
 use axum::extract::State;
 use kinfolio_library::Library;
 use kinfolio_library::alike::{self, GROUPS_MAX};
-use kinfolio_library::links::exposure::Planned;
 
 use super::search::bounded;
 use super::sharing::ShareParams;
@@ -53,9 +52,8 @@ pub(crate) async fn keep_best(
     Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<KeepBody>,
 ) -> Result<Json<EditsDone>, Problem> {
-    let planned = Planned::Keep(body.keep, body.others.clone(), body.group);
-    share.check(&library, planned).await?;
-    let (done, stayed) = alike::keep(&library, body.keep, body.others, body.group).await?;
+    let (done, stayed) =
+        alike::keep(&library, body.keep, body.others, body.group, share.or_ask()).await?;
     Ok(Json(EditsDone {
         stayed,
         ..done.into()

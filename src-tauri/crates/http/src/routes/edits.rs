@@ -4,7 +4,6 @@ use axum::Json;
 use axum::extract::State;
 use kinfolio_library::catalog::{Change, PhotoId};
 use kinfolio_library::edit::{self, CommitState, Selection};
-use kinfolio_library::links::exposure::Planned;
 use kinfolio_library::{Library, file_names, purge};
 
 use super::sharing::ShareParams;
@@ -55,9 +54,7 @@ pub(crate) async fn apply(
 ) -> Result<Json<EditsDone>, Problem> {
     let selection = selected(body.ids, body.query, body.except, body.group)?;
     let change = Change::try_from(body.change)?;
-    let planned = Planned::Edit(selection.clone(), Box::new(change.clone()));
-    share.check(&library, planned).await?;
-    let done = edit::apply(&library, selection, change).await?;
+    let done = edit::apply(&library, selection, change, share.or_yes()).await?;
     let unchanged =
         done.photos > 0 && kinfolio_library::undo::latest_changed_nothing(&library).await?;
     Ok(Json(EditsDone {
@@ -84,9 +81,7 @@ pub(crate) async fn shift(
 ) -> Result<Json<EditsDone>, Problem> {
     let selection = selected(body.ids, body.query, body.except, body.group)?;
     let ms = i64::from(body.seconds) * 1000;
-    let planned = Planned::Shift(selection.clone(), ms);
-    share.check(&library, planned).await?;
-    let done = kinfolio_library::shift::apply(&library, selection, ms).await?;
+    let done = kinfolio_library::shift::apply(&library, selection, ms, share.or_yes()).await?;
     Ok(Json(done.into()))
 }
 

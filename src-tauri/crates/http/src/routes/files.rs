@@ -159,13 +159,10 @@ pub(crate) async fn upload(
     }
     let lengths = lengths(params.beside.as_deref().unwrap_or_default())?;
     let about = Upload {
-        name: params.name.unwrap_or_default(),
         modified: params.modified.map(Into::into),
         zone: params.zone,
-        beside: Vec::new(),
         import: params.import,
-        origin: origin(&library, &caller)?,
-        ..Upload::default()
+        ..Upload::new(origin(&library, &caller)?, &params.name.unwrap_or_default())
     };
     let stored = match boundary {
         Some(boundary) => form::store(&library, about, body, boundary).await?,

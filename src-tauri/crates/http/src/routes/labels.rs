@@ -5,7 +5,6 @@ use axum::extract::{Path, State};
 use kinfolio_library::Library;
 use kinfolio_library::catalog::LabelKind;
 use kinfolio_library::labels;
-use kinfolio_library::links::exposure::Planned;
 
 use super::sharing::ShareParams;
 use crate::dto::change::EditsDone;
@@ -207,12 +206,7 @@ async fn renamed(
     to: Option<&str>,
     share: ShareParams,
 ) -> Result<Json<EditsDone>, Problem> {
-    let planned = Planned::Rename(list, from.to_owned(), to.map(str::to_owned));
-    share.check(library, planned).await?;
-    let done = match to {
-        Some(to) => labels::rename(library, list, from, to).await?,
-        None => labels::remove(library, list, from).await?,
-    };
+    let done = labels::rename(library, list, from, to, share.or_ask()).await?;
     Ok(Json(done.into()))
 }
 

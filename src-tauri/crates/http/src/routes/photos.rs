@@ -10,7 +10,6 @@ use axum::response::{IntoResponse, Response};
 use kinfolio_environment::PerProcess;
 use kinfolio_library::catalog::{Change, Photo, PhotoId};
 use kinfolio_library::edit::{self, Selection};
-use kinfolio_library::links::exposure::Planned;
 use kinfolio_library::{Library, browse};
 use kinfolio_library::{export, items};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
@@ -103,9 +102,7 @@ pub(crate) async fn change(
         false => Selection::Ids(vec![id]),
     };
     let change = Change::try_from(body)?;
-    let planned = Planned::Edit(selection.clone(), Box::new(change.clone()));
-    share.check(&library, planned).await?;
-    let done = edit::apply(&library, selection, change).await?;
+    let done = edit::apply(&library, selection, change, share.or_yes()).await?;
     // The change may have hidden it.
     let photo = current(&library.with_hidden(), id).await?;
     let tag = [(header::ETAG, record_tag(&photo))];
@@ -292,7 +289,7 @@ async fn file_part(
         None if size < photo.size => Some(within.clone()),
         None => None,
     };
-    let bytes = browse::original(library.replication(), photo, in_file).await?;
+    let bytes = browse::original(library, photo, in_file).await?;
     let mut response = range::response(range.as_ref(), size, Body::from_stream(bytes));
     let into = response.headers_mut();
     let mut set = |name: HeaderName, value: &str| {

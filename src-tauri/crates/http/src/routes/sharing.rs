@@ -1,12 +1,8 @@
 //! The parameter `share` of changes after which the visitors of a link may see more photos.
 
-use axum::http::StatusCode;
-use kinfolio_library::Library;
-use kinfolio_library::links::exposure::{self, Planned};
+use kinfolio_library::edit;
 use serde::Deserialize;
 use utoipa::{IntoParams, ToSchema};
-
-use crate::problem::Problem;
 
 /// Whether a change may show more photos through a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, ToSchema)]
@@ -30,23 +26,22 @@ pub(crate) struct ShareParams {
 }
 
 impl ShareParams {
-    /// Refuses the change if people have to be asked first.
-    pub(super) async fn check(self, library: &Library, planned: Planned) -> Result<(), Problem> {
-        // Whoever merges or removes a label has not chosen the photos that a link gains.
-        let default = match planned {
-            Planned::Rename(..) | Planned::Keep(..) | Planned::Proposed(_) => Share::Ask,
-            Planned::Edit(..) | Planned::Shift(..) | Planned::Settings(..) => Share::Yes,
-        };
-        if self.share.unwrap_or(default) == Share::Ask
-            && let Some(warning) = Box::pin(exposure::warning(library, planned)).await?
-        {
-            let detail = format!(
-                "nothing was changed, because {warning}: revoke the link, or repeat the request with `share=yes`"
-            );
-            let mut problem = Problem::new(StatusCode::CONFLICT, "shown_through_link", detail);
-            problem.said = Some(Box::new((&warning).into()));
-            return Err(problem);
+    /// For a change of photos that the caller has chosen.
+    pub(super) fn or_yes(self) -> edit::Share {
+        self.share.map_or(edit::Share::Yes, Into::into)
+    }
+
+    /// For a change whose caller has not chosen the photos that a link gains, such as merging two labels.
+    pub(super) fn or_ask(self) -> edit::Share {
+        self.share.map_or(edit::Share::Ask, Into::into)
+    }
+}
+
+impl From<Share> for edit::Share {
+    fn from(share: Share) -> Self {
+        match share {
+            Share::Ask => Self::Ask,
+            Share::Yes => Self::Yes,
         }
-        Ok(())
     }
 }

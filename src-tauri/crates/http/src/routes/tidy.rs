@@ -2,7 +2,6 @@
 
 use axum::Json;
 use axum::extract::State;
-use kinfolio_library::links::exposure::Planned;
 use kinfolio_library::{Library, tidy};
 use serde::Deserialize;
 use utoipa::IntoParams;
@@ -71,10 +70,7 @@ pub(crate) async fn answer_proposals(
     extract::Json(body): extract::Json<TidyBody>,
 ) -> Result<Json<EditsDone>, Problem> {
     let plan = tidy::plan(&library, body.into()).await?;
-    share
-        .check(&library, Planned::Proposed(plan.edits.clone()))
-        .await?;
-    let done = tidy::carry_out(&library, &plan).await?;
+    let done = tidy::carry_out(&library, &plan, share.or_ask()).await?;
     Ok(Json(EditsDone {
         stayed: plan.stayed,
         ..done.into()

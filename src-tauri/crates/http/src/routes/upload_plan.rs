@@ -1,10 +1,19 @@
 //! Which files of a folder a client uploads, and with which sidecars.
 
+use std::pin::pin;
+
+use axum::body::Body;
 use axum::extract::State;
+use axum::http::HeaderMap;
+use futures_util::TryStreamExt;
+use kinfolio_common::limits::JSON_BYTES_MAX;
+use kinfolio_library::upload::dropped::{DroppedDetails, DroppedLists};
 use kinfolio_library::{Library, upload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::files::form::{self, FormFiles, UploadForm};
+use crate::dto::said::SaidBody;
 use crate::extract::Json;
 use crate::problem::Problem;
 
@@ -21,6 +30,10 @@ pub(crate) struct UploadPaths {
 pub(crate) struct UploadPlan {
     /// In the order of the paths.
     uploads: Vec<PlannedUpload>,
+    /// Only if the folder has an export or a library of another program: the positions of its text files. Send these to
+    /// `POST /api/v1/upload-details` before any upload. Otherwise photos that were hidden there are shown.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    lists: Option<Vec<usize>>,
 }
 
 /// A file and its sidecars, as positions in `paths` from 0.
@@ -50,10 +63,8 @@ pub(crate) async fn plan_uploads(
     State(library): State<Library>,
     Json(body): Json<UploadPaths>,
 ) -> Result<axum::Json<UploadPlan>, Problem> {
-    let planned = upload::plan(library.ingest(), body.paths)
-        .await?
-        .into_iter();
-    let uploads = planned.map(|one| PlannedUpload {
+    let (planned, lists) = upload::plan(library.ingest(), body.paths).await?;
+    let uploads = planned.into_iter().map(|one| PlannedUpload {
         file: one.file,
         xmp: one.xmp,
         json: one.json,
@@ -61,5 +72,92 @@ pub(crate) async fn plan_uploads(
     });
     Ok(axum::Json(UploadPlan {
         uploads: uploads.collect(),
+        lists,
     }))
+}
+
+/// What an export says about the files of a folder.
+#[derive(Debug, Serialize, ToSchema)]
+pub(crate) struct UploadDetails {
+    /// Only the files that it knows, in the order of the paths.
+    files: Vec<FileDetails>,
+}
+
+/// What an export says about one file.
+#[derive(Debug, Serialize, ToSchema)]
+pub(crate) struct FileDetails {
+    /// Its position in the paths, from 0.
+    file: usize,
+    /// A text to send as a further sidecar. `null` if the file is left out.
+    sidecar: Option<String>,
+    /// What to tell people about the file, or why it is left out.
+    warning: Option<String>,
+    /// The same for translation.
+    warning_said: Vec<SaidBody>,
+}
+
+impl From<DroppedDetails> for FileDetails {
+    fn from(details: DroppedDetails) -> Self {
+        Self {
+            file: details.file,
+            sidecar: details.sidecar,
+            warning: details.advice.as_ref().map(ToString::to_string),
+            warning_said: details.advice.iter().map(Into::into).collect(),
+        }
+    }
+}
+
+/// Reads the text files of an export for the upload of its folder
+///
+/// The first file of the form is the body that `POST /api/v1/upload-plan` got. The others are the `lists` of that plan,
+/// each with its position as its name. Changes nothing.
+#[utoipa::path(
+    post,
+    path = "/api/v1/upload-details",
+    tag = "import",
+    request_body(content = UploadForm, content_type = "multipart/form-data"),
+    responses((status = 200, body = UploadDetails))
+)]
+pub(crate) async fn upload_details(
+    State(library): State<Library>,
+    headers: HeaderMap,
+    body: Body,
+) -> Result<axum::Json<UploadDetails>, Problem> {
+    let boundary = form::boundary(&headers).ok_or_else(not_understood)?;
+    let mut form = FormFiles::new(body, boundary).without_count_limit();
+    let paths = first_paths(&mut form).await?;
+    let ingest = library.ingest();
+    let mut lists = DroppedLists::new(ingest).await?;
+    // Each list comes once, which also bounds their number.
+    for _ in 0..paths.len() {
+        let Some((name, bytes)) = form.next(0).await? else {
+            break;
+        };
+        let position = name.parse().map_err(|_| not_understood())?;
+        lists.receive(ingest, position, bytes).await?;
+    }
+    let files = lists.details(ingest, paths).await?.into_iter();
+    Ok(axum::Json(UploadDetails {
+        files: files.map(Into::into).collect(),
+    }))
+}
+
+async fn first_paths(form: &mut FormFiles) -> Result<Vec<String>, Problem> {
+    let (_, bytes) = form.next(0).await?.ok_or_else(not_understood)?;
+    let mut bytes = pin!(bytes);
+    let mut json = Vec::new();
+    while let Some(piece) = bytes.try_next().await.map_err(|_| not_understood())? {
+        json.extend(piece);
+        if json.len() > JSON_BYTES_MAX {
+            return Err(not_understood());
+        }
+    }
+    let body: UploadPaths = serde_json::from_slice(&json).map_err(|_| not_understood())?;
+    Ok(body.paths)
+}
+
+fn not_understood() -> Problem {
+    let detail = "the form is not understood: send the body of the plan as its first file, and then each list with its \
+        position as its name";
+    Problem::bad_request("bad_body", detail)
 }

@@ -11,6 +11,7 @@ use jiff::Timestamp;
 use jiff::fmt::rfc2822::DateTimePrinter;
 use jiff::tz::TimeZone;
 use kinfolio_library::Library;
+use kinfolio_library::Origin;
 use kinfolio_library::upload::Upload;
 use kinfolio_library::upload::resumable::{self, Progress, UploadId};
 use serde::Serialize;
@@ -95,10 +96,7 @@ pub(crate) async fn create_upload(
         .map(str::to_owned);
     let id = resumable::create(
         library.ingest(),
-        Upload {
-            origin: super::files::origin(&library, &caller)?,
-            ..about(&headers)?
-        },
+        about(super::files::origin(&library, &caller)?, &headers)?,
         number(&headers, LENGTH)?,
         note,
     )
@@ -296,9 +294,9 @@ fn number(headers: &HeaderMap, name: &str) -> Result<u64, Problem> {
 }
 
 /// Keys that mean nothing here are ignored, because clients add their own.
-fn about(headers: &HeaderMap) -> Result<Upload, Problem> {
+fn about(origin: Origin, headers: &HeaderMap) -> Result<Upload, Problem> {
     let pairs = headers.get(METADATA).map(HeaderValue::as_bytes);
-    let mut about = Upload::named("upload");
+    let mut about = Upload::new(origin, "upload");
     for pair in String::from_utf8_lossy(pairs.unwrap_or_default()).split(',') {
         let (key, value) = pair.trim().split_once(' ').unwrap_or_default();
         let mut read = || {

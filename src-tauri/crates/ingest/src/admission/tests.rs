@@ -1,5 +1,7 @@
 //! Every way in, against every rule of admission. Each way calls what its protocol calls.
 
+mod exports;
+
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -226,7 +228,7 @@ impl Way {
             paths: vec![path.to_owned()],
             ..Request::default()
         };
-        let named = Upload::named(path.file_name().unwrap().to_str().unwrap());
+        let named = Upload::new(Origin::Person, path.file_name().unwrap().to_str().unwrap());
         let described = Upload {
             beside: fs::read(sidecar(path))
                 .map(Bytes::from)

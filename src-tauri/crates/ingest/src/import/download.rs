@@ -31,7 +31,7 @@ pub struct Download {
 }
 
 impl Download {
-    /// Lists a new import.
+    /// Lists a new import. Only the PC's own user can begin one.
     pub fn begin(ingest: &Ingest) -> Self {
         let (id, seen) = (ImportId(random()), SourceSnapshot::default());
         let plan = Plan {

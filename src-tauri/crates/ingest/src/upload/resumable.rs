@@ -361,20 +361,19 @@ impl Turn {
             file => file.map_err(|error| self.failed(error))?,
         };
         self.check_length(&file, &progress).await?;
+        let origin = match progress.sender {
+            Some(id) => Origin::Sender(id, progress.scope.unwrap_or(Scope::Phone)),
+            None if progress.lacks_key => Origin::PersonWithoutKey,
+            None => progress.uploader.map_or(Origin::Person, Origin::Program),
+        };
         let about = Upload {
-            name: progress.name.clone(),
             modified: progress.modified,
             zone: progress
                 .zone
                 .as_deref()
                 .and_then(|name| TimeZone::get(name).ok()),
             import: progress.import,
-            origin: match progress.sender {
-                Some(id) => Origin::Sender(id, progress.scope.unwrap_or(Scope::Phone)),
-                None if progress.lacks_key => Origin::PersonWithoutKey,
-                None => progress.uploader.map_or(Origin::Person, Origin::Program),
-            },
-            ..Upload::default()
+            ..Upload::new(origin, &progress.name)
         };
         let bytes = ReaderStream::with_capacity(file, PIECE_BYTES);
         progress.photo = Some(store(&self.ingest, about, bytes).await?.id.to_string());

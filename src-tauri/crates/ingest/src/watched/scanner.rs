@@ -4,7 +4,7 @@
 //! and lists only those that have changed. From time to time it lists all, because a file can change without its
 //! folder. It never compares the times of files with this device's clock: a share has a clock of its own.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
 use std::{fs, io};
@@ -242,8 +242,22 @@ impl Scanner {
 
     fn ready(&mut self, now: Instant) -> Vec<PathBuf> {
         let (mut ready, mut others) = (Vec::new(), Vec::new());
+        let lists = self
+            .waiting
+            .keys()
+            .filter(|path| arriving::is_list_of_photos(path));
+        // Photos wait while the list beside them is being written.
+        let with_new_list: BTreeSet<_> = lists
+            .filter_map(|list| Some(list.parent()?.to_owned()))
+            .collect();
+        let mut arrived_lists = Vec::new();
         for (path, mut file) in std::mem::take(&mut self.waiting) {
-            if ready.len() < BATCH {
+            let is_list = arriving::is_list_of_photos(&path);
+            let waits = !is_list
+                && path
+                    .parent()
+                    .is_some_and(|folder| with_new_list.contains(folder));
+            if ready.len() < BATCH && !waits {
                 let Some(fingerprint) = self.fingerprint(&path) else {
                     continue;
                 };
@@ -259,6 +273,7 @@ impl Scanner {
                         Ok(Arrival::Other) => {
                             others.push(seen::left_out(fingerprint, &messages::NO_PHOTO.into()));
                             self.left_out.add(&path, arriving::why_left_out(&path));
+                            arrived_lists.extend(is_list.then_some(path));
                             continue;
                         }
                         Ok(Arrival::Incomplete) if now - file.since < ABANDONED => {
@@ -274,8 +289,36 @@ impl Scanner {
             }
             self.waiting.insert(path, file);
         }
+        for list in arrived_lists {
+            self.import_again_beside(&list, now);
+        }
         self.seen().add(&others);
         ready
+    }
+
+    /// The photos may have come before the list that hides some of them.
+    fn import_again_beside(&mut self, list: &Path, now: Instant) {
+        let files = list
+            .parent()
+            .into_iter()
+            .flat_map(fs::read_dir)
+            .flatten()
+            .flatten();
+        for path in files
+            .map(|file| file.path())
+            .filter(|path| arriving::has_media_name(path))
+        {
+            if let Some(fingerprint) = self.fingerprint(&path)
+                && self.seen().contains(&fingerprint)
+            {
+                self.waiting.entry(path).or_insert(Waiting {
+                    fingerprint,
+                    since: now,
+                    due: now,
+                    trouble: None,
+                });
+            }
+        }
     }
 
     /// Notes that these files are in the library, except those in the two lists.

@@ -24,6 +24,7 @@ use subtle::ConstantTimeEq;
 use tokio::sync::Semaphore;
 
 use super::{LinkError, Listed, hash, list};
+use crate::albums::is_shown;
 use crate::{Library, albums};
 
 /// The first bytes of a file, which show its kind.
@@ -221,14 +222,14 @@ impl Visit {
         if sniff(&head).kind == Kind::File {
             return Err(LinkError::NotAPhoto);
         }
+        let origin = Origin::Guest(Guest {
+            link: SenderId(self.listed.id().0),
+            album: self.listed.album.clone(),
+            bytes_max: room,
+        });
         let about = Upload {
             import: Some(self.import()),
-            origin: Origin::Guest(Guest {
-                link: SenderId(self.listed.id().0),
-                album: self.listed.album.clone(),
-                bytes_max: room,
-            }),
-            ..Upload::named(name.rsplit(['/', '\\']).next().unwrap_or_default())
+            ..Upload::new(origin, name.rsplit(['/', '\\']).next().unwrap_or_default())
         };
         match upload::store(
             library.ingest(),
@@ -270,11 +271,6 @@ impl Visit {
         };
         library.read(read).await
     }
-}
-
-/// Documents and other files in an album are not shared.
-pub(super) fn is_shown(photo: &Photo) -> bool {
-    !photo.trashed && !photo.purged && !photo.hidden && photo.metadata.kind != Kind::File
 }
 
 /// A ZIP has the same rights as single downloads at each moment.

@@ -305,9 +305,8 @@ impl Inbox {
         }
         let about = Upload {
             modified: Some(modified),
-            origin: self.sender.into(),
             inbox_path: Some(path.to_owned()),
-            ..Upload::named(path)
+            ..Upload::new(self.sender.into(), path)
         };
         let bytes = ReaderStream::with_capacity(tokio::fs::File::open(file).await?, 512 << 10);
         let earlier = self.entry(path).await.map(|entry| entry.content);

@@ -22,9 +22,13 @@ async fn made(folder: &tempfile::TempDir, name: &str, photos: &[&'static str]) -
     let library = Library::open(&root).await.unwrap();
     for photo in photos {
         let bytes = futures_util::stream::iter([Ok(photo.as_bytes().into())]);
-        upload::store(library.ingest(), upload::Upload::named(photo), bytes)
-            .await
-            .unwrap();
+        upload::store(
+            library.ingest(),
+            upload::Upload::new(crate::Origin::Person, photo),
+            bytes,
+        )
+        .await
+        .unwrap();
     }
     library.close().await;
     drop(library);
@@ -94,9 +98,13 @@ async fn a_valid_checkpoint_is_proved_and_the_library_stays_usable() {
     proving.wait_for(Option::is_none).await.unwrap();
     assert_eq!(photos(&library).await.len(), 2);
     let bytes = futures_util::stream::iter([Ok(b"three".as_slice().into())]);
-    upload::store(library.ingest(), upload::Upload::named("three"), bytes)
-        .await
-        .unwrap();
+    upload::store(
+        library.ingest(),
+        upload::Upload::new(crate::Origin::Person, "three"),
+        bytes,
+    )
+    .await
+    .unwrap();
     assert_eq!(photos(&library).await.len(), 3);
     library.close().await;
     drop(library);

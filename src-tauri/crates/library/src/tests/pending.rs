@@ -46,10 +46,14 @@ impl Alone {
 
 pub(crate) async fn add(library: &Library, name: &'static str) -> PhotoId {
     let bytes = futures_util::stream::iter([Ok(name.as_bytes().into())]);
-    upload::store(library.ingest(), upload::Upload::named(name), bytes)
-        .await
-        .unwrap()
-        .id
+    upload::store(
+        library.ingest(),
+        upload::Upload::new(crate::Origin::Person, name),
+        bytes,
+    )
+    .await
+    .unwrap()
+    .id
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -99,7 +103,7 @@ async fn carry(from: &Library, to: &Library, intake: Intake) {
 async fn change(library: &Library, id: PhotoId, set: impl FnOnce(&mut Change)) {
     let mut change = Change::default();
     set(&mut change);
-    edit::apply(library, Selection::Ids(vec![id]), change)
+    edit::apply(library, Selection::Ids(vec![id]), change, edit::Share::Yes)
         .await
         .unwrap();
 }

@@ -2,14 +2,15 @@
 //!
 //! What can be redone is kept only in memory, and only until this device does something else.
 
-use bytes::Bytes;
-use kinfolio_catalog::{Action, ActionName, EditContext, EditId, LibraryEdit, View};
+use kinfolio_catalog::{Action, ActionName, EditId, LibraryEdit, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::submit::{payloads, undoable_context};
+use kinfolio_core::submit::changes;
 
 use super::Undone;
 use crate::Library;
-use crate::edit::parts;
+use crate::action;
+use crate::error::EditError;
+use crate::exposure::Share;
 
 /// Most undos that can be redone.
 const DEPTH_MAX: usize = 50;
@@ -55,15 +56,20 @@ impl RedoStack {
 
 impl Entry {
     /// The edits for the photos that nobody else has changed since, with the numbers of those and of the others.
-    fn repeated(self, view: &View, context: EditContext) -> Result<(Vec<Bytes>, u64, u64)> {
+    fn repeated(self, view: &View) -> Result<(Vec<LibraryEdit>, u64, u64)> {
         super::expect_shown(view, &self.edits)?;
         let (mut edits, mut redone, mut skipped) = (Vec::new(), 0, 0);
         for mut edit in self.edits {
             let (LibraryEdit::Change { photos, .. } | LibraryEdit::Found { photos, .. }) =
                 &mut edit
             else {
+                if let LibraryEdit::LabelMoved(rename) = &edit
+                    && view.withholds_labelled(rename)?
+                {
+                    return Err(EditError::OfHiddenPhotos.into());
+                }
                 redone += self.action.photos;
-                edits.push(edit.encode_on(context));
+                edits.push(edit);
                 continue;
             };
             for id in std::mem::take(photos) {
@@ -75,10 +81,10 @@ impl Entry {
             redone += photos.len() as u64;
             match &edit {
                 LibraryEdit::Change { photos, change } => {
-                    edits.extend(payloads(photos, change, context));
+                    edits.extend(changes(photos, change));
                 }
                 LibraryEdit::Found { photos, .. } if photos.is_empty() => {}
-                _ => edits.push(edit.encode_on(context)),
+                _ => edits.push(edit),
             }
         }
         Ok((edits, redone, skipped))
@@ -100,7 +106,7 @@ pub async fn redo(library: &Library) -> Result<Option<Undone>> {
     let repeated = library.read(move |view| match view.to_undo(device)?.1 == entry.before {
         true => Ok(Some((
             super::undone_parts(view, &entry.edits, &entry.undo)?,
-            entry.repeated(view, undoable_context())?,
+            entry.repeated(view)?,
         ))),
         false => Ok(None),
     });
@@ -108,7 +114,9 @@ pub async fn redo(library: &Library) -> Result<Option<Undone>> {
         stack.0.clear();
         return Ok(None);
     };
-    let done = parts::write(library, parts::split(edits), undone, undone).await?;
+    // The person has answered that question when they first did it.
+    let repetition = action::Action::allowed(library, edits, Share::Yes).await?;
+    let done = repetition.write_locked(library, undone).await?;
     stack.0.pop();
     let now = library
         .read(move |view| Ok(view.to_undo(device)?.1))

@@ -6,6 +6,7 @@ use std::borrow::Cow;
 const MAX_SEGMENTS: usize = 512;
 const START_OF_SCAN: u8 = 0xDA;
 const END_OF_IMAGE: u8 = 0xD9;
+const SEQUENTIAL_FRAMES: [u8; 2] = [0xC0, 0xC1];
 
 /// The marker and content of each segment before the first scan, up to the first damaged one.
 pub(crate) fn segments(bytes: &[u8]) -> impl Iterator<Item = (u8, &[u8])> {
@@ -57,6 +58,28 @@ pub(crate) fn with_end_marker(bytes: &[u8]) -> Option<Vec<u8>> {
         .checked_sub(entries.filter_map(|entry| number(&entry[4..])).max()?)?];
     let end = [0xFF, END_OF_IMAGE];
     (!picture.ends_with(&end)).then(|| [picture, &end].concat())
+}
+
+/// A sequential JPEG always has all 64 coefficients in its scan, and decoders ignore what its header says about that.
+/// Some of Samsung's phones write zeros there. libjpeg then warns, and so would report no real damage. Returns such a
+/// file with the right values.
+pub(crate) fn with_whole_scan(bytes: &[u8]) -> Option<Vec<u8>> {
+    const WHOLE: [u8; 3] = [0, 63, 0];
+    let mut rest = bytes.get(2..)?;
+    let mut is_sequential = false;
+    for (marker, body) in segments(bytes) {
+        is_sequential |= SEQUENTIAL_FRAMES.contains(&marker);
+        rest = &at_marker(rest)[4 + body.len()..];
+    }
+    let scan = at_marker(rest);
+    let [0xFF, START_OF_SCAN, _, _, components, ..] = *scan else {
+        return None;
+    };
+    let at = bytes.len() - scan.len() + 5 + 2 * usize::from(components);
+    if !is_sequential || bytes.get(at..at + WHOLE.len())? == WHOLE {
+        return None;
+    }
+    Some([&bytes[..at], &WHOLE, &bytes[at + WHOLE.len()..]].concat())
 }
 
 /// The bytes from the next marker on. Any number of fill bytes can precede it.

@@ -6,7 +6,8 @@
 
 use std::collections::BTreeMap;
 
-use kinfolio_common::limits::{XMP_BINDINGS_MAX, XMP_DEPTH_MAX};
+use kinfolio_common::budget::Budget;
+use kinfolio_common::limits::XMP_BINDINGS_MAX;
 use quick_xml::Reader;
 use quick_xml::escape::resolve_predefined_entity;
 use quick_xml::events::{BytesStart, Event};
@@ -158,7 +159,9 @@ impl<'t> Reading<'t> {
             Event::Eof => return Err("it has no complete list of properties".to_owned()),
             _ => return Ok(false),
         };
-        if self.open.len() >= XMP_DEPTH_MAX || self.packet.properties.len() > PROPERTIES_MAX {
+        if Budget::check_depth(self.open.len() + 1).is_err()
+            || self.packet.properties.len() > PROPERTIES_MAX
+        {
             return Err("it is nested too deeply or has too many properties".to_owned());
         }
         let own = self.declare(&start)?;
@@ -221,7 +224,7 @@ impl<'t> Reading<'t> {
         let mut depth = 1;
         while depth > 0 {
             match self.event()? {
-                Event::Start(_) if depth >= XMP_DEPTH_MAX => {
+                Event::Start(_) if Budget::check_depth(depth + 1).is_err() => {
                     return Err("its elements are nested too deeply".to_owned());
                 }
                 Event::Start(_) => depth += 1,

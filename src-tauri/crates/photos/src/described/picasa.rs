@@ -3,9 +3,10 @@
 //! names of people. This module does not access the folder.
 
 use std::cell::LazyCell;
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
+use kinfolio_common::budget::{Budget, Excess};
 use kinfolio_common::limits::{
     EXPORT_FILE_DETAILS_BYTES_MAX, EXPORT_PARSING_BYTES_MAX, FILE_LABELS_MAX,
 };
@@ -18,16 +19,15 @@ use super::{Account, words};
 /// The names that Picasa has given to this file.
 pub(super) const FILES: [&str; 2] = [".picasa.ini", "Picasa.ini"];
 
-/// Where Picasa lists all people, from a folder above the photos.
-pub(super) const CONTACTS: [&str; 4] = [
-    "contacts.xml",
+/// Where Picasa lists all people, from a user's folder.
+const CONTACTS: [&str; 3] = [
     "AppData/Local/Google/Picasa2/contacts/contacts.xml",
     "Local Settings/Application Data/Google/Picasa2/contacts/contacts.xml",
     "Library/Application Support/Google/Picasa3/contacts/contacts.xml",
 ];
 
-/// A parsed line takes about 256 bytes, however short it is.
-const LINES_MAX: usize = EXPORT_PARSING_BYTES_MAX / 256;
+/// What a parsed line takes, however short it is.
+const LINE_BYTES: usize = 256;
 
 /// The names of people by their ids.
 pub(super) type Contacts = HashMap<String, String>;
@@ -41,32 +41,41 @@ pub(super) fn read(
     elsewhere: impl FnOnce() -> Contacts,
 ) -> Option<HashMap<String, Arc<Account>>> {
     let text = text(bytes);
-    if lines(&text).count() > LINES_MAX {
-        return None;
-    }
+    let sections = sections(&text).ok()?;
     let own = contacts(bytes);
-    let sections = sections(&text);
     let elsewhere = LazyCell::new(elsewhere);
     let person = |id: &str| own.get(id).or_else(|| (*elsewhere).get(id)).cloned();
     let mut photos = HashMap::new();
-    let mut bytes_left = EXPORT_FILE_DETAILS_BYTES_MAX;
+    let budget = Budget::of_bytes(EXPORT_FILE_DETAILS_BYTES_MAX);
     for (name, photo) in &sections {
         let account = account(photo, &sections, person);
         if account != Account::default() {
             let labels = [&account.keywords, &account.albums, &account.people];
             let labels = labels.into_iter().flatten();
             let bytes: usize = labels.map(|label| size_of::<String>() + label.len()).sum();
-            bytes_left = bytes_left.checked_sub(size_of::<Account>() + bytes)?;
+            budget
+                .take_entry((size_of::<Account>() + bytes) as u64)
+                .ok()?;
             photos.insert(names::folded(name), Arc::new(account));
         }
     }
     Some(photos)
 }
 
+/// Where that list may be, from a folder above the photos. People copy any part of its path.
+pub(super) fn contact_files() -> BTreeSet<&'static str> {
+    let shorter = |path: &&'static str| path.split_once('/').map(|(_, rest)| rest);
+    let endings = |path| std::iter::successors(Some(path), shorter);
+    CONTACTS.into_iter().flat_map(endings).collect()
+}
+
 /// The people in one of [`FILES`], as `8e62398ebda8c1a5=Anna;;`, or in one of [`CONTACTS`].
 pub(super) fn contacts(bytes: &[u8]) -> Contacts {
     let text = text(bytes);
-    let mut named = sections(&text).remove("Contacts2").unwrap_or_default();
+    let sections = sections(&text).ok();
+    let mut named = sections
+        .and_then(|mut all| all.remove("Contacts2"))
+        .unwrap_or_default();
     named
         .values_mut()
         .for_each(|name| name.truncate(name.find(';').unwrap_or(name.len())));
@@ -91,7 +100,9 @@ pub(super) fn contacts(bytes: &[u8]) -> Contacts {
 }
 
 fn text(bytes: &[u8]) -> String {
-    words::decoded(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes), false)
+    kinfolio_common::text::decode(bytes).unwrap_or_else(|_| {
+        words::decoded(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes), false)
+    })
 }
 
 fn lines(text: &str) -> impl Iterator<Item = &str> {
@@ -99,10 +110,12 @@ fn lines(text: &str) -> impl Iterator<Item = &str> {
     all.filter(|line| !line.is_empty())
 }
 
-fn sections(text: &str) -> HashMap<String, Section> {
+fn sections(text: &str) -> Result<HashMap<String, Section>, Excess> {
+    let bytes = lines(text).count() * LINE_BYTES;
+    Budget::of_bytes(EXPORT_PARSING_BYTES_MAX).take_bytes(bytes as u64)?;
     let mut sections: HashMap<String, Section> = HashMap::new();
     let mut current = None;
-    for line in lines(text).take(LINES_MAX) {
+    for line in lines(text) {
         if let Some(name) = line
             .strip_prefix('[')
             .and_then(|rest| rest.strip_suffix(']'))
@@ -112,7 +125,7 @@ fn sections(text: &str) -> HashMap<String, Section> {
             section.insert(key.to_lowercase(), value.to_owned());
         }
     }
-    sections
+    Ok(sections)
 }
 
 fn account(

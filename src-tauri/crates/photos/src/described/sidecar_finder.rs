@@ -108,11 +108,17 @@ impl SidecarDetails {
         self
     }
 
-    /// Parses the sidecars of the upload `name`: XMP, and Takeout's JSON about the photo or its album.
+    /// Parses the sidecars of the upload `name`: XMP, Takeout's JSON about the photo or its album, and the details from
+    /// an export.
     pub(crate) fn sent(name: &str, texts: &[Bytes]) -> SidecarDetails {
         let mut read = SidecarDetails::default();
         let mut albums = Vec::new();
+        let mut entry = None;
         for text in texts {
+            if let Some(sent) = LibraryEntry::from_sidecar(text) {
+                entry = Some(sent);
+                continue;
+            }
             if takeout::kind(text) == JsonKind::Other
                 && let Some(title) = takeout::album(text, true)
             {
@@ -126,7 +132,7 @@ impl SidecarDetails {
             }
         }
         read.details.takeout.albums.extend(albums);
-        read
+        read.with(entry.as_ref())
     }
 
     fn xmp(&mut self, name: &str, bytes: Result<Vec<u8>, String>) {
@@ -140,16 +146,18 @@ impl SidecarDetails {
             }
             Err(_) => {}
         }
+        let may_hide = mentions(&bytes, "kinfolio:Hidden");
         match bytes.and_then(|bytes| xmp::read(&bytes)) {
             Ok(account) => self.details.sidecar = self.checked(name, account),
-            Err(error) => self.miss(messages::SIDECAR_UNUSED, name, error),
+            Err(error) => self.miss(messages::SIDECAR_UNUSED, name, error, may_hide),
         }
     }
 
     fn json(&mut self, name: &str, bytes: Result<Vec<u8>, String>) {
+        let may_hide = mentions(&bytes, "inLockedFolder");
         match bytes.and_then(|bytes| takeout::photo(&bytes)) {
             Ok(account) => self.details.takeout = self.checked(name, account.unwrap_or_default()),
-            Err(error) => self.miss(messages::TAKEOUT_UNUSED, name, error),
+            Err(error) => self.miss(messages::TAKEOUT_UNUSED, name, error, may_hide),
         }
     }
 
@@ -161,10 +169,21 @@ impl SidecarDetails {
         account
     }
 
-    fn miss(&mut self, sentence: MessageText, name: &str, error: String) {
+    fn miss(&mut self, sentence: MessageText, name: &str, error: String, may_hide: bool) {
         self.warnings
             .push(sentence.with("name", name).with("error", error));
+        if may_hide {
+            self.details.sidecar = std::mem::take(&mut self.details.sidecar).in_doubt();
+            self.warnings
+                .push(crate::pipeline::messages::HIDDEN_IN_DOUBT.into());
+        }
     }
+}
+
+fn mentions(sidecar: &Result<Vec<u8>, String>, word: &str) -> bool {
+    sidecar
+        .as_ref()
+        .is_ok_and(|bytes| memchr::memmem::find(bytes, word.as_bytes()).is_some())
 }
 
 pub(crate) fn read_bounded(path: &Path, limit: u64) -> Result<Vec<u8>, String> {
@@ -372,12 +391,10 @@ impl Listing {
 /// The people that Picasa names in the folders above this one, and in its own list.
 fn picasa_contacts(dir: &Path) -> picasa::Contacts {
     let dir = std::path::absolute(dir).unwrap_or_default();
-    let files = dir.ancestors().flat_map(|above| {
-        picasa::FILES
-            .iter()
-            .chain(&picasa::CONTACTS)
-            .map(|name| above.join(name))
-    });
+    let names = Vec::from_iter(picasa::FILES.into_iter().chain(picasa::contact_files()));
+    let files = dir
+        .ancestors()
+        .flat_map(|above| names.iter().map(|name| above.join(name)));
     let mut all = picasa::Contacts::new();
     for bytes in files.filter_map(|path| read_bounded(&path, SIDECAR_BYTES_MAX as u64).ok()) {
         for (id, name) in picasa::contacts(&bytes) {

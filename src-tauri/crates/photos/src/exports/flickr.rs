@@ -5,7 +5,7 @@ use std::path::Path;
 
 use serde_json::Value;
 
-use super::{Descriptions, Format, list, name, number};
+use super::{Descriptions, Files, Format, list, name, number};
 use crate::other_libraries::LibraryEntry;
 
 pub(super) const FORMAT: Format = Format {
@@ -42,19 +42,19 @@ fn is_about_photo(name: &str) -> bool {
         .is_some_and(is_id)
 }
 
-fn is_about_account(path: &Path) -> bool {
+fn is_about_account(files: &dyn Files, path: &Path) -> bool {
     let name = name(path);
     ABOUT_ACCOUNT.iter().any(|start| name.starts_with(start))
-        && path.with_file_name("account_profile.json").exists()
+        && files.has(&path.with_file_name("account_profile.json"))
 }
 
-fn may_describe(path: &Path) -> bool {
+fn may_describe(files: &dyn Files, path: &Path) -> bool {
     super::has_extension(path, "json")
-        && (is_about_photo(&name(path)) || name(path) == ALBUMS || is_about_account(path))
+        && (is_about_photo(&name(path)) || name(path) == ALBUMS || is_about_account(files, path))
 }
 
 /// Photos are called `TITLE_ID_o.jpg` or `ID_SECRET_o.jpg`, and videos `TITLE_ID.mp4`.
-fn keys(path: &Path) -> Vec<String> {
+fn keys(_: &dyn Files, path: &Path) -> Vec<String> {
     let stem = path.file_stem().unwrap_or_default().to_string_lossy();
     let is_in_download = || {
         path.parent()
@@ -70,7 +70,7 @@ fn keys(path: &Path) -> Vec<String> {
         .collect()
 }
 
-fn read(path: &Path, text: &str) -> Option<Descriptions> {
+fn read(files: &dyn Files, path: &Path, text: &str) -> Option<Descriptions> {
     let json: Value = match serde_json::from_str(text) {
         Ok(json) => json,
         Err(error) => return is_about_photo(&name(path)).then(|| Descriptions::failed(error)),
@@ -80,7 +80,7 @@ fn read(path: &Path, text: &str) -> Option<Descriptions> {
     } else if name(path) == ALBUMS && json["albums"].is_array() {
         Some(Descriptions::of(list(&json["albums"]).flat_map(album)))
     } else {
-        is_about_account(path).then(Descriptions::default)
+        is_about_account(files, path).then(Descriptions::default)
     }
 }
 

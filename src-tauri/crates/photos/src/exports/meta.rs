@@ -1,12 +1,15 @@
 //! The exports of Facebook and Instagram in JSON. Albums, posts, stories and messages differ and change, but all name a
-//! photo by an object with its `uri`.
+//! photo by an object with its `uri`, or in the oldest ones its `path`.
 
 use std::path::Path;
 
+use jiff::Timestamp;
+use jiff::civil::DateTime;
 use serde_json::Value;
 
-use super::{Descriptions, Format, has_extension, list, name, number};
+use super::{Descriptions, Files, Format, has_extension, list, name, number};
 use crate::other_libraries::LibraryEntry;
+use crate::taken::from_iso;
 
 pub(super) const FORMAT: Format = Format {
     may_describe,
@@ -21,6 +24,10 @@ const FOLDERS: [&str; 4] = [
     "your_activity_across_facebook",
     "photos_and_videos",
 ];
+/// Instagram's older exports have none of those, but one of these files.
+const OLD_LISTS: [&str; 2] = ["content/posts_1.json", "content/stories.json"];
+const OLDEST_LIST: &str = "media.json";
+const OLDEST_FOLDERS: [&str; 3] = ["photos", "videos", "stories"];
 /// How far a file is below the top of its export.
 const LEVELS_MAX: usize = 8;
 
@@ -34,27 +41,48 @@ fn is_named_like_export(folder: &Path) -> bool {
     name.starts_with("facebook-") || name.starts_with("instagram-")
 }
 
-fn has_known_folder(folder: &Path) -> bool {
-    FOLDERS.iter().any(|known| folder.join(known).is_dir())
+fn has_known_folder(files: &dyn Files, folder: &Path) -> bool {
+    let mut known = FOLDERS.iter().chain(&OLD_LISTS);
+    known.any(|known| files.has(&folder.join(known)))
 }
 
-fn is_surely_in_export(path: &Path) -> bool {
+fn is_surely_in_export(files: &dyn Files, path: &Path) -> bool {
+    let has_old_list = |top: &Path| OLD_LISTS.iter().any(|list| files.has(&top.join(list)));
     folders(path).any(|folder| {
         FOLDERS.contains(&&*name(folder))
-            || is_named_like_export(folder) && has_known_folder(folder)
+            || is_named_like_export(folder) && has_known_folder(files, folder)
+            || folder.ends_with("content") && folder.parent().is_some_and(has_old_list)
     })
 }
 
-fn may_describe(path: &Path) -> bool {
-    has_extension(path, "json")
-        && (is_surely_in_export(path) || folders(path).any(is_named_like_export))
+/// Until 2020, Instagram wrote one `media.json` beside folders such as `photos/201807`.
+fn is_oldest_list(files: &dyn Files, path: &Path) -> bool {
+    path.ends_with(OLDEST_LIST)
+        && OLDEST_FOLDERS
+            .iter()
+            .any(|folder| files.has(&path.with_file_name(folder)))
 }
 
-fn keys(path: &Path) -> Vec<String> {
+fn is_in_oldest_export(files: &dyn Files, path: &Path) -> bool {
+    path.ancestors().nth(2).is_some_and(|folder| {
+        OLDEST_FOLDERS.iter().any(|known| folder.ends_with(known))
+            && files.has(&folder.with_file_name(OLDEST_LIST))
+    })
+}
+
+fn may_describe(files: &dyn Files, path: &Path) -> bool {
+    has_extension(path, "json")
+        && (is_oldest_list(files, path)
+            || is_surely_in_export(files, path)
+            || folders(path).any(is_named_like_export))
+}
+
+fn keys(files: &dyn Files, path: &Path) -> Vec<String> {
     // Instagram keeps the photos beside the folder that describes them.
-    let is_media =
-        |folder: &Path| folder.ends_with("media") && folder.parent().is_some_and(has_known_folder);
-    let is_near = is_surely_in_export(path)
+    let is_top = |folder: &Path| has_known_folder(files, folder);
+    let is_media = |folder: &Path| folder.ends_with("media") && folder.parent().is_some_and(is_top);
+    let is_near = is_surely_in_export(files, path)
+        || is_in_oldest_export(files, path)
         || folders(path).any(|one| is_named_like_export(one) || is_media(one));
     Vec::from_iter(is_near.then(|| key(path)))
 }
@@ -68,7 +96,7 @@ fn key(path: &Path) -> String {
     )
 }
 
-fn read(path: &Path, text: &str) -> Option<Descriptions> {
+fn read(files: &dyn Files, path: &Path, text: &str) -> Option<Descriptions> {
     let mut found = Descriptions::default();
     match serde_json::from_str::<Value>(text) {
         Ok(json) => {
@@ -77,7 +105,7 @@ fn read(path: &Path, text: &str) -> Option<Descriptions> {
         }
         Err(error) => found = Descriptions::failed(error),
     }
-    (!found.by_key.is_empty() || is_surely_in_export(path)).then_some(found)
+    (!found.by_key.is_empty() || is_surely_in_export(files, path)).then_some(found)
 }
 
 /// Finds the photos in a value. `post` is the text of the post that it belongs to.
@@ -96,6 +124,8 @@ fn collect(value: &Value, album: Option<&str>, post: Option<&str>, found: &mut D
                 .flat_map(|all| list(all))
                 .find_map(|one| number(&one[key]))
         };
+        let mut times = camera.iter().flat_map(|all| list(all));
+        let taken = times.find_map(|one| camera_time(one["date_time_original"].as_str()?));
         let seconds = [
             of_camera("taken_timestamp"),
             number(&value["creation_timestamp"]),
@@ -110,10 +140,24 @@ fn collect(value: &Value, album: Option<&str>, post: Option<&str>, found: &mut D
                 .flatten()
                 .find(|seconds| *seconds > 0.0)
                 .map(|seconds| (seconds * 1000.0) as i64),
+            taken,
             position: of_camera("latitude").zip(of_camera("longitude")),
             ..LibraryEntry::default()
         };
         found.push(key(Path::new(uri)), entry);
+        return;
+    }
+    if let (Some(path), Some(posted)) = (value["path"].as_str(), value["taken_at"].as_str()) {
+        // The first exports have no offset, and the time is that of the post anyway.
+        let moment = [posted.to_owned(), format!("{posted}Z")]
+            .into_iter()
+            .find_map(|text| text.parse::<Timestamp>().ok());
+        let entry = LibraryEntry {
+            caption: text(&value["caption"]),
+            dated_ms: moment.map(Timestamp::as_millisecond),
+            ..LibraryEntry::default()
+        };
+        found.push(key(Path::new(path)), entry);
         return;
     }
     let of_instagram = text(&value["title"]).filter(|_| value["media"].is_array());
@@ -127,6 +171,16 @@ fn collect(value: &Value, album: Option<&str>, post: Option<&str>, found: &mut D
     for inner in inner {
         collect(inner, album, own.as_deref().or(post), found);
     }
+}
+
+/// Instagram removes EXIF from its files, and keeps its time: `2015:08:09 10:11:12`, or `20150809T101112.000Z` for a
+/// video.
+fn camera_time(text: &str) -> Option<String> {
+    let iso = match DateTime::strptime("%Y%m%dT%H%M%S%.fZ", text) {
+        Ok(utc) => format!("{utc}Z"),
+        Err(_) => text.to_owned(),
+    };
+    from_iso(&iso).map(|_| iso)
 }
 
 /// Both services write each byte of UTF-8 as a character of its own: `Ã¤` for `ä`.

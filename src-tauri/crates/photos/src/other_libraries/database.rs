@@ -1,11 +1,11 @@
 //! Another program's SQLite database, within limits: a small file can describe endless rows and huge values.
 
-use std::cell::Cell;
 use std::path::Path;
 use std::sync::mpsc::{RecvTimeoutError, Sender, channel};
 use std::thread;
 use std::time::Duration;
 
+use kinfolio_common::budget::Budget;
 use kinfolio_common::limits::{DATABASE_GROWTH_MAX, DATABASE_MEMORY_BYTES_MAX, DATABASE_ROWS_MAX};
 use rusqlite::config::DbConfig;
 use rusqlite::{Connection, Error, ErrorCode, Params, Result, Row, ffi};
@@ -19,8 +19,7 @@ const INTERRUPT_INTERVAL: Duration = Duration::from_millis(100);
 
 pub(super) struct Database {
     connection: Connection,
-    rows_left: Cell<u64>,
-    bytes_left: Cell<u64>,
+    budget: Budget,
     deadline: Instant,
     /// Dropping it ends the thread that watches the time.
     _open: Sender<()>,
@@ -45,8 +44,7 @@ impl Database {
         connection.query_row(&heap_limit, [], |_| Ok(()))?;
         Ok(Self {
             connection,
-            rows_left: Cell::new(DATABASE_ROWS_MAX),
-            bytes_left: Cell::new(size.saturating_mul(DATABASE_GROWTH_MAX)),
+            budget: Budget::new(DATABASE_ROWS_MAX, size.saturating_mul(DATABASE_GROWTH_MAX)),
             deadline: Instant::now() + time,
             _open: open,
         })
@@ -61,7 +59,7 @@ impl Database {
         let mut statement = self.connection.prepare(query)?;
         let columns = statement.column_count();
         let rows = statement.query_map([], |row| {
-            subtract(&self.rows_left, 1)?;
+            self.budget.take_entry(0).map_err(|_| excess())?;
             let values = (0..columns).filter_map(|at| row.get_ref(at).ok());
             self.count(
                 values
@@ -84,13 +82,8 @@ impl Database {
         if Instant::now() > self.deadline {
             return Err(excess());
         }
-        subtract(&self.bytes_left, bytes as u64)
+        self.budget.take_bytes(bytes as u64).map_err(|_| excess())
     }
-}
-
-fn subtract(left: &Cell<u64>, amount: u64) -> Result<()> {
-    left.set(left.get().checked_sub(amount).ok_or_else(excess)?);
-    Ok(())
 }
 
 fn excess() -> Error {
@@ -117,8 +110,8 @@ mod tests {
             );
             let time = Duration::from_millis(time_ms.into());
             let read: Result<()> =
-                Database::open(Path::new(":memory:"), u64::MAX, time).and_then(|database| {
-                    database.rows_left.set(1000);
+                Database::open(Path::new(":memory:"), u64::MAX, time).and_then(|mut database| {
+                    database.budget = Budget::new(1000, u64::MAX);
                     database.rows(&query, |_| Ok(()))
                 });
             assert!(is_excess(&read.unwrap_err()), "{condition}");

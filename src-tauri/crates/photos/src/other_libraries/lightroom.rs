@@ -1,10 +1,14 @@
 //! Reads a catalogue of Lightroom Classic. Its develop settings stay behind.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use super::{Database, Libraries, LibraryEntry, TagTree, optional, pairs};
+use crate::described::PICTURES;
+
+/// A photo has two or three files. Each further ending would cost a look at the disk.
+const ENDINGS_MAX: usize = 8;
 
 /// Whether a file is a catalogue. Lightroom's backups are outdated ones.
 pub(super) fn is_catalogue(path: &Path) -> bool {
@@ -39,11 +43,22 @@ pub(super) fn read(
     for (id, caption) in if_table(pairs(database, "SELECT image, caption FROM AgLibraryIPTC"))? {
         change(id, &mut |entry| entry.caption = Some(caption.clone()));
     }
-    let collections = "SELECT j.image, c.name FROM AgLibraryCollectionImage j
-        JOIN AgLibraryCollection c ON c.id_local = j.collection
-        WHERE c.creationId = 'com.adobe.ag.library.collection' AND NOT coalesce(c.systemOnly, 0)";
-    for (id, name) in if_table(pairs(database, collections))? {
-        change(id, &mut |entry| entry.albums.push(name.clone()));
+    let albums = albums(database)?;
+    let members = database.rows(
+        "SELECT image, collection FROM AgLibraryCollectionImage",
+        |row| Ok((row.get(0)?, row.get(1)?)),
+    );
+    for (id, collection) in if_table::<Vec<(i64, i64)>>(members)? {
+        let Some((album, sets)) = albums.get(&collection) else {
+            continue;
+        };
+        database.count(2 * album.len() + sets.len())?;
+        change(id, &mut |entry| {
+            entry.albums.push(album.clone());
+            if !sets.is_empty() {
+                entry.album_folders.push((album.clone(), sets.clone()));
+            }
+        });
     }
     let places = "SELECT image, gpsLatitude, gpsLongitude FROM AgHarvestedExifMetadata WHERE gpsLatitude NOT NULL";
     let places = database.rows(places, |row| Ok((row.get(0)?, super::position(row, 1))));
@@ -97,14 +112,64 @@ pub(super) fn read(
                 .ok_or(absolute),
         );
     }
+    let further = "SELECT i.id_local, f.sidecarExtensions FROM Adobe_images i
+        JOIN AgLibraryFile f ON f.id_local = i.rootFile WHERE f.sidecarExtensions != ''";
+    let further: HashMap<_, _> = optional(pairs(database, further))?.into_iter().collect();
     // Virtual copies have higher ids than their photo, so they only add to it.
-    for (root, file, entry) in photos.into_values() {
-        if let Some(Ok(folder) | Err(folder)) = folders.get(&root) {
-            database.count(folder.as_os_str().len())?;
-            all.by_path.entry(folder.join(file)).or_default().add(entry);
+    for (id, (root, file, entry)) in photos {
+        let Some(Ok(folder) | Err(folder)) = folders.get(&root) else {
+            continue;
+        };
+        database.count(folder.as_os_str().len())?;
+        let path = folder.join(file);
+        for picture in pictures_beside(&path, further.get(&id).map_or("", String::as_str)) {
+            database.count(entry.bytes())?;
+            all.by_path.entry(picture).or_default().add(entry.clone());
         }
+        all.by_path.entry(path).or_default().add(entry);
     }
     Ok(folders.into_values().flatten().collect())
+}
+
+/// Lightroom lists only the RAW file of a photo, with the endings of its other files: `JPG,xmp`.
+fn pictures_beside(raw: &Path, endings: &str) -> BTreeSet<PathBuf> {
+    let endings = endings.split(',').map(str::trim).take(ENDINGS_MAX);
+    let existing = |ending: &str| {
+        let spellings = [
+            ending.to_owned(),
+            ending.to_lowercase(),
+            ending.to_uppercase(),
+        ];
+        let mut paths = spellings.into_iter().map(|one| raw.with_extension(one));
+        paths.find(|path| path.is_file())
+    };
+    let is_picture = |ending: &&str| PICTURES.iter().any(|one| one.eq_ignore_ascii_case(ending));
+    endings.filter(is_picture).filter_map(existing).collect()
+}
+
+/// For each collection, the name of its album, and the sets that it is in as the name of a folder. Albums have no
+/// levels, so collections with the same name get their sets in brackets.
+fn albums(database: &Database) -> rusqlite::Result<HashMap<i64, (String, String)>> {
+    let collections = "SELECT id_local, name FROM AgLibraryCollection
+        WHERE creationId = 'com.adobe.ag.library.collection' AND NOT coalesce(systemOnly, 0)";
+    let collections = if_table(pairs(database, collections))?;
+    let tree = "SELECT id_local, name, parent FROM AgLibraryCollection";
+    let tree = optional(TagTree::read(database, tree))?;
+    let mut counts = HashMap::<String, usize>::new();
+    for (_, name) in &collections {
+        *counts.entry(name.to_lowercase()).or_default() += 1;
+    }
+    let mut albums = HashMap::new();
+    for (id, mut name) in collections {
+        let mut sets = tree.parts(database, id)?;
+        sets.pop();
+        let sets = sets.join(" / ");
+        if counts[&name.to_lowercase()] > 1 && !sets.is_empty() {
+            name = format!("{name} ({sets})");
+        }
+        albums.insert(id, (name, sets));
+    }
+    Ok(albums)
 }
 
 /// Nothing if a table is missing. A missing column is an error, because its values would be lost in silence.

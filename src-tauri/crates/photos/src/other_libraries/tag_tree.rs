@@ -1,4 +1,4 @@
-//! Tags that name their parents, as digiKam and Lightroom store them.
+//! Tags that name their parents, as digiKam and Lightroom store them. Lightroom's collections are like that too.
 
 use std::collections::HashMap;
 
@@ -8,6 +8,7 @@ use super::database::{Database, VALUE_BYTES};
 const LEVELS_MAX: usize = 32;
 
 /// The name and the parent of each tag.
+#[derive(Default)]
 pub(super) struct TagTree(HashMap<i64, (Option<String>, Option<i64>)>);
 
 impl TagTree {

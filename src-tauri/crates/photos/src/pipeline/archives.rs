@@ -6,7 +6,7 @@
 pub(crate) mod reading;
 pub(super) mod survey;
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::fs::{self, File};
 use std::io::{self, BufReader, Read};
 use std::path::{Path, PathBuf};
@@ -17,8 +17,8 @@ use kinfolio_common::files;
 use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 use kinfolio_messages::Message;
 
-use super::messages;
 use super::walk::{self, Found, Walk, rejected};
+use super::{doubt, messages};
 use crate::Cancel;
 use crate::names::escaped_path;
 use reading::{Refusal, Visit};
@@ -148,6 +148,8 @@ struct Listed<'a> {
     tree: PathBuf,
     /// Where the files are whose names were taken already, by their numbers in the archive.
     renamed: HashMap<u64, PathBuf>,
+    /// The text files that could not be unpacked. They stay as empty files, so that their photos are known to have one.
+    damaged: Vec<PathBuf>,
 }
 
 type PassOn<'a> = dyn Fn(Found, Option<Unpacked>) + 'a;
@@ -182,6 +184,7 @@ fn list<'a>(
     pass_on: &PassOn<'_>,
 ) -> Option<Listed<'a>> {
     let (version, mut renamed, mut number) = (version(archive), HashMap::new(), 0);
+    let mut damaged = Vec::new();
     let ended = for_each_file(archive, &mut |name, time, content| {
         number += 1;
         let Some(content) = content else {
@@ -208,7 +211,11 @@ fn list<'a>(
         };
         if let Err(error) = write(&path, time, &mut content.take(length)) {
             pass_on(rejected(&archive.join(name), walk::reason(&error)), None);
-            let _ = files::remove_file(path);
+            if is_description(name) && File::create(&path).is_ok() {
+                damaged.push(path);
+            } else {
+                let _ = files::remove_file(path);
+            }
         }
         go_on(stop)
     });
@@ -231,6 +238,7 @@ fn list<'a>(
         version,
         tree,
         renamed,
+        damaged,
     })
 }
 
@@ -260,8 +268,20 @@ pub(super) fn import(archives: &[PathBuf], folder: &Path, stop: &Cancel, pass_on
     let mut wanted = HashMap::new();
     // `Trip` and `trip` are one folder on Windows and macOS.
     let on_disk = |path: &Path| path.canonicalize().unwrap_or_else(|_| path.to_owned());
-    for found in Walk::new(&roots, Vec::new()).found() {
+    let damaged = all.iter().flat_map(|one| &one.damaged);
+    let damaged: HashSet<_> = damaged.map(|path| on_disk(path)).collect();
+    let is_damaged = |path: &Path| !damaged.is_empty() && damaged.contains(&on_disk(path));
+    for mut found in Walk::new(&roots, Vec::new()).found() {
+        if let Found::File {
+            beside: Some(beside),
+            ..
+        } = &mut found
+        {
+            doubt::without_damaged(beside, is_damaged);
+        }
         match &found {
+            // It was rejected in the first pass.
+            Found::File { path, .. } | Found::LeftOut { path, .. } if is_damaged(path) => {}
             Found::File { path, .. } | Found::LeftOut { path, .. } => {
                 drop(wanted.insert(on_disk(path), found));
             }
@@ -276,6 +296,7 @@ pub(super) fn import(archives: &[PathBuf], folder: &Path, stop: &Cancel, pass_on
         version: before,
         tree,
         renamed,
+        ..
     } in all
     {
         let (mut number, has_unclear_names) = (0, survey::has_unclear_names(archive));

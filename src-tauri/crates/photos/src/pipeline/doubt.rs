@@ -1,5 +1,5 @@
-//! A limit must never show a hidden photo. If one keeps Kinfolio from reading whether a photo is hidden, the photo is
-//! hidden, and the receipt says why.
+//! Doubt never shows a hidden photo. If Kinfolio cannot read whether a photo is hidden, the photo is hidden, and the
+//! receipt says why.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -12,14 +12,26 @@ use crate::other_libraries::LibraryEntry;
 
 /// Hides the photo that these files describe.
 pub(super) fn hide(beside: &mut DescribingFiles) {
-    beside.entry.get_or_insert_default().hidden = true;
+    beside.entry.get_or_insert_default().doubt();
     beside.advice = Some(messages::HIDDEN_IN_DOUBT.into());
 }
 
 /// Sets what another program says about the photo. One that is hidden already stays hidden.
 pub(super) fn set_entry(beside: &mut DescribingFiles, mut entry: LibraryEntry) {
-    entry.hidden |= beside.entry.as_ref().is_some_and(|known| known.hidden);
+    if let Some(known) = &beside.entry {
+        entry.is_in_doubt |= known.is_in_doubt && !entry.hidden;
+        entry.hidden |= known.hidden;
+    }
     beside.entry = Some(Box::new(entry));
+}
+
+/// Leaves out the sidecars that were damaged in their archive. They may have hidden the photo.
+pub(super) fn without_damaged(beside: &mut DescribingFiles, is_damaged: impl Fn(&Path) -> bool) {
+    let sidecars = [&mut beside.xmp, &mut beside.json];
+    let damaged = sidecars.map(|path| path.take_if(|path| is_damaged(path)));
+    if damaged.iter().any(Option::is_some) {
+        hide(beside);
+    }
 }
 
 /// Whether a sidecar is too large to be used, and may hide its photo.

@@ -51,7 +51,7 @@ pub fn plan(paths: &[String]) -> Vec<PlannedUpload> {
 }
 
 /// A path and the folders above it.
-fn levels(path: &Path) -> impl Iterator<Item = &Path> {
+pub(super) fn levels(path: &Path) -> impl Iterator<Item = &Path> {
     path.ancestors().take(LEVELS_MAX)
 }
 

@@ -16,7 +16,7 @@ use walkdir::{DirEntry, WalkDir};
 
 use super::{doubt, messages};
 use crate::described::sidecar_finder::{DescribingFiles, Listing, TakeoutParts, is_in_takeout};
-use crate::exports::Exports;
+use crate::exports::{Exports, OnDisk};
 use crate::names::{escaped, escaped_path};
 use passed_over::is_passed_over;
 
@@ -52,6 +52,7 @@ pub(super) struct Walk<'a> {
     parts: OnceCell<TakeoutParts>,
     /// The same for the exports of other services.
     exports: OnceCell<Exports>,
+    on_disk: OnDisk,
 }
 
 impl<'a> Walk<'a> {
@@ -68,6 +69,7 @@ impl<'a> Walk<'a> {
             names,
             parts: OnceCell::new(),
             exports: OnceCell::new(),
+            on_disk: OnDisk::default(),
         }
     }
 
@@ -102,7 +104,7 @@ impl<'a> Walk<'a> {
         let Found::File { path, beside, .. } = &mut found else {
             return found;
         };
-        if !Exports::may_concern(path) {
+        if !Exports::may_concern(&self.on_disk, path) {
             return found;
         }
         let exports = self.exports.get_or_init(|| {
@@ -120,15 +122,17 @@ impl<'a> Walk<'a> {
                 .flat_map(fs::read_dir)
                 .flatten()
                 .flatten()
-                .map(|entry| entry.path());
-            Exports::read(files.chain(beside))
+                .map(|entry| entry.path())
+                .filter(|path| path.is_file());
+            Exports::read(&self.on_disk, files.chain(beside))
         });
-        match exports.entry(path) {
-            Some(entry) if entry.is_deleted => return left_out(path, messages::DELETED_THERE),
-            Some(entry) => {
+        match exports.about(&self.on_disk, path) {
+            Some(told) if told.entry.is_deleted => return left_out(path, messages::DELETED_THERE),
+            Some(told) => {
                 let beside = beside.get_or_insert_default();
-                doubt::set_entry(beside, entry);
-                beside.advice = exports.fault(path).or(beside.advice.take());
+                doubt::set_entry(beside, told.entry);
+                // That a sidecar has hidden it matters more.
+                beside.advice = beside.advice.take().or(told.advice);
             }
             None => {}
         }
@@ -189,6 +193,8 @@ impl<'a> Walk<'a> {
         let mut linked = HashSet::new();
         // The last library of Kinfolio that was entered.
         let mut library: Option<PathBuf> = None;
+        // The canonical paths of the folders above. Asking the system for each would take a step for each level.
+        let mut real_folders: Vec<PathBuf> = Vec::new();
         std::iter::from_fn(move || {
             loop {
                 let next = entries.next()?;
@@ -211,7 +217,12 @@ impl<'a> Walk<'a> {
                     passed_over = Some((depth, messages::PASSED_OVER.with("name", escaped(name))));
                 }
                 if is_folder && let Ok(entry) = &next {
-                    let real = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
+                    real_folders.truncate(depth);
+                    let real = match real_folders.last() {
+                        Some(above) if !entry.path_is_symlink() => above.join(name),
+                        _ => fs::canonicalize(path).unwrap_or_else(|_| path.to_owned()),
+                    };
+                    real_folders.push(real.clone());
                     let closed = if self.excluded.iter().any(|own| real.starts_with(own)) {
                         Some(left_out(path, messages::OWN_COPY))
                     } else if is_of_library {

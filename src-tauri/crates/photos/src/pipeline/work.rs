@@ -226,7 +226,7 @@ impl Job<'_> {
                 } => {
                     let mut beside = beside.unwrap_or_default();
                     if beside.json.is_none() {
-                        beside.json = self.pipeline.earlier_json(&path, &folder);
+                        self.pipeline.add_earlier_json(&path, &folder, &mut beside);
                     }
                     if beside.album.is_none() {
                         beside.album = self.pipeline.earlier_album(&path, &folder);

@@ -14,7 +14,7 @@ use super::colours::Colours;
 use super::pixels::{Pixels, fitted};
 use super::{LARGE_PX, QUALITY, Reason, check_size, planes, too_many_pixels};
 use crate::budget::Budget;
-use crate::containers::jpeg::{segments, with_end_marker, without_stray_bytes};
+use crate::containers::jpeg::{segments, with_end_marker, with_whole_scan, without_stray_bytes};
 use crate::messages;
 use crate::sniff::Format;
 
@@ -29,6 +29,8 @@ const UNDECODED: u8 = 128;
 pub(super) fn decode<'a>(bytes: &[u8], budget: &'a Budget) -> Result<Pixels<'a>, Reason> {
     let ended = with_end_marker(bytes);
     let bytes = ended.as_deref().unwrap_or(bytes);
+    let mended = with_whole_scan(bytes);
+    let bytes = mended.as_deref().unwrap_or(bytes);
     let mut decompressor = Decompressor::new().map_err(unreadable)?;
     match decompressor.read_header(bytes) {
         Ok(header) => scaled(decompressor, header, bytes, Some(budget)),

@@ -106,7 +106,7 @@ const SHOTWELL: &str = "CREATE TABLE PhotoTable (id, filename, title, comment, e
     INSERT INTO TagTable VALUES ('/Things/Boats', 'thumb000000000000001a,');";
 
 const ICLOUD: &str = "imgName,fileChecksum,favorite,hidden,deleted,originalCreationDate\n\
-    a.JPG,x,yes,no,no,\"Sunday June 4,2017 1:11 PM GMT\"\nb.JPG,x,no,yes,no,\nc.JPG,x,no,no,yes,\nb.JPG,y,no,no,yes,\n";
+    a.JPG,x,yes,no,no,\"Sunday June 4,2017 1:11 PM GMT\"\nb.JPG,x,no,yes,no,\nc.JPG,x,no,no,yes,\n";
 const ICLOUD_FROM_EXCEL: &str = "\u{feff}imgName;favorite;hidden;deleted;originalCreationDate\r\n\
     d, e.JPG;no;no;no;04.06.2017 13:12\r\n";
 const FACEBOOK: &str = r#"{"name": "S\u00c3\u00bcden",
@@ -441,6 +441,17 @@ fn with_trailer_of_samsung(picture: &[u8]) -> Vec<u8> {
     .concat()
 }
 
+/// As some of Samsung's phones write it.
+fn with_zeros_in_scan_header(picture: &[u8]) -> Vec<u8> {
+    let scan = picture
+        .windows(2)
+        .position(|marker| marker == b"\xff\xda")
+        .unwrap();
+    let mut changed = picture.to_vec();
+    assert_eq!(std::mem::take(&mut changed[scan + 12]), 63);
+    changed
+}
+
 #[test]
 fn unusual_pictures_are_shown_whole_and_without_a_warning() {
     let (house, plain) = (House::new(), jpeg(&quarters(64, 48), 64, 48));
@@ -448,6 +459,7 @@ fn unusual_pictures_are_shown_whole_and_without_a_warning() {
         ("plain.psd", photoshop(false)),
         ("packed.psd", photoshop(true)),
         ("scan.tif", tiff_with_thumbnail_first()),
+        ("samsung.jpg", with_zeros_in_scan_header(&plain)),
         (
             "panorama.jpg",
             with_trailer_of_samsung(&plain[..plain.len() - 2]),

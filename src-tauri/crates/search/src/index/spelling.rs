@@ -63,6 +63,10 @@ impl Index {
             else {
                 continue;
             };
+            // Only a known word gets alternatives, so they would tell that hidden photos have this label.
+            if known.is_unlisted && view.withholds_any()? {
+                continue;
+            }
             let (mut words, mut countries) = {
                 let vocabulary = self.inner.vocabulary.lock();
                 let forms = vocabulary.forms.inflected(&known.word);

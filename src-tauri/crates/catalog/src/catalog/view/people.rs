@@ -17,9 +17,14 @@ impl View {
         Ok(self.settings()?.recognition)
     }
 
-    /// The known birthdays, by name.
+    /// The known birthdays, by name. If the view leaves out photos, it has only those of the people that it lists.
     pub fn birthdays(&self) -> Result<BTreeMap<String, Birthday>, CatalogError> {
-        Ok(self.settings()?.birthdays.birthdays(&self.renames()?))
+        let mut birthdays = self.settings()?.birthdays.birthdays(&self.renames()?);
+        if !birthdays.is_empty() && self.withholds_any()? {
+            let listed = self.labels(LabelKind::People)?;
+            birthdays.retain(|name, _| listed.binary_search_by(|one| one.name.cmp(name)).is_ok());
+        }
+        Ok(birthdays)
     }
 
     /// A photo or video of the timeline. `None` for other files, and for one that is hidden, in the trash or part of

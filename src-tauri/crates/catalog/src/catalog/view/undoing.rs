@@ -51,6 +51,17 @@ impl View {
         Ok(trashed)
     }
 
+    /// The photos on which an action renamed or removed a label, including hidden ones.
+    pub fn relabelled_by(&self, name: ActionName) -> Result<Vec<PhotoId>, CatalogError> {
+        let mut photos = Vec::new();
+        for (at, added) in self.steps(name)? {
+            if added.is_none() {
+                photos.extend(self.relabelled(at)?);
+            }
+        }
+        Ok(photos)
+    }
+
     /// The edits that repeat an action after it was undone. The photos of an import are restored from the trash.
     pub fn repetition(&self, name: ActionName) -> Result<Vec<LibraryEdit>, CatalogError> {
         let (mut edits, mut photos) = (Vec::new(), Vec::new());

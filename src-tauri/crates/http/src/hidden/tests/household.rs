@@ -1,5 +1,6 @@
 //! A real library with a photo that every protocol can reach, and its callers.
 
+use std::io::{Cursor, Write};
 use std::net::Ipv4Addr;
 
 use axum::Router;
@@ -85,6 +86,8 @@ pub(super) struct Names {
     pub(super) asset: String,
     /// Another photo.
     pub(super) shown: String,
+    /// The stored files that contain or describe the photo.
+    pub(super) files: Vec<String>,
     pub(super) immich_album: String,
     pub(super) import: String,
     pub(super) link: String,
@@ -149,6 +152,7 @@ impl Household {
         let [secret, shown] = [0, 1].map(|n| sample::photo(n, &options).unwrap().1);
         [self.names.id, self.names.shown] =
             [&secret, &shown].map(|bytes| hex::encode(Sha256::digest(bytes)));
+        let mut paths = self.write_files_about(&secret);
         self.command("PATCH", "phones", json!({ "allowed": true }))
             .await;
         let phone = self
@@ -169,12 +173,13 @@ impl Household {
         );
         let file = self.folder.path().join("plain.jpg");
         std::fs::write(&file, shown).unwrap();
+        paths.push(file);
         let mut events = self.library.events();
         let import = self
             .command(
                 "POST",
                 "imports",
-                json!({ "paths": [file], "albums": ["Holidays"] }),
+                json!({ "paths": paths, "albums": ["Holidays"] }),
             )
             .await;
         self.names.import = text(&import["id"]);
@@ -187,7 +192,7 @@ impl Household {
         }
         let change = json!({
             "taken_at": "2019-07-12T10:00:00", "position": [64.135_48, -21.895_41], "caption": "Unmentionable",
-            "add_tags": ["Surrealism"], "add_albums": ["Holidays"], "add_people": ["Anna"],
+            "add_tags": ["Surrealism"], "add_albums": ["Holidays", "Clandestine"], "add_people": ["Anna", "Zebulon"],
         });
         self.names.sha1 = text(&self.change(change).await["photo"]["sha1"]);
         let found = phone.ask("POST", "/api/search/metadata", "{}").await.json();
@@ -201,7 +206,54 @@ impl Household {
         self.names.immich_album = text(&albums[0]["id"]);
     }
 
+    /// Writes an archive that has the photo in another archive, and the file that Flickr has about it.
+    fn write_files_about(&mut self, photo: &[u8]) -> Vec<std::path::PathBuf> {
+        let zipped = |name: &str, content: &[u8]| {
+            let mut zip = zip::ZipWriter::new(Cursor::new(Vec::new()));
+            zip.start_file(name, zip::write::SimpleFileOptions::default())
+                .unwrap();
+            zip.write_all(content).unwrap();
+            zip.finish().unwrap().into_inner()
+        };
+        let about = json!({ "id": "12345678", "description": "Unmentionable", "date_taken": "2019-07-12 10:00:00" });
+        let files = [
+            ("export.zip", zipped("part.zip", &zipped("a.jpg", photo))),
+            ("photo_12345678.json", about.to_string().into_bytes()),
+        ];
+        let write = |(name, content): (&str, Vec<u8>)| {
+            self.names.files.push(hex::encode(Sha256::digest(&content)));
+            let path = self.folder.path().join(name);
+            std::fs::write(&path, content).unwrap();
+            path
+        };
+        files.map(write).into()
+    }
+
+    /// Hides the photo. The last action then renames a tag that only it has.
+    pub(super) async fn hide(&mut self) {
+        self.change(json!({ "hidden": true })).await;
+        self.command(
+            "PATCH",
+            "tags/Surrealism",
+            json!({ "name": "Surrealism now" }),
+        )
+        .await;
+        self.note_traces().await;
+    }
+
     async fn share(&mut self) {
+        self.command(
+            "PUT",
+            "people/Zebulon/birthday",
+            json!({ "birthday": "2015-06-01" }),
+        )
+        .await;
+        self.command(
+            "PATCH",
+            "albums/Clandestine/settings",
+            json!({ "order": "newest" }),
+        )
+        .await;
         self.command("PUT", "household/password", json!({ "password": PASSWORD }))
             .await;
         self.command(
@@ -247,6 +299,8 @@ impl Household {
             "surprise",
             "Unmentionable",
             "Surrealism",
+            "Clandestine",
+            "Zebulon",
             "Reykjav",
             "64.135",
             "21.895",

@@ -39,6 +39,7 @@ pub(crate) struct FormFiles {
     form: Multipart<'static>,
     unparsed: Arc<AtomicUsize>,
     count: usize,
+    count_max: usize,
 }
 
 impl FormFiles {
@@ -67,6 +68,15 @@ impl FormFiles {
             form: Multipart::new(pieces, boundary),
             unparsed,
             count: 0,
+            count_max: FORM_FILES_MAX,
+        }
+    }
+
+    /// The same form with any number of files, for a caller that limits them in another way.
+    pub(crate) fn without_count_limit(self) -> Self {
+        Self {
+            count_max: usize::MAX,
+            ..self
         }
     }
 
@@ -81,7 +91,7 @@ impl FormFiles {
                 continue;
             };
             self.count += 1;
-            if self.count > FORM_FILES_MAX {
+            if self.count > self.count_max {
                 return Err(broken(
                     &format!("it has more than {FORM_FILES_MAX} files"),
                     stored,

@@ -4,7 +4,8 @@
 //! Only XML's five predefined entities are expanded; entity declarations are ignored. Depth, prefixes and nodes are
 //! limited. This module does not know the meaning of a property.
 
-use kinfolio_common::limits::{XMP_BINDINGS_MAX, XMP_DEPTH_MAX};
+use kinfolio_common::budget::Budget;
+use kinfolio_common::limits::XMP_BINDINGS_MAX;
 use quick_xml::Reader;
 use quick_xml::XmlVersion;
 use quick_xml::escape::resolve_predefined_entity;
@@ -170,7 +171,7 @@ struct Reading {
 
 impl Reading {
     fn start(&mut self, element: &BytesStart<'_>) -> Result<(), String> {
-        if self.open.len() >= XMP_DEPTH_MAX {
+        if Budget::check_depth(self.open.len() + 1).is_err() {
             return Err("its elements are nested too deeply".to_owned());
         }
         let mut attributes = Vec::new();

@@ -6,9 +6,10 @@ use std::path::{Component, Path, PathBuf};
 use std::time::{Duration, SystemTime};
 
 use flate2::read::MultiGzDecoder;
+use kinfolio_common::budget::{Budget, Excess};
 use kinfolio_common::limits::{
     ARCHIVE_EXTRA_BYTES, ARCHIVE_FILES_MAX, ARCHIVE_GROWTH_MAX, ARCHIVE_HEADER_BYTES_MAX,
-    ARCHIVE_NAME_BYTES_MAX,
+    ARCHIVE_NAME_BYTES_MAX, READER_DEPTH_MAX,
 };
 use kinfolio_common::platform::System;
 use kinfolio_messages::Message;
@@ -29,10 +30,18 @@ pub(crate) type Visit<'a> =
 #[error("{0}")]
 pub(super) struct Refusal(pub(super) Message);
 
-fn too_large() -> io::Error {
-    io::Error::other(Refusal(
-        messages::ARCHIVE_TOO_LARGE.with("max", ARCHIVE_GROWTH_MAX),
-    ))
+fn refusal(excess: Excess) -> io::Error {
+    io::Error::other(Refusal(match excess {
+        Excess::Entries => messages::ARCHIVE_TOO_MANY.with("max", ARCHIVE_FILES_MAX),
+        Excess::Depth => messages::ARCHIVE_TOO_DEEP.with("max", READER_DEPTH_MAX),
+        Excess::Bytes => messages::ARCHIVE_TOO_LARGE.with("max", ARCHIVE_GROWTH_MAX),
+    }))
+}
+
+/// What an archive of this size may unpack to.
+fn unpacked_max(size: u64) -> u64 {
+    size.saturating_mul(ARCHIVE_GROWTH_MAX)
+        .saturating_add(ARCHIVE_EXTRA_BYTES)
 }
 
 fn long_name() -> io::Error {
@@ -41,7 +50,7 @@ fn long_name() -> io::Error {
 
 /// Visits everything but folders in a ZIP of `size` bytes.
 pub(crate) fn zip(file: impl Read + Seek, size: u64, visit: &mut Visit<'_>) -> io::Result<()> {
-    let (mut zip, mut budget) = (ZipArchive::new(file)?, Budget::of(size));
+    let (mut zip, mut budget) = (ZipArchive::new(file)?, Unpacking::of(size));
     for index in 0..zip.len() {
         let file = zip.by_index(index).map_err(|error| match error {
             ZipError::UnsupportedArchive(ZipError::PASSWORD_REQUIRED) => {
@@ -75,12 +84,15 @@ pub(crate) fn zip(file: impl Read + Seek, size: u64, visit: &mut Visit<'_>) -> i
 
 /// The same for a tar with gzip.
 pub(crate) fn tgz(file: impl Read, size: u64, visit: &mut Visit<'_>) -> io::Result<()> {
-    let mut budget = Budget::of(size);
-    let (left, header_left) = (Cell::new(budget.bytes), Cell::new(ARCHIVE_HEADER_BYTES_MAX));
+    let mut budget = Unpacking::of(size);
+    let (left, header_left) = (
+        Cell::new(unpacked_max(size)),
+        Cell::new(ARCHIVE_HEADER_BYTES_MAX),
+    );
     let unpacked = Limited {
         from: MultiGzDecoder::new(file),
         left: &left,
-        error: too_large,
+        error: || refusal(Excess::Bytes),
     };
     // The crate reads long names into memory before it shows their file.
     let mut tar = tar::Archive::new(Limited {
@@ -112,19 +124,15 @@ pub(crate) fn tgz(file: impl Read, size: u64, visit: &mut Visit<'_>) -> io::Resu
 }
 
 /// What the rest of an archive may contain.
-struct Budget {
-    bytes: u64,
-    files: u64,
+struct Unpacking {
+    budget: Budget,
     previous: PathBuf,
 }
 
-impl Budget {
+impl Unpacking {
     fn of(size: u64) -> Self {
         Self {
-            bytes: size
-                .saturating_mul(ARCHIVE_GROWTH_MAX)
-                .saturating_add(ARCHIVE_EXTRA_BYTES),
-            files: ARCHIVE_FILES_MAX,
+            budget: Budget::new(ARCHIVE_FILES_MAX, unpacked_max(size)),
             previous: PathBuf::new(),
         }
     }
@@ -134,12 +142,6 @@ impl Budget {
         if name.as_os_str().len() > ARCHIVE_NAME_BYTES_MAX {
             return Err(long_name());
         }
-        let too_many = || {
-            io::Error::other(Refusal(
-                messages::ARCHIVE_TOO_MANY.with("max", ARCHIVE_FILES_MAX),
-            ))
-        };
-        self.files = self.files.checked_sub(1).ok_or_else(too_many)?;
         let path: PathBuf = name
             .components()
             .filter(|part| matches!(part, Component::Normal(_)))
@@ -151,13 +153,14 @@ impl Budget {
             })
             .collect();
         let folders = path.iter().count().saturating_sub(1);
+        Budget::check_depth(folders).map_err(refusal)?;
         let shared = path
             .iter()
             .zip(&self.previous)
             .take_while(|(own, other)| own == other)
             .count();
         let bytes = size.saturating_add(folders.saturating_sub(shared) as u64 * FOLDER_BYTES);
-        self.bytes = self.bytes.checked_sub(bytes).ok_or_else(too_large)?;
+        self.budget.take_entry(bytes).map_err(refusal)?;
         self.previous.clone_from(&path);
         Ok(path)
     }
@@ -185,11 +188,19 @@ mod tests {
 
     #[test]
     fn a_takeout_of_50_gb_fits_until_it_has_too_many_files() {
-        let (mut budget, name) = (Budget::of(50_000_000_000), Path::new("a"));
+        let (mut budget, name) = (Unpacking::of(50_000_000_000), Path::new("a"));
         for _ in 0..ARCHIVE_FILES_MAX {
             budget.admit(name, 60_000).unwrap();
         }
         let refusal = budget.admit(name, 0).unwrap_err().to_string();
         assert!(refusal.contains("more than 1000000 files"), "{refusal}");
+    }
+
+    #[test]
+    fn folders_have_a_greatest_depth() {
+        let admit = |levels| Unpacking::of(0).admit(Path::new(&("x/".repeat(levels) + "a")), 0);
+        admit(READER_DEPTH_MAX).unwrap();
+        let refusal = admit(READER_DEPTH_MAX + 1).unwrap_err().to_string();
+        assert!(refusal.contains("more than 64 levels"), "{refusal}");
     }
 }

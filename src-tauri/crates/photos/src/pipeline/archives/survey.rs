@@ -10,7 +10,7 @@ use zip::ZipArchive;
 use super::{for_each_file, go_on, is_zip, messages, reading, stem, why_unread};
 use crate::Cancel;
 use crate::arriving::has_media_name;
-use crate::exports::Exports;
+use crate::exports::{Exports, OnDisk};
 use crate::other_libraries::is_any_database;
 use crate::pipeline::is_passed_over;
 
@@ -29,7 +29,7 @@ impl Survey {
         self.photos += u64::from(has_media_name(name) && !is_passed_over(name, false, |_| false));
         self.leads_to_photos = self.leads_to_photos
             || stem(name).is_some()
-            || Exports::may_describe(&archive.join(name));
+            || Exports::may_describe(&OnDisk::default(), &archive.join(name));
         self.has_library |= is_any_database(name);
     }
 }

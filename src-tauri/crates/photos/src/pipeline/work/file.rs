@@ -15,7 +15,9 @@ use crate::described::{Described, late_json};
 use crate::metadata;
 use crate::names::{escaped, escaped_path, uploaded};
 use crate::original_store::{Hashed, Held, OriginalError};
-use crate::pipeline::{ImportError, Outcome, Prepared, advice, archives, messages, walk};
+use crate::pipeline::{
+    ImportError, Outcome, Prepared, advice, archives, is_locked, messages, walk,
+};
 use crate::source::Source;
 
 /// A file to import.
@@ -206,8 +208,7 @@ impl Job<'_> {
             self.pipeline
                 .inspect(content, &id, &file.name, modified, file.beside.read())?;
         let advice = advice(file.source, &file.name, &file.folder, &metadata);
-        described.hidden |= advice.is_some() && late_json::is_hidden(file.source);
-        described.hidden |= late_json::is_locked_folder(&file.folder);
+        described.hidden |= is_locked(file.source, &file.name, &file.folder);
         let archive = file
             .path
             .ancestors()

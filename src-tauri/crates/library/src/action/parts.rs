@@ -37,7 +37,7 @@ impl FeatureError for PartsError {
 }
 
 /// Groups payloads into parts. There is one part if they fit into a block.
-pub(crate) fn split(payloads: Vec<Bytes>) -> Vec<Vec<Bytes>> {
+pub(super) fn split(payloads: Vec<Bytes>) -> Vec<Vec<Bytes>> {
     // The ledger adds a few bytes to each.
     let size = |payload: &Bytes| payload.len() + 8;
     if payloads.iter().map(size).sum::<usize>() <= WHOLE_BYTES_MAX {
@@ -59,23 +59,8 @@ pub(crate) fn split(payloads: Vec<Bytes>) -> Vec<Vec<Bytes>> {
     parts
 }
 
-/// As [`write`], but the parts go on if the caller leaves. An undo waits for the last one.
-pub(crate) async fn write_to_the_end(
-    library: &Library,
-    parts: Vec<Vec<Bytes>>,
-    files: u64,
-    photos: u64,
-) -> Result<Done> {
-    let here = library.clone();
-    let written = library.tasks().spawn(async move {
-        let _alone = here.undoing().lock().await;
-        write(&here, parts, files, photos).await
-    });
-    written.await?
-}
-
 /// Writes parts that together change these numbers of files and of photos as people see them.
-pub(crate) async fn write(
+pub(super) async fn write(
     library: &Library,
     parts: Vec<Vec<Bytes>>,
     files: u64,

@@ -1,39 +1,47 @@
 //! Which further photos a change would show to the visitors of links, so that people can be asked before it is made.
-//! Nothing is changed here. Each kind of change says how it would leave the records, and [`of_files`] looks for those
+//! Nothing is changed here. Each kind of edit says how it would leave the records, and [`of_files`] looks for those
 //! in the shared albums.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use kinfolio_catalog::{
-    Change, LabelKind, LabelRename, LibraryEdit, Naming, OwnPlace, Photo, PhotoId, Regrouped, View,
+    Change, LabelKind, LabelRename, LibraryEdit, Naming, OwnPlace, Photo, PhotoId, Regrouped,
+    SettingsChange, View,
 };
-use kinfolio_core::error::Result;
-use kinfolio_core::selection::{Selection, selected};
+use kinfolio_core::error::{Code, FeatureError, Result};
 use kinfolio_core::{labels, query};
 
-use super::visit::is_shown;
-use crate::albums::{self, Album, AlbumSetting};
+use crate::Library;
+use crate::albums::{self, Album, AlbumSetting, is_shown};
 use crate::messages::{LINK_SHOWS_MORE, LINK_SHOWS_ONE_MORE, Message};
-use crate::{Library, alike, edit};
 
 /// Records that are in memory at a time.
 const PHOTOS_PER_STEP: usize = 2_000;
 
-/// A change that people are about to make.
-#[derive(Clone, Debug)]
-pub enum Planned {
-    /// [`edit::apply`]
-    Edit(Selection, Box<Change>),
-    /// [`crate::shift::apply`], by milliseconds.
-    Shift(Selection, i64),
-    /// [`labels::rename`], from the first name to the second, or [`labels::remove`].
-    Rename(LabelKind, String, Option<String>),
-    /// [`albums::change`]
-    Settings(String, Vec<AlbumSetting>),
-    /// [`alike::keep`]: the kept photo, the others, and whether all their files are meant.
-    Keep(PhotoId, Vec<PhotoId>, bool),
-    /// [`crate::tidy::carry_out`]
-    Proposed(Vec<LibraryEdit>),
+/// Whether a change may show more photos through a link.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Share {
+    /// It is refused then, so that people can be asked.
+    Ask,
+    /// It is made.
+    Yes,
+}
+
+/// A change was refused, because people have to be asked first.
+#[derive(Debug, thiserror::Error)]
+#[error(
+    "nothing was changed, because {0}: revoke the link, or repeat the request with `share=yes`"
+)]
+pub struct ShowsMore(Message);
+
+impl FeatureError for ShowsMore {
+    fn code(&self) -> Code {
+        Code::Conflict("shown_through_link")
+    }
+
+    fn said(&self) -> Option<&Message> {
+        Some(&self.0)
+    }
 }
 
 /// An album with a link, as the change would leave it.
@@ -45,82 +53,77 @@ struct Target {
 /// By their current names.
 type Targets = BTreeMap<String, Target>;
 
-/// What to tell people, if links would show more photos after the change.
+/// Checks the edits of one action.
 ///
 /// # Errors
-/// The change is not valid, or the catalogue or the index cannot be read.
-pub async fn warning(library: &Library, planned: Planned) -> Result<Option<Message>> {
+/// [`ShowsMore`], or the catalogue or the index cannot be read.
+pub(crate) async fn check(library: &Library, edits: &[LibraryEdit], share: Share) -> Result<()> {
+    if share == Share::Yes {
+        return Ok(());
+    }
     let target = |(name, album): (String, Album)| {
         let searches = album.search.into_iter().collect();
         (name.clone(), Target { name, searches })
     };
     let shared = library.read(labels::shared_albums).await?;
-    let mut targets: Targets = shared.into_iter().map(target).collect();
-    if targets.is_empty() {
-        return Ok(None);
+    let targets: Targets = shared.into_iter().map(target).collect();
+    let warning = match edits {
+        _ if targets.is_empty() => None,
+        [LibraryEdit::LabelMoved(rename)] => {
+            Box::pin(of_rename(library, targets, rename.clone())).await?
+        }
+        [LibraryEdit::Settings(change)] => Box::pin(of_searches(library, targets, change)).await?,
+        _ => Box::pin(of_edits(library, targets, edits)).await?,
+    };
+    warning.map_or(Ok(()), |warning| Err(ShowsMore(warning).into()))
+}
+
+/// An album gains the photos that its new search finds.
+async fn of_searches(
+    library: &Library,
+    mut targets: Targets,
+    change: &SettingsChange,
+) -> Result<Option<Message>> {
+    for (name, setting) in &change.albums {
+        let AlbumSetting::Search(Some(search)) = setting else {
+            continue;
+        };
+        let Some(target) = targets.remove_entry(name) else {
+            continue;
+        };
+        let found = query::all(library.searcher(), search, true).await?;
+        let add = |photo: &mut Photo| photo.albums.push(name.clone());
+        let warning = of_files(library, [target].into(), &found, &BTreeMap::new(), add).await?;
+        if warning.is_some() {
+            return Ok(warning);
+        }
     }
-    match planned {
-        Planned::Edit(selection, change) => {
-            let change = edit::as_known(library, change.checked()?).await?;
-            if change.separate.is_none() && change.trash.is_none() && change.hidden != Some(false) {
-                targets
-                    .retain(|name, it| !it.searches.is_empty() || change.add_albums.contains(name));
-            }
-            let photos = edit::affected(library, selection, &change).await?.files;
-            of_edits(
-                library,
-                targets,
-                vec![LibraryEdit::Change { photos, change }],
-            )
-            .await
-        }
-        Planned::Shift(selection, ms) => {
-            targets.retain(|_, target| !target.searches.is_empty());
-            let files = selected(library.searcher(), selection).await?.files;
-            of_files(library, targets, &files, &BTreeMap::new(), |photo| {
-                photo.taken_at.wall_ms += ms;
-            })
-            .await
-        }
-        Planned::Rename(list, from, to) => {
-            let from = labels::known(library, list, list.label(&from)?).await?;
-            let to = to.map(|to| list.label(&to)).transpose()?;
-            of_rename(library, targets, LabelRename { list, from, to }).await
-        }
-        Planned::Settings(name, settings) => {
-            let (name, mut found) = (albums::known(library, &name).await?, Vec::new());
-            targets.retain(|shared, _| *shared == name);
-            for setting in settings {
-                if let AlbumSetting::Search(Some(search)) = setting
-                    && !targets.is_empty()
-                {
-                    found = query::all(library.searcher(), &search, true).await?;
-                }
-            }
-            of_files(library, targets, &found, &BTreeMap::new(), |photo| {
-                photo.albums.push(name.clone());
-            })
-            .await
-        }
-        Planned::Keep(kept, others, of_items) => {
-            let merged = alike::plan(library, kept, others, of_items).await?;
-            let (mut edits, photos) = (merged.gains, merged.replaced);
-            let change = Change {
-                trash: Some(true),
-                ..Change::default()
-            };
-            edits.push(LibraryEdit::Change { photos, change });
-            of_edits(library, targets, edits).await
-        }
-        Planned::Proposed(edits) => of_edits(library, targets, edits).await,
-    }
+    Ok(None)
+}
+
+/// Whether an edit can bring a photo into an album without a search.
+fn may_add_to(album: &String, edit: &LibraryEdit) -> bool {
+    let LibraryEdit::Change { change, .. } = edit else {
+        return true;
+    };
+    change.add_albums.contains(album)
+        || change.separate.is_some()
+        || change.trash.is_some()
+        || change.hidden == Some(false)
 }
 
 async fn of_edits(
     library: &Library,
-    targets: Targets,
-    edits: Vec<LibraryEdit>,
+    mut targets: Targets,
+    edits: &[LibraryEdit],
 ) -> Result<Option<Message>> {
+    targets.retain(|name, target| {
+        !target.searches.is_empty() || edits.iter().any(|edit| may_add_to(name, edit))
+    });
+    if targets.is_empty() {
+        return Ok(None);
+    }
+    let edits = edits.to_vec();
     let read = move |view: &View| Ok((view.regrouped_by(&edits)?, edits));
     let (regrouped, edits) = library.with_hidden().read(read).await?;
     let mut by_file = BTreeMap::from_iter(regrouped.keys().map(|id| (*id, Vec::new())));

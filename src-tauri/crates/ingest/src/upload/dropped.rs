@@ -1,0 +1,120 @@
+//! The text files of the exports in a folder that is dropped on a browser. They wait in one temporary file until all
+//! have arrived, because one describes the photos of others.
+
+use std::collections::HashMap;
+use std::fs::File;
+use std::io;
+use std::ops::Range;
+use std::pin::pin;
+
+use bytes::Bytes;
+use futures_util::{Stream, StreamExt};
+use kinfolio_common::limits::{DROPPED_LISTS_BYTES_MAX, SIDECAR_BYTES_MAX};
+use kinfolio_common::platform::read_exact_at;
+use kinfolio_core::error::{IoContext, LibraryError, Result};
+use kinfolio_environment::PerProcess;
+use kinfolio_photos::pipeline::dropped;
+use tokio::io::AsyncWriteExt;
+use tokio::sync::Semaphore;
+
+use super::space;
+use crate::Ingest;
+use crate::error::IngestError;
+
+pub use dropped::DroppedDetails;
+
+/// Reading the lists of one drop may take the whole budget for exports.
+static READING: PerProcess<Semaphore> = PerProcess::new(|| Semaphore::new(1));
+
+/// The lists of one drop. Dropping it deletes them.
+pub struct DroppedLists {
+    file: tokio::fs::File,
+    length: u64,
+    /// By the position of each list among the dropped paths.
+    within: HashMap<usize, Range<u64>>,
+}
+
+impl DroppedLists {
+    /// Begins without any.
+    ///
+    /// # Errors
+    /// The disk is full.
+    pub async fn new(ingest: &Ingest) -> Result<Self> {
+        space::reserve(ingest, SIDECAR_BYTES_MAX as u64).await?;
+        let folder = ingest.layout().scratch();
+        let create = move || {
+            let created =
+                std::fs::create_dir_all(&folder).and_then(|()| tempfile::tempfile_in(&folder));
+            created.doing("write", &folder)
+        };
+        Ok(Self {
+            file: ingest.blocking(create).await?.into(),
+            length: 0,
+            within: HashMap::new(),
+        })
+    }
+
+    /// Receives the list that has this position among the paths.
+    ///
+    /// # Errors
+    /// The stream failed, the lists are too large together, or the disk is full.
+    pub async fn receive(
+        &mut self,
+        ingest: &Ingest,
+        position: usize,
+        bytes: impl Stream<Item = io::Result<Bytes>>,
+    ) -> Result<()> {
+        let start = self.length;
+        let mut bytes = pin!(bytes);
+        while let Some(piece) = bytes.next().await {
+            let piece = piece.map_err(|error| LibraryError::UploadBroken {
+                detail: error.to_string(),
+            })?;
+            self.length += piece.len() as u64;
+            if self.length > DROPPED_LISTS_BYTES_MAX {
+                return Err(IngestError::ListsTooLarge.into());
+            }
+            let written = self.file.write_all(&piece).await;
+            written.doing("write", &ingest.layout().scratch())?;
+        }
+        self.within.insert(position, start..self.length);
+        Ok(())
+    }
+
+    /// What the lists say about the files with these paths. A list that was not sent counts as unreadable.
+    ///
+    /// # Errors
+    /// The disk is full, or the library is closing.
+    pub async fn details(
+        mut self,
+        ingest: &Ingest,
+        paths: Vec<String>,
+    ) -> Result<Vec<DroppedDetails>> {
+        let flushed = self.file.flush().await;
+        flushed.doing("write", &ingest.layout().scratch())?;
+        let file = self.file.into_std().await;
+        let turn = READING.acquire().await;
+        let details = move || {
+            // The caller may be gone before this ends.
+            let _turn = turn;
+            Ok(dropped::details(&paths, &|position| {
+                read(&file, self.within.get(&position))
+            }))
+        };
+        ingest.blocking(details).await
+    }
+}
+
+fn read(file: &File, within: Option<&Range<u64>>) -> Result<Vec<u8>, String> {
+    let within = within.ok_or("the browser cannot read it")?;
+    let length = (within.end - within.start) as usize;
+    if length > SIDECAR_BYTES_MAX {
+        return Err(format!(
+            "it is too large (the limit is {} MB)",
+            SIDECAR_BYTES_MAX >> 20
+        ));
+    }
+    let mut bytes = vec![0; length];
+    read_exact_at(file, &mut bytes, within.start).map_err(|error| error.to_string())?;
+    Ok(bytes)
+}

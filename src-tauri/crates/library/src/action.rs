@@ -1,0 +1,59 @@
+//! The one way in which this crate writes what a person does. Nothing is written without the answer to the question
+//! whether a link may show more photos afterwards.
+
+mod parts;
+
+use bytes::Bytes;
+use kinfolio_catalog::LibraryEdit;
+use kinfolio_core::error::Result;
+use kinfolio_core::submit::{Done, undoable_context};
+
+use crate::Library;
+use crate::exposure::{self, Share};
+
+/// Edits that may be written. One undo reverts them all.
+pub(crate) struct Action {
+    parts: Vec<Vec<Bytes>>,
+    /// The number of files that change.
+    files: u64,
+}
+
+impl Action {
+    /// # Errors
+    /// [`exposure::ShowsMore`], or the catalogue cannot be read.
+    pub(crate) async fn allowed(
+        library: &Library,
+        edits: Vec<LibraryEdit>,
+        share: Share,
+    ) -> Result<Self> {
+        exposure::check(library, &edits, share).await?;
+        let files = |edit: &LibraryEdit| match edit {
+            LibraryEdit::Change { photos, .. } | LibraryEdit::Found { photos, .. } => photos.len(),
+            _ => 0,
+        };
+        let context = undoable_context();
+        Ok(Self {
+            files: edits.iter().map(files).sum::<usize>() as u64,
+            parts: parts::split(edits.iter().map(|edit| edit.encode_on(context)).collect()),
+        })
+    }
+
+    /// Writes it. `photos` is the number of those that change, as people see them. An action that needs several blocks
+    /// goes on if the caller leaves, and an undo waits for its end.
+    pub(crate) async fn write(self, library: &Library, photos: u64) -> Result<Done> {
+        if self.parts.len() == 1 {
+            return self.write_locked(library, photos).await;
+        }
+        let here = library.clone();
+        let written = library.tasks().spawn(async move {
+            let _alone = here.undoing().lock().await;
+            self.write_locked(&here, photos).await
+        });
+        written.await?
+    }
+
+    /// The same for a caller that holds the lock against undoing.
+    pub(crate) async fn write_locked(self, library: &Library, photos: u64) -> Result<Done> {
+        parts::write(library, self.parts, self.files.max(photos), photos).await
+    }
+}

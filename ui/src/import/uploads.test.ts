@@ -1,0 +1,59 @@
+import { expect, it } from 'vitest';
+import { BackendError } from '../backend/backend';
+import type { ImportJob } from '../backend/types';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { uploadAll } from './uploads';
+
+const NAMES = ['Photo Details.csv', 'hidden.jpg', 'deleted.jpg', 'unlisted.jpg'];
+
+/** Drops an export of iCloud, and returns the receipt. */
+async function drop(backend: ScriptedBackend): Promise<ImportJob | undefined> {
+  backend.planUploads.mockResolvedValue({ uploads: NAMES.map((_, file) => ({ file })), lists: [0] });
+  const found = NAMES.map((path) => ({ path, file: new File(['x'], path) }));
+  const jobs: ImportJob[] = [];
+  const { signal } = new AbortController();
+  await uploadAll(
+    backend,
+    'id',
+    found,
+    signal,
+    (job) => jobs.push(job),
+    () => Promise.resolve(),
+  );
+  return jobs.at(-1);
+}
+
+it('the lists of an export are read first, and each file goes with what they say', async () => {
+  const backend = scriptedBackend();
+  backend.uploadDetails.mockResolvedValue([
+    { file: 1, sidecar: 'hidden', warning_said: [] },
+    { file: 2, sidecar: null, warning: 'it was deleted', warning_said: [] },
+    { file: 3, sidecar: 'none', warning: 'it has no row', warning_said: [] },
+  ]);
+  const job = await drop(backend);
+  const [paths, lists] = backend.uploadDetails.mock.calls[0] ?? [];
+  expect([paths, [...(lists?.keys() ?? [])]]).toEqual([NAMES, [0]]);
+  const sent = backend.upload.mock.calls.map(async ([file, { beside }]) => [
+    file.name,
+    await Promise.all(beside.map((one) => one.text())),
+  ]);
+  expect(await Promise.all(sent)).toEqual([
+    ['Photo Details.csv', []],
+    ['hidden.jpg', ['hidden']],
+    ['unlisted.jpg', ['none']],
+  ]);
+  expect(job).toMatchObject({
+    state: 'done',
+    left_out: [{ path: 'deleted.jpg', reason: 'it was deleted' }],
+    warned: [{ path: 'unlisted.jpg', reason: 'it has no row' }],
+  });
+});
+
+it('no photo of an export is sent if its lists are refused', async () => {
+  const backend = scriptedBackend();
+  backend.uploadDetails.mockRejectedValue(
+    new BackendError('upload_too_large', 'Too large.', { status: 413 }),
+  );
+  expect(await drop(backend)).toMatchObject({ state: 'failed', left: NAMES.length });
+  expect(backend.upload).not.toHaveBeenCalled();
+});
