@@ -164,9 +164,14 @@ fn system_credentials_work_at_once_and_stay_on_their_device() {
         backs_up(&two, 2);
 
         assert!(one.terminate().success());
-        assert_eq!(files_with_secret(&first).trim(), CREDENTIALS);
-        let file = fs::metadata(first.root().join(CREDENTIALS)).unwrap();
-        assert_eq!(file.permissions().mode() & 0o777, 0o600);
+        let found = files_with_secret(&first);
+        let mut found: Vec<&str> = found.lines().collect();
+        found.sort_unstable();
+        assert_eq!(found, [CREDENTIALS, &format!("spare/{CREDENTIALS}")]);
+        for name in found {
+            let file = fs::metadata(first.root().join(name)).unwrap();
+            assert_eq!(file.permissions().mode() & 0o777, 0o600);
+        }
         backs_up(&first.serve_with(emulator.wrong_variables()), 3);
     }
 }

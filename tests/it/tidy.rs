@@ -301,7 +301,6 @@ fn files_and_lines_are_not_too_long() {
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
-/// A story cannot poll at all. This keeps the system tests from growing a habit of it.
 /// Only there is the question asked whether a link would show more.
 #[test]
 fn the_library_writes_the_actions_of_people_in_one_place() {
@@ -318,6 +317,7 @@ fn the_library_writes_the_actions_of_people_in_one_place() {
     );
 }
 
+/// A story cannot poll at all. This keeps the system tests from growing a habit of it.
 #[test]
 fn few_tests_wait_for_a_condition() {
     let texts = sources()
