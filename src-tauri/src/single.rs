@@ -52,9 +52,10 @@ pub fn raise(app: &AppHandle) {
 
 /// The app's identifier. Outside Linux the plugin knows instances only by it, so each further library has its own.
 pub fn app_id(system: System, data: &Path, usual: Option<&Path>) -> String {
-    match system == System::Linux || usual.map(resolved) == Some(resolved(data)) {
-        true => ID.to_owned(),
-        false => bus_name(data),
+    if system == System::Linux || usual.map(resolved) == Some(resolved(data)) {
+        ID.to_owned()
+    } else {
+        bus_name(data)
     }
 }
 

@@ -250,19 +250,21 @@ fn a_phone_brings_back_a_photo_of_an_undone_import_but_not_one_that_a_person_has
         (4, false, false),
     ] {
         let id = upload(&client, "a.png", &picture(seed));
-        match is_undone {
-            true => home.json(["undo"]),
-            false => home.json(["edit", &id, "--trash", "on"]),
+        if is_undone {
+            home.json(["undo"])
+        } else {
+            home.json(["edit", &id, "--trash", "on"])
         };
         assert_eq!(home.json(["show", &id])["trashed"], true);
-        let answer = match is_sent {
-            true => client.ask(
+        let answer = if is_sent {
+            client.ask(
                 "PUT",
                 &format!("/dav/Inbox/{seed}.png"),
                 &[],
                 &picture(seed),
-            ),
-            false => client.send("POST", "/api/v1/phone/known", &json!({ "ids": [id] })),
+            )
+        } else {
+            client.send("POST", "/api/v1/phone/known", &json!({ "ids": [id] }))
         };
         assert!(answer.status < 300);
         assert_eq!(home.json(["show", &id])["trashed"], !is_undone, "{seed}");

@@ -47,9 +47,12 @@ fn told(path: &Path) -> Value {
 fn files(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).unwrap();
     let below = entries.map(|entry| entry.unwrap().path());
-    let files = below.map(|path| match path.is_dir() {
-        true => files(&path),
-        false => vec![path],
+    let files = below.map(|path| {
+        if path.is_dir() {
+            files(&path)
+        } else {
+            vec![path]
+        }
     });
     files.flatten().collect()
 }

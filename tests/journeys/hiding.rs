@@ -30,9 +30,12 @@ fn a_hidden_photo_is_shown_only_with_the_password(kind: Kind) -> Result<(), Fail
         },
     )?;
     let (page, home) = (&session.page, &session.household);
-    let look = |name: &str| match is_window {
-        true => session.picture(name),
-        false => look_at_all_sizes(page, name),
+    let look = |name: &str| {
+        if is_window {
+            session.picture(name)
+        } else {
+            look_at_all_sizes(page, name)
+        }
     };
     let until_tiles = |count: usize| {
         page.until("the tiles", || {

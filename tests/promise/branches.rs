@@ -119,9 +119,10 @@ impl World {
         self.switch(|_| false);
         let file = &files[choose(step.roll, 0..files.len())?];
         let is_deleted = step.photo.is_multiple_of(2);
-        match is_deleted {
-            true => fs::remove_file(file).unwrap(),
-            false => flip(file),
+        if is_deleted {
+            fs::remove_file(file).unwrap();
+        } else {
+            flip(file);
         }
         self.restores_what_was_promised();
         self.settle();

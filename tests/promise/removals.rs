@@ -60,16 +60,17 @@ impl World {
         at: usize,
         has_face: bool,
     ) -> Option<Vec<usize>> {
-        let files = match has_face {
-            true => vec![(
+        let files = if has_face {
+            vec![(
                 "jpg",
                 [
                     std::fs::read(vision::face(1, 1)).unwrap(),
                     step.roll.to_be_bytes().into(),
                 ]
                 .concat(),
-            )],
-            false => with_raw_and_video(&mut Prng::new(step.roll), 3).into(),
+            )]
+        } else {
+            with_raw_and_video(&mut Prng::new(step.roll), 3).into()
         };
         let (folder, first) = (
             self.dir.path().join(format!("camera {}", step.number)),

@@ -269,7 +269,7 @@ pub fn plan(seed: u64, count: usize) -> Vec<PlannedStep> {
             number,
             kind,
             roll,
-            photo: if roll % 2 == 0 { often } else { other },
+            photo: if roll.is_multiple_of(2) { often } else { other },
         }
     });
     steps.collect()

@@ -25,9 +25,10 @@ impl fmt::Display for Violation {
 
 /// Fails with a sentence unless something holds.
 pub fn must(holds: bool, otherwise: impl FnOnce() -> String) -> Result<(), Violation> {
-    match holds {
-        true => Ok(()),
-        false => Err(Violation(otherwise())),
+    if holds {
+        Ok(())
+    } else {
+        Err(Violation(otherwise()))
     }
 }
 

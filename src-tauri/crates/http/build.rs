@@ -31,9 +31,10 @@ fn main() -> ExitCode {
         );
         return ExitCode::FAILURE;
     }
-    let watched = match dist.is_dir() {
-        true => dist,
-        false => ui.join("package.json"),
+    let watched = if dist.is_dir() {
+        dist
+    } else {
+        ui.join("package.json")
     };
     println!("cargo::rerun-if-changed={}", watched.display());
     println!("cargo::rerun-if-env-changed={SWITCH}");

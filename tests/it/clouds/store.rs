@@ -240,9 +240,10 @@ impl State {
             )
         });
         let found: String = found.collect();
-        xml(match is_azure {
-            true => format!("<EnumerationResults><Blobs>{found}</Blobs></EnumerationResults>"),
-            false => format!("<ListBucketResult>{found}</ListBucketResult>"),
+        xml(if is_azure {
+            format!("<EnumerationResults><Blobs>{found}</Blobs></EnumerationResults>")
+        } else {
+            format!("<ListBucketResult>{found}</ListBucketResult>")
         })
     }
 

@@ -89,9 +89,12 @@ fn accepting_does_not_bring_back_what_the_author_took_back() {
 fn removing_a_shared_album_ends_its_link_at_once() {
     for (has_search, name) in [(true, "Lake"), (true, "Sea"), (false, "Sea")] {
         let (pc, backup, first) = one_pc();
-        let secret = on(&pc, |node| match has_search {
-            true => link_with_search(&pc, node),
-            false => link(&pc, node, json!({})).0,
+        let secret = on(&pc, |node| {
+            if has_search {
+                link_with_search(&pc, node)
+            } else {
+                link(&pc, node, json!({})).0
+            }
         });
         try_out(&backup, &first);
         on(&pc, |_| {

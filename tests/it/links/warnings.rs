@@ -76,9 +76,10 @@ fn a_change_is_held_back_exactly_if_a_link_would_show_more() {
             shows_more,
             "{route} {body}"
         );
-        let undone = match route == settings {
-            true => client.send(method, &format!("/api/v1/{route}"), &search),
-            false => client.ask("POST", "/api/v1/undo", &[], b""),
+        let undone = if route == settings {
+            client.send(method, &format!("/api/v1/{route}"), &search)
+        } else {
+            client.ask("POST", "/api/v1/undo", &[], b"")
         };
         assert_eq!(undone.status, 200);
     }

@@ -52,9 +52,10 @@ fn stored_by(home: &Household) -> usize {
 fn stored(sealed: bool) -> Stored {
     let dir = tempfile::tempdir().unwrap();
     let folder = dir.path().join("nas");
-    let place = match sealed {
-        true => Place::folder(&folder).encrypted(),
-        false => Place::folder(&folder),
+    let place = if sealed {
+        Place::folder(&folder).encrypted()
+    } else {
+        Place::folder(&folder)
     };
     let home = Household::found();
     import(&home, PHOTOS);

@@ -146,9 +146,10 @@ impl File for SimFile {
         let number = inner.writes;
         let written = bytes.len() - (grows - fits);
         inner.files[self.id].write(number, at, &bytes[..written]);
-        match written == bytes.len() {
-            true => Ok(()),
-            false => Err(io::ErrorKind::StorageFull.into()),
+        if written == bytes.len() {
+            Ok(())
+        } else {
+            Err(io::ErrorKind::StorageFull.into())
         }
     }
 

@@ -187,9 +187,10 @@ impl World {
                 })?;
                 let now = self.now;
                 let channel = &mut self.devices[index].channel;
-                let pause = match now > since + PAUSE_MAX {
-                    true => PAUSE_MIN,
-                    false => channel.pause.max(PAUSE_MIN),
+                let pause = if now > since + PAUSE_MAX {
+                    PAUSE_MIN
+                } else {
+                    channel.pause.max(PAUSE_MIN)
                 };
                 *channel = BucketChannel {
                     serves: Some((voter, now)),
@@ -274,9 +275,10 @@ impl World {
         (request_id, is_lost): (RequestId, bool),
     ) -> Result<(), Violation> {
         self.store.come_back(request_id, is_lost);
-        match self.devices[index].life == life {
-            true => self.go_on_with(index),
-            false => Ok(()),
+        if self.devices[index].life == life {
+            self.go_on_with(index)
+        } else {
+            Ok(())
         }
     }
 

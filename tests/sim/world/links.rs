@@ -221,9 +221,10 @@ impl World {
         }
         for _ in 0..times {
             let travel = self.about(self.plan.travel);
-            let after = match is_at_risk {
-                true => travel + self.prng.below(100 * MILLIS),
-                false => self.arrival(from, to, travel, is_greeting) - self.now,
+            let after = if is_at_risk {
+                travel + self.prng.below(100 * MILLIS)
+            } else {
+                self.arrival(from, to, travel, is_greeting) - self.now
             };
             let message = Box::new(message.clone());
             self.due(

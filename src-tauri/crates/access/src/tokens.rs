@@ -102,9 +102,10 @@ pub fn list(access: &Access) -> Result<Vec<Listed>> {
     let listed = tokens.iter().map(|(hash, (token, is_pending))| Listed {
         hash: *hash,
         token: token.clone(),
-        state: match is_pending {
-            true => CommitState::Pending,
-            false => CommitState::Committed,
+        state: if *is_pending {
+            CommitState::Pending
+        } else {
+            CommitState::Committed
         },
         used_ms: record.used_ms.get(&hex::encode(hash)).copied(),
     });

@@ -340,9 +340,10 @@ impl Worker<Backup> for Carrying {
         };
         let bucket = bucket?;
         let mut members = backup.node().status().members.into_iter();
-        let look = match members.any(|one| !one.reachable && one.role != Role::Bucket) {
-            true => pace::BUNDLES,
-            false => pace::LATE_BUNDLES,
+        let look = if members.any(|one| !one.reachable && one.role != Role::Bucket) {
+            pace::BUNDLES
+        } else {
+            pace::LATE_BUNDLES
         };
         let longest = pace::pause(backup, &bucket, &look);
         self.pause = self.pause.min(longest);

@@ -52,15 +52,16 @@ pub(crate) async fn marked(backup: &Backup, bucket: &Bucket) -> Result<Marked> {
     // Two PCs may have different disks at the same address.
     let task = format!("mark the first backup disk at {address}");
     let task = TaskName::new(task.as_bytes()).map_err(BackupError::Task)?;
-    let (token, first) = match may_claim(backup) {
-        // If another PC does the same with another disk, each check of a disk corrects the records.
-        false => (None, true),
-        true => match claim(backup, &task).await? {
+    let (token, first) = if may_claim(backup) {
+        match claim(backup, &task).await? {
             Turn::Ours(token) => (Some(token), true),
             // This may be the first disk, with its marker deleted.
             Turn::Done => (None, segment_position::fits(backup, bucket).await?),
             Turn::Theirs | Turn::Undecided => return Ok(Marked::NotYet),
-        },
+        }
+    } else {
+        // If another PC does the same with another disk, each check of a disk corrects the records.
+        (None, true)
     };
     let household = backup.node().status().household_id;
     let known = known_disks(backup, &address).await?;

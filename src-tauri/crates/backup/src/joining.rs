@@ -111,9 +111,10 @@ async fn join(
     let mut strangers = bundles::of_other_branches(backup).await?;
     strangers.retain(|(range, _)| !others.examined.contains(range));
     let known = knowledge.of(&name);
-    let adopted = match known.adopted_for == state && others.ends().next().is_none() {
-        true => known.adopted,
-        false => progress(others),
+    let adopted = if known.adopted_for == state && others.ends().next().is_none() {
+        known.adopted
+    } else {
+        progress(others)
     };
     let mut is_new = accepted.is_some() || !strangers.is_empty();
     for line in &lines {
@@ -240,9 +241,10 @@ fn report(backup: &Backup, bucket: &Bucket, others: &Others) -> Result<()> {
         Some((_, text)) => link.report_problem(Work::Diverged, &text),
         None => link.clear_problem(Work::Diverged),
     }
-    match known.leaves_out_history {
-        true => link.report_problem(Work::LeftOut, LEFT_OUT),
-        false => link.clear_problem(Work::LeftOut),
+    if known.leaves_out_history {
+        link.report_problem(Work::LeftOut, LEFT_OUT);
+    } else {
+        link.clear_problem(Work::LeftOut);
     }
     let dismissed = link.local().get().dismissed;
     let mut late = BTreeMap::new();

@@ -100,9 +100,10 @@ impl Knowledge {
         let mut known = self.known.lock();
         let before = known.clone();
         change(&mut known);
-        match *known == before {
-            true => Ok(()),
-            false => self.file.write(&known),
+        if *known == before {
+            Ok(())
+        } else {
+            self.file.write(&known)
         }
     }
 }

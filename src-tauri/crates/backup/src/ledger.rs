@@ -282,9 +282,10 @@ async fn fill_parts(backup: &Backup, bucket: &Bucket, kept: &mut Kept) -> Result
             continue;
         }
         // Another device was faster the last time and may be so again: look for its segment first.
-        let theirs = match at.is_second {
-            true => kept.read(bucket, part, at.number).await?,
-            false => None,
+        let theirs = if at.is_second {
+            kept.read(bucket, part, at.number).await?
+        } else {
+            None
         };
         let theirs = match theirs {
             Some(theirs) => theirs,

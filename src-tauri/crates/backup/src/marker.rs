@@ -175,9 +175,10 @@ impl Mark {
 
     /// The household's name for the backup at this address.
     pub(crate) fn name(&self, address: &str) -> String {
-        match self.first {
-            true => address.to_owned(),
-            false => format!("{address}#{}", self.disk),
+        if self.first {
+            address.to_owned()
+        } else {
+            format!("{address}#{}", self.disk)
         }
     }
 }
@@ -231,17 +232,19 @@ impl KnownHousehold {
             mark = intact_mark(&bucket, household).await?;
         }
         if let Some(mark) = mark {
-            return match mark.household == household.to_string() {
-                true => Ok(bucket.guarded(&mark.name(&address), true)),
-                false => Err(DiskError::OtherHousehold { bucket: address }.into()),
+            return if mark.household == household.to_string() {
+                Ok(bucket.guarded(&mark.name(&address), true))
+            } else {
+                Err(DiskError::OtherHousehold { bucket: address }.into())
             };
         }
         if holds_ledger(&bucket, household).await? || !is_taken {
             return Ok(unmarked);
         }
-        Err(match is_empty(&bucket) {
-            true => DiskError::Empty { bucket: address }.into(),
-            false => DiskError::Foreign { bucket: address }.into(),
+        Err(if is_empty(&bucket) {
+            DiskError::Empty { bucket: address }.into()
+        } else {
+            DiskError::Foreign { bucket: address }.into()
         })
     }
 

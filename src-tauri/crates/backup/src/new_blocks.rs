@@ -138,10 +138,12 @@ async fn way(backup: &Backup, bucket: &Bucket) -> Result<Vec<Part>> {
     let shared = shared.filter(|(one, other)| one.line == other.line && one.from == other.from);
     let forks_above = newest.parts.get(own.len() - 1).and_then(|part| part.to);
     let forks_above = forks_above.is_none_or(|fork| status.tip.height <= fork);
-    Ok(match goes_on && shared.count() == own.len() {
-        true if newest.by_survivors && forks_above => newest.parts,
-        _ => own,
-    })
+    let continues_own = goes_on && shared.count() == own.len();
+    if continues_own && newest.by_survivors && forks_above {
+        Ok(newest.parts)
+    } else {
+        Ok(own)
+    }
 }
 
 /// Takes over the blocks of a segment that are not here yet.
@@ -202,9 +204,10 @@ async fn find(backup: &Backup, bucket: &Bucket, part: &Part) -> Result<u64> {
     let mut below = 0;
     while below < above {
         let middle = above - (above - below) / 2;
-        match begins_below(middle).await? {
-            true => below = middle,
-            false => above = middle - 1,
+        if begins_below(middle).await? {
+            below = middle;
+        } else {
+            above = middle - 1;
         }
     }
     Ok(below)

@@ -40,9 +40,10 @@ impl Numbered<'_> {
     ) -> Result<u64> {
         while missing - there > 1 {
             let middle = there + (missing - there) / 2;
-            match self.has(bucket, middle).await? {
-                true => there = middle,
-                false => missing = middle,
+            if self.has(bucket, middle).await? {
+                there = middle;
+            } else {
+                missing = middle;
             }
         }
         Ok(there)

@@ -96,12 +96,11 @@ pub(crate) async fn open_existing(
 
 /// The household's name for a bucket, if it has a marker.
 pub(crate) async fn name(bucket: &Bucket) -> Result<Option<String>> {
-    match bucket.is_folder() {
-        true => {
-            let mark = mark_of(bucket).await?;
-            Ok(mark.map(|mark| mark.name(&bucket.to_string())))
-        }
-        false => Ok(None),
+    if bucket.is_folder() {
+        let mark = mark_of(bucket).await?;
+        Ok(mark.map(|mark| mark.name(&bucket.to_string())))
+    } else {
+        Ok(None)
     }
 }
 

@@ -35,9 +35,10 @@ pub(crate) async fn holds_now(
     let age = u64::try_from(now_ms().saturating_sub(verified_ms)).ok();
     let every = settings(backup).scrub_every.duration();
     let is_fresh = age.is_some_and(|age| Duration::from_millis(age) < every);
-    let found = match is_fresh && !bucket.is_folder() {
-        true => bucket.measure_original(object, size).await,
-        false => bucket.verify_original(object, size).await,
+    let found = if is_fresh && !bucket.is_folder() {
+        bucket.measure_original(object, size).await
+    } else {
+        bucket.verify_original(object, size).await
     };
     match found {
         Ok(()) => Ok(Some(bucket.to_string())),

@@ -100,13 +100,14 @@ impl Pace {
 
 /// The longest pause until the next look of this kind.
 pub(crate) fn pause(backup: &Backup, bucket: &Bucket, look: &Look) -> Duration {
-    match bucket.is_folder() {
-        true => Duration::from_secs(look.folder),
-        false => backup
+    if bucket.is_folder() {
+        Duration::from_secs(look.folder)
+    } else {
+        backup
             .state
             .pace
             .lock()
-            .pause(look, bucket.opening(), bucket.requests()),
+            .pause(look, bucket.opening(), bucket.requests())
     }
 }
 

@@ -96,9 +96,10 @@ impl Worker<Backup> for Purging {
         );
         let task = TaskName::new(task.as_bytes()).map_err(BackupError::Task)?;
         let is_repeated = self.claimed.as_ref() == Some(&task);
-        let turn = match is_repeated {
-            true => whose_turn(backup, &task).await?,
-            false => claim(backup, &task).await?,
+        let turn = if is_repeated {
+            whose_turn(backup, &task).await?
+        } else {
+            claim(backup, &task).await?
         };
         let token = match turn {
             Turn::Ours(token) => Some(token),

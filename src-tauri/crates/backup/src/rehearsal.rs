@@ -106,9 +106,10 @@ pub async fn run(backup: &Backup) -> Result<Rehearsed> {
     rehearsed.lost_originals = check_originals(backup, &bucket).await?;
     let absent = count_absent(backup, name.clone()).await?;
     rehearsed.waiting_originals = absent.saturating_sub(rehearsed.lost_originals);
-    match knowledge.leaves_out_history(&name) {
-        true => Err(RehearsalError::LeftOut(name).into()),
-        false => Ok(rehearsed),
+    if knowledge.leaves_out_history(&name) {
+        Err(RehearsalError::LeftOut(name).into())
+    } else {
+        Ok(rehearsed)
     }
 }
 
@@ -199,9 +200,10 @@ impl Worker<Backup> for Rehearsing {
             return Ok(Next::Change);
         }
         // A repair must not wait.
-        let files_max = match bucket.is_folder() || !known.is_read {
-            true => u64::MAX,
-            false => CLOUD_FILES_A_DAY,
+        let files_max = if bucket.is_folder() || !known.is_read {
+            u64::MAX
+        } else {
+            CLOUD_FILES_A_DAY
         };
         if !read_files(backup, &bucket, files_max, &mut Rehearsed::default()).await? {
             return Ok(Next::After(DAY));

@@ -181,9 +181,10 @@ pub async fn restore(
     let bucket = open(connect_with(&address, entered.as_ref())?, key).await?;
     let layout = Layout::new(root);
     let mark = layout.restoring();
-    let _lock = match layout.is_half_restored() {
-        true => reset_unfinished(&layout, &[mark.clone(), root.join(IDENTITY_FOLDER)])?,
-        false => prepare(&layout, &[])?,
+    let _lock = if layout.is_half_restored() {
+        reset_unfinished(&layout, &[mark.clone(), root.join(IDENTITY_FOLDER)])?
+    } else {
+        prepare(&layout, &[])?
     };
     write_durably(&mark, b"")?;
     create_folders(&layout)?;
@@ -229,9 +230,10 @@ pub async fn restore(
     let noted = Noted {
         bucket: bucket.to_string(),
         told,
-        height: match chain.parts.is_empty() {
-            true => Height::MAX,
-            false => ledger.tip.height.max(rest.end.saturating_sub(1)),
+        height: if chain.parts.is_empty() {
+            Height::MAX
+        } else {
+            ledger.tip.height.max(rest.end.saturating_sub(1))
         },
         name: origin::name(&bucket).await?,
         is_read_only: device.is_read_only,

@@ -176,9 +176,10 @@ pub(crate) async fn restart(
     missing: u64,
 ) -> Result<Place> {
     let segments = Numbered::Segments(part);
-    let last = match has(bucket, part, 0).await? {
-        true => Some(segments.last_between(bucket, 0, missing).await?),
-        false => None,
+    let last = if has(bucket, part, 0).await? {
+        Some(segments.last_between(bucket, 0, missing).await?)
+    } else {
+        None
     };
     let end = match last {
         Some(last) => read(bucket, part, last).await?.map(|last| last.end()),

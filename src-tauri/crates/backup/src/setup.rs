@@ -133,9 +133,10 @@ pub async fn existing_backup(root: &Path, address: Address) -> Address {
 }
 
 fn describe(root: &Path, path: &Path) -> Option<Folder> {
-    let backup = match path.ends_with(FOLDER_NAME) || has_backup(path) {
-        true => path.to_owned(),
-        false => path.join(FOLDER_NAME),
+    let backup = if path.ends_with(FOLDER_NAME) || has_backup(path) {
+        path.to_owned()
+    } else {
+        path.join(FOLDER_NAME)
     };
     let entries = fs::read_dir(path).into_iter().flatten().flatten();
     let mut folders: Vec<_> = entries
@@ -189,9 +190,10 @@ pub async fn test(
         let has_backup = bucket.contents().await? != Contents::Nothing;
         let may_vote = writes && bucket.is_conditional().await? && !bucket.is_folder();
         let can_vote = may_vote && bucket.probe_swap().await.is_ok();
-        let remarks = match writes {
-            true => bucket.examine().await?,
-            false => Vec::new(),
+        let remarks = if writes {
+            bucket.examine().await?
+        } else {
+            Vec::new()
         };
         Ok(Tested {
             has_backup,

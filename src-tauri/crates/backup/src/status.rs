@@ -33,14 +33,13 @@ pub fn status(backup: &Backup) -> Option<Status> {
     let is_checked =
         status.checked == Some(*backup.link().disk_changes().borrow()) || !backup.may_record();
     // The backup has gone on without a removed device, which is no fault of the backup.
-    let trouble = status
-        .trouble
-        .map(|trouble| match peers::is_removed(backup) {
-            true => {
-                "this device was removed, so it no longer uses the household's backup".to_owned()
-            }
-            false => trouble,
-        });
+    let trouble = status.trouble.map(|trouble| {
+        if peers::is_removed(backup) {
+            "this device was removed, so it no longer uses the household's backup".to_owned()
+        } else {
+            trouble
+        }
+    });
     Some(Status {
         changes_behind,
         trouble,

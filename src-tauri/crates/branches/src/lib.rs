@@ -151,9 +151,10 @@ pub async fn tell(
             same && one.epoch == entry.epoch
         };
         while !told.all.iter().any(is_told) {
-            let found = match create(bucket, LedgerFile::Epoch(told.next), &entry).await? {
-                true => vec![entry.clone()],
-                false => entries_at(bucket, told.next).await?,
+            let found = if create(bucket, LedgerFile::Epoch(told.next), &entry).await? {
+                vec![entry.clone()]
+            } else {
+                entries_at(bucket, told.next).await?
             };
             told.next += u64::from(!found.is_empty());
             told.all.extend(found);

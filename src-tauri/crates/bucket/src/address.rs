@@ -122,9 +122,10 @@ fn folder_at(url: &Url) -> PathBuf {
 
 fn portable(folder: &std::path::Path) -> String {
     let path = folder.to_string_lossy();
-    match folder.is_absolute() {
-        true => System::CURRENT.portable_path(&path),
-        false => path.into_owned(),
+    if folder.is_absolute() {
+        System::CURRENT.portable_path(&path)
+    } else {
+        path.into_owned()
     }
 }
 
@@ -161,9 +162,10 @@ fn escaped(path: &str) -> String {
             ' ' => at + 1 == path.len(),
             other => matches!(other, '#' | '?' | '\\') || other.is_ascii_control(),
         };
-        match is_misread {
-            true => format!("%{:02X}", u32::from(character)),
-            false => character.to_string(),
+        if is_misread {
+            format!("%{:02X}", u32::from(character))
+        } else {
+            character.to_string()
         }
     });
     characters.collect()

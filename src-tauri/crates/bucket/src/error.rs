@@ -262,9 +262,10 @@ fn repair(bucket: &str) -> String {
         return " or is not mounted: connect its disk. It has another path on this PC, so you may have to choose the \
             same folder here once, in the app or with `kinfolio household --bucket`".to_owned();
     }
-    let made = match bucket.starts_with("file:") {
-        true => " or is not mounted: mount its disk or create that folder",
-        false => ": create it",
+    let made = if bucket.starts_with("file:") {
+        " or is not mounted: mount its disk or create that folder"
+    } else {
+        ": create it"
     };
     format!("{made}, or correct the address {WHERE_IT_WAS_GIVEN}")
 }

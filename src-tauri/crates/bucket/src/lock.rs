@@ -97,9 +97,10 @@ impl Bucket {
                 Err(error) => return Err(self.sealed(&path, error)),
             },
         };
-        match self.has_other_key().await? {
-            true => Err(BucketError::WrongKey { bucket }),
-            false => Ok(state),
+        if self.has_other_key().await? {
+            Err(BucketError::WrongKey { bucket })
+        } else {
+            Ok(state)
         }
     }
 
@@ -158,9 +159,10 @@ impl Bucket {
     /// # Errors
     /// The problem with the bucket.
     pub async fn has_data(&self) -> Result<bool, BucketError> {
-        match self.is_encrypted() {
-            true => self.has_below(SEALED).await,
-            false => Ok(self.has_below("ledger").await? || self.has_below("originals").await?),
+        if self.is_encrypted() {
+            self.has_below(SEALED).await
+        } else {
+            Ok(self.has_below("ledger").await? || self.has_below("originals").await?)
         }
     }
 

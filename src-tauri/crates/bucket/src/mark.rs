@@ -72,9 +72,10 @@ impl Bucket {
     /// The problem with the bucket.
     pub async fn set_mark(&self, mark: Bytes, replaces: bool) -> Result<bool, BucketError> {
         let path = Path::from(MARK);
-        match replaces {
-            true => self.replace(&path, mark).await.map(|()| true),
-            false => self.create(&path, mark).await,
+        if replaces {
+            self.replace(&path, mark).await.map(|()| true)
+        } else {
+            self.create(&path, mark).await
         }
     }
 

@@ -82,17 +82,19 @@ impl Bucket {
         let swaps = self.swaps_once(&path).await;
         // Votes are never deleted, so a store that deletes nothing can vote.
         let _ = self.delete(&path).await;
-        match swaps? {
-            true => Ok(()),
-            false => Err(self.cannot_vote()),
+        if swaps? {
+            Ok(())
+        } else {
+            Err(self.cannot_vote())
         }
     }
 
     /// A vote relies on one segment for each number.
     async fn expect_conditional(&self) -> Result<(), BucketError> {
-        match self.is_conditional().await? && !self.has_own_segments().await? {
-            true => Ok(()),
-            false => Err(self.cannot_vote()),
+        if self.is_conditional().await? && !self.has_own_segments().await? {
+            Ok(())
+        } else {
+            Err(self.cannot_vote())
         }
     }
 

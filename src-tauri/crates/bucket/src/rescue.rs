@@ -84,9 +84,10 @@ impl Expected {
     /// The problem with the bucket.
     pub async fn strays(&self) -> Result<Vec<Stray>, BucketError> {
         let bucket = &self.bucket;
-        let folders: &[&str] = match bucket.is_encrypted() {
-            true => &[SEALED],
-            false => &["originals", "ledger"],
+        let folders: &[&str] = if bucket.is_encrypted() {
+            &[SEALED]
+        } else {
+            &["originals", "ledger"]
         };
         let mut strays = Vec::new();
         for folder in folders {

@@ -96,9 +96,10 @@ impl Uploads {
         let status = response.status();
         let body = response.into_body().bytes().await.map_err(generic)?;
         let body = String::from_utf8_lossy(&body).into_owned();
-        match status.is_success() {
-            true => Ok(body),
-            false => Err(generic(format!("status code: {status}: {body}"))),
+        if status.is_success() {
+            Ok(body)
+        } else {
+            Err(generic(format!("status code: {status}: {body}")))
         }
     }
 }

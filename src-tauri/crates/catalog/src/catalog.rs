@@ -219,12 +219,13 @@ impl Catalog {
         supports: FeatureLevel,
     ) -> Result<Height, CatalogError> {
         if let Some((format, next)) = tables::format_and_next(&database.begin_read()?)? {
-            let why = match format == tables::FORMAT {
-                true => Snapshot::new(database.begin_read()?)?.outdated_for(supports)?,
-                false => Some(format!(
+            let why = if format == tables::FORMAT {
+                Snapshot::new(database.begin_read()?)?.outdated_for(supports)?
+            } else {
+                Some(format!(
                     "it has format {format}, this version reads {}",
                     tables::FORMAT
-                )),
+                ))
             };
             if let Some(why) = why {
                 let path = path.to_owned();

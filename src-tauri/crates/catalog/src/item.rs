@@ -141,9 +141,10 @@ impl Clues {
             has_asset,
             uploader: photo.uploader,
             stem: hash(&["stem", &stem]),
-            place: match has_asset {
-                true => hash(&["asset", &grouping.asset]),
-                false => prefixed(folder, hash(&["place", &import, path, &stem])),
+            place: if has_asset {
+                hash(&["asset", &grouping.asset])
+            } else {
+                prefixed(folder, hash(&["place", &import, path, &stem]))
             },
             camera: 0,
             content: 0,
@@ -235,14 +236,17 @@ impl Clues {
         let near = |tolerance| apart_ms.filter(|apart| *apart <= tolerance);
         let is_same_camera = self.camera != 0 && self.camera == head.camera;
         let has_variant = (self.variant, head.variant) != (Variant::Plain, Variant::Plain);
-        let as_variant = |rank: u8| match is_beside {
-            // Programs often save a copy without its capture time.
-            true => apart_ms
-                .map_or(Some(i64::MAX), |_| near(VARIANT_TOLERANCE_MS))
-                .map(|apart| (rank, apart)),
-            false => near(PHOTO_TOLERANCE_MS)
-                .filter(|_| self.stem == head.stem && is_same_camera)
-                .map(|apart| (rank + 1, apart)),
+        let as_variant = |rank: u8| {
+            if is_beside {
+                // Programs often save a copy without its capture time.
+                apart_ms
+                    .map_or(Some(i64::MAX), |_| near(VARIANT_TOLERANCE_MS))
+                    .map(|apart| (rank, apart))
+            } else {
+                near(PHOTO_TOLERANCE_MS)
+                    .filter(|_| self.stem == head.stem && is_same_camera)
+                    .map(|apart| (rank + 1, apart))
+            }
         };
         match (self.role, head.role) {
             // Without the plain file, `_a` and `_b` may just number two pictures.

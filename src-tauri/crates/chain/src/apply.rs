@@ -380,9 +380,10 @@ impl ChainState {
         let key = key.ok_or(Refusal::Stranger { device })?;
         let branch = branch.filter(|branch| branch.number == batch.branch);
         let branch = branch.ok_or(Refusal::Branch { device, seq })?;
-        match is_signed(key, branch) {
-            true => Ok(()),
-            false => Err(Refusal::Signature { device, seq }),
+        if is_signed(key, branch) {
+            Ok(())
+        } else {
+            Err(Refusal::Signature { device, seq })
         }
     }
 

@@ -119,9 +119,10 @@ impl Excerpt {
             // If the checksum fits the current version, only this byte is damaged.
             let head = crc32c::crc32c_append(crc32c::crc32c(MARK), &[VERSION]);
             let as_current = crc32c::crc32c_append(head, &bytes[MARK.len() + 1..]);
-            return Err(match sum[..] == as_current.to_le_bytes() {
-                true => ExcerptError::Damaged,
-                false => ExcerptError::Newer { version },
+            return Err(if sum[..] == as_current.to_le_bytes() {
+                ExcerptError::Damaged
+            } else {
+                ExcerptError::Newer { version }
             });
         }
         if sum[..] != crc32c::crc32c(&bytes).to_le_bytes() {
@@ -138,9 +139,10 @@ impl Excerpt {
         }
         let excerpt = Self::new(household, blocks).ok_or(ExcerptError::Order)?;
         let found = excerpt.blocks.first().map(|first| first.height());
-        match found == Some(first) && excerpt.end().checked_sub(1) == Some(last) {
-            true => Ok(excerpt),
-            false => Err(ExcerptError::Order),
+        if found == Some(first) && excerpt.end().checked_sub(1) == Some(last) {
+            Ok(excerpt)
+        } else {
+            Err(ExcerptError::Order)
         }
     }
 }

@@ -84,9 +84,10 @@ impl Output {
             text(value)
         };
         self.held.borrow_mut().push_str(&printed);
-        match stdout().is_terminal() {
-            true => self.flush(),
-            false => Ok(()),
+        if stdout().is_terminal() {
+            self.flush()
+        } else {
+            Ok(())
         }
     }
 

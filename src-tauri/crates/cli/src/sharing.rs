@@ -52,8 +52,9 @@ pub(crate) async fn before_import(api: &Api, albums: &[String], output: &Output)
 
 async fn warn(warning: &str, output: &Output, yes: bool) -> Result<()> {
     print_error(&format!("kinfolio: with this change, {}", safe(warning)));
-    match output.asks(yes) {
-        true => output.agreed("Continue?").await,
-        false => yes.then_some(()).ok_or(Failure::NotShared),
+    if output.asks(yes) {
+        output.agreed("Continue?").await
+    } else {
+        yes.then_some(()).ok_or(Failure::NotShared)
     }
 }

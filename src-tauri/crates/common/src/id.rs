@@ -57,10 +57,11 @@ macro_rules! hex_id {
 
         impl $crate::serde::Serialize for $name {
             fn serialize<S: $crate::serde::Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
-                match to.is_human_readable() {
-                    true => to.collect_str(self),
-                    false => self.0.serialize(to),
-                }
+                if to.is_human_readable() {
+to.collect_str(self)
+} else {
+self.0.serialize(to)
+}
             }
         }
 

@@ -83,9 +83,12 @@ impl<T: Types> Replica<T> {
 
     fn reaches_majority(&self, voters: &BTreeSet<T::Device>) -> bool {
         let me = self.me().device;
-        let here = voters.iter().filter(|&&one| match one == me {
-            true => !self.synod.is_voting_suspended(),
-            false => self.pace.is_present(one),
+        let here = voters.iter().filter(|&&one| {
+            if one == me {
+                !self.synod.is_voting_suspended()
+            } else {
+                self.pace.is_present(one)
+            }
         });
         here.count() > voters.len() / 2
     }

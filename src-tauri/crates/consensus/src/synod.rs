@@ -278,9 +278,10 @@ impl<T: Types> Synod<T> {
             self.persist(Record::Promise { height, ballot }, out);
             self.yield_to(ballot, out);
         }
-        let accepted = match mutated!(self, VoteHidden) {
-            true => None,
-            false => self.accepted.clone(),
+        let accepted = if mutated!(self, VoteHidden) {
+            None
+        } else {
+            self.accepted.clone()
         };
         let message = Message::Promise {
             height: self.height,

@@ -174,14 +174,13 @@ async fn compare(core: &Core, of: u64) -> Result<bool> {
         let (here, copy) = (core.clone(), own.clone());
         let replay = move || replay(&here, &copy, of);
         core.blocking(replay).await?;
-        match own.height() < Some(of) && is_above_all(core, of) {
-            false => doubted = None,
-            true => {
-                let since = *doubted.get_or_insert_with(tokio::time::Instant::now);
-                if since.elapsed() > DOUBT {
-                    break;
-                }
+        if own.height() < Some(of) && is_above_all(core, of) {
+            let since = *doubted.get_or_insert_with(tokio::time::Instant::now);
+            if since.elapsed() > DOUBT {
+                break;
             }
+        } else {
+            doubted = None;
         }
     }
     let here = core.clone();
@@ -191,9 +190,10 @@ async fn compare(core: &Core, of: u64) -> Result<bool> {
         let proof = layout.rebuilt_catalog();
         files::remove_dir_all(&proof).doing("remove", &proof)?;
         let unproven = layout.unproven();
-        let marked = match equal {
-            true => files::remove_file(&unproven),
-            false => files::rename(&unproven, layout.rejected_checkpoint()),
+        let marked = if equal {
+            files::remove_file(&unproven)
+        } else {
+            files::rename(&unproven, layout.rejected_checkpoint())
         };
         marked.doing("remove", &unproven)?;
         Ok(equal)

@@ -74,9 +74,10 @@ pub async fn need(core: &Core, level: FeatureLevel) -> Result<()> {
     // This device may not have announced its own yet.
     announce(core).await?;
     core.wait_until_shown(core.node().tip().height).await?;
-    match features(core).await?.level >= level {
-        true => Ok(()),
-        false => Err(LibraryError::OutdatedDevices),
+    if features(core).await?.level >= level {
+        Ok(())
+    } else {
+        Err(LibraryError::OutdatedDevices)
     }
 }
 

@@ -158,9 +158,10 @@ impl Wanted {
 /// Systems encode `é` in two different ways.
 fn alike(name: &str) -> String {
     let name: String = name.nfc().collect();
-    match cfg!(any(windows, target_os = "macos")) {
-        true => name.to_lowercase(),
-        false => name,
+    if cfg!(any(windows, target_os = "macos")) {
+        name.to_lowercase()
+    } else {
+        name
     }
 }
 
@@ -183,9 +184,10 @@ mod tests {
         check("x/../holiday/Canon.jpg", "Canon.jpg", &["holiday"]);
         check("../Canon.jpg", "Canon.jpg", &[]);
         check("holiday/", "", &["holiday"]);
-        match cfg!(windows) {
-            true => check("a\\b.jpg", "b.jpg", &["a"]),
-            false => check("a\\b.jpg", "a\\b.jpg", &[]),
+        if cfg!(windows) {
+            check("a\\b.jpg", "b.jpg", &["a"]);
+        } else {
+            check("a\\b.jpg", "a\\b.jpg", &[]);
         }
     }
 

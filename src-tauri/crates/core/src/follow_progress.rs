@@ -43,9 +43,10 @@ impl Followed {
     pub fn held_up(&self, error: &LibraryError, root: &Path) -> Self {
         // A thread that dies because of a full disk does not report the cause.
         let full = error.code() == Code::DiskFull || has_no_room(root);
-        let trouble = match full {
-            true => Trouble::DiskFull,
-            false => Trouble::Other(error.to_string().into()),
+        let trouble = if full {
+            Trouble::DiskFull
+        } else {
+            Trouble::Other(error.to_string().into())
         };
         Self {
             height: self.height,

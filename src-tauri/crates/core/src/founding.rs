@@ -42,9 +42,10 @@ pub fn found(root: &Path, founding: &Founding) -> Result<()> {
     check_name("a household", &founding.household)?;
     check_name("a device", &founding.device)?;
     let layout = Layout::new(root);
-    let _lock = match is_joining(&layout) {
-        true => reset_unfinished(&layout, &[])?,
-        false => prepare(&layout, &[])?,
+    let _lock = if is_joining(&layout) {
+        reset_unfinished(&layout, &[])?
+    } else {
+        prepare(&layout, &[])?
     };
     let founder = Founder {
         household: founding.household.clone(),
@@ -84,9 +85,10 @@ impl Joining {
         let layout = Layout::new(root);
         let joining = layout.joining();
         let (was_there, had_key) = (root.exists(), root.join(IDENTITY_FOLDER).exists());
-        let lock = match is_joining(&layout) {
-            true => reset_unfinished(&layout, &[joining.clone(), root.join(IDENTITY_FOLDER)])?,
-            false => prepare(&layout, &[IDENTITY_FOLDER])?,
+        let lock = if is_joining(&layout) {
+            reset_unfinished(&layout, &[joining.clone(), root.join(IDENTITY_FOLDER)])?
+        } else {
+            prepare(&layout, &[IDENTITY_FOLDER])?
         };
         write_durably(&joining, b"")?;
         let newcomer = Newcomer::prepare(root, invitation, device);
@@ -140,9 +142,10 @@ impl Joining {
 
     /// Leaves the folder as it was, unless it already had a key: that key may belong to a member.
     fn leave(&self) -> Result<()> {
-        match self.had_key {
-            true => Ok(()),
-            false => leave(&self.layout, self.was_there),
+        if self.had_key {
+            Ok(())
+        } else {
+            leave(&self.layout, self.was_there)
         }
     }
 }
@@ -170,9 +173,10 @@ fn leave(layout: &Layout, was_there: bool) -> Result<()> {
     for path in [layout.joining(), layout.lock()] {
         files::remove_file(&path).map_err(|source| failed(&path, source))?;
     }
-    match was_there {
-        true => Ok(()),
-        false => fs::remove_dir(root).map_err(|source| failed(root, source)),
+    if was_there {
+        Ok(())
+    } else {
+        fs::remove_dir(root).map_err(|source| failed(root, source))
     }
 }
 
@@ -196,9 +200,10 @@ pub fn reset_unfinished(layout: &Layout, keep: &[PathBuf]) -> Result<File> {
         if path == layout.lock() || keep.contains(&path) {
             continue;
         }
-        let removed = match path.is_dir() {
-            true => files::remove_dir_all(&path),
-            false => files::remove_file(&path),
+        let removed = if path.is_dir() {
+            files::remove_dir_all(&path)
+        } else {
+            files::remove_file(&path)
         };
         removed.doing("remove", &path)?;
     }
@@ -246,11 +251,12 @@ fn expect_empty(layout: &Layout, allowed: &[&str]) -> Result<()> {
             .any(|one| root.join(one) == name);
         name != layout.lock() && !is_allowed
     };
-    match entries.any(|entry| entry.is_ok_and(|entry| foreign(&entry.path()))) {
-        true => Err(LibraryError::NotEmpty {
+    if entries.any(|entry| entry.is_ok_and(|entry| foreign(&entry.path()))) {
+        Err(LibraryError::NotEmpty {
             path: root.to_path_buf(),
-        }),
-        false => Ok(()),
+        })
+    } else {
+        Ok(())
     }
 }
 

@@ -143,9 +143,10 @@ impl InPlace {
     pub fn add(&self, files: Vec<(PhotoId, FileInPlace)>) -> Result<()> {
         let mut disks = HashMap::new();
         let record = |(id, file): (PhotoId, FileInPlace)| {
-            let place = match file.path.is_symlink() {
-                true => file.path.clone(),
-                false => file.path.with_file_name(""),
+            let place = if file.path.is_symlink() {
+                file.path.clone()
+            } else {
+                file.path.with_file_name("")
             };
             let disk = disks
                 .entry(place)

@@ -17,9 +17,12 @@ use crate::shown::At;
 /// # Errors
 /// The catalogue cannot be read.
 pub async fn list(core: &Core, list: LabelKind, of_items: bool) -> Result<At<Vec<LabelCount>>> {
-    let read = move |catalog: &View| match of_items {
-        true => Ok(catalog.item_labels(list)?),
-        false => Ok(catalog.labels(list)?),
+    let read = move |catalog: &View| {
+        if of_items {
+            Ok(catalog.item_labels(list)?)
+        } else {
+            Ok(catalog.labels(list)?)
+        }
     };
     core.read_at(read).await
 }

@@ -187,9 +187,10 @@ fn place_in(data: &Path, chosen: &Path) -> Result<Layout> {
 fn claim(old: &Layout, new: &Layout, allowed: &[&str]) -> Result<fs::File> {
     let device = kinfolio_node::device(old.root()).map(|id| id.to_string());
     let mark = StateFile::text(new.moving());
-    let lock = match device.is_some() && mark.read_cache() == device {
-        true => reset_unfinished(new, &[new.moving(), new.moved_to()])?,
-        false => prepare(new, allowed)?,
+    let lock = if device.is_some() && mark.read_cache() == device {
+        reset_unfinished(new, &[new.moving(), new.moved_to()])?
+    } else {
+        prepare(new, allowed)?
     };
     mark.write(&device.unwrap_or_default())?;
     Ok(lock)
@@ -213,9 +214,10 @@ fn clear(folder: &Layout, data: &Path) {
     let _ = files::remove_file(folder.settings());
     let entries = fs::read_dir(folder.root()).into_iter().flatten().flatten();
     for entry in entries.filter(|entry| entry.path() != folder.moved_to()) {
-        let removed = match entry.file_type().is_ok_and(|kind| kind.is_dir()) {
-            true => files::remove_dir_all(entry.path()),
-            false => files::remove_file(entry.path()),
+        let removed = if entry.file_type().is_ok_and(|kind| kind.is_dir()) {
+            files::remove_dir_all(entry.path())
+        } else {
+            files::remove_file(entry.path())
         };
         if let Err(error) = removed {
             tracing::warn!(%error, path = %entry.path().display(), "this is left over from a move and can be deleted");

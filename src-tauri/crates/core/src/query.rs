@@ -159,9 +159,10 @@ async fn page(searcher: &Searcher, query: Query, wanted: Wanted) -> Result<Found
             let index = here.index();
             let page = index.search(&view, &query, sort, cursor, wanted.limit)?;
             let photos = view.photos(&page.ids)?;
-            let parts = match wanted.of_items {
-                true => photos.iter().map(|photo| view.parts(&photo.id)).collect(),
-                false => Ok(Vec::new()),
+            let parts = if wanted.of_items {
+                photos.iter().map(|photo| view.parts(&photo.id)).collect()
+            } else {
+                Ok(Vec::new())
             };
             Ok(Found {
                 height: view.height().unwrap_or(0),
@@ -172,9 +173,10 @@ async fn page(searcher: &Searcher, query: Query, wanted: Wanted) -> Result<Found
                 facets: page.facets,
                 phrases: query.phrases().to_vec(),
                 alternatives: index.alternatives(&view, &query, &wanted.query)?,
-                understood: match query.has_forms() {
-                    true => query.understood().clone(),
-                    false => Understood::default(),
+                understood: if query.has_forms() {
+                    query.understood().clone()
+                } else {
+                    Understood::default()
                 },
             })
         })

@@ -100,9 +100,10 @@ impl Places {
             .into_iter()
             .flatten();
         let backups = addresses.map(|address| {
-            let is_on_own_disk = match address.starts_with("file:") {
-                true => core.backup_place().is_on_own_disk(&address),
-                false => Some(false),
+            let is_on_own_disk = if address.starts_with("file:") {
+                core.backup_place().is_on_own_disk(&address)
+            } else {
+                Some(false)
             };
             (address, is_on_own_disk)
         });

@@ -28,9 +28,10 @@ impl Core {
 
     /// The current revision, as this handle may see it.
     pub fn view(&self) -> View {
-        match self.shows_hidden {
-            true => self.shown().view(),
-            false => self.shown().view().without_hidden(),
+        if self.shows_hidden {
+            self.shown().view()
+        } else {
+            self.shown().view().without_hidden()
         }
     }
 

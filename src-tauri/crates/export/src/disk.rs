@@ -12,12 +12,11 @@ use crate::error::ExportError;
 pub(crate) fn device_of(folder: &Path) -> Result<u64> {
     let found = kinfolio_common::platform::file_id_at(folder);
     let found = found.doing("open", folder)?;
-    match folder.is_dir() {
-        true => Ok(found.device),
-        false => {
-            let source = io::ErrorKind::NotADirectory.into();
-            Err(LibraryError::io("open", folder, source))
-        }
+    if folder.is_dir() {
+        Ok(found.device)
+    } else {
+        let source = io::ErrorKind::NotADirectory.into();
+        Err(LibraryError::io("open", folder, source))
     }
 }
 

@@ -324,9 +324,10 @@ fn harmless(text: &str) -> String {
 }
 
 fn quoted(text: &str) -> String {
-    match text.contains(['"', ',', ';', '\n', '\t', '\'']) || text.trim() != text {
-        true => format!("\"{}\"", text.replace('"', "\"\"")),
-        false => text.to_owned(),
+    if text.contains(['"', ',', ';', '\n', '\t', '\'']) || text.trim() != text {
+        format!("\"{}\"", text.replace('"', "\"\""))
+    } else {
+        text.to_owned()
     }
 }
 

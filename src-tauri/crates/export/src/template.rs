@@ -148,9 +148,10 @@ fn name_of(text: &str, number: u32, id: &str) -> String {
     let plain: String = text.chars().map(|c| if odd(c) { '_' } else { c }).collect();
     let plain = plain.trim().trim_end_matches('.').trim_start_matches('.');
     let plain = if plain.is_empty() { id } else { plain };
-    let plain = &*match kinfolio_common::platform::is_reserved_name(plain) {
-        true => format!("_{plain}"),
-        false => plain.to_owned(),
+    let plain = &*if kinfolio_common::platform::is_reserved_name(plain) {
+        format!("_{plain}")
+    } else {
+        plain.to_owned()
     };
     let (stem, ext) = match plain.rsplit_once('.') {
         Some((stem, ext)) if ext.len() <= 16 => (stem, format!(".{ext}")),

@@ -88,12 +88,13 @@ pub async fn add(exporter: &Exporter, folder: Folder) -> Result<()> {
             let existing = path
                 .ancestors()
                 .find_map(|above| fs::canonicalize(above).ok());
-            match existing
+            if existing
                 .unwrap_or_default()
                 .starts_with(fs::canonicalize(here.layout().root())?)
             {
-                true => Err(io::Error::other("it is part of the library")),
-                false => fs::create_dir_all(&path),
+                Err(io::Error::other("it is part of the library"))
+            } else {
+                fs::create_dir_all(&path)
             }
         };
         create().map_err(|source| ExportError::Folder {

@@ -127,9 +127,10 @@ impl<P: Permit> Zip<P> {
             return Ok(None);
         };
         let name = copy::name(&photo, self.purpose);
-        let made = match self.permit.is_valid() {
-            true => copy::make(&self.exporter, photo, self.purpose).await,
-            false => Err(ExportError::AccessEnded.into()),
+        let made = if self.permit.is_valid() {
+            copy::make(&self.exporter, photo, self.purpose).await
+        } else {
+            Err(ExportError::AccessEnded.into())
         };
         Ok(made
             .inspect_err(|error| self.note(&name, "missing", error))
@@ -193,12 +194,11 @@ impl<P: Permit> Zip<P> {
             error.of_feature(),
             Some(ExportError::AccessEnded | ExportError::FirstFrame | ExportError::Smaller { .. })
         );
-        let reason = match self.purpose.keeps().name || is_neutral {
-            true => error.to_string(),
-            false => {
-                "it is not available right now: try again later, or tell the person who shared it"
-                    .to_owned()
-            }
+        let reason = if self.purpose.keeps().name || is_neutral {
+            error.to_string()
+        } else {
+            "it is not available right now: try again later, or tell the person who shared it"
+                .to_owned()
         };
         self.list
             .push_str(&format!("{name} is {state}, because {reason}\r\n"));

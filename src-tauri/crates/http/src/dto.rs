@@ -77,9 +77,10 @@ pub enum State {
 impl State {
     /// `Pending` if pending edits affect the data.
     pub(crate) fn of(pending: bool) -> Self {
-        match pending {
-            true => Self::Pending,
-            false => Self::Committed,
+        if pending {
+            Self::Pending
+        } else {
+            Self::Committed
         }
     }
 }

@@ -94,9 +94,10 @@ pub(crate) fn may_unlock(caller: &Caller) -> bool {
 
 /// The library with hidden photos, if the caller could get a key without a password.
 pub(crate) fn unless_locked(library: Library, caller: &Caller) -> Library {
-    match may_unlock(caller) && password::version(library.access()).is_none() {
-        true => library.with_hidden(),
-        false => library,
+    if may_unlock(caller) && password::version(library.access()).is_none() {
+        library.with_hidden()
+    } else {
+        library
     }
 }
 
@@ -111,13 +112,12 @@ pub(crate) async fn select(
         return Ok(next.run(request).await);
     }
     let Some(key) = take_parameter(request.uri_mut(), PARAMETER)? else {
-        return Ok(match app.is_for_commands {
-            true => {
-                SEES_HIDDEN
-                    .scope((), async { next.run(request).await })
-                    .await
-            }
-            false => next.run(request).await,
+        return Ok(if app.is_for_commands {
+            SEES_HIDDEN
+                .scope((), async { next.run(request).await })
+                .await
+        } else {
+            next.run(request).await
         });
     };
     if !app.hidden_keys.has(&Key::new(&app.library, &caller, &key)) {

@@ -168,9 +168,10 @@ pub async fn deliver(library: Library) {
             *STATES.lock() = states;
             if heights == saved {
                 // The library, and with it the sender, lives as long as this.
-                let _ = match own.is_empty() {
-                    true => Ok(secrets.changed().await),
-                    false => tokio::time::timeout(INTERVAL, secrets.changed()).await,
+                let _ = if own.is_empty() {
+                    Ok(secrets.changed().await)
+                } else {
+                    tokio::time::timeout(INTERVAL, secrets.changed()).await
                 };
                 continue;
             }

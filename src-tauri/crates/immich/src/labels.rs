@@ -184,15 +184,16 @@ async fn add(
         .flatten()
         .filter(|(photo, _)| !has_label(photo));
     let lacking = lacking.map(|(photo, _)| photo.id).collect();
-    let change = match is_album {
-        true => Change {
+    let change = if is_album {
+        Change {
             add_albums: vec![name.clone()],
             ..Change::default()
-        },
-        false => Change {
+        }
+    } else {
+        Change {
             add_tags: vec![name.clone()],
             ..Change::default()
-        },
+        }
     };
     let changed = uploads::describe(library, sender, lacking, change).await?;
     let results = found.iter().zip(assets).map(|(found, id)| {

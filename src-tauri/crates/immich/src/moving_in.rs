@@ -302,9 +302,10 @@ async fn copy(server: &Server, download: &Download, labels: &LibraryEntry) -> Re
             )
         })
         .await?;
-    match server.has_skipped.load(Ordering::Relaxed) {
-        true => Err(SKIPPED.to_owned()),
-        false => Ok(()),
+    if server.has_skipped.load(Ordering::Relaxed) {
+        Err(SKIPPED.to_owned())
+    } else {
+        Ok(())
     }
 }
 
@@ -379,8 +380,9 @@ fn taken(asset: &Value) -> Option<String> {
     let (local, moment) = (time("localDateTime")?, time("fileCreatedAt")?);
     let offset =
         Offset::from_seconds((local.as_second() - moment.as_second()).try_into().ok()?).ok()?;
-    Some(match asset["exifInfo"]["timeZone"].is_null() {
-        true => Offset::UTC.to_datetime(local).to_string(),
-        false => moment.display_with_offset(offset).to_string(),
+    Some(if asset["exifInfo"]["timeZone"].is_null() {
+        Offset::UTC.to_datetime(local).to_string()
+    } else {
+        moment.display_with_offset(offset).to_string()
     })
 }

@@ -231,9 +231,10 @@ impl Admission {
             let _ = ingest.previews().remove(&id);
             return Ok(Verdict::Vanished);
         }
-        let mut described = match self.rights.has_labels {
-            true => self.allowed(prepared.described)?,
-            false => Described::default(),
+        let mut described = if self.rights.has_labels {
+            self.allowed(prepared.described)?
+        } else {
+            Described::default()
         };
         // A new version of a file in place must not show what the earlier one hides. It gets no labels, because it
         // may be another photo altogether.

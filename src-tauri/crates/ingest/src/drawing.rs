@@ -176,9 +176,10 @@ impl Worker<Ingest> for DrawingLeftovers {
         }
         self.incomplete_at
             .take_if(|at| at.elapsed() >= UNREADABLE_PAUSE);
-        let photos = match self.incomplete_at.is_some() || ingest.is_importing() {
-            true => Vec::new(),
-            false => leftovers(ingest).await?,
+        let photos = if self.incomplete_at.is_some() || ingest.is_importing() {
+            Vec::new()
+        } else {
+            leftovers(ingest).await?
         };
         // The device that added them may come back, and goes on by itself.
         let others = within_reach(ingest, None).len();

@@ -245,9 +245,12 @@ pub async fn start(ingest: &Ingest, request: Request) -> Result<Job> {
     let (plan, waiting) = ingest
         .blocking(move || {
             if request.in_place {
-                let folder_of = |path: &PathBuf| match path.is_file() {
-                    true => path.parent().map(PathBuf::from),
-                    false => Some(path.clone()).filter(|path| path.is_dir()),
+                let folder_of = |path: &PathBuf| {
+                    if path.is_file() {
+                        path.parent().map(PathBuf::from)
+                    } else {
+                        Some(path.clone()).filter(|path| path.is_dir())
+                    }
                 };
                 let folders = Vec::from_iter(request.paths.iter().filter_map(folder_of));
                 here.in_place().add_folders(folders)?;

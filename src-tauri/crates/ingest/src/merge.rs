@@ -162,9 +162,12 @@ impl MetadataMerger {
         // Older devices cannot store differing values, so those are only reported.
         let level = view.snapshot().levels()?.level();
         let keeps_all = level >= FeatureLevel::FOUND_VALUES;
-        let edit = |photos, change| match keeps_all {
-            true => LibraryEdit::Found { photos, change },
-            false => LibraryEdit::Change { photos, change },
+        let edit = |photos, change| {
+            if keeps_all {
+                LibraryEdit::Found { photos, change }
+            } else {
+                LibraryEdit::Change { photos, change }
+            }
         };
         // Keyed by their bytes without the photos.
         let mut alike: BTreeMap<Bytes, (Change, Vec<PhotoId>)> = BTreeMap::new();
@@ -327,9 +330,10 @@ fn news(view: &View, photo: &Photo, told: Change) -> Result<News> {
         .caption
         .filter(|one| !past.said(|by| by.caption.as_ref() == Some(one)))
     {
-        match past.said(|by| by.caption.is_some()) {
-            true => differing.push(messages::CAPTION_DIFFERS.with("told", &caption)),
-            false => fills.caption = Some(caption.clone()),
+        if past.said(|by| by.caption.is_some()) {
+            differing.push(messages::CAPTION_DIFFERS.with("told", &caption));
+        } else {
+            fills.caption = Some(caption.clone());
         }
         all.caption = Some(caption);
     }
@@ -337,34 +341,38 @@ fn news(view: &View, photo: &Photo, told: Change) -> Result<News> {
         .title
         .filter(|one| !past.said(|by| by.title.as_ref() == Some(one)))
     {
-        match !photo.title.is_empty() || past.said(|by| by.title.is_some()) {
-            true => differing.push(messages::TITLE_DIFFERS.with("told", &title)),
-            false => (fills.title, all.title) = (Some(title.clone()), Some(title)),
+        if !photo.title.is_empty() || past.said(|by| by.title.is_some()) {
+            differing.push(messages::TITLE_DIFFERS.with("told", &title));
+        } else {
+            (fills.title, all.title) = (Some(title.clone()), Some(title));
         }
     }
     if let Some(rating) = told
         .rating
         .filter(|one| !past.said(|by| by.rating == Some(*one)))
     {
-        match past.said(|by| by.rating.is_some()) {
-            true => differing.push(messages::RATING_DIFFERS.with("told", rating)),
-            false => fills.rating = Some(rating),
+        if past.said(|by| by.rating.is_some()) {
+            differing.push(messages::RATING_DIFFERS.with("told", rating));
+        } else {
+            fills.rating = Some(rating);
         }
         all.rating = Some(rating);
     }
     if told.favorite.is_some() && !past.said(|by| by.favorite == Some(true)) {
-        match past.said(|by| by.favorite.is_some()) {
-            true => differing.push(messages::FAVORITE_DIFFERS.into()),
-            false => fills.favorite = Some(true),
+        if past.said(|by| by.favorite.is_some()) {
+            differing.push(messages::FAVORITE_DIFFERS.into());
+        } else {
+            fills.favorite = Some(true);
         }
         all.favorite = Some(true);
     }
     let taken = told.taken_at;
     let is_same = |by: &Change, wall_ms| by.taken_at.is_some_and(|at| at.wall_ms == wall_ms);
     if let Some(at) = taken.filter(|one| !past.knew(|by| is_same(by, one.wall_ms))) {
-        match past.said(|by| by.taken_at.is_some()) {
-            true => differing.push(messages::DATE_DIFFERS.with("told", at)),
-            false => fills.taken_at = Some(at),
+        if past.said(|by| by.taken_at.is_some()) {
+            differing.push(messages::DATE_DIFFERS.with("told", at));
+        } else {
+            fills.taken_at = Some(at);
         }
         all.taken_at = Some(at);
     }
@@ -374,12 +382,11 @@ fn news(view: &View, photo: &Photo, told: Change) -> Result<News> {
         .flatten()
         .filter(|one| !past.knew(|by| is_same(by, *one)))
     {
-        match past.said(|by| by.position.is_some()) {
-            true => {
-                let place = format!("{:.5}, {:.5}", at.lat, at.lon);
-                differing.push(messages::PLACE_DIFFERS.with("told", place));
-            }
-            false => fills.position = Some(Some(at)),
+        if past.said(|by| by.position.is_some()) {
+            let place = format!("{:.5}, {:.5}", at.lat, at.lon);
+            differing.push(messages::PLACE_DIFFERS.with("told", place));
+        } else {
+            fills.position = Some(Some(at));
         }
         all.position = Some(Some(at));
     }
@@ -387,13 +394,12 @@ fn news(view: &View, photo: &Photo, told: Change) -> Result<News> {
         if past.said(|by| by.fields.get(&name) == Some(&value)) {
             continue;
         }
-        match past.said(|by| by.fields.contains_key(&name)) {
-            true => {
-                let text = value.as_deref().unwrap_or_default();
-                let said = messages::FIELD_DIFFERS.with("field", &name);
-                differing.push(said.with("told", text));
-            }
-            false => drop(fills.fields.insert(name.clone(), value.clone())),
+        if past.said(|by| by.fields.contains_key(&name)) {
+            let text = value.as_deref().unwrap_or_default();
+            let said = messages::FIELD_DIFFERS.with("field", &name);
+            differing.push(said.with("told", text));
+        } else {
+            drop(fills.fields.insert(name.clone(), value.clone()));
         }
         all.fields.insert(name, value);
     }

@@ -70,9 +70,10 @@ pub(crate) fn added(
             position: metadata
                 .position
                 .and_then(|place| Position::new(place.lat, place.lon)),
-            revision: match origin.level >= FeatureLevel::READ_AGAIN {
-                true => metadata.revision,
-                false => 0,
+            revision: if origin.level >= FeatureLevel::READ_AGAIN {
+                metadata.revision
+            } else {
+                0
             },
             ..metadata
         },

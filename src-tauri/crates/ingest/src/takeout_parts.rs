@@ -124,11 +124,10 @@ impl TakeoutParts {
         photos.retain(|photo| self.may_change(view, photo));
         let is_at_time = |photo: &Photo| is_taken_at(photo.metadata.taken.at, json.taken_ms);
         let folder = folder_name(&json.folder);
-        match photos.iter().any(is_at_time) {
-            true => photos.retain(is_at_time),
-            false => {
-                photos.retain(|photo| !folder.is_empty() && folder_name(&photo.folder) == folder);
-            }
+        if photos.iter().any(is_at_time) {
+            photos.retain(is_at_time);
+        } else {
+            photos.retain(|photo| !folder.is_empty() && folder_name(&photo.folder) == folder);
         }
         photos.pop().filter(|_| photos.is_empty())
     }

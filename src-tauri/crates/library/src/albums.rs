@@ -146,13 +146,14 @@ pub fn query(name: &str, album: &Album) -> String {
 pub(crate) async fn known(library: &Library, name: &str) -> Result<String> {
     let list = LabelKind::Albums;
     let label = labels::known(library, list, list.label(name)?).await?;
-    match counts(library, false)
+    if counts(library, false)
         .await?
         .iter()
         .any(|one| one.name == label)
     {
-        true => Ok(label),
-        false => Err(LibraryError::LabelUnknown { list, label }),
+        Ok(label)
+    } else {
+        Err(LibraryError::LabelUnknown { list, label })
     }
 }
 
@@ -314,13 +315,13 @@ pub(crate) async fn members(library: &Library, name: &str) -> Result<Members> {
         in_order(view, &album, photos)
     };
     let all: Arc<[PhotoId]> = library.read(read).await?.into();
-    let shared = match waiting.is_empty() {
-        true => all.clone(),
-        false => all
-            .iter()
+    let shared = if waiting.is_empty() {
+        all.clone()
+    } else {
+        all.iter()
             .copied()
             .filter(|id| !waiting.contains(id))
-            .collect(),
+            .collect()
     };
     let photos = Members { all, shared };
     let mut cached = library.inner.albums.0.lock();
@@ -361,9 +362,12 @@ fn in_order(view: &View, album: &Album, mut photos: Vec<PhotoId>) -> Result<Vec<
 fn natural(name: &str) -> String {
     let letters: Vec<char> = name.to_lowercase().chars().collect();
     let runs = letters.chunk_by(|one, other| one.is_ascii_digit() == other.is_ascii_digit());
-    let padded = |run: &[char]| match run[0].is_ascii_digit() {
-        true => format!("{:0>20}", String::from_iter(run)),
-        false => String::from_iter(run),
+    let padded = |run: &[char]| {
+        if run[0].is_ascii_digit() {
+            format!("{:0>20}", String::from_iter(run))
+        } else {
+            String::from_iter(run)
+        }
     };
     runs.map(padded).collect()
 }

@@ -187,9 +187,10 @@ pub(crate) fn merge(
     let gains = gains::edits(view, kept, own, &theirs)?;
     let (mut replaced, mut stayed) = (Vec::new(), Vec::new());
     for file in theirs {
-        match is_replaced(view, originals, &file, &remaining)? {
-            true => replaced.push(file.id),
-            false => stayed.push(file.name),
+        if is_replaced(view, originals, &file, &remaining)? {
+            replaced.push(file.id);
+        } else {
+            stayed.push(file.name);
         }
     }
     Ok(Merged {

@@ -100,9 +100,10 @@ impl MonthPart {
         } else {
             catalog
         };
-        match self.of_items {
-            true => Ok(catalog.item_month(month, from, limit)?),
-            false => Ok(catalog.month(month, from, limit)?),
+        if self.of_items {
+            Ok(catalog.item_month(month, from, limit)?)
+        } else {
+            Ok(catalog.month(month, from, limit)?)
         }
     }
 }

@@ -74,12 +74,11 @@ async fn affected(library: &Library, selection: Selection, change: &Change) -> R
         Some(adjustments) => pictures::adjustable(library, selection, adjustments).await?,
         None => selected(library.searcher(), selection).await?,
     };
-    let files = match change.sets_visibility() {
-        true => {
-            let files = kinfolio_core::items::of(library, files).await?.files;
-            kinfolio_ingest::with_takeout_jsons(library.ingest(), files).await?
-        }
-        false => files,
+    let files = if change.sets_visibility() {
+        let files = kinfolio_core::items::of(library, files).await?.files;
+        kinfolio_ingest::with_takeout_jsons(library.ingest(), files).await?
+    } else {
+        files
     };
     Ok(Items { files, count })
 }

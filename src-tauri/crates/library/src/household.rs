@@ -326,8 +326,9 @@ fn require_quorum_without(status: &Status, leaving: &MemberStatus) -> Result<()>
         let name = leaving.name.clone();
         return Err(HouseholdError::LastVoter { name }.into());
     }
-    match status.quorum && leaving.role == Role::Voter {
-        true => voter::require_majority(status, leaving),
-        false => Ok(()),
+    if status.quorum && leaving.role == Role::Voter {
+        voter::require_majority(status, leaving)
+    } else {
+        Ok(())
     }
 }

@@ -185,9 +185,10 @@ pub async fn publish_addresses(library: &Library, addresses: &[SocketAddr]) -> R
         format!("{ADDRESSES}{}", library.device()),
         serde_json::to_string(addresses).ok(),
     );
-    match secrets::get(library.access(), &name).map(|secret| secret.value) == value {
-        true => Ok(()),
-        false => secrets::set(library.access(), &name, value).await,
+    if secrets::get(library.access(), &name).map(|secret| secret.value) == value {
+        Ok(())
+    } else {
+        secrets::set(library.access(), &name, value).await
     }
 }
 

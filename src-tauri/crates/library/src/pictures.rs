@@ -53,9 +53,10 @@ pub(crate) async fn adjustable(
     let with_pixels = move |photo: &Photo| {
         let size = (photo.metadata.width, photo.metadata.height);
         let (width, height) = adjustments.size(size);
-        match size.0 > 0 && (width == 0 || height == 0) {
-            true => Err(LibraryError::BadChange(AdjustmentsError::Crop.into())),
-            false => Ok(photo.id),
+        if size.0 > 0 && (width == 0 || height == 0) {
+            Err(LibraryError::BadChange(AdjustmentsError::Crop.into()))
+        } else {
+            Ok(photo.id)
         }
     };
     let files = pictures(library, selection, with_pixels).await?;
@@ -134,9 +135,10 @@ pub async fn preview(
 /// # Errors
 /// The catalogue cannot be read.
 pub async fn placeholder(library: &Library, id: PhotoId) -> Result<Option<Bytes>> {
-    match library.view().withholds(&id)? {
-        true => Ok(None),
-        false => kinfolio_ingest::drawing::placeholder(library.ingest(), id).await,
+    if library.view().withholds(&id)? {
+        Ok(None)
+    } else {
+        kinfolio_ingest::drawing::placeholder(library.ingest(), id).await
     }
 }
 

@@ -78,9 +78,10 @@ pub async fn reviews(library: &Library) -> Result<Vec<Review>> {
         let (Some(consent), Ok(query)) = (consent, query::parse(library, &search)) else {
             continue;
         };
-        let waiting = match consent.is_complete() {
-            true => 0,
-            false => albums::members(library, album).await?.waiting(),
+        let waiting = if consent.is_complete() {
+            0
+        } else {
+            albums::members(library, album).await?.waiting()
         };
         if waiting > 0 || consent.is_from_before_update() && query.names_place() {
             reviews.push(Review {

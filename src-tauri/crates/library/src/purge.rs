@@ -47,9 +47,10 @@ pub async fn purge(
         let count = last.len() as u64;
         return Err(EditError::LastCopy { count, id }.into());
     }
-    let done = match held::older_members(library)?.is_empty() {
-        true => record(library, &files).await?,
-        false => held::hold(&library.with_hidden(), files).await?,
+    let done = if held::older_members(library)?.is_empty() {
+        record(library, &files).await?
+    } else {
+        held::hold(&library.with_hidden(), files).await?
     };
     Ok(Done {
         photos: count,

@@ -121,9 +121,10 @@ fn files_of(edits: &[LibraryEdit]) -> impl Iterator<Item = &PhotoId> {
 /// Refuses an action whose edits changed photos that the view leaves out. Undoing it could show them again, and its
 /// description says what was recorded about them.
 fn expect_shown(view: &View, edits: &[LibraryEdit]) -> Result<()> {
-    match crate::withheld::is_among(view, files_of(edits).copied())? {
-        true => Err(EditError::OfHiddenPhotos.into()),
-        false => Ok(()),
+    if crate::withheld::is_among(view, files_of(edits).copied())? {
+        Err(EditError::OfHiddenPhotos.into())
+    } else {
+        Ok(())
     }
 }
 

@@ -71,23 +71,23 @@ pub fn verify(root: &Path, deep: bool) -> Result<Report> {
             ),
         }));
     }
-    let check = |path: &Path, id, size| match deep {
-        true => original_check::check(path, id, size),
-        false => original_check::length_fault(path, id, size),
+    let check = |path: &Path, id, size| {
+        if deep {
+            original_check::check(path, id, size)
+        } else {
+            original_check::length_fault(path, id, size)
+        }
     };
-    let faults: Vec<_> = match deep {
-        true => {
-            let wanted = expected.iter();
-            let wanted = wanted.map(|(&id, &size)| Expected { id, size });
-            original_check::verify(root, wanted).collect()
-        }
-        false => {
-            let originals = root.join("blobs");
-            let expected = expected.iter();
-            expected
-                .filter_map(|(id, size)| check(&originals.join(id.key()), *id, *size))
-                .collect()
-        }
+    let faults: Vec<_> = if deep {
+        let wanted = expected.iter();
+        let wanted = wanted.map(|(&id, &size)| Expected { id, size });
+        original_check::verify(root, wanted).collect()
+    } else {
+        let originals = root.join("blobs");
+        let expected = expected.iter();
+        expected
+            .filter_map(|(id, size)| check(&originals.join(id.key()), *id, *size))
+            .collect()
     };
     let in_place = in_place::connected_paths(&Layout::new(root))?;
     for fault in faults {

@@ -89,9 +89,10 @@ pub async fn playable(library: &Library, id: PhotoId) -> Result<Playable> {
     if let Some(ready) = ready(library, id).await? {
         return Ok(ready);
     }
-    let offered = match library.inner.conversions.is_watched(id) {
-        true => None,
-        false => video::fetch(library.replication(), &photo).await,
+    let offered = if library.inner.conversions.is_watched(id) {
+        None
+    } else {
+        video::fetch(library.replication(), &photo).await
     };
     if offered.is_none() {
         fetch_original(library.replication(), &photo).await?;

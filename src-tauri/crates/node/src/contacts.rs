@@ -72,9 +72,10 @@ impl Contacts {
         let before = self.heard.clone();
         for Contact { device, addresses } in contacts {
             let known = self.heard.get(&device).into_iter().flatten();
-            let addresses = match device == from {
-                true => united(&addresses),
-                false => united(known.chain(&addresses)),
+            let addresses = if device == from {
+                united(&addresses)
+            } else {
+                united(known.chain(&addresses))
             };
             if self.heard.contains_key(&device) || self.heard.len() < MEMBERS_MAX {
                 self.heard.insert(device, addresses);

@@ -156,11 +156,12 @@ pub(crate) fn appear(root: &Path, mut draft: DiskStore) -> Result<(), NodeError>
 }
 
 pub(crate) fn refuse_existing(root: &Path) -> Result<(), NodeError> {
-    match root.join(LEDGER_FOLDER).exists() {
-        true => Err(NodeError::Exists {
+    if root.join(LEDGER_FOLDER).exists() {
+        Err(NodeError::Exists {
             path: root.to_path_buf(),
-        }),
-        false => Ok(()),
+        })
+    } else {
+        Ok(())
     }
 }
 

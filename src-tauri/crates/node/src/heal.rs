@@ -175,9 +175,10 @@ pub(crate) fn heal(
     if fault == LedgerFault::Forked {
         identity::mark_outvoted(root)?;
     }
-    let kept = match ledger.exists() {
-        true => Some(set_aside(root, &ledger, fault)?),
-        false => None,
+    let kept = if ledger.exists() {
+        Some(set_aside(root, &ledger, fault)?)
+    } else {
+        None
     };
     take_place(root, &draft)?;
     let height = salvage.state.as_ref().map_or(0, ChainState::height);

@@ -82,9 +82,10 @@ pub fn recovery_key(root: &Path) -> Result<RecoveryKey, NodeError> {
     let founding = founding(root)?;
     let state =
         ChainState::found(&founding).map_err(|refusal| NodeError::Unfit { height: 0, refusal })?;
-    match key.earlier(state.recovery_key()).is_some() {
-        true => Ok(key),
-        false => Err(wrong("it belongs to another household".to_owned())),
+    if key.earlier(state.recovery_key()).is_some() {
+        Ok(key)
+    } else {
+        Err(wrong("it belongs to another household".to_owned()))
     }
 }
 

@@ -154,9 +154,10 @@ impl Mempool {
         let summary = stored.summary.clone();
         let first = summary.range.first();
         // An original has everything that its copy has, and one that is not carried is never adopted instead.
-        let is_better = |known: &Entry| match summary.is_copy {
-            true => known.is_assigned(),
-            false => {
+        let is_better = |known: &Entry| {
+            if summary.is_copy {
+                known.is_assigned()
+            } else {
                 stored.is_carried && known.stored().is_some() && known.is_original_of(first.device)
             }
         };

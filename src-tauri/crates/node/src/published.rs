@@ -406,27 +406,30 @@ impl Published {
         let contacts = self.contacts.read();
         let member = |member: &Member| {
             let said = contacts.conditions.get(&member.id);
-            let (waiting, free_bytes, disk_full) = match member.id == self.me {
-                true => (Some(pending), contacts.free_bytes, contacts.disk_full),
-                false => (
+            let (waiting, free_bytes, disk_full) = if member.id == self.me {
+                (Some(pending), contacts.free_bytes, contacts.disk_full)
+            } else {
+                (
                     said.map(|said| said.pending),
                     said.and_then(|said| said.free_bytes),
                     said.is_some_and(|said| said.disk_full),
-                ),
+                )
             };
-            let seen = match member.id == self.me {
-                true => Seen {
+            let seen = if member.id == self.me {
+                Seen {
                     reachable: true,
                     tip: Some(tip),
                     last_seen_ms: Some(now_ms()),
                     ..Seen::default()
-                },
-                false => now.seen.get(&member.id).cloned().unwrap_or_default(),
+                }
+            } else {
+                now.seen.get(&member.id).cloned().unwrap_or_default()
             };
             let own = self.traffic.state();
-            let (paused, bytes_left) = match member.id == self.me {
-                true => (own.paused, own.bytes_left),
-                false => said.map_or((false, 0), |said| (said.paused, said.bytes_left)),
+            let (paused, bytes_left) = if member.id == self.me {
+                (own.paused, own.bytes_left)
+            } else {
+                said.map_or((false, 0), |said| (said.paused, said.bytes_left))
             };
             MemberStatus {
                 id: member.id,

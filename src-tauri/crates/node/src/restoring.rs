@@ -200,9 +200,10 @@ impl Restoring {
         let (founding, state) = self.founded.ok_or(NodeError::NoChain)?;
         expect_key(&self.recovery, &state)?;
         let root = &self.root;
-        let key = match identity::exists(root) {
-            true => identity::load(root)?,
-            false => identity::create(root)?,
+        let key = if identity::exists(root) {
+            identity::load(root)?
+        } else {
+            identity::create(root)?
         };
         let me = Member::new(device.to_owned(), key.verifying_key(), Role::Observer);
         let members = state.configuration().members().cloned();

@@ -53,9 +53,10 @@ async fn finish(
     to: &Path,
     container: Container,
 ) -> Result<(), FfmpegError> {
-    match copies_sound {
-        true => command.args(["-c:a", "copy"]),
-        false => command.args(["-c:a", "aac", "-b:a", "256k"]),
+    if copies_sound {
+        command.args(["-c:a", "copy"])
+    } else {
+        command.args(["-c:a", "aac", "-b:a", "256k"])
     };
     if let Some(taken) = container.taken {
         command.args(["-metadata", &format!("date={}", taken.known_part())]);

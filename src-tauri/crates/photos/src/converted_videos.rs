@@ -171,9 +171,10 @@ impl ConvertedVideos {
         written: impl Fn(u64) + Send,
     ) -> Result<(), FfmpegError> {
         let program = ffmpeg::find()?;
-        let timeout = match gently {
-            true => BACKGROUND_STALL_TIMEOUT,
-            false => STALL_TIMEOUT,
+        let timeout = if gently {
+            BACKGROUND_STALL_TIMEOUT
+        } else {
+            STALL_TIMEOUT
         };
         let store = FfmpegError::Store;
         let mut file = draft.write().map_err(store)?;

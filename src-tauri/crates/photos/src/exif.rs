@@ -358,9 +358,12 @@ impl Tags {
 /// The block with a type for the offsets of directories that the reader knows. DJI, Parrot and others use other ones.
 fn with_known_types(mut block: Vec<u8>) -> Vec<u8> {
     let is_little = block.starts_with(b"II");
-    let order = |[a, b]: [u8; 2]| match is_little {
-        true => u16::from_le_bytes([a, b]),
-        false => u16::from_be_bytes([a, b]),
+    let order = |[a, b]: [u8; 2]| {
+        if is_little {
+            u16::from_le_bytes([a, b])
+        } else {
+            u16::from_be_bytes([a, b])
+        }
     };
     let short = |block: &[u8], at: usize| Some(order(*block.get(at..)?.first_chunk()?));
     let first = |block: &[u8]| {

@@ -218,9 +218,10 @@ impl Report {
         if DAMAGE.iter().any(|sign| said.contains(sign)) {
             return FfmpegError::Damaged;
         }
-        let reason = match said.is_empty() {
-            true => status.to_string(),
-            false => said,
+        let reason = if said.is_empty() {
+            status.to_string()
+        } else {
+            said
         };
         FfmpegError::Failed { reason }
     }

@@ -244,13 +244,15 @@ fn place(
     if is_removed(sidecar) || (sidecar.position.is_none() && is_removed(embedded)) {
         return None;
     }
-    let exported = match embedded.is_position_corrected {
-        true => embedded,
-        false => &nothing,
+    let exported = if embedded.is_position_corrected {
+        embedded
+    } else {
+        &nothing
     };
-    let corrected = match takeout.is_position_corrected {
-        true => takeout,
-        false => &nothing,
+    let corrected = if takeout.is_position_corrected {
+        takeout
+    } else {
+        &nothing
     };
     let all = [
         (sidecar.position, sidecar.altitude_m),

@@ -53,12 +53,13 @@ pub enum Sound {
 /// ffmpeg is missing, or does not answer.
 pub async fn sound(path: &Path) -> Result<Option<Sound>, FfmpegError> {
     let video = Video::open(path, None, OPEN_TIMEOUT).await?;
-    Ok(video
-        .sound_codec()
-        .map(|codec| match HEARD.contains(&codec) {
-            true => Sound::Common,
-            false => Sound::Rare,
-        }))
+    Ok(video.sound_codec().map(|codec| {
+        if HEARD.contains(&codec) {
+            Sound::Common
+        } else {
+            Sound::Rare
+        }
+    }))
 }
 
 /// Whether an MP4 or QuickTime file has several tracks, but not the usual sound. Unlike [`sound`], this is quick enough

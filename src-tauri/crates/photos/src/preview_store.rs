@@ -284,14 +284,15 @@ impl PreviewStore {
             return Ok(Renewed::Missing);
         }
         Ok(
-            match self
+            if self
                 .draw(id, originals, recorded.orientation)?
                 .thumbhash
                 .is_empty()
             {
                 // The old preview is better than none.
-                true => Renewed::Current,
-                false => Renewed::Drawn,
+                Renewed::Current
+            } else {
+                Renewed::Drawn
             },
         )
     }

@@ -393,9 +393,10 @@ impl Backlog {
                 let turn = usize::from(u16::from_be_bytes([photo.0[30], photo.0[31]]))
                     % devices.len().max(1);
                 // No other device knows a pending photo. With a majority it is not pending for long.
-                let is_mine = match view.is_pending_photo(&photo)? {
-                    true => !has_quorum,
-                    false => devices.get(turn) == Some(&device),
+                let is_mine = if view.is_pending_photo(&photo)? {
+                    !has_quorum
+                } else {
+                    devices.get(turn) == Some(&device)
                 };
                 if is_mine {
                     share.push((job, photo));

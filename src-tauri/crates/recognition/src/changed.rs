@@ -82,9 +82,10 @@ impl Pictures {
         }
         for photo in &self.seen.changed(view)? {
             let picture = view.shown_picture(photo)?;
-            match picture.is_none() && !view.is_part(photo)? {
-                true => self.skipped.insert(*photo),
-                false => self.skipped.remove(photo),
+            if picture.is_none() && !view.is_part(photo)? {
+                self.skipped.insert(*photo)
+            } else {
+                self.skipped.remove(photo)
             };
             match picture {
                 Some(picture) => self.all.insert(*photo, picture),

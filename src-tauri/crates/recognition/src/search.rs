@@ -43,9 +43,12 @@ impl Findings for Recognizer {
         let add = move || {
             let state = &here.state;
             // A model that people have added keeps its released meaning.
-            let open = || match excludes && !state.models.has_own_scenes() {
-                true => unanalysed(state, &here.shown().view()),
-                false => Ok(Vec::new()),
+            let open = || {
+                if excludes && !state.models.has_own_scenes() {
+                    unanalysed(state, &here.shown().view())
+                } else {
+                    Ok(Vec::new())
+                }
             };
             // Findings come and go during the search, so it looks before and after.
             let open_before = open()?;

@@ -389,9 +389,10 @@ impl Store {
 }
 
 fn encode(record: &Record) -> Vec<u8> {
-    let encoded = match record.portraits.is_empty() {
-        true => postcard::to_stdvec(record),
-        false => postcard::to_stdvec(&(record, &record.portraits)),
+    let encoded = if record.portraits.is_empty() {
+        postcard::to_stdvec(record)
+    } else {
+        postcard::to_stdvec(&(record, &record.portraits))
     };
     // Plain values can always be encoded.
     encoded.unwrap_or_default()

@@ -222,9 +222,10 @@ async fn claim(
                 id,
                 background,
             };
-            let is_here = match replication.originals().holds(&id) {
-                true => !again,
-                false => find_in_place(replication, id, again).await? == Some(Presence::Here),
+            let is_here = if replication.originals().holds(&id) {
+                !again
+            } else {
+                find_in_place(replication, id, again).await? == Some(Presence::Here)
             };
             return Ok((!is_here).then_some(claim));
         }

@@ -96,9 +96,10 @@ impl Worker<Replication> for KeptOriginals {
         self.members = members;
         self.update(replication, placement).await?;
         sleep(PAUSE).await;
-        let pause = match self.hindered {
-            true => HINDERED_PAUSE,
-            false => Self::PAUSES.1,
+        let pause = if self.hindered {
+            HINDERED_PAUSE
+        } else {
+            Self::PAUSES.1
         };
         let next = self.confirmed.pause();
         Ok(Next::Within(next.map_or(pause, |next| next.min(pause))))
@@ -259,9 +260,10 @@ impl KeptOriginals {
                 self.hindered = true;
                 continue;
             }
-            match copy_locations.held {
-                true => dropped.push(id),
-                false => self.delete(replication, id).await?,
+            if copy_locations.held {
+                dropped.push(id);
+            } else {
+                self.delete(replication, id).await?;
             }
         }
         if dropped.is_empty() {

@@ -130,13 +130,15 @@ async fn fetch_from_devices(
             let kept = here.previews().keep(&id, size, &kept);
             kept.map_err(|error| preview_error(here.layout().root(), error))
         };
-        return Ok(match replication.blocking(keep).await? {
-            true => Fetched::Here(jpeg),
-            false => Fetched::Failed,
+        return Ok(if replication.blocking(keep).await? {
+            Fetched::Here(jpeg)
+        } else {
+            Fetched::Failed
         });
     }
-    Ok(match asked == others(replication).count() {
-        true => Fetched::NotThere,
-        false => Fetched::Failed,
+    Ok(if asked == others(replication).count() {
+        Fetched::NotThere
+    } else {
+        Fetched::Failed
     })
 }

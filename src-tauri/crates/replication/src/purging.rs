@@ -85,9 +85,10 @@ impl Worker<Replication> for Purging {
                 self.left.remove(&id);
             }
         }
-        Ok(match self.left.is_empty() {
-            true => Next::Change,
-            false => Next::Within(PAUSE),
+        Ok(if self.left.is_empty() {
+            Next::Change
+        } else {
+            Next::Within(PAUSE)
         })
     }
 }

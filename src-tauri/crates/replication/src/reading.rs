@@ -58,9 +58,10 @@ async fn open(
     let is_watched = range.is_none() && !repair::is_hashed_first(photo);
     let opened = replication.originals().open_range(&photo.id, range).await?;
     let bytes = opened.stream.map_err(io::Error::other).boxed();
-    Ok(match is_watched {
-        true => repair::watched(replication, photo.id, bytes),
-        false => bytes,
+    Ok(if is_watched {
+        repair::watched(replication, photo.id, bytes)
+    } else {
+        bytes
     })
 }
 

@@ -83,9 +83,10 @@ impl Worker<Replication> for Repairing {
                 .map_or(first, |(_, pause)| longest.min(pause * 2));
             self.tried = Some((Instant::now(), pause));
         }
-        Ok(match open.here.is_empty() && open.bucket.is_empty() {
-            true => Next::Change,
-            false => Next::Retry,
+        Ok(if open.here.is_empty() && open.bucket.is_empty() {
+            Next::Change
+        } else {
+            Next::Retry
         })
     }
 }

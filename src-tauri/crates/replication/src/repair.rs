@@ -43,9 +43,10 @@ pub(crate) async fn ensure_intact(replication: &Replication, photo: &Photo) -> R
 async fn fault(replication: &Replication, id: PhotoId, size: u64) -> Result<Option<String>> {
     let here = replication.clone();
     let look = move || {
-        let fault = match size <= HASHED_FIRST_BYTES_MAX {
-            true => original_check::inspect(here.originals(), id, size),
-            false => original_check::measure(here.originals(), id, size),
+        let fault = if size <= HASHED_FIRST_BYTES_MAX {
+            original_check::inspect(here.originals(), id, size)
+        } else {
+            original_check::measure(here.originals(), id, size)
         };
         Ok(fault.map(|fault| text(&fault)))
     };

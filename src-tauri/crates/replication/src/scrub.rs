@@ -220,9 +220,10 @@ async fn record_present(replication: &Replication, pass: &Pass) -> Result<()> {
             _ => {}
         }
     }
-    match partial {
-        false => record(replication, 0, pass.height, &gone).await?,
-        true => record_missing(replication, pass.height, &gone).await?,
+    if partial {
+        record_missing(replication, pass.height, &gone).await?;
+    } else {
+        record(replication, 0, pass.height, &gone).await?;
     }
     records::record(replication, &here, &[]).await.map(drop)
 }

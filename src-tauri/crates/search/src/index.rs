@@ -321,9 +321,10 @@ impl Index {
         view: &View,
         query: &Query,
     ) -> Result<Filter, IndexError> {
-        let alike = match query.asks_for_duplicates() {
-            true => self.alike_in(searcher, view, query.of_items)?,
-            false => Arc::default(),
+        let alike = if query.asks_for_duplicates() {
+            self.alike_in(searcher, view, query.of_items)?
+        } else {
+            Arc::default()
         };
         let mut vocabulary = query.has_words().then(|| self.inner.vocabulary.lock());
         if let Some(vocabulary) = &mut vocabulary {

@@ -32,11 +32,10 @@ pub(crate) fn propose(
         if members.len() >= PHOTOS_MIN {
             let (place, first) = (trip.destination(), date_of(trip.span().start));
             let name = format!("{place}, {}", first.strftime("%B %Y"));
-            match names.insert(name.clone()) {
-                true => groups.push((name, members)),
-                false => {
-                    groups.push((format!("{place}, {}", first.strftime("%-d %B %Y")), members));
-                }
+            if names.insert(name.clone()) {
+                groups.push((name, members));
+            } else {
+                groups.push((format!("{place}, {}", first.strftime("%-d %B %Y")), members));
             }
         }
     }

@@ -103,9 +103,10 @@ impl FromStr for HostName {
         let is_number = labels
             .bytes()
             .all(|byte| byte.is_ascii_digit() || byte == b'.');
-        match text.len() <= NAME_BYTES_MAX && labels.split('.').all(is_label) && !is_number {
-            true => Ok(Self(text.to_ascii_lowercase())),
-            false => Err(ParseAddressError(text.to_owned())),
+        if text.len() <= NAME_BYTES_MAX && labels.split('.').all(is_label) && !is_number {
+            Ok(Self(text.to_ascii_lowercase()))
+        } else {
+            Err(ParseAddressError(text.to_owned()))
         }
     }
 }

@@ -139,9 +139,10 @@ fn to_wire(message: &PeerMessage) -> Wire {
     match message {
         PeerMessage::Hello(hello) => Wire::Hello(proto::Hello {
             version: hello.protocol.oldest,
-            newest: match hello.first_release {
-                true => 0,
-                false => hello.protocol.newest,
+            newest: if hello.first_release {
+                0
+            } else {
+                hello.protocol.newest
             },
             household: bytes(&hello.household.0),
             lines: hello.branches.iter().map(line_to_wire).collect(),

@@ -32,12 +32,13 @@ impl Protocol {
 
     /// The versions that can follow a household's ledger. Version 8 adds that the recovery key can be replaced.
     pub fn of_ledger(is_key_replaced: bool) -> Self {
-        match is_key_replaced {
-            true => Self {
+        if is_key_replaced {
+            Self {
                 oldest: 8,
                 ..Self::OWN
-            },
-            false => Self::OWN,
+            }
+        } else {
+            Self::OWN
         }
     }
 
@@ -48,18 +49,20 @@ impl Protocol {
     pub fn common(self, other: Self) -> Result<u32, NoCommonProtocol> {
         let newest = self.newest.min(other.newest);
         let oldest = self.oldest.max(other.oldest);
-        match newest >= oldest {
-            true => Ok(newest),
-            false => Err(NoCommonProtocol(self, other)),
+        if newest >= oldest {
+            Ok(newest)
+        } else {
+            Err(NoCommonProtocol(self, other))
         }
     }
 }
 
 impl fmt::Display for Protocol {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.oldest == self.newest {
-            true => write!(f, "{}", self.oldest),
-            false => write!(f, "{} to {}", self.oldest, self.newest),
+        if self.oldest == self.newest {
+            write!(f, "{}", self.oldest)
+        } else {
+            write!(f, "{} to {}", self.oldest, self.newest)
         }
     }
 }
@@ -79,9 +82,10 @@ impl NoCommonProtocol {
 impl fmt::Display for NoCommonProtocol {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self(here, there) = self;
-        let (age, place) = match there.newest < here.newest {
-            true => ("an older", "there"),
-            false => ("a newer", "on this device"),
+        let (age, place) = if there.newest < here.newest {
+            ("an older", "there")
+        } else {
+            ("a newer", "on this device")
         };
         write!(
             f,

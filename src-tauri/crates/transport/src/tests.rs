@@ -95,9 +95,12 @@ impl Listening {
         let members: Vec<_> = members.iter().map(|seed| id(*seed)).collect();
         let server = Server {
             identity: identity(seed),
-            members: Arc::new(move |device| match members.contains(&device) {
-                true => MemberState::Member,
-                false => MemberState::Stranger,
+            members: Arc::new(move |device| {
+                if members.contains(&device) {
+                    MemberState::Member
+                } else {
+                    MemberState::Stranger
+                }
             }),
             events: heard,
             entries,

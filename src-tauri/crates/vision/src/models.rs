@@ -361,9 +361,10 @@ enum TextEncoder {
 
 impl TextEncoder {
     fn load(runtime: &Runtime, files: &Files) -> Result<TextEncoder, VisionError> {
-        Ok(match files.is_built_in {
-            true => TextEncoder::BuiltIn(siglip::TextEncoder::load(runtime, &files.folder)?),
-            false => TextEncoder::Own(scenes::TextEncoder::load(runtime, &files.folder)?),
+        Ok(if files.is_built_in {
+            TextEncoder::BuiltIn(siglip::TextEncoder::load(runtime, &files.folder)?)
+        } else {
+            TextEncoder::Own(scenes::TextEncoder::load(runtime, &files.folder)?)
         })
     }
 }

@@ -73,9 +73,10 @@ impl Link {
     async fn recognised(&self, url: &str) -> Result<Opened> {
         let (bucket, wrong) = self.unlocked(url).await?;
         let is_claimed = self.local.get().claimed.contains(&bucket.to_string());
-        match bucket.is_folder() {
-            true => Ok((self.household.recognise(bucket, is_claimed).await?, wrong)),
-            false => Ok((bucket, wrong)),
+        if bucket.is_folder() {
+            Ok((self.household.recognise(bucket, is_claimed).await?, wrong))
+        } else {
+            Ok((bucket, wrong))
         }
     }
 

@@ -38,14 +38,15 @@ impl<'a> Copies<'a> {
 
     /// Fails if a copy could not be read. It may be intact, and have what no other file has.
     fn ensure_read(&self) -> Result<()> {
-        match self
+        if self
             .first
             .iter()
             .chain(&self.spare)
             .any(|copy| copy.is_unreadable)
         {
-            true => Err(RehearsalError::Unreadable(self.file.path().to_string()).into()),
-            false => Ok(()),
+            Err(RehearsalError::Unreadable(self.file.path().to_string()).into())
+        } else {
+            Ok(())
         }
     }
 

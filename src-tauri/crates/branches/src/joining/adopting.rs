@@ -309,9 +309,10 @@ impl<'a> Adopter<'a> {
 
     /// Stores the copies so far, if they are many.
     pub(super) async fn store_some(&mut self) -> Result<()> {
-        match self.copies.iter().map(Batch::encoded_len).sum::<usize>() >= BYTES_AT_ONCE {
-            true => self.store().await,
-            false => Ok(()),
+        if self.copies.iter().map(Batch::encoded_len).sum::<usize>() >= BYTES_AT_ONCE {
+            self.store().await
+        } else {
+            Ok(())
         }
     }
 
@@ -358,9 +359,10 @@ impl Waiting {
     pub fn dismissal(&self) -> impl Iterator<Item = String> {
         self.last.iter().map(|(source, range)| {
             // A bundle is named after its edits.
-            match source.len() == 2 * EditRange::BYTES {
-                true => source.clone(),
-                false => hex::encode(range.to_bytes()),
+            if source.len() == 2 * EditRange::BYTES {
+                source.clone()
+            } else {
+                hex::encode(range.to_bytes())
             }
         })
     }

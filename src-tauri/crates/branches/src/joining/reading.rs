@@ -138,11 +138,10 @@ impl Others {
         let before = self.cursors.get(&line.before);
         let before = before.filter(|_| line.part.line.is_some());
         Ok(Cursor {
-            number: match next > line.part.from {
-                true => {
-                    segments::last_where(bucket, &line.part, |first| first.height() <= next).await?
-                }
-                false => 0,
+            number: if next > line.part.from {
+                segments::last_where(bucket, &line.part, |first| first.height() <= next).await?
+            } else {
+                0
             },
             next,
             has_gap: before.is_some_and(|before| before.has_gap),
@@ -166,9 +165,10 @@ impl Others {
         loop {
             let Some(mut excerpts) = intact(bucket, &line.part, cursor.number, is_thorough).await?
             else {
-                let later = match is_thorough {
-                    true => following(bucket, &line.part, cursor.number).await?,
-                    false => None,
+                let later = if is_thorough {
+                    following(bucket, &line.part, cursor.number).await?
+                } else {
+                    None
                 };
                 let Some(later) = later else { break };
                 bad = bad.or(Some(cursor.number));

@@ -45,9 +45,10 @@ pub(crate) fn settings(
     let endpoint = get(Key::S3Endpoint).or_else(|| get(Key::Endpoint));
     let allowed = get(Key::Client(ClientConfigKey::AllowHttp));
     check_tls(endpoint.as_deref(), allowed.as_deref(), "AWS")?;
-    match has_credentials(&builder) || variables.allow_metadata() {
-        true => Ok(builder),
-        false => Err(SetupError::NoCredentials(HOW)),
+    if has_credentials(&builder) || variables.allow_metadata() {
+        Ok(builder)
+    } else {
+        Err(SetupError::NoCredentials(HOW))
     }
 }
 
@@ -73,12 +74,11 @@ fn with_profile(
     ];
     if !has_credentials(&builder) {
         let has = |setting| profile.contains_key(setting);
-        let needs_cli = match has("role_arn") {
-            true => !has("web_identity_token_file"),
-            false => {
-                let others = ["sso_session", "sso_start_url", "credential_process"];
-                !has("aws_access_key_id") && others.into_iter().any(has)
-            }
+        let needs_cli = if has("role_arn") {
+            !has("web_identity_token_file")
+        } else {
+            let others = ["sso_session", "sso_start_url", "credential_process"];
+            !has("aws_access_key_id") && others.into_iter().any(has)
         };
         if needs_cli {
             return Err(SetupError::Wrong(format!(

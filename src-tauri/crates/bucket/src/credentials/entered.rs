@@ -61,24 +61,26 @@ impl Credentials {
         }
         let endpoint = endpoint(self.endpoint.trim()).ok_or(bad("server address"))?;
         let allows_http = endpoint.starts_with("http://").to_string();
-        let azure_secret = match secret.contains("sig=") && secret.contains('&') {
-            true => "AZURE_STORAGE_SAS_TOKEN",
-            false => "AZURE_STORAGE_ACCOUNT_KEY",
+        let azure_secret = if secret.contains("sig=") && secret.contains('&') {
+            "AZURE_STORAGE_SAS_TOKEN"
+        } else {
+            "AZURE_STORAGE_ACCOUNT_KEY"
         };
-        let entered: &[(&str, &str)] = match address.is_azure() {
-            true => &[
+        let entered: &[(&str, &str)] = if address.is_azure() {
+            &[
                 ("AZURE_STORAGE_ACCOUNT_NAME", account),
                 (azure_secret, secret),
                 ("AZURE_STORAGE_ENDPOINT", &endpoint),
                 ("AZURE_ALLOW_HTTP", &allows_http),
-            ],
-            false => &[
+            ]
+        } else {
+            &[
                 ("AWS_ACCESS_KEY_ID", account),
                 ("AWS_SECRET_ACCESS_KEY", secret),
                 ("AWS_REGION", region),
                 ("AWS_ENDPOINT", &endpoint),
                 ("AWS_ALLOW_HTTP", &allows_http),
-            ],
+            ]
         };
         let entered = entered
             .iter()

@@ -14,9 +14,10 @@ use crate::conformance::{folder, original, pieces};
 async fn mounted(dir: &TempDir, encrypted: bool) -> Bucket {
     let mount = dir.path().join("mount");
     fs::create_dir(&mount).unwrap();
-    let bucket = match encrypted {
-        true => folder(&mount).encrypted(&[7; 32]),
-        false => folder(&mount),
+    let bucket = if encrypted {
+        folder(&mount).encrypted(&[7; 32])
+    } else {
+        folder(&mount)
     };
     assert_eq!(bucket.mark().await.unwrap(), None);
     assert!(bucket.set_mark("one".into(), false).await.unwrap());

@@ -183,9 +183,10 @@ pub(super) trait WriteItems: ReadItems {
         let all: BTreeSet<_> = touched.iter().chain(known).copied().collect();
         for id in all {
             let before = self.head(&id)?;
-            let now = match touched.contains(&id) {
-                true => self.head_by_clues(&id, |_, _| {})?,
-                false => before,
+            let now = if touched.contains(&id) {
+                self.head_by_clues(&id, |_, _| {})?
+            } else {
+                before
             };
             if before != now {
                 self.put_head(&id, before, now)?;

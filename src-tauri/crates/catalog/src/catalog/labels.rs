@@ -86,9 +86,10 @@ impl<'t> Labels<'t> {
         made: bool,
     ) -> Result<bool, CatalogError> {
         let key = (list.number(), label);
-        Ok(match made {
-            true => self.made.insert(key, ())?,
-            false => self.made.remove(key)?,
+        Ok(if made {
+            self.made.insert(key, ())?
+        } else {
+            self.made.remove(key)?
         })
     }
 

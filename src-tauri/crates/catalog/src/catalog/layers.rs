@@ -44,16 +44,17 @@ const HIDDEN: &str = "pending/hidden/";
 macro_rules! open {
     ($layers:expr, $table:expr) => {{
         let name = |prefix| [prefix, $table.name()].concat();
-        let pending = match $layers.has_pending {
-            true => Some((
+        let pending = if $layers.has_pending {
+            Some((
                 $layers
                     .transaction
                     .open_table(TableDefinition::new(&name(WRITTEN)))?,
                 $layers
                     .transaction
                     .open_table(TableDefinition::new(&name(HIDDEN)))?,
-            )),
-            false => None,
+            ))
+        } else {
+            None
         };
         let decided = $layers.transaction.open_table($table)?;
         Ok(Layered { decided, pending })

@@ -97,9 +97,10 @@ pub(super) struct Standing<'a> {
 }
 
 fn ratio(width: u32, height: u32) -> f32 {
-    match width == 0 || height == 0 {
-        true => 1.0,
-        false => (f64::from(width) / f64::from(height)) as f32,
+    if width == 0 || height == 0 {
+        1.0
+    } else {
+        (f64::from(width) / f64::from(height)) as f32
     }
 }
 

@@ -172,9 +172,10 @@ impl<'t> Writing<'t> {
         } = Summary::of(batch);
         let state = &mut self.replay.state;
         let first = range.first();
-        let was_adopted = match is_copy {
-            true => state.adopted.insert(tables::edit_key(&first), ())?,
-            false => state.adopted.get(tables::edit_key(&first))?.is_some(),
+        let was_adopted = if is_copy {
+            state.adopted.insert(tables::edit_key(&first), ())?
+        } else {
+            state.adopted.get(tables::edit_key(&first))?.is_some()
         };
         let rights = match (is_copy, was_adopted, rights) {
             (true, true, _) | (false, true, Rights::Carried) => return Ok(()),

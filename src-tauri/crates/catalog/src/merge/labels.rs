@@ -75,9 +75,12 @@ impl Add {
         }
         let mut unseen = self.renames.iter().filter(|one| !author.has_seen(one));
         let unseen = unseen.by_ref().collect::<Vec<_>>();
-        names.iter().any(|renames| match unseen.is_empty() {
-            true => renames.is_empty(),
-            false => unseen.iter().any(|one| renames.contains(one)),
+        names.iter().any(|renames| {
+            if unseen.is_empty() {
+                renames.is_empty()
+            } else {
+                unseen.iter().any(|one| renames.contains(one))
+            }
         })
     }
 }

@@ -89,11 +89,12 @@ impl PreviousValues {
                 new.is_some() && before.value().or(usual) == new && !before.has_conflict()
             })
         }
-        let is_same_label = |(list, label, state): &(LabelKind, String, LabelState)| match state
-            .is_present()
-        {
-            true => change.adds(*list).contains(label),
-            false => change.removes(*list).contains(label) && !change.adds(*list).contains(label),
+        let is_same_label = |(list, label, state): &(LabelKind, String, LabelState)| {
+            if state.is_present() {
+                change.adds(*list).contains(label)
+            } else {
+                change.removes(*list).contains(label) && !change.adds(*list).contains(label)
+            }
         };
         let mut fields = self.fields.iter();
         let flags = [

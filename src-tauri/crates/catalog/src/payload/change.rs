@@ -109,12 +109,13 @@ impl Change {
     /// The lowest feature level that has all of its fields.
     pub fn level(&self) -> FeatureLevel {
         let separate = self.separate.map(|_| FeatureLevel::SEPARATED_FILES);
-        let adjustments = self
-            .adjustments
-            .map(|all| match all.colours == Colours::default() {
-                true => FeatureLevel::ADJUSTMENTS,
-                false => FeatureLevel::COLOURS,
-            });
+        let adjustments = self.adjustments.map(|all| {
+            if all.colours == Colours::default() {
+                FeatureLevel::ADJUSTMENTS
+            } else {
+                FeatureLevel::COLOURS
+            }
+        });
         let faces = self.faces.first().map(|_| FeatureLevel::RECOGNITION);
         let is_mixed = self.sets_visibility() && !self.sets_only_visibility();
         let is_proposed =

@@ -74,9 +74,10 @@ impl ChainState {
                     .filter(|member| member.role != Role::Bucket)
                     .cloned();
                 Configuration::new(members.map(|mut member| {
-                    member.role = match member.id == *device {
-                        true => Role::Voter,
-                        false => Role::Observer,
+                    member.role = if member.id == *device {
+                        Role::Voter
+                    } else {
+                        Role::Observer
                     };
                     member
                 }))
@@ -125,9 +126,10 @@ impl ChainState {
         if newcomer && known || !newcomer && self.configuration.member(device).is_none() {
             return Err(Refusal::Stranger { device });
         }
-        match epoch.is_allowed(self.recovery_key(), self.branch.household, self.tip) {
-            true => Ok(()),
-            false => Err(Refusal::NotRecovered { device }),
+        if epoch.is_allowed(self.recovery_key(), self.branch.household, self.tip) {
+            Ok(())
+        } else {
+            Err(Refusal::NotRecovered { device })
         }
     }
 

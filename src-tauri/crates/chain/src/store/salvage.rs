@@ -89,9 +89,12 @@ impl Salvage {
             .incarnation
             .is_some_and(|life| life.counter >= LIVES_LOST_MAX);
         found.missing_votes = tail.missing_votes(is_rebuilt);
-        let corruption = pending::salvage(files, folder, |batch, is_carried| match is_carried {
-            true => found.carried.push(batch),
-            false => found.pending.push(batch),
+        let corruption = pending::salvage(files, folder, |batch, is_carried| {
+            if is_carried {
+                found.carried.push(batch);
+            } else {
+                found.pending.push(batch);
+            }
         })?;
         found.corruptions.extend(corruption);
         Ok(found)
@@ -460,9 +463,10 @@ impl Tail {
     /// The votes that are lost. If there was an earlier loss of unknown size, the blocks behind the
     /// last corruption prove nothing: other devices sent them, up to any height.
     fn missing_votes(self, is_rebuilt: bool) -> MissingVotes {
-        let earlier = self.earlier.unwrap_or(match is_rebuilt {
-            true => MissingVotes::Unknown,
-            false => MissingVotes::Nothing,
+        let earlier = self.earlier.unwrap_or(if is_rebuilt {
+            MissingVotes::Unknown
+        } else {
+            MissingVotes::Nothing
         });
         match (earlier, self.decided) {
             (MissingVotes::Nothing, Some(decided)) => MissingVotes::Below {

@@ -55,9 +55,10 @@ impl UnsyncedTail {
         let content = segment::read(files, &path)?;
         if let Some((offset, highest)) = corruption(&content, number) {
             let relied_on = (noted.segment, noted.bytes) > (number, offset as u64);
-            return Ok(match relied_on {
-                true => None,
-                false => Self::at(path, content, offset, highest),
+            return Ok(if relied_on {
+                None
+            } else {
+                Self::at(path, content, offset, highest)
             });
         }
         // Pending edits are synced before they are acknowledged, and none of them decides anything.

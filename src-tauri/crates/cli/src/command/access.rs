@@ -73,11 +73,12 @@ fn read_password() -> Result<String> {
         return Ok(line.trim_end_matches(['\r', '\n']).to_owned());
     }
     let password = rpassword::prompt_password("New password: ").map_err(unread)?;
-    match rpassword::prompt_password("Once more: ").map_err(unread)? == password {
-        true => Ok(password),
-        false => Err(Failure::NoPassword(
+    if rpassword::prompt_password("Once more: ").map_err(unread)? == password {
+        Ok(password)
+    } else {
+        Err(Failure::NoPassword(
             "the two passwords differ: try again".to_owned(),
-        )),
+        ))
     }
 }
 

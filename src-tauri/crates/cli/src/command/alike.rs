@@ -37,12 +37,13 @@ pub(crate) async fn run(api: &Api, args: &AlikeArgs, output: &Output) -> Result<
         let done = crate::sharing::send(api, route, &body, output, args.yes).await?;
         return output.print(&done, |done| {
             let others = counted(done.photos.saturating_sub(1), "other", "others");
-            let fate = match done.stayed.is_empty() {
-                true => ", now in the trash".to_owned(),
-                false => format!(
+            let fate = if done.stayed.is_empty() {
+                ", now in the trash".to_owned()
+            } else {
+                format!(
                     ". These files have more to offer, and stay: {}",
                     safe(&done.stayed.join(", "))
-                ),
+                )
             };
             format!(
                 "Kept the photo and added the details of {others}{fate}. To undo: kinfolio undo\n"

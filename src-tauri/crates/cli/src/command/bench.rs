@@ -138,9 +138,10 @@ pub(crate) async fn ledger(args: &BenchLedgerArgs, output: &Output) -> Result<Ex
         idle_cpu_percent,
     };
     output.print(&measured, text)?;
-    Ok(match equal {
-        true => ExitCode::SUCCESS,
-        false => ExitCode::FAILURE,
+    Ok(if equal {
+        ExitCode::SUCCESS
+    } else {
+        ExitCode::FAILURE
     })
 }
 
@@ -155,9 +156,10 @@ fn text(measured: &Measured) -> String {
         fdatasync_p50_ms,
         ..
     } = measured;
-    let equal = match measured.chains_equal {
-        true => "all chains are equal and contain every string once",
-        false => "THE CHAINS DIFFER, or strings are missing or duplicated",
+    let equal = if measured.chains_equal {
+        "all chains are equal and contain every string once"
+    } else {
+        "THE CHAINS DIFFER, or strings are missing or duplicated"
     };
     format!(
         "{} by {} to {}: {ops_per_s:.0}/s in {seconds:.2} s, p50 {p50_ms:.2} ms, p99 {p99_ms:.2} ms, \

@@ -50,9 +50,10 @@ pub(crate) async fn run(root: &Path, args: &CheckArgs, output: &Output) -> Resul
         list.print(words(*name), stdout())?;
     }
     output.print_large(&report, describe)?;
-    Ok(match report.all_safe {
-        true => ExitCode::SUCCESS,
-        false => ExitCode::from(PARTLY_DONE),
+    Ok(if report.all_safe {
+        ExitCode::SUCCESS
+    } else {
+        ExitCode::from(PARTLY_DONE)
     })
 }
 

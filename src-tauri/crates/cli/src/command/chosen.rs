@@ -80,9 +80,10 @@ pub(super) async fn chosen(
     }
     let query = others.join(" ");
     if query.trim().is_empty() {
-        return Err(match ids.is_empty() {
-            true => Failure::NoPhotos,
-            false => Failure::MixedPhotos,
+        return Err(if ids.is_empty() {
+            Failure::NoPhotos
+        } else {
+            Failure::MixedPhotos
         });
     }
     let found = Found::look_up(api, &others, &query, meant).await?;

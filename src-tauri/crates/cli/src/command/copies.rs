@@ -41,9 +41,10 @@ pub(super) async fn before_removal(device: &MemberBody, output: &Output, yes: bo
         household loses {them}. The files stay on that device's own disk.",
         counted(sole, "original is", "originals are"),
     ));
-    match output.asks(yes) {
-        true => output.agreed(&format!("Remove “{name}” now?")).await,
-        false => Ok(()),
+    if output.asks(yes) {
+        output.agreed(&format!("Remove “{name}” now?")).await
+    } else {
+        Ok(())
     }
 }
 
@@ -88,9 +89,10 @@ pub(super) async fn before_placing(
         ));
         told = true;
     }
-    match told && output.asks(yes) {
-        true => output.agreed("Change this now?").await,
-        false => Ok(()),
+    if told && output.asks(yes) {
+        output.agreed("Change this now?").await
+    } else {
+        Ok(())
     }
 }
 

@@ -190,11 +190,14 @@ async fn settle(api: &Api, args: &DeviceArgs, accept: bool, output: &Output) -> 
     let () = api
         .post(&format!("/api/v1/devices/{id}/late-changes"), &answer)
         .await?;
-    output.print(&answer, |_| match accept {
-        true => "Its photos and its changes to photos are in the library now.\n".to_owned(),
-        false => format!(
-            "They stay in the backup. To take them after all: kinfolio devices accept {id}\n"
-        ),
+    output.print(&answer, |_| {
+        if accept {
+            "Its photos and its changes to photos are in the library now.\n".to_owned()
+        } else {
+            format!(
+                "They stay in the backup. To take them after all: kinfolio devices accept {id}\n"
+            )
+        }
     })
 }
 

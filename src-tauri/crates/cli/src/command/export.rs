@@ -154,15 +154,16 @@ async fn exporting(api: &Api, args: &ExportArgs, output: &Output) -> Result<Expo
 /// Builds the request. Paths become absolute, because the node has another working directory.
 async fn asked(api: &Api, args: &ExportArgs) -> Result<ExportBody> {
     let named = &args.photos;
-    let (ids, query) = match named.iter().all(|text| text.trim().is_empty()) {
-        true => (None, Some(String::new())),
-        false => match chosen(api, named, NameMatch::Kept).await? {
+    let (ids, query) = if named.iter().all(|text| text.trim().is_empty()) {
+        (None, Some(String::new()))
+    } else {
+        match chosen(api, named, NameMatch::Kept).await? {
             PhotoSelection::Photos(ids) => (Some(ids), None),
             PhotoSelection::QueryWords(words) => {
                 words.tell();
                 (None, Some(words.query))
             }
-        },
+        }
     };
     let to = std::path::absolute(&args.to).map_err(|source| Failure::Io {
         doing: "create",
@@ -175,9 +176,10 @@ async fn asked(api: &Api, args: &ExportArgs) -> Result<ExportBody> {
         except: None,
         group: false,
         to: path_text::write(&to),
-        template: Some(match args.every_album && !args.template.has_album() {
-            true => format!("{{album}}/{}", args.template),
-            false => args.template.to_string(),
+        template: Some(if args.every_album && !args.template.has_album() {
+            format!("{{album}}/{}", args.template)
+        } else {
+            args.template.to_string()
         }),
         sidecars: args.sidecars,
         adobe_names: args.adobe_names,

@@ -149,9 +149,10 @@ async fn before_replacing(api: &Api, old: &str, output: &Output, yes: bool) -> R
         again, and let a device keep all originals.",
         counted(sole, "original is", "originals are"),
     ));
-    match output.asks(yes) {
-        true => output.agreed("Replace the disk now?").await,
-        false => Ok(()),
+    if output.asks(yes) {
+        output.agreed("Replace the disk now?").await
+    } else {
+        Ok(())
     }
 }
 

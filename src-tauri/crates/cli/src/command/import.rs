@@ -204,9 +204,10 @@ async fn print_room(api: &Api, body: &ImportBody) {
 
 /// Arguments are visible to other accounts, so the key is none.
 fn immich_key() -> Result<String> {
-    let key = match stdin().is_terminal() {
-        true => rpassword::prompt_password("API key of Immich: "),
-        false => kinfolio_common::text::read(stdin(), 4096),
+    let key = if stdin().is_terminal() {
+        rpassword::prompt_password("API key of Immich: ")
+    } else {
+        kinfolio_common::text::read(stdin(), 4096)
     };
     key.map_err(|error| {
         Failure::NoPassword(format!("cannot read the API key ({error}): try again"))
@@ -239,9 +240,10 @@ pub(super) fn located(paths: &[PathBuf]) -> Result<Vec<PathBuf>> {
         && !paths.iter().any(is_there)
     {
         first.symlink_metadata().map_err(|source| {
-            match cfg!(windows) && source.kind() == io::ErrorKind::InvalidFilename {
-                true => bad(first, io::Error::other("no file matches it")),
-                false => bad(first, source),
+            if cfg!(windows) && source.kind() == io::ErrorKind::InvalidFilename {
+                bad(first, io::Error::other("no file matches it"))
+            } else {
+                bad(first, source)
             }
         })?;
     }

@@ -122,9 +122,10 @@ fn show(made: &InvitationMade, args: &InviteArgs) {
     if let Ok(code) = QrCode::with_error_correction_level(text, EcLevel::L) {
         print_error(&code.render::<Dense1x2>().build());
     }
-    let then = match args.confirm {
-        true => "It waits and shows check words. To admit it: kinfolio invite --let-in CHECK-WORDS",
-        false => "Then compare its check words with those that `kinfolio devices` shows here.",
+    let then = if args.confirm {
+        "It waits and shows check words. To admit it: kinfolio invite --let-in CHECK-WORDS"
+    } else {
+        "Then compare its check words with those that `kinfolio devices` shows here."
     };
     print_error(&format!(
         "Valid for one device, for {}. On that device, run: kinfolio join INVITATION\n{then}",

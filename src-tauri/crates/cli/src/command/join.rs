@@ -87,12 +87,13 @@ pub(super) async fn join_as(
 
 /// The check words, if they have not been compared yet.
 fn to_compare(joined: &JoinedBody) -> String {
-    match joined.compared {
-        true => String::new(),
-        false => format!(
+    if joined.compared {
+        String::new()
+    } else {
+        format!(
             "Check words: {} (the other device shows the same: kinfolio devices)\n",
             joined.check_words
-        ),
+        )
     }
 }
 

@@ -108,9 +108,10 @@ fn show_links(connected: &PhoneConnected) {
 }
 
 fn describe(all: &Phones) -> String {
-    let mut text = match all.allowed {
-        true => "Phones are allowed. Connect one with `kinfolio phones add NAME`.\n".to_owned(),
-        false => "Phones are not allowed. Allow them with `kinfolio phones on`.\n".to_owned(),
+    let mut text = if all.allowed {
+        "Phones are allowed. Connect one with `kinfolio phones add NAME`.\n".to_owned()
+    } else {
+        "Phones are not allowed. Allow them with `kinfolio phones on`.\n".to_owned()
     };
     if let Some(trouble) = &all.trouble {
         push_line!(text, "They cannot reach this device: {}", safe(trouble));

@@ -89,17 +89,16 @@ fn name(job: JobName) -> &'static str {
 fn describe_download(download: &ModelDownload) -> String {
     let jobs = Vec::from_iter(download.jobs.iter().copied().map(name)).join(" and ");
     let (hosts, size) = (download.hosts.join(" and "), bytes(download.bytes));
-    let state = match download.running {
-        true => {
-            let (done, from) = (
-                bytes(download.bytes_done),
-                download.device.as_ref().unwrap_or(&hosts),
-            );
-            format!("The models for {jobs} are coming from {from}: {done} of {size}.")
-        }
-        false => format!(
+    let state = if download.running {
+        let (done, from) = (
+            bytes(download.bytes_done),
+            download.device.as_ref().unwrap_or(&hosts),
+        );
+        format!("The models for {jobs} are coming from {from}: {done} of {size}.")
+    } else {
+        format!(
             "`kinfolio recognition --download` gets the models for {jobs} from {hosts} ({size})."
-        ),
+        )
     };
     match &download.problem {
         Some(problem) => format!("{state} Last problem: {}.", problem.detail),

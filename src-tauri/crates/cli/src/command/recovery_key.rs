@@ -89,9 +89,10 @@ pub(super) async fn replace(api: &Api, yes: bool, output: &Output) -> Result<New
     print_error(
         "This is the new recovery key. Write it down, and keep it outside your home and away from the backup:",
     );
-    let printed = match output.is_json() {
-        true => writeln!(stderr(), "{recovery_key}"),
-        false => writeln!(stdout(), "{recovery_key}").and_then(|()| stdout().flush()),
+    let printed = if output.is_json() {
+        writeln!(stderr(), "{recovery_key}")
+    } else {
+        writeln!(stdout(), "{recovery_key}").and_then(|()| stdout().flush())
     };
     printed.map_err(Failure::Print)?;
     let (saved, mut state) = (SavedKey { recovery_key }, None);

@@ -86,26 +86,24 @@ pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Res
         .to_string();
     let device = args.device.clone().unwrap_or_else(device_name);
     let bar = output.bar("{wide_bar} {human_pos}/{human_len} originals  {msg}");
-    let (mut from_checkpoint, others, left_out) = match restore::is_made_from(root, &address, &key)?
-    {
-        true => (false, Vec::new(), Vec::new()),
-        false => {
-            let show = |blocks| bar.set_message(counted(blocks, "block", "blocks"));
-            let device = restore::NewDevice {
-                name: &device,
-                is_read_only: args.read_only,
-            };
-            let restored = restore::restore(root, &address, None, &key, device, &show).await;
-            let Restored {
-                household,
-                from_checkpoint,
-                others,
-                left_out,
-                ..
-            } = restored?;
-            bar.suspend(|| open_to_use(output, root, &household));
-            (from_checkpoint, others, left_out)
-        }
+    let (mut from_checkpoint, others, left_out) = if restore::is_made_from(root, &address, &key)? {
+        (false, Vec::new(), Vec::new())
+    } else {
+        let show = |blocks| bar.set_message(counted(blocks, "block", "blocks"));
+        let device = restore::NewDevice {
+            name: &device,
+            is_read_only: args.read_only,
+        };
+        let restored = restore::restore(root, &address, None, &key, device, &show).await;
+        let Restored {
+            household,
+            from_checkpoint,
+            others,
+            left_out,
+            ..
+        } = restored?;
+        bar.suspend(|| open_to_use(output, root, &household));
+        (from_checkpoint, others, left_out)
     };
     let show = |here, all| {
         bar.set_length(all);
@@ -159,9 +157,10 @@ pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Res
     };
     output.print(&body, describe)?;
     Ok(
-        match body.missing.is_empty() && body.trouble.is_none() && body.left_out.is_empty() {
-            true => ExitCode::SUCCESS,
-            false => ExitCode::from(PARTLY_DONE),
+        if body.missing.is_empty() && body.trouble.is_none() && body.left_out.is_empty() {
+            ExitCode::SUCCESS
+        } else {
+            ExitCode::from(PARTLY_DONE)
         },
     )
 }
@@ -169,9 +168,12 @@ pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Res
 /// `kinfolio resume-access`.
 pub(crate) async fn resume_access(api: &Api, output: &Output) -> Result<()> {
     let resumed: AccessResumed = api.post("/api/v1/backup/resume-access", &()).await?;
-    output.print(&resumed, |resumed| match resumed.resumed {
-        true => "The links and tokens work again.\n".to_owned(),
-        false => "No restore has switched links or tokens off here.\n".to_owned(),
+    output.print(&resumed, |resumed| {
+        if resumed.resumed {
+            "The links and tokens work again.\n".to_owned()
+        } else {
+            "No restore has switched links or tokens off here.\n".to_owned()
+        }
     })
 }
 
@@ -181,9 +183,10 @@ fn key(file: &Path) -> Result<RecoveryKey> {
         path: file.display().to_string(),
         source,
     };
-    let read = match file.as_os_str() == "-" {
-        true => text::read(stdin(), KEY_FILE_BYTES_MAX),
-        false => std::fs::File::open(file).and_then(|file| text::read(file, KEY_FILE_BYTES_MAX)),
+    let read = if file.as_os_str() == "-" {
+        text::read(stdin(), KEY_FILE_BYTES_MAX)
+    } else {
+        std::fs::File::open(file).and_then(|file| text::read(file, KEY_FILE_BYTES_MAX))
     };
     read.map_err(unread)?.parse().map_err(Failure::BadKey)
 }
@@ -259,9 +262,10 @@ fn describe(body: &RestoredBody) -> String {
             "This library only shows the backup. It never writes there, and refuses changes.\n",
         );
     } else if body.restored {
-        let access = match body.access_paused {
-            true => "The",
-            false => "Their tokens and links still work, and the",
+        let access = if body.access_paused {
+            "The"
+        } else {
+            "Their tokens and links still work, and the"
         };
         push_line!(
             text,

@@ -115,9 +115,10 @@ async fn list(api: &Api, query: &str, args: &SearchArgs) -> Result<()> {
         decimal_comma: args.decimal_comma,
         ..ListBody::default()
     };
-    let mut out: Box<dyn io::Write + Send> = match stdout().is_terminal() {
-        true => Box::new(SafeLines::new(stdout())),
-        false => Box::new(stdout()),
+    let mut out: Box<dyn io::Write + Send> = if stdout().is_terminal() {
+        Box::new(SafeLines::new(stdout()))
+    } else {
+        Box::new(stdout())
     };
     let listed = api.copy("/api/v1/photo-list", &body, &mut out).await;
     listed.map_err(|failure| with_query(failure, query))

@@ -58,9 +58,10 @@ fn advertised(text: &str) -> Result<Advertised, BadAddress> {
     let text = text.trim();
     let address = Address::parse_with_port(text, u16::MAX)?;
     let is_any = address.socket().is_some_and(|at| at.ip().is_unspecified());
-    match is_any || address.port() == 0 {
-        true => Err(BadAddress::Unspecified),
-        false => Ok(Advertised(text.to_owned())),
+    if is_any || address.port() == 0 {
+        Err(BadAddress::Unspecified)
+    } else {
+        Ok(Advertised(text.to_owned()))
     }
 }
 
@@ -73,11 +74,12 @@ pub(crate) async fn run(root: &Path, args: &ServeArgs) -> Result<ExitCode> {
     let record = record_folder()?;
     let (listener, peer) = listen_for_peers(args.peer)?;
     let make_library = async {
-        match args.setup.welcome {
-            true => welcome::offer(root, &args.api).await,
-            false => setup::ensure_library(root, &args.setup)
+        if args.setup.welcome {
+            welcome::offer(root, &args.api).await
+        } else {
+            setup::ensure_library(root, &args.setup)
                 .await
-                .map(|()| None),
+                .map(|()| None)
         }
     };
     let bound = tokio::select! {

@@ -22,9 +22,10 @@ pub(crate) struct ShowArgs {
 
 pub(crate) async fn run(api: &Api, args: &ShowArgs, output: &Output) -> Result<()> {
     let path = format!("/api/v1/photos/{}", encoded(args.id.trim()));
-    match args.history {
-        true => history::show(api, &path, output).await,
-        false => record(api, &path, output).await,
+    if args.history {
+        history::show(api, &path, output).await
+    } else {
+        record(api, &path, output).await
     }
 }
 
@@ -35,11 +36,12 @@ async fn record(api: &Api, path: &str, output: &Output) -> Result<()> {
 
 /// The source of the capture time, and which part of it is known.
 fn source(photo: &PhotoRecord) -> String {
-    let source = match photo.taken_by_hand {
-        true => "corrected".to_owned(),
-        false => photo
+    let source = if photo.taken_by_hand {
+        "corrected".to_owned()
+    } else {
+        photo
             .taken_guess
-            .map_or_else(|| photo.taken_source.replace('_', " "), guessed),
+            .map_or_else(|| photo.taken_source.replace('_', " "), guessed)
     };
     match photo.taken_precision {
         TakenPrecision::Time => source,

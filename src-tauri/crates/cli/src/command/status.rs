@@ -352,12 +352,11 @@ pub(super) fn advice(standing: &str, device: &str, members: &[MemberBody]) -> Op
                     another copy of the folder is still in use, stop one of the two; otherwise, continue with this \
                     one: kinfolio devices recover".to_owned());
             }
-            let more = match others.all(|one| one.reachable) {
-                false => "start them",
-                true => {
-                    "all are reachable: if this lasts, they do not vote either. If no voting device is left, \
+            let more = if others.all(|one| one.reachable) {
+                "all are reachable: if this lasts, they do not vote either. If no voting device is left, \
                     continue from one of them: kinfolio devices recover"
-                }
+            } else {
+                "start them"
             };
             return Some(format!(
                 "recovering: the ledger was damaged, or the folder was restored from an earlier state, copied or \

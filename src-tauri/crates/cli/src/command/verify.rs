@@ -120,13 +120,15 @@ fn describe(verified: &Verified, deep: bool) -> String {
         push_line!(text, "FAULT  {what} at {place}: {detail}");
     }
     let originals = counted(verified.originals, "original", "originals");
-    let looked = match deep {
-        true => "hashed again",
-        false => "counted (--deep hashes them again)",
+    let looked = if deep {
+        "hashed again"
+    } else {
+        "counted (--deep hashes them again)"
     };
-    let checked = match verified.faults.iter().any(FaultBody::is_of_ledger) {
-        true => "checked as far as possible",
-        false => "every hash and signature checked",
+    let checked = if verified.faults.iter().any(FaultBody::is_of_ledger) {
+        "checked as far as possible"
+    } else {
+        "every hash and signature checked"
     };
     push_line!(
         text,

@@ -47,22 +47,19 @@ async fn change(api: &Api, args: &ImportArgs) -> Result<()> {
             source,
         })?;
         let path = path_text::write(&absolute);
-        let _: WatchedFolders = match args.unwatch {
-            true => {
-                api.delete(&format!("{PATH}?path={}", encoded(&path)))
-                    .await?
-            }
-            false => {
-                api.post(
-                    PATH,
-                    &NewWatched {
-                        path,
-                        tags: args.tags.clone(),
-                        albums: args.albums.clone(),
-                    },
-                )
+        let _: WatchedFolders = if args.unwatch {
+            api.delete(&format!("{PATH}?path={}", encoded(&path)))
                 .await?
-            }
+        } else {
+            api.post(
+                PATH,
+                &NewWatched {
+                    path,
+                    tags: args.tags.clone(),
+                    albums: args.albums.clone(),
+                },
+            )
+            .await?
         };
     }
     Ok(())

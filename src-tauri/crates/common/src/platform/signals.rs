@@ -66,12 +66,13 @@ impl StopSignals {
 impl StopSignals {
     /// Waits for the next of these signals.
     pub async fn received(&mut self) {
-        poll_fn(
-            |context| match self.0.iter_mut().any(|source| source(context)) {
-                true => Poll::Ready(()),
-                false => Poll::Pending,
-            },
-        )
+        poll_fn(|context| {
+            if self.0.iter_mut().any(|source| source(context)) {
+                Poll::Ready(())
+            } else {
+                Poll::Pending
+            }
+        })
         .await;
     }
 }

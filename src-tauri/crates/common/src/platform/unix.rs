@@ -180,15 +180,14 @@ pub fn path_from_bytes(bytes: Vec<u8>) -> Option<PathBuf> {
 
 /// The name of this machine, if it is known.
 pub fn host_name() -> Option<String> {
-    let name = match cfg!(target_os = "macos") {
-        true => {
-            Command::new("/usr/sbin/scutil")
-                .args(["--get", "ComputerName"])
-                .output()
-                .ok()?
-                .stdout
-        }
-        false => fs::read("/etc/hostname").ok()?,
+    let name = if cfg!(target_os = "macos") {
+        Command::new("/usr/sbin/scutil")
+            .args(["--get", "ComputerName"])
+            .output()
+            .ok()?
+            .stdout
+    } else {
+        fs::read("/etc/hostname").ok()?
     };
     Some(str::from_utf8(&name).ok()?.trim().to_owned())
 }

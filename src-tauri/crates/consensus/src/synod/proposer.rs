@@ -217,9 +217,10 @@ impl<T: Types> Synod<T> {
         promises.insert(from, accepted);
         let promised: BTreeSet<_> = promises.keys().copied().collect();
         let votes = promises.values().flatten();
-        let highest = match mutated!(self, LowestAdopted) {
-            true => votes.min_by_key(|(ballot, _)| *ballot),
-            false => votes.max_by_key(|(ballot, _)| *ballot),
+        let highest = if mutated!(self, LowestAdopted) {
+            votes.min_by_key(|(ballot, _)| *ballot)
+        } else {
+            votes.max_by_key(|(ballot, _)| *ballot)
         };
         let block = match highest {
             Some((_, block)) if !(mutated!(self, NoAdoption) && want_to_bid.is_some()) => {
@@ -310,9 +311,10 @@ impl<T: Types> Synod<T> {
     }
 
     fn is_majority(&self, some: &BTreeSet<T::Device>, of: &BTreeSet<T::Device>) -> bool {
-        let quorum = match mutated!(self, QuorumTooSmall) {
-            true => of.len() / 2,
-            false => of.len() / 2 + 1,
+        let quorum = if mutated!(self, QuorumTooSmall) {
+            of.len() / 2
+        } else {
+            of.len() / 2 + 1
         };
         some.intersection(of).count() >= quorum
     }

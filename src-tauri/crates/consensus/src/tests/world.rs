@@ -398,9 +398,10 @@ impl World {
             device.synced as u64,
             (device.log.len() - device.synced) as u64,
         );
-        let kept = match restored {
-            true => self.chance.below(synced / 2 + 1),
-            false => synced + self.chance.below(unsynced + 1),
+        let kept = if restored {
+            self.chance.below(synced / 2 + 1)
+        } else {
+            synced + self.chance.below(unsynced + 1)
         };
         let device = self.device(id);
         device.up = false;

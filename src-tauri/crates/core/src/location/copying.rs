@@ -80,8 +80,9 @@ fn copy_file(from: &Path, to: &Path) -> io::Result<()> {
     copy.sync_all()?;
     drop(copy);
     fs::set_permissions(to, found.permissions())?;
-    match hash(from)? == hash(to)? {
-        true => Ok(()),
-        false => Err(io::Error::other("the copy differs from the file")),
+    if hash(from)? == hash(to)? {
+        Ok(())
+    } else {
+        Err(io::Error::other("the copy differs from the file"))
     }
 }

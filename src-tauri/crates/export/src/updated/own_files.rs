@@ -141,9 +141,10 @@ impl OwnFiles {
 
     /// Checks that the list is still the one that was opened.
     pub(super) fn expect_disk(&self) -> Result<()> {
-        match self.seen.is_some() && size_and_time(&self.list) == self.seen {
-            true => Ok(()),
-            false => Err(ExportError::FolderMissing(self.root.clone()).into()),
+        if self.seen.is_some() && size_and_time(&self.list) == self.seen {
+            Ok(())
+        } else {
+            Err(ExportError::FolderMissing(self.root.clone()).into())
         }
     }
 

@@ -115,13 +115,14 @@ impl Client {
 
     /// Refuses requests that others in the network could have read.
     pub(crate) fn expect_secure(&self) -> Result<(), Problem> {
-        match self.is_secure {
-            true => Ok(()),
-            false => Err(Problem::new(
+        if self.is_secure {
+            Ok(())
+        } else {
+            Err(Problem::new(
                 StatusCode::FORBIDDEN,
                 "tls_required",
                 "passwords and named tokens need an encrypted connection: use https:// with the same address and port",
-            )),
+            ))
         }
     }
 }

@@ -102,16 +102,18 @@ impl Throttle {
     pub(crate) fn link_password_checked(&self, client: IpAddr, is_right: bool) {
         let mut passwords = self.passwords.lock();
         let (mistakes, _) = passwords.of(client, Instant::now());
-        match is_right {
-            true => *mistakes = mistakes.saturating_sub(1),
-            false => log(client, "password of a link", *mistakes),
+        if is_right {
+            *mistakes = mistakes.saturating_sub(1);
+        } else {
+            log(client, "password of a link", *mistakes);
         }
     }
 
     pub(crate) fn password_checked(&self, client: IpAddr, attempt: u32, is_right: bool) {
-        match is_right {
-            true => drop(self.passwords.lock().0.remove(&Some(network(client)))),
-            false => log(client, "password", attempt),
+        if is_right {
+            self.passwords.lock().0.remove(&Some(network(client)));
+        } else {
+            log(client, "password", attempt);
         }
     }
 }

@@ -245,9 +245,10 @@ impl JoinedBody {
     /// The result of joining as `device`.
     #[must_use]
     pub fn new(joined: Joined, device: &str) -> Self {
-        let becomes = match joined.votes {
-            true => Role::Voter,
-            false => Role::Observer,
+        let becomes = if joined.votes {
+            Role::Voter
+        } else {
+            Role::Observer
         };
         Self {
             household: joined.household,

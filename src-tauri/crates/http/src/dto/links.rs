@@ -155,9 +155,10 @@ impl From<Photo> for SharedPhoto {
             taken_at: photo.taken_at.to_string(),
             taken_precision: photo.taken_at.precision.into(),
             // It shows what a crop has removed.
-            thumbhash: match photo.adjustments.is_none() {
-                true => STANDARD.encode(&photo.metadata.thumbhash),
-                false => String::new(),
+            thumbhash: if photo.adjustments.is_none() {
+                STANDARD.encode(&photo.metadata.thumbhash)
+            } else {
+                String::new()
             },
             caption: photo.caption,
         }

@@ -88,9 +88,12 @@ fn addresses(home: &Household, route: &str, operation: &Value) -> Vec<String> {
             let example = required.map_or(&Value::Null, |one| &one["example"]);
             values.push(example.to_string().trim_matches('"').replace(' ', "%20"));
         }
-        let with = |address: &String, value: &String| match route.contains(&place) {
-            true => address.replace(&place, value),
-            false => format!("{address}{name}={value}&"),
+        let with = |address: &String, value: &String| {
+            if route.contains(&place) {
+                address.replace(&place, value)
+            } else {
+                format!("{address}{name}={value}&")
+            }
         };
         if !values.is_empty() {
             all = all

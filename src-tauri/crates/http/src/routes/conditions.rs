@@ -57,12 +57,13 @@ pub(super) fn record_tag(record: &PhotoRecord) -> String {
 /// Checks `If-Match` against a record.
 pub(super) fn expect_match(headers: &HeaderMap, record: &PhotoRecord) -> Result<(), Problem> {
     let tag = record_tag(record);
-    match tags(headers, header::IF_MATCH).any(|known| known == "*" || known == tag) {
-        true => Ok(()),
-        false => Err(Problem::new(
+    if tags(headers, header::IF_MATCH).any(|known| known == "*" || known == tag) {
+        Ok(())
+    } else {
+        Err(Problem::new(
             StatusCode::PRECONDITION_FAILED,
             "record_changed",
             "the photo was changed since you read its record, so nothing was written: read it again",
-        )),
+        ))
     }
 }

@@ -60,9 +60,10 @@ pub(crate) async fn stream(
         .get("last-event-id")
         .and_then(|id| id.to_str().ok()?.parse().ok());
     // A stream outlasts a key to the hidden photos, so that does not count here.
-    let library = match app.is_for_commands {
-        true => app.library.with_hidden(),
-        false => app.library.clone(),
+    let library = if app.is_for_commands {
+        app.library.with_hidden()
+    } else {
+        app.library.clone()
     };
     let (shown, is_local, is_admin) = (library.clone(), caller.is_local(), caller.is_admin());
     // Before the replay, so that nothing falls between the two.

@@ -129,9 +129,10 @@ pub(crate) async fn photo_list(
     let request = ListRequest {
         photos: selected(body.ids, body.query, body.except, body.group)?,
         limit: body.limit.unwrap_or(u64::MAX),
-        separators: match body.decimal_comma {
-            true => Separators::Semicolon,
-            false => Separators::Comma,
+        separators: if body.decimal_comma {
+            Separators::Semicolon
+        } else {
+            Separators::Comma
         },
     };
     if let Some(to) = body.to {

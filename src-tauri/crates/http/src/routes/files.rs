@@ -168,9 +168,10 @@ pub(crate) async fn upload(
         Some(boundary) => form::store(&library, about, body, boundary).await?,
         None => vec![store(&library, about, &lengths, body).await?],
     };
-    let status = match stored.iter().any(|done| done.new) {
-        true => StatusCode::CREATED,
-        false => StatusCode::OK,
+    let status = if stored.iter().any(|done| done.new) {
+        StatusCode::CREATED
+    } else {
+        StatusCode::OK
     };
     let mut results = stored.into_iter().map(Uploaded::from);
     let first = results.next().ok_or_else(|| {

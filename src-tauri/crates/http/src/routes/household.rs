@@ -317,13 +317,15 @@ pub(crate) async fn invite(
             return Err(Problem::unprocessable("bad_body", detail));
         }
     };
-    let role = match body.observer {
-        true => Role::Observer,
-        false => Role::Voter,
+    let role = if body.observer {
+        Role::Observer
+    } else {
+        Role::Voter
     };
-    let admission = match body.confirm {
-        true => Admission::Confirmed,
-        false => Admission::AtOnce,
+    let admission = if body.confirm {
+        Admission::Confirmed
+    } else {
+        Admission::AtOnce
     };
     let invitation = household::invite(&library, role, admission, time).await?;
     let made = InvitationMade::new(

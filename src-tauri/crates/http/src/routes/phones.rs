@@ -136,9 +136,10 @@ pub(crate) async fn connect_phone(
         .then_some(())
         .ok_or(PhoneError::Off)?;
     wait_for_listener(&library, true).await;
-    let scope = match body.family {
-        true => Scope::Family,
-        false => Scope::Phone,
+    let scope = if body.family {
+        Scope::Family
+    } else {
+        Scope::Phone
     };
     let (token, _) = tokens::create(library.access(), &body.name, scope, None).await?;
     let all = addresses(&library);

@@ -97,9 +97,10 @@ pub(crate) async fn change(
         _turn = Some(CONDITIONAL.lock().await);
         expect_match(&headers, &current(&library, id).await?)?;
     }
-    let selection = match params.group {
-        true => Selection::Items(vec![id]),
-        false => Selection::Ids(vec![id]),
+    let selection = if params.group {
+        Selection::Items(vec![id])
+    } else {
+        Selection::Ids(vec![id])
     };
     let change = Change::try_from(body)?;
     let done = edit::apply(&library, selection, change, share.or_yes()).await?;

@@ -62,9 +62,10 @@ fn parsed(adjust: Option<&str>) -> Result<Option<Adjustments>, Problem> {
 
 /// The end of an `ETag`.
 fn tag_of(adjustments: Adjustments) -> String {
-    match adjustments.is_none() {
-        true => String::new(),
-        false => format!("-{adjustments}"),
+    if adjustments.is_none() {
+        String::new()
+    } else {
+        format!("-{adjustments}")
     }
 }
 

@@ -41,17 +41,19 @@ pub(crate) async fn search(
         }),
     };
     let searcher = library.searcher();
-    let found = match params.guesses {
-        true => query::guesses(searcher, wanted.clone()).await?,
-        false => query::search(searcher, wanted.clone()).await?,
+    let found = if params.guesses {
+        query::guesses(searcher, wanted.clone()).await?
+    } else {
+        query::search(searcher, wanted.clone()).await?
     };
     let mut is_empty = found.total == 0;
     if is_empty && params.guesses {
         is_empty = query::search(searcher, wanted.clone()).await?.total == 0;
     }
-    let without = match is_empty {
-        true => bodies(query::shorter(searcher, &wanted, params.guesses).await?),
-        false => Vec::new(),
+    let without = if is_empty {
+        bodies(query::shorter(searcher, &wanted, params.guesses).await?)
+    } else {
+        Vec::new()
     };
     Ok(Json(SearchResults {
         without,

@@ -151,9 +151,10 @@ pub(super) async fn converted(
     };
     let response = file_response(File::from_std(file), size, headers).await?;
     let duration = duration.map(|duration| [(DURATION, duration.as_secs_f64().to_string())]);
-    Ok(match response.status().is_success() {
-        true => ([(header::CONTENT_TYPE, MP4)], duration, response).into_response(),
-        false => response,
+    Ok(if response.status().is_success() {
+        ([(header::CONTENT_TYPE, MP4)], duration, response).into_response()
+    } else {
+        response
     })
 }
 

@@ -110,12 +110,13 @@ pub(super) fn metrics(resource: &Value, metrics: &[Metric], started: Timestamp) 
             json!({ "attributes": labels, "startTimeUnixNano": started, "timeUnixNano": now, "asDouble": value })
         });
         let points: Value = points.collect();
-        let (kind, data) = match metric.is_counter() {
-            true => (
+        let (kind, data) = if metric.is_counter() {
+            (
                 "sum",
                 json!({ "dataPoints": points, "aggregationTemporality": CUMULATIVE, "isMonotonic": true }),
-            ),
-            false => ("gauge", json!({ "dataPoints": points })),
+            )
+        } else {
+            ("gauge", json!({ "dataPoints": points }))
         };
         json!({ "name": metric.name(), "description": metric.help, kind: data })
     };

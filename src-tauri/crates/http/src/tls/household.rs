@@ -230,9 +230,10 @@ fn named(mut params: CertificateParams, name: &str) -> CertificateParams {
 /// The household's root certificate in PEM. It is made if there is none yet.
 pub(crate) async fn root_certificate(library: &Library) -> Result<String, TlsError> {
     let root = Root::get(library).await?;
-    let certificate = match root.has_wrong_dates() {
-        true => sign_root(&root.name, &root.key()?)?,
-        false => root.certificate,
+    let certificate = if root.has_wrong_dates() {
+        sign_root(&root.name, &root.key()?)?
+    } else {
+        root.certificate
     };
     let lines: Vec<_> = certificate
         .as_bytes()

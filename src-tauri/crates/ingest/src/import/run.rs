@@ -127,9 +127,10 @@ fn count_no_photos(view: &View, added: &[PhotoId]) -> Result<(u64, u64)> {
     let (mut parts, mut others) = (0, 0);
     for some in added.chunks(1_000) {
         for file in view.photos(some)? {
-            match view.is_part(&file.id)? {
-                true => parts += 1,
-                false => others += u64::from(file.metadata.kind == Kind::File),
+            if view.is_part(&file.id)? {
+                parts += 1;
+            } else {
+                others += u64::from(file.metadata.kind == Kind::File);
             }
         }
     }

@@ -266,9 +266,10 @@ impl Turn {
     }
 
     fn failed(&self, error: io::Error) -> LibraryError {
-        match files::is_disk_full(&error) {
-            true => self.ingest.disk_full(),
-            false => LibraryError::io("store an upload in", &self.ingest.layout().uploads(), error),
+        if files::is_disk_full(&error) {
+            self.ingest.disk_full()
+        } else {
+            LibraryError::io("store an upload in", &self.ingest.layout().uploads(), error)
         }
     }
 

@@ -186,9 +186,10 @@ impl Scanner {
                 continue;
             };
             if let Some(reason) = self.seen().why_left_out(&fingerprint) {
-                let reason = match reason.0 == messages::NO_PHOTO.0 {
-                    true => arriving::why_left_out(&path),
-                    false => reason.into(),
+                let reason = if reason.0 == messages::NO_PHOTO.0 {
+                    arriving::why_left_out(&path)
+                } else {
+                    reason.into()
                 };
                 self.left_out.add(&path, reason);
             } else if self.seen().contains(&fingerprint) {

@@ -185,12 +185,14 @@ fn adjustments(photo: &Photo, others: &[Photo]) -> Option<Adjustments> {
         .map(|other| other.adjustments)
         .filter(|theirs| !theirs.is_none());
     let theirs = edited.max_by_key(|theirs| theirs.turns != 0)?;
-    match own.is_none() {
-        true => Some(theirs),
-        false => (own.turns == 0 && theirs.turns != 0 && own.crop == Adjustments::default().crop)
-            .then_some(Adjustments {
+    if own.is_none() {
+        Some(theirs)
+    } else {
+        (own.turns == 0 && theirs.turns != 0 && own.crop == Adjustments::default().crop).then_some(
+            Adjustments {
                 turns: theirs.turns,
                 ..own
-            }),
+            },
+        )
     }
 }

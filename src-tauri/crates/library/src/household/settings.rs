@@ -26,9 +26,10 @@ pub type DeviceNames = Vec<(DeviceId, String)>;
 pub fn conflicts(library: &Library) -> Result<(Vec<SettingConflict>, DeviceNames)> {
     let snapshot = library.catalog().snapshot()?;
     let conflicts = snapshot.setting_conflicts()?;
-    let devices = match conflicts.is_empty() {
-        true => Vec::new(),
-        false => snapshot.devices()?,
+    let devices = if conflicts.is_empty() {
+        Vec::new()
+    } else {
+        snapshot.devices()?
     };
     Ok((conflicts, devices))
 }

@@ -46,12 +46,13 @@ impl Visit {
             .into_iter()
             .find(|listed| listed.hash == hash)
             .ok_or(LinkError::Unknown)?;
-        match listed.is_expired() {
-            true => Err(LinkError::Expired),
-            false => Ok(Self {
+        if listed.is_expired() {
+            Err(LinkError::Expired)
+        } else {
+            Ok(Self {
                 listed,
                 secret: secret.to_owned(),
-            }),
+            })
         }
     }
 
@@ -83,9 +84,10 @@ impl Visit {
     pub fn resume(library: &Library, ticket: &str) -> Result<Self, LinkError> {
         let (secret, _) = ticket.split_once('.').ok_or(LinkError::Unknown)?;
         let visit = Self::of(library, secret)?;
-        match bool::from(visit.ticket().as_bytes().ct_eq(ticket.as_bytes())) {
-            true => Ok(visit),
-            false => Err(LinkError::Password),
+        if bool::from(visit.ticket().as_bytes().ct_eq(ticket.as_bytes())) {
+            Ok(visit)
+        } else {
+            Err(LinkError::Password)
         }
     }
 
@@ -129,9 +131,10 @@ impl Visit {
 
     /// What this visitor's downloads are for.
     pub fn purpose(&self) -> Purpose {
-        match self.listed.link.originals {
-            true => Purpose::LinkOriginals,
-            false => Purpose::LinkDownload,
+        if self.listed.link.originals {
+            Purpose::LinkOriginals
+        } else {
+            Purpose::LinkDownload
         }
     }
 

@@ -378,14 +378,15 @@ impl Inbox {
         let is_valid = path.len() <= INBOX_PATH_BYTES_MAX
             && path.split('/').all(is_plain)
             && path.get(1..2) != Some(":");
-        match path.is_empty() || is_valid {
-            true => Ok(self
+        if path.is_empty() || is_valid {
+            Ok(self
                 .library
                 .layout()
                 .inboxes()
                 .join(self.sender.id.to_string())
-                .join(PathBuf::from_iter(stored))),
-            false => Err(ErrorKind::InvalidFilename.into()),
+                .join(PathBuf::from_iter(stored)))
+        } else {
+            Err(ErrorKind::InvalidFilename.into())
         }
     }
 

@@ -169,11 +169,12 @@ impl Archive {
             (&self.file).take((at.end - at.start).min(PIECE_BYTES_MAX + 1)),
             Vec::new(),
         );
-        let read = match is_packed {
-            true => GzDecoder::new(stored)
+        let read = if is_packed {
+            GzDecoder::new(stored)
                 .take(PIECE_BYTES_MAX + 1)
-                .read_to_end(&mut bytes),
-            false => stored.take(PIECE_BYTES_MAX + 1).read_to_end(&mut bytes),
+                .read_to_end(&mut bytes)
+        } else {
+            stored.take(PIECE_BYTES_MAX + 1).read_to_end(&mut bytes)
         };
         (read.is_ok() && bytes.len() as u64 <= PIECE_BYTES_MAX)
             .then_some(bytes)

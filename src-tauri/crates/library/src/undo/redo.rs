@@ -73,9 +73,10 @@ impl Entry {
                 continue;
             };
             for id in std::mem::take(photos) {
-                match view.contains_unpurged(&id)? && view.is_as_undone_by(&id, &self.undo)? {
-                    true => photos.push(id),
-                    false => skipped += 1,
+                if view.contains_unpurged(&id)? && view.is_as_undone_by(&id, &self.undo)? {
+                    photos.push(id);
+                } else {
+                    skipped += 1;
                 }
             }
             redone += photos.len() as u64;
@@ -103,12 +104,15 @@ pub async fn redo(library: &Library) -> Result<Option<Undone>> {
         return Ok(None);
     };
     let (device, action) = (library.device(), entry.action.clone());
-    let repeated = library.read(move |view| match view.to_undo(device)?.1 == entry.before {
-        true => Ok(Some((
-            super::undone_parts(view, &entry.edits, &entry.undo)?,
-            entry.repeated(view)?,
-        ))),
-        false => Ok(None),
+    let repeated = library.read(move |view| {
+        if view.to_undo(device)?.1 == entry.before {
+            Ok(Some((
+                super::undone_parts(view, &entry.edits, &entry.undo)?,
+                entry.repeated(view)?,
+            )))
+        } else {
+            Ok(None)
+        }
     });
     let Some((parts, (edits, undone, skipped))) = repeated.await? else {
         stack.0.clear();

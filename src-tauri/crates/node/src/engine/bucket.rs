@@ -169,9 +169,10 @@ impl<S: Store> Engine<S> {
     fn question_due(&self) -> Option<Micros> {
         self.bucket.held.as_ref()?;
         let (_, since) = self.bucket.asked?;
-        Some(match self.devices_suffice() {
-            true => since + DEVICES_FIRST,
-            false => since,
+        Some(if self.devices_suffice() {
+            since + DEVICES_FIRST
+        } else {
+            since
         })
     }
 
@@ -216,9 +217,10 @@ impl<S: Store> Engine<S> {
         let mut here = 0;
         for voter in self.state.configuration().voters() {
             voters += 1;
-            here += usize::from(match voter == me {
-                true => self.replica.may_vote(),
-                false => self.peers.voting_incarnation(voter).is_some(),
+            here += usize::from(if voter == me {
+                self.replica.may_vote()
+            } else {
+                self.peers.voting_incarnation(voter).is_some()
             });
         }
         here * 2 > voters

@@ -367,9 +367,10 @@ impl<S: Store> Engine<S> {
     }
 
     pub(super) fn check_quorum(&mut self, clock: Clock) {
-        let since = match self.replica.has_quorum() {
-            true => None,
-            false => Some(self.branches.alone_since.unwrap_or(clock.now)),
+        let since = if self.replica.has_quorum() {
+            None
+        } else {
+            Some(self.branches.alone_since.unwrap_or(clock.now))
         };
         self.branches.alone_since = since;
         self.branches.stuck = since.is_some_and(|since| since + STUCK_AFTER <= clock.now);

@@ -61,9 +61,10 @@ impl<S: Store> Engine<S> {
     /// The devices that this one communicates with: the members and the additionally trusted
     /// devices.
     pub fn trusted_devices(&self) -> &Configuration {
-        match self.trusted.is_empty() {
-            true => self.state.configuration(),
-            false => &self.trusted,
+        if self.trusted.is_empty() {
+            self.state.configuration()
+        } else {
+            &self.trusted
         }
     }
 
@@ -161,9 +162,10 @@ impl<S: Store> Engine<S> {
 
     /// Notes up to which height another device has accepted blocks.
     pub(super) fn note_witness(&mut self, from: DeviceId, hello: &Hello) -> Result<(), NodeError> {
-        match hello.has_all_votes {
-            true => self.witnesses.insert(from, hello.accepted),
-            false => self.witnesses.remove(&from),
+        if hello.has_all_votes {
+            self.witnesses.insert(from, hello.accepted)
+        } else {
+            self.witnesses.remove(&from)
         };
         self.consider_voting()
     }
@@ -187,9 +189,10 @@ impl<S: Store> Engine<S> {
         let all_remember = !heard.is_empty() && heard.len() == others;
         let votes_here = voters.contains(&self.me.device);
         let voted = self.replica.may_vote();
-        match !votes_here || (voters.len().is_multiple_of(2) && all_remember) {
-            true => self.replica.resume_voting(),
-            false => self.replica.suspend_voting(),
+        if !votes_here || (voters.len().is_multiple_of(2) && all_remember) {
+            self.replica.resume_voting();
+        } else {
+            self.replica.suspend_voting();
         }
         if voted != self.replica.may_vote() {
             self.queue_hellos();
@@ -298,10 +301,11 @@ pub(super) fn trusted_members(
         let all = known.members().chain(state.configuration().members());
         return Ok(Configuration::new(all.cloned()));
     }
-    match is_member {
-        true => Ok(Configuration::default()),
-        false => Err(NodeError::Stranger {
+    if is_member {
+        Ok(Configuration::default())
+    } else {
+        Err(NodeError::Stranger {
             household: state.household().to_owned(),
-        }),
+        })
     }
 }

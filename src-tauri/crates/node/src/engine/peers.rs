@@ -192,9 +192,10 @@ impl Peers {
         peer.incarnation = Some(now);
         peer.tip = Some((hello.height, hello.tip));
         peer.durable_height_max = hello.height;
-        match restarted {
-            true => Continuity::Restarted,
-            false => Continuity::Continues,
+        if restarted {
+            Continuity::Restarted
+        } else {
+            Continuity::Continues
         }
     }
 

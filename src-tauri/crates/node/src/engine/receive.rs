@@ -186,10 +186,11 @@ impl<S: Store> Engine<S> {
             device: from,
             incarnation: hello.incarnation,
         };
-        match hello.votes {
-            true => self.drive(clock, Input::Present(who)),
+        if hello.votes {
+            self.drive(clock, Input::Present(who))
+        } else {
             // It counts towards no quorum.
-            false => self.drive(clock, Input::Away(from)),
+            self.drive(clock, Input::Away(from))
         }
     }
 
@@ -337,9 +338,10 @@ impl<S: Store> Engine<S> {
             self.catch_up.want(from, height);
             return Ok(());
         }
-        let own = match height == self.state.height() {
-            true => Some(self.state.tip()),
-            false => self.store.block(height)?.map(|block| block.hash()),
+        let own = if height == self.state.height() {
+            Some(self.state.tip())
+        } else {
+            self.store.block(height)?.map(|block| block.hash())
         };
         if own == Some(hash) {
             self.peers.agrees(from, height, hash);

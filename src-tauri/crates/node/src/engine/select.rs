@@ -142,10 +142,10 @@ impl<S: Store> Engine<S> {
             || !is_next && self.follows_copy(summary.range, chosen);
         if needs_adoption {
             // A copy is signed again too, because the device that made it may have been removed since.
-            return match is_member(self.me.device) && has_room_for_note && summary.range.count() > 0
-            {
-                true => Admission::Adopted,
-                false => Admission::Refused,
+            return if is_member(self.me.device) && has_room_for_note && summary.range.count() > 0 {
+                Admission::Adopted
+            } else {
+                Admission::Refused
             };
         }
         match is_next && is_member(author.device) {

@@ -268,11 +268,12 @@ impl Invitations {
         if let Ok(answer) = tokio::time::timeout(held, answered).await {
             return answer;
         }
-        match self.is_confirmed(id, newcomer)? {
-            true => Ok(()),
-            false => Err(JoinRefused::Held(
+        if self.is_confirmed(id, newcomer)? {
+            Ok(())
+        } else {
+            Err(JoinRefused::Held(
                 "the check words have not been confirmed yet".to_owned(),
-            )),
+            ))
         }
     }
 

@@ -64,9 +64,10 @@ impl Newcomer {
     pub fn prepare(root: &Path, invitation: &Invitation, name: &str) -> Result<Self, NodeError> {
         check_name("device's name", name)?;
         refuse_existing(root)?;
-        let key = match identity::exists(root) {
-            true => identity::load(root)?,
-            false => identity::create(root)?,
+        let key = if identity::exists(root) {
+            identity::load(root)?
+        } else {
+            identity::create(root)?
         };
         Ok(Self {
             root: root.to_owned(),

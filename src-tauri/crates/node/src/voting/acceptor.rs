@@ -131,10 +131,7 @@ impl<R: Registers> Acceptor<R> {
         let end = self.registers.end().await.map_err(VoteError::Store)?;
         let register = self.read(RegisterKey { height: end, ..key }).await?;
         let accepted = register.is_some_and(|(register, _)| register.accepted.is_some());
-        Ok(match accepted {
-            true => end,
-            false => end.saturating_sub(1),
-        })
+        Ok(if accepted { end } else { end.saturating_sub(1) })
     }
 
     async fn read(&self, key: RegisterKey) -> Result<Known<R::Version>, VoteError<R::Error>> {

@@ -146,9 +146,10 @@ fn tag(start: &BytesStart<'_>, raw: &str, to: &str, end: &str) -> Result<String,
     }
     let mut text = format!("<{}", start.name().into_inner());
     for (key, value) in attributes {
-        let value = match is_name(&key) {
-            true => escape(to).into_owned(),
-            false => value.replace('"', "&quot;"),
+        let value = if is_name(&key) {
+            escape(to).into_owned()
+        } else {
+            value.replace('"', "&quot;")
         };
         text.push_str(&format!(" {key}=\"{value}\""));
     }

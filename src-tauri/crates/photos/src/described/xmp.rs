@@ -347,9 +347,10 @@ fn account(xmp: &Properties) -> Account {
 fn coordinate(text: &str, letters: [char; 2]) -> Option<f64> {
     let last = text.trim().chars().last()?.to_ascii_uppercase();
     // Here `52,30` has minutes even without its letter.
-    let text = match last.is_ascii_digit() && !text.contains('-') {
-        true => format!("{text}{}", letters[0]),
-        false => text.to_owned(),
+    let text = if last.is_ascii_digit() && !text.contains('-') {
+        format!("{text}{}", letters[0])
+    } else {
+        text.to_owned()
     };
     crate::position::degrees(&text)
         .filter(|_| !last.is_ascii_alphabetic() || letters.contains(&last))

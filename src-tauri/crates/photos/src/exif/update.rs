@@ -84,9 +84,10 @@ struct Block(Vec<u8>);
 impl Block {
     fn number(&self, bytes: &[u8]) -> usize {
         let add = |sum: usize, byte: &u8| sum << 8 | usize::from(*byte);
-        match self.0.starts_with(b"II") {
-            true => bytes.iter().rfold(0, add),
-            false => bytes.iter().fold(0, add),
+        if self.0.starts_with(b"II") {
+            bytes.iter().rfold(0, add)
+        } else {
+            bytes.iter().fold(0, add)
         }
     }
 

@@ -61,9 +61,10 @@ pub(super) fn utf8(tags: &Tags, tag: Tag) -> Option<&str> {
     let (length, mut place) = (length as usize, place as usize);
     if length > 4 {
         let offset = exif.buf().get(place..)?.first_chunk::<4>()?;
-        place = match exif.little_endian() {
-            true => u32::from_le_bytes(*offset),
-            false => u32::from_be_bytes(*offset),
+        place = if exif.little_endian() {
+            u32::from_le_bytes(*offset)
+        } else {
+            u32::from_be_bytes(*offset)
         } as usize;
     }
     let text = exif.buf().get(place..place.checked_add(length)?)?;

@@ -126,9 +126,12 @@ fn photo(json: &Value) -> LibraryEntry {
     // Newer exports have millionths of a degree.
     let position = number(&geo["latitude"])
         .zip(number(&geo["longitude"]))
-        .map(|(lat, lon)| match lat.abs().max(lon.abs()) > 180.0 {
-            true => (lat / 1e6, lon / 1e6),
-            false => (lat, lon),
+        .map(|(lat, lon)| {
+            if lat.abs().max(lon.abs()) > 180.0 {
+                (lat / 1e6, lon / 1e6)
+            } else {
+                (lat, lon)
+            }
         });
     LibraryEntry {
         caption: text("description").map(|html| plain(&html)),

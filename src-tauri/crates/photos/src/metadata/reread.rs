@@ -163,9 +163,10 @@ fn combined(read: Read, recorded: &Recorded<'_>, zone: &TimeZone) -> Metadata {
     } = read_now.exposure;
     Metadata {
         kind: if is_known { sniffed.kind } else { known.kind },
-        mime: match is_known {
-            true => sniffed.mime.to_owned(),
-            false => known.mime.clone(),
+        mime: if is_known {
+            sniffed.mime.to_owned()
+        } else {
+            known.mime.clone()
         },
         taken,
         camera_make: or_known(or(read_now.camera_make, movie.make), &known.camera_make),
@@ -184,9 +185,10 @@ fn combined(read: Read, recorded: &Recorded<'_>, zone: &TimeZone) -> Metadata {
             0 | 1 if !is_turned_by_sidecar => read_now.orientation,
             turned => turned,
         },
-        exif: match known.exif.is_empty() {
-            true => read_now.exif,
-            false => Vec::new(),
+        exif: if known.exif.is_empty() {
+            read_now.exif
+        } else {
+            Vec::new()
         },
         warnings,
         content_id: or_known(or(read_now.content_id, movie.content_id), &known.content_id),
@@ -226,9 +228,10 @@ fn position(
         }
         (Some(_), None) => false,
     };
-    match is_replaced {
-        true => (now, altitude_m.or(known.altitude_m)),
-        false => (known.position, known.altitude_m),
+    if is_replaced {
+        (now, altitude_m.or(known.altitude_m))
+    } else {
+        (known.position, known.altitude_m)
     }
 }
 
@@ -321,8 +324,9 @@ fn instant_ms(at: WallTime) -> i64 {
 
 fn time(unix_ms: i64) -> Option<SystemTime> {
     let since = Duration::from_millis(unix_ms.unsigned_abs());
-    match unix_ms < 0 {
-        true => UNIX_EPOCH.checked_sub(since),
-        false => UNIX_EPOCH.checked_add(since),
+    if unix_ms < 0 {
+        UNIX_EPOCH.checked_sub(since)
+    } else {
+        UNIX_EPOCH.checked_add(since)
     }
 }

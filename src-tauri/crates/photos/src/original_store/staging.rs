@@ -139,9 +139,10 @@ impl OriginalStore {
     ) -> Result<Staged, OriginalError> {
         let (file, before) = open(path)?;
         let clone = files::temporary_clone(&file, &self.dir.join(STAGING), ".part");
-        let intake = match clone.is_some() || before.len() <= keep_max {
-            true => Intake::without_copy(before.len(), keep_max),
-            false => Intake::copy(self)?,
+        let intake = if clone.is_some() || before.len() <= keep_max {
+            Intake::without_copy(before.len(), keep_max)
+        } else {
+            Intake::copy(self)?
         };
         let content = clone.as_ref().map_or(&file, NamedTempFile::as_file);
         let mut staged = intake.read(path, (&file, &before), content, cancel)?;
@@ -237,9 +238,10 @@ impl Intake {
         Self {
             hasher: Hash::default(),
             size: 0,
-            target: match expected <= keep_max {
-                true => Target::Memory(Vec::with_capacity(expected as usize)),
-                false => Target::Nowhere,
+            target: if expected <= keep_max {
+                Target::Memory(Vec::with_capacity(expected as usize))
+            } else {
+                Target::Nowhere
             },
         }
     }

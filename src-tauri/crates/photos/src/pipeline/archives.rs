@@ -90,9 +90,10 @@ fn for_each_file(archive: &Path, visit: &mut Visit<'_>) -> io::Result<()> {
         file.metadata()?.len(),
         BufReader::with_capacity(1 << 20, file),
     );
-    match is_zip(archive) {
-        true => reading::zip(file, size, visit),
-        false => reading::tgz(file, size, visit),
+    if is_zip(archive) {
+        reading::zip(file, size, visit)
+    } else {
+        reading::tgz(file, size, visit)
     }
 }
 
@@ -161,9 +162,10 @@ fn version(archive: &Path) -> Option<(u64, SystemTime)> {
 }
 
 fn go_on(stop: &Cancel) -> io::Result<()> {
-    match stop.is_cancelled() {
-        true => Err(io::ErrorKind::Interrupted.into()),
-        false => Ok(()),
+    if stop.is_cancelled() {
+        Err(io::ErrorKind::Interrupted.into())
+    } else {
+        Ok(())
     }
 }
 

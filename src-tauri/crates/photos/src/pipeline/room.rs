@@ -41,9 +41,10 @@ pub fn needed(paths: &[PathBuf], library: &Path, deadline: Instant) -> Needed {
             continue;
         };
         let copied = size.saturating_add(size.min(OVERHEAD_BYTES));
-        let in_place = match has_any_ending(entry.path(), &ALL_ENDINGS) {
-            true => copied,
-            false => size.min(OVERHEAD_BYTES),
+        let in_place = if has_any_ending(entry.path(), &ALL_ENDINGS) {
+            copied
+        } else {
+            size.min(OVERHEAD_BYTES)
         };
         needed.files += 1;
         needed.bytes = needed.bytes.saturating_add(copied);

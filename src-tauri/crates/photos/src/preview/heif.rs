@@ -263,9 +263,10 @@ impl<'a> Picture<'a> {
             let colours = self
                 .yuv_colours(id)
                 .unwrap_or_else(|| ColorParams::from_frame(&frame));
-            let frame = match is_halved {
-                true => frames::halved(frame).ok_or_else(|| damaged("its tiles differ"))?,
-                false => frame,
+            let frame = if is_halved {
+                frames::halved(frame).ok_or_else(|| damaged("its tiles differ"))?
+            } else {
+                frame
             };
             for top in (0..height).step_by(SCALE_MAX as usize) {
                 let rows = SCALE_MAX.min(height - top);

@@ -60,9 +60,10 @@ pub(crate) fn from_iso(text: &str) -> Option<Evidence> {
     let offset = with_colon(offset.trim());
     let at = from_exif(&format!("{date} {clock}{seconds}"), subsec, Some(&offset))?;
     let is_moment = at.precision == Precision::Time && offset.eq_ignore_ascii_case("z");
-    Some(match is_moment {
-        true => Evidence::Instant(at.wall_ms),
-        false => Evidence::Local(at),
+    Some(if is_moment {
+        Evidence::Instant(at.wall_ms)
+    } else {
+        Evidence::Local(at)
     })
 }
 

@@ -42,9 +42,12 @@ fn tiff_with_offsets(
     mut entries: Vec<Entry>,
     strips: &[Vec<u8>],
 ) -> Vec<u8> {
-    let number = |value: usize, bytes: usize| match little_endian {
-        true => (value as u64).to_le_bytes()[..bytes].to_vec(),
-        false => (value as u64).to_be_bytes()[8 - bytes..].to_vec(),
+    let number = |value: usize, bytes: usize| {
+        if little_endian {
+            (value as u64).to_le_bytes()[..bytes].to_vec()
+        } else {
+            (value as u64).to_be_bytes()[8 - bytes..].to_vec()
+        }
     };
     let is_big = width == 8;
     let mut out = if little_endian { b"II" } else { b"MM" }.to_vec();

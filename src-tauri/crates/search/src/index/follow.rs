@@ -71,9 +71,10 @@ impl Index {
             gone.remove(&term);
         }
         wrong.extend(gone.iter().map(|term| token(fields.area, term)));
-        match wrong.is_empty() {
-            true => Ok(Vec::new()),
-            false => self.all(&Filter::Any(wrong)),
+        if wrong.is_empty() {
+            Ok(Vec::new())
+        } else {
+            self.all(&Filter::Any(wrong))
         }
     }
 

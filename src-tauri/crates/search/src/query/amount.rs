@@ -28,9 +28,10 @@ pub(super) fn range(value: &Value, units: Units) -> Result<Numbers, QueryError> 
     };
     if let Some((from, to)) = text.split_once("..") {
         // In `5..10mb`, the unit is that of both.
-        let from = match from.ends_with(|c: char| c.is_ascii_digit()) {
-            true => format!("{from}{}", to.trim_start_matches(is_of_number)),
-            false => from.to_owned(),
+        let from = if from.ends_with(|c: char| c.is_ascii_digit()) {
+            format!("{from}{}", to.trim_start_matches(is_of_number))
+        } else {
+            from.to_owned()
         };
         let ((first, _), (last, _)) = amount(&from, units)
             .zip(amount(to, units))

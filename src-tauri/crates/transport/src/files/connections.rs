@@ -288,9 +288,12 @@ impl FileConnections {
         let tls = self.identity.client_config(device, Alpn::Reverse)?;
         let stream = http2::connect(addr, tls).await?;
         let here = self.clone();
-        let routes = service::routes(&self, move || match here.is_member(device) {
-            true => Ok(()),
-            false => Err(Status::permission_denied(RejectReason::Removed.to_string())),
+        let routes = service::routes(&self, move || {
+            if here.is_member(device) {
+                Ok(())
+            } else {
+                Err(Status::permission_denied(RejectReason::Removed.to_string()))
+            }
         });
         let served = http2::serve(stream, routes).await;
         served.map_err(|source| DialError::Http { addr, source })

@@ -45,9 +45,10 @@ type Replies<T> = BoxStream<'static, Result<T, Status>>;
 impl FilesService {
     fn check(&self, is_background: bool) -> Result<(), Status> {
         (self.admit)()?;
-        match is_background && self.traffic.state().paused {
-            true => Err(Status::failed_precondition("copying is paused")),
-            false => Ok(()),
+        if is_background && self.traffic.state().paused {
+            Err(Status::failed_precondition("copying is paused"))
+        } else {
+            Ok(())
         }
     }
 

@@ -187,9 +187,10 @@ impl TextEncoder {
         let mut tokens: Vec<i64> = encoding.get_ids().iter().copied().map(i64::from).collect();
         tokens.resize(self.settings.tokens, self.settings.pad_id.into());
         let name = self.network.output(&["text_embeds", "pooler_output"]);
-        let used = match self.settings.mask_padding {
-            true => encoding.len(),
-            false => tokens.len(),
+        let used = if self.settings.mask_padding {
+            encoding.len()
+        } else {
+            tokens.len()
         };
         let output = self.network.run_tokens(&tokens, used, &name)?;
         self.network.vector(output)

@@ -122,9 +122,10 @@ impl Replay<'_> {
             from,
         };
         // If two tags were each moved below the other, they would end up below themselves.
-        let to = match now.affects(&to) && !moved.moves_below_itself() {
-            true => now.from.clone(),
-            false => to,
+        let to = if now.affects(&to) && !moved.moves_below_itself() {
+            now.from.clone()
+        } else {
+            to
         };
         Ok(LabelRename {
             to: Some(to),

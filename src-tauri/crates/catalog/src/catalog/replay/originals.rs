@@ -57,9 +57,10 @@ impl Replay<'_> {
                 }
                 None => true,
             };
-            match lives {
-                true => self.state.put_stored(bucket, &[*id], verified_ms)?,
-                false => self.state.put_leftover(bucket, id, generation, height)?,
+            if lives {
+                self.state.put_stored(bucket, &[*id], verified_ms)?;
+            } else {
+                self.state.put_leftover(bucket, id, generation, height)?;
             }
         }
         Ok(())

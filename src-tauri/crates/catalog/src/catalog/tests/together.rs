@@ -472,10 +472,11 @@ proptest! {
                     let thrown_since = |one: &Wrote| {
                         one.throws && (thrown.height..work.height).contains(&one.height)
                     };
-                    match work.height < thrown.height {
-                        true => saw(thrown, work),
-                        false => all.iter().any(|one| thrown_since(one) && saw(work, one)),
-                    }
+                    if work.height < thrown.height {
+saw(thrown, work)
+} else {
+all.iter().any(|one| thrown_since(one) && saw(work, one))
+}
                 })
             });
             let (trashed, conflicts) = stands(&catalog, n);

@@ -119,8 +119,9 @@ fn encoded(edit: &LibraryEdit, context: EditContext) -> Bytes {
         }
         _ => false,
     };
-    match is_empty {
-        true => Bytes::new(),
-        false => edit.encode_on(context),
+    if is_empty {
+        Bytes::new()
+    } else {
+        edit.encode_on(context)
     }
 }

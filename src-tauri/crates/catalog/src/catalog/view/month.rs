@@ -99,9 +99,10 @@ impl View {
 
     /// The numbers of files, or of items, on those of these days that have any.
     fn days(&self, days: Range<Day>, of_items: bool) -> Result<DayCounts, CatalogError> {
-        let parts = match of_items {
-            true => self.counts(tables::PART_DAYS, days.clone())?,
-            false => DayCounts::new(),
+        let parts = if of_items {
+            self.counts(tables::PART_DAYS, days.clone())?
+        } else {
+            DayCounts::new()
         };
         let unlisted = self.unlisted_days(days.clone(), |apart, is_part| {
             self.left_out.contains(&apart) && !(is_part && of_items)

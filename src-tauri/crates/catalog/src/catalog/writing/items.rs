@@ -85,9 +85,10 @@ impl ReadItems for Tables<'_> {
 
 impl WriteItems for Tables<'_> {
     fn put_key(&mut self, key: u64, id: &PhotoId, is_there: bool) -> Result<(), CatalogError> {
-        match is_there {
-            true => self.items.clues.insert((key, &id.0), ())?,
-            false => self.items.clues.remove((key, &id.0))?,
+        if is_there {
+            self.items.clues.insert((key, &id.0), ())?
+        } else {
+            self.items.clues.remove((key, &id.0))?
         };
         Ok(())
     }

@@ -13,22 +13,19 @@ const ROUTE: &str = "/api/v1/exports/folders";
 
 pub(super) async fn run(api: &Api, args: &ExportArgs, output: &Output) -> Result<ExitCode> {
     let body = asked(api, args).await?;
-    let all: UpdatedFolders = match args.stop_updating {
-        true => {
-            api.delete(&with_parameters(ROUTE, &[("path", &body.to)]))
-                .await?
-        }
-        false => {
-            api.post(
-                ROUTE,
-                &NewUpdatedFolder {
-                    path: body.to.clone(),
-                    template: body.template,
-                    wait: true,
-                },
-            )
+    let all: UpdatedFolders = if args.stop_updating {
+        api.delete(&with_parameters(ROUTE, &[("path", &body.to)]))
             .await?
-        }
+    } else {
+        api.post(
+            ROUTE,
+            &NewUpdatedFolder {
+                path: body.to.clone(),
+                template: body.template,
+                wait: true,
+            },
+        )
+        .await?
     };
     output.print(&all, describe)?;
     let has_failed = all

@@ -158,9 +158,10 @@ impl TryFrom<HouseholdChange> for SettingsChange {
 /// Links need TLS, unless they never leave the machine.
 fn origin(address: &str) -> Result<String, Problem> {
     let address = address.trim();
-    let url = match address.contains("://") {
-        true => Url::parse(address),
-        false => Url::parse(&format!("https://{address}")),
+    let url = if address.contains("://") {
+        Url::parse(address)
+    } else {
+        Url::parse(&format!("https://{address}"))
     };
     let is_public = |url: &Url| {
         url.scheme() == "https" && url.host_str().is_some_and(|host| host.contains(['.', ':']))

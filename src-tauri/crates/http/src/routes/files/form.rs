@@ -58,9 +58,10 @@ impl FormFiles {
                 async move {
                     // Otherwise the parser reads on as long as the client is faster than the disk.
                     tokio::task::yield_now().await;
-                    match ahead > UNPARSED_BYTES_MAX {
-                        true => Err(io::Error::other("no part begins")),
-                        false => piece,
+                    if ahead > UNPARSED_BYTES_MAX {
+                        Err(io::Error::other("no part begins"))
+                    } else {
+                        piece
                     }
                 }
             });

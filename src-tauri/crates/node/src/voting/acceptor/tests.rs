@@ -218,9 +218,10 @@ async fn decides(n: u8, shared: Shared) -> Vec<BlockHash> {
             turns += 1;
             assert!(turns < 10_000, "device {n} does not get through");
             let mut out = Vec::new();
-            match synod.is_bidding() {
-                true => synod.resend(&mut out),
-                false => synod.bid(Some(own.clone()), &mut out),
+            if synod.is_bidding() {
+                synod.resend(&mut out);
+            } else {
+                synod.bid(Some(own.clone()), &mut out);
             }
             carry_out(&mut synod, &mut acceptor, height, out, &mut decided).await;
             shared.wait().await;

@@ -50,9 +50,12 @@ impl FaceRegions {
 
     /// `None` if there is no list to add them to.
     fn added_to(&self, existing: &str, items: &str) -> Option<String> {
-        let decide = |name: &str| match self.faces.iter().any(|face| face.0 == name) {
-            true => Face::Remove,
-            false => Face::Keep,
+        let decide = |name: &str| {
+            if self.faces.iter().any(|face| face.0 == name) {
+                Face::Remove
+            } else {
+                Face::Keep
+            }
         };
         let mut xml = faces::changed(existing, decide).ok()?;
         let ends = xml

@@ -117,9 +117,10 @@ const THIS: &str = "this, diese, diesem, diesen, dieser, dieses";
 /// Reads a period, a range of two, or the time before or after one.
 pub(super) fn read(rest: &mut Rest<'_>, today: Date) -> Option<Meaning> {
     let range = |rest: &mut Rest<'_>| {
-        let joint = match rest.take("between, zwischen") {
-            true => "and, und",
-            false => "to, until, till, through, bis, bis zum",
+        let joint = if rest.take("between, zwischen") {
+            "and, und"
+        } else {
+            "to, until, till, through, bis, bis zum"
         };
         let first = period(rest, today)?;
         let both =
@@ -162,13 +163,12 @@ fn relative(rest: &mut Rest<'_>, today: Date) -> Option<Period> {
         return earlier(today, is_last.into(), unit);
     }
     if let Some(yearly) = every_year(rest).or_else(|| rest.take("fall").then_some(AUTUMN)) {
-        return match is_last {
-            true => yearly.latest(today.year(), |_, last| last < today),
-            false => {
-                let running =
-                    yearly.latest(today.year(), |first, last| (first..=last).contains(&today));
-                running.or(Some(yearly.in_year(today.year())))
-            }
+        return if is_last {
+            yearly.latest(today.year(), |_, last| last < today)
+        } else {
+            let running =
+                yearly.latest(today.year(), |first, last| (first..=last).contains(&today));
+            running.or(Some(yearly.in_year(today.year())))
         };
     }
     if !is_last {

@@ -104,9 +104,12 @@ impl Period {
             Period::Easter => "day:easter".to_owned(),
             Period::Yearly(first, last) => {
                 let has_whole_months = self == Period::months(first.0, last.0);
-                let [from, to] = [first, last].map(|(month, day)| match has_whole_months {
-                    true => format!("{month:02}"),
-                    false => format!("{month:02}-{day:02}"),
+                let [from, to] = [first, last].map(|(month, day)| {
+                    if has_whole_months {
+                        format!("{month:02}")
+                    } else {
+                        format!("{month:02}-{day:02}")
+                    }
                 });
                 format!("day:{}", range(&from, &to))
             }
@@ -129,8 +132,9 @@ fn shortest(first: Date, last: Date) -> (String, String) {
 }
 
 fn range(from: &str, to: &str) -> String {
-    match from == to {
-        true => from.to_owned(),
-        false => format!("{from}..{to}"),
+    if from == to {
+        from.to_owned()
+    } else {
+        format!("{from}..{to}")
     }
 }

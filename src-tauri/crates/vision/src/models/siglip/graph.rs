@@ -174,9 +174,10 @@ impl Builder {
     }
 
     fn rows(&mut self, product: String) -> String {
-        match self.has_few_rows {
-            true => self.add("Transpose", &[&product]),
-            false => product,
+        if self.has_few_rows {
+            self.add("Transpose", &[&product])
+        } else {
+            product
         }
     }
 

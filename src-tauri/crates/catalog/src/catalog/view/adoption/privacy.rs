@@ -70,9 +70,10 @@ impl View {
         Ok(Privacy {
             linked: Some(linked),
             albums: albums.map(|album| album.name).collect(),
-            extent: match has_search {
-                true => Extent::Whole,
-                false => held.unwrap_or(Extent::Parts),
+            extent: if has_search {
+                Extent::Whole
+            } else {
+                held.unwrap_or(Extent::Parts)
             },
             has_hidden: !self.days_apart(Apart::Hidden, false)?.is_empty(),
             has_held: held.is_some(),
@@ -243,13 +244,14 @@ impl Privacy {
     }
 
     fn unless_safe(&self, edit: LibraryEdit, is_safe: bool) -> Option<Parts> {
-        match is_safe {
-            true => self.has_held.then(|| Parts {
+        if is_safe {
+            self.has_held.then(|| Parts {
                 now: Some(edit.clone()),
                 held: edit,
                 shows_more: false,
-            }),
-            false => Some(Parts::all(edit)),
+            })
+        } else {
+            Some(Parts::all(edit))
         }
     }
 
