@@ -213,7 +213,8 @@ mod tests {
         let usual = launch("/k", None);
         assert_eq!(usual.file_name(), "app.kinfolio.desktop.desktop");
         assert_eq!(usual.title(), "Kinfolio");
-        let (one, two) = (launch("/k", Some("/one")), launch("/k", Some("/two")));
+        let one = launch("/k", Some("/one"));
+        let two = launch("/k", Some("/two"));
         assert_ne!(one.file_name(), two.file_name());
         assert_ne!(one.file_name(), usual.file_name());
         assert_eq!(two.title(), "Kinfolio (two)");

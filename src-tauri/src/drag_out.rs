@@ -89,7 +89,8 @@ async fn begin(
     let entries = std::fs::read_dir(&folder).map_err(failed)?;
     let mut paths: Vec<_> = entries.flatten().map(|entry| entry.path()).collect();
     paths.sort();
-    let (source, files) = (window.clone(), paths.clone());
+    let source = window.clone();
+    let files = paths.clone();
     window
         .run_on_main_thread(move || offer(&source, &files))
         .map_err(|_| closing())?;

@@ -115,8 +115,10 @@ impl LibraryHost {
         self.leave(Stage::Opening, &mut log).await;
         let released = Instant::now() + RELEASE_TIME_MAX;
         let moved = loop {
-            let (data, chosen) = (self.data.clone(), chosen.clone());
-            let (copied, is_ending) = (self.copied.clone(), self.is_ending.clone());
+            let data = self.data.clone();
+            let chosen = chosen.clone();
+            let copied = self.copied.clone();
+            let is_ending = self.is_ending.clone();
             let go_on = move |progress| {
                 copied.send_replace(Some(progress));
                 !is_ending.load(Ordering::Relaxed)

@@ -98,7 +98,8 @@ fn build(
     let remembered =
         StateFlags::SIZE | StateFlags::POSITION | StateFlags::MAXIMIZED | StateFlags::FULLSCREEN;
     let starting = Arc::clone(&home);
-    let (opening, closing) = (Arc::clone(desktop), Arc::clone(desktop));
+    let opening = Arc::clone(desktop);
+    let closing = Arc::clone(desktop);
     let mut context = tauri::generate_context!();
     let usual = kinfolio_library::layout::default_folder();
     context.config_mut().identifier = single::app_id(System::CURRENT, data, usual.as_deref());
@@ -217,7 +218,8 @@ async fn start(app: AppHandle, home: Arc<LibraryHost>) {
 fn fail(app: &AppHandle, error: &LibraryError) {
     tracing::error!(%error, "the library could not be opened");
     eprintln!("kinfolio-desktop: {error}");
-    let (told, reason) = (app.clone(), error.to_string());
+    let told = app.clone();
+    let reason = error.to_string();
     // The window may still be opening; its thread runs this afterwards.
     if let Err(error) = app.run_on_main_thread(move || tell_and_exit(&told, reason)) {
         tracing::error!(%error, "the window is already closed");
@@ -280,7 +282,8 @@ fn seal_on_exit(app: &AppHandle, event: RunEvent, home: &Arc<LibraryHost>) {
     match event {
         RunEvent::ExitRequested { code, api, .. } if !home.is_closed() => {
             api.prevent_exit();
-            let (app, home) = (app.clone(), Arc::clone(home));
+            let app = app.clone();
+            let home = Arc::clone(home);
             spawn(async move {
                 home.close().await;
                 app.exit(code.unwrap_or(0));

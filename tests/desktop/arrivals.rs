@@ -9,12 +9,12 @@ use harness::tools::free_address;
 
 #[test]
 fn a_card_is_offered_a_folder_is_watched_and_the_port_follows_the_switch() -> Result<(), Failure> {
-    let (home, desktop, address) = (Household::found(), Desktop::start()?, free_address());
-    let (photos, mounts, scans) = (
-        home.sample("photos", 2),
-        home.folder("media"),
-        home.folder("Scans"),
-    );
+    let home = Household::found();
+    let desktop = Desktop::start()?;
+    let address = free_address();
+    let photos = home.sample("photos", 2);
+    let mounts = home.folder("media");
+    let scans = home.folder("Scans");
     fs::create_dir_all(mounts.join("EOS_DIGITAL"))?;
     fs::create_dir(&scans)?;
     let variables = [

@@ -172,7 +172,8 @@ fn the_app_restores_everything_from_the_bucket() -> Result<(), Failure> {
 
 #[test]
 fn a_dead_disk_is_replaced_and_the_tested_backup_restores_on_a_new_pc() -> Result<(), Failure> {
-    let (home, disks) = (Household::found(), other_disk());
+    let home = Household::found();
+    let disks = other_disk();
     let drive = disks.path().join("E");
     let backup = drive.join("Kinfolio Backup");
     let address = backup.to_string_lossy();

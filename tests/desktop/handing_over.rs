@@ -25,7 +25,8 @@ fn click(page: &Page, testid: &str) -> Result<(), Failure> {
 
 #[test]
 fn a_photo_is_dragged_and_pasted_into_another_program() -> Result<(), Failure> {
-    let (home, desktop) = (with_photos(1), Desktop::start()?);
+    let home = with_photos(1);
+    let desktop = Desktop::start()?;
     let app = open(&desktop, &home)?;
     let page = &app.page;
     page.wait(&format!("{TILE} img[data-loaded=true]"))?;
@@ -54,7 +55,8 @@ fn a_photo_is_dragged_and_pasted_into_another_program() -> Result<(), Failure> {
 #[test]
 fn the_window_follows_the_dark_theme_and_sends_an_on_this_day_notification() -> Result<(), Failure>
 {
-    let (home, desktop) = (with_photos(2), Desktop::start()?);
+    let home = with_photos(2);
+    let desktop = Desktop::start()?;
     // The notification waits for the morning, so the window gets a time zone in which it is noon.
     let now = jiff::Timestamp::now();
     let ahead = 12 - now.to_zoned(jiff::tz::TimeZone::UTC).hour();
@@ -94,7 +96,8 @@ fn the_window_follows_the_dark_theme_and_sends_an_on_this_day_notification() -> 
 fn a_removed_device_starts_over_and_keeps_its_old_library() -> Result<(), Failure> {
     let first = with_photos(1);
     let _node = first.serve();
-    let (laptop, desktop) = (first.joined("Laptop"), Desktop::start()?);
+    let laptop = first.joined("Laptop");
+    let desktop = Desktop::start()?;
     let app = open(&desktop, &laptop)?;
     let page = &app.page;
     page.wait(TILE)?;

@@ -83,7 +83,8 @@ impl Desktop {
         more: &[&OsStr],
         variables: &[(&str, String)],
     ) -> Result<App, Failure> {
-        let (port, native_port) = (free_port(), free_port());
+        let port = free_port();
+        let native_port = free_port();
         let mut command = self.display.command("tauri-driver");
         // It would print a backtrace for each request that comes before WebKit's driver listens.
         command.env("RUST_LIB_BACKTRACE", "0");

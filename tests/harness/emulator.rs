@@ -159,7 +159,8 @@ impl Emulator {
     #[must_use]
     pub fn requests(&self, method: &str, path: &str) -> Vec<String> {
         let said = self.said.lock().unwrap_or_else(PoisonError::into_inner);
-        let (plain, coloured) = (format!("\"{method} "), format!("m{method} "));
+        let plain = format!("\"{method} ");
+        let coloured = format!("m{method} ");
         // moto colours each request whose status is not 200.
         let has_method = |line: &str| {
             line.contains(&plain) || line.contains(&coloured) && line.contains("\" 204 ")

@@ -291,10 +291,8 @@ impl Client {
 
     /// The value of a metric, by its name without `kinfolio_` and with its labels.
     pub fn metric(&self, name: &str) -> Option<u64> {
-        let (all, start) = (
-            self.get("/metrics").is(200).body,
-            format!("kinfolio_{name} "),
-        );
+        let all = self.get("/metrics").is(200).body;
+        let start = format!("kinfolio_{name} ");
         String::from_utf8_lossy(&all)
             .lines()
             .find_map(|line| line.strip_prefix(&start)?.parse().ok())

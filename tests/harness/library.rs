@@ -238,7 +238,9 @@ impl Household {
     /// The same with about this number of pixels each.
     #[must_use]
     pub fn sample_of(&self, name: &str, count: u32, pixels: u32) -> PathBuf {
-        let (folder, count, pixels) = (self.folder(name), count.to_string(), pixels.to_string());
+        let folder = self.folder(name);
+        let count = count.to_string();
+        let pixels = pixels.to_string();
         let generator = [
             include_str!("../../src-tauri/crates/photos/src/sample.rs"),
             include_str!("../../src-tauri/crates/photos/src/sample/scene.rs"),

@@ -147,7 +147,8 @@ impl UiSession {
         preferences: Preferences,
         variables: &[(String, String)],
     ) -> Result<Self, Failure> {
-        let (desktop, mut all) = (Desktop::start()?, window(preferences));
+        let desktop = Desktop::start()?;
+        let mut all = window(preferences);
         all.extend(
             variables
                 .iter()

@@ -139,7 +139,8 @@ fn tokens_and_the_password_belong_to_the_household() {
     );
     assert!(set_password(&first, "quite another one"));
     one.kill();
-    let (one, pending) = (first.serve(), added.stdout.trim());
+    let one = first.serve();
+    let pending = added.stdout.trim();
     assert_eq!((status(&one, pending), status(&one, &token)), (200, 401));
     assert_eq!(first.json(["tokens"])["tokens"][0]["state"], "pending");
     let other = second.serve();
@@ -168,12 +169,11 @@ fn a_session_ends_when_its_credential_is_revoked() {
             .contains("kinfolio serve")
     );
     let node = home.serve();
-    let (by_token, by_admin) = (json!({ "token": token }), json!({ "token": node.token() }));
-    let (reader, admin, leaving) = (
-        session(&node, &by_token),
-        session(&node, &by_admin),
-        session(&node, &by_admin),
-    );
+    let by_token = json!({ "token": token });
+    let by_admin = json!({ "token": node.token() });
+    let reader = session(&node, &by_token);
+    let admin = session(&node, &by_admin);
+    let leaving = session(&node, &by_admin);
     assert_eq!(
         (scope(&node, &reader), scope(&node, &admin)),
         (json!("read"), json!("admin"))

@@ -37,7 +37,8 @@ fn run(home: &Household, command: &str, path: &Path, code: i32) -> Value {
 #[test]
 fn a_check_ends_with_0_only_while_every_picture_has_two_copies() {
     let home = Household::found();
-    let (_node, card) = (home.serve(), home.folder("card"));
+    let _node = home.serve();
+    let card = home.folder("card");
     let expect = |path: &Path, list: &str, name: &str| {
         assert_eq!(names(&run(&home, "check", path, 3)[list]), [name]);
     };
@@ -135,8 +136,10 @@ fn originals_that_an_editor_has_put_aside_belong_to_their_photos() {
 
 #[test]
 fn long_lists_are_complete_and_can_be_saved() {
-    let (home, count) = (Household::found(), harness::size(1500, 100_000));
-    let (_node, folder) = (home.serve(), home.folder("disk"));
+    let home = Household::found();
+    let count = harness::size(1500, 100_000);
+    let _node = home.serve();
+    let folder = home.folder("disk");
     for number in 0..count {
         put(&folder.join(format!("@eaDir/{number}")), b"");
         put(&folder.join(format!("{number}\n.jpg")), b"");
@@ -153,10 +156,8 @@ fn long_lists_are_complete_and_can_be_saved() {
             (&json!(2 * count + 1), count, count + 1)
         );
     }
-    let (job, to) = (
-        &home.ask_node("/api/v1/imports")["imports"][0],
-        home.folder("list.txt"),
-    );
+    let job = &home.ask_node("/api/v1/imports")["imports"][0];
+    let to = home.folder("list.txt");
     assert_eq!(names(&job["left_out"]).len(), 1000);
     let _ = home
         .at_socket()
@@ -175,7 +176,8 @@ fn long_lists_are_complete_and_can_be_saved() {
 #[test]
 fn a_watched_folder_follows_links_and_lists_the_rest() {
     let home = Household::found();
-    let (_node, folder) = (home.serve(), home.folder("watched"));
+    let _node = home.serve();
+    let folder = home.folder("watched");
     put(&folder.join("a.pdf"), b"%PDF-1.4");
     put(&home.folder("elsewhere/~b.png"), &picture(1));
     put(
@@ -205,7 +207,8 @@ fn a_watched_folder_follows_links_and_lists_the_rest() {
 
 #[test]
 fn smoke_a_reader_that_leaves_early_does_not_turn_a_failure_into_a_success() {
-    let (home, card) = (Household::found(), tempfile::tempdir().unwrap());
+    let home = Household::found();
+    let card = tempfile::tempdir().unwrap();
     put(&card.path().join("empty.jpg"), b"");
     for words in ["import", "import --json", "check", "check --json"] {
         let (reader, writer) = std::io::pipe().unwrap();
@@ -218,7 +221,8 @@ fn smoke_a_reader_that_leaves_early_does_not_turn_a_failure_into_a_success() {
 
 #[test]
 fn only_the_originals_of_another_library_are_imported_and_nothing_of_the_own_one() {
-    let (home, other) = (Household::found(), Household::found());
+    let home = Household::found();
+    let other = Household::found();
     put(&other.folder("a.png"), &picture(1));
     run(&other, "import", &other.folder("a.png"), 0);
     let folder = home.folder("home");
@@ -262,7 +266,8 @@ fn files_that_stand_for_absent_photos_are_named() {
 #[test]
 fn only_an_admin_sees_which_files_an_import_has_left_out() {
     let home = Household::found();
-    let (node, folder) = (home.serve(), home.folder("disk"));
+    let node = home.serve();
+    let folder = home.folder("disk");
     put(&folder.join("$RECYCLE.BIN/private.pdf"), b"%PDF-");
     run(&home, "import", &folder, 0);
     let token = home

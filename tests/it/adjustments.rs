@@ -59,7 +59,8 @@ fn assert_alike(one: &RgbImage, other: &RgbImage, what: &str) {
 #[test]
 fn an_edit_looks_the_same_in_preview_viewer_and_export_on_all_devices_until_it_is_reset() {
     let [(home, one), (_other, two)] = Household::two();
-    let (clients, original) = ([one.client(), two.client()], gradient(90));
+    let clients = [one.client(), two.client()];
+    let original = gradient(90);
     let id = upload(&clients[0], "lake.jpg", &original);
     let at = |path: &str| format!("/api/v1/photos/{id}{path}");
     let adjust = |adjustments: &Value| {

@@ -75,7 +75,8 @@ fn previews_of_a_damaged_original_are_not_kept() {
     for by_upload in [false, true] {
         // The lower half is lost, and so are the previews.
         let mut damaged = photo.clone();
-        let (from, to) = (damaged.len() / 2, damaged.len() - 2);
+        let from = damaged.len() / 2;
+        let to = damaged.len() - 2;
         damaged[from..to].fill(0x55);
         fs::remove_file(home.blob(&id)).unwrap();
         fs::write(home.blob(&id), &damaged).unwrap();

@@ -17,7 +17,8 @@ fn add(client: &Client, name: &str, year: u32, more: &str) -> String {
 
 /// The first letters of the names in an album, read in pages of two.
 fn letters(client: &Client, album: &str) -> String {
-    let (mut letters, mut from) = (String::new(), Some("0".to_owned()));
+    let mut letters = String::new();
+    let mut from = Some("0".to_owned());
     while let Some(at) = from {
         let page = client
             .get(&format!("/api/v1/albums/{album}/photos?limit=2&from={at}"))
@@ -45,7 +46,8 @@ fn set(client: &Client, album: &str, settings: &Value) {
 #[test]
 fn orders_and_settings_reach_other_devices_and_follow_a_rename_and_its_undo() {
     let [(home, one), (_other, two)] = Household::two();
-    let (here, there) = (one.client(), two.client());
+    let here = one.client();
+    let there = two.client();
     let [b, c, a] = [("b.txt", 2001), ("c.txt", 2002), ("a.txt", 2003)]
         .map(|(name, year)| add(&here, name, year, "add_albums"));
     assert_eq!(letters(&here, "Trip"), "bca");

@@ -28,7 +28,8 @@ fn the_best_duplicate_is_kept_with_the_annotations_of_the_others() {
     assert_eq!(home.json(["search", "is:duplicate"])["total"], 10);
     let group = alike["groups"][0]["photos"].as_array().unwrap();
     let id = |at: usize| group[at]["id"].as_str().unwrap().to_owned();
-    let (best, other) = (id(0), id(1));
+    let best = id(0);
+    let other = id(1);
     assert!(
         group[0]["width"].as_u64() > group[1]["width"].as_u64(),
         "{group:?}"

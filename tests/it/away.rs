@@ -24,7 +24,9 @@ fn each(clients: &[&Client], count: usize, work: impl Fn(&Client, usize) + Sync)
     let next = AtomicUsize::new(0);
     std::thread::scope(|scope| {
         for n in 0..AT_ONCE.min(count) {
-            let (client, next, work) = (clients[n % clients.len()], &next, &work);
+            let client = clients[n % clients.len()];
+            let next = &next;
+            let work = &work;
             scope.spawn(move || {
                 loop {
                     let n = next.fetch_add(1, Ordering::Relaxed);
@@ -72,7 +74,8 @@ fn system_a_returning_laptop_syncs_its_edits_and_conflicts_show_both_values() {
 
     // At home without the laptop, then the laptop without the others.
     three.nodes[2].take().unwrap().terminate();
-    let (one, two) = (three.client(0), three.client(1));
+    let one = three.client(0);
+    let two = three.client(1);
     let began = Instant::now();
     each(&[&one, &two], count, |client, n| {
         let done = edit(client, &ids, "home", n);

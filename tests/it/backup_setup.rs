@@ -42,7 +42,8 @@ fn backs_up(node: &Node, count: u8) {
 #[test]
 fn smoke_a_plain_path_is_backed_up_to_and_restored_from() {
     let home = Household::found();
-    let (node, name) = (home.serve(), "Fotos #2 für 100%");
+    let node = home.serve();
+    let name = "Fotos #2 für 100%";
     fs::create_dir(home.folder(name)).unwrap();
     let set = |bucket| node.client().send("PATCH", "/api/v1/household", &bucket);
     set(json!({ "bucket": name })).is_problem(400, "bad_setting");
@@ -97,12 +98,14 @@ fn system_the_command_takes_relative_paths_and_warns_of_the_librarys_disk() {
 #[test]
 fn a_connected_disk_is_offered_and_gets_a_folder() {
     let home = Household::found();
-    let (mounts, usb) = (home.folder("media"), harness::disk::other_disk());
+    let mounts = home.folder("media");
+    let usb = harness::disk::other_disk();
     fs::create_dir_all(mounts.join("Own/Letters")).unwrap();
     symlink(usb.path(), mounts.join("USB")).unwrap();
     let node = home.serve_with([("KINFOLIO_MOUNTS".into(), mounts.display().to_string())]);
     let disks = || node.client().get("/api/v1/backup/disks").is(200).json();
-    let (found, folder) = (disks(), mounts.join("USB/Kinfolio Backup"));
+    let found = disks();
+    let folder = mounts.join("USB/Kinfolio Backup");
     assert_eq!(found[0]["backup"], json!(folder));
     assert_eq!(found[0]["has_backup"], false);
     assert!(found[0]["free_bytes"].as_u64() > Some(0));
@@ -141,7 +144,8 @@ fn system_credentials_work_at_once_and_stay_on_their_device() {
     for cloud in [Cloud::S3, Cloud::Azure] {
         let emulator = Emulator::start(cloud);
         let [(first, one), (second, two)] = Household::two();
-        let (url, credentials) = (emulator.url("home"), emulator.credentials());
+        let url = emulator.url("home");
+        let credentials = emulator.credentials();
         let location = json!({ "bucket": url, "credentials": credentials });
         let files_with_secret = |home: &Household| {
             let secret = credentials["secret"].as_str().unwrap();
@@ -180,7 +184,8 @@ fn system_credentials_work_at_once_and_stay_on_their_device() {
 fn system_wrong_credentials_replace_nothing_and_a_damaged_file_is_replaced() {
     let emulator = Emulator::start(Cloud::Azure);
     let home = Household::found();
-    let (node, url) = (home.serve(), emulator.url("home"));
+    let node = home.serve();
+    let url = emulator.url("home");
     fs::write(home.root().join(CREDENTIALS), "{ half").unwrap();
     let without = json!({ "bucket": url });
     post(&node, "test", &without).is_problem(409, "bucket_no_credentials");
@@ -213,7 +218,8 @@ fn system_a_store_without_conditions_passes_without_a_vote_and_replaces_an_open_
     let emulator = Emulator::start(Cloud::S3);
     let gateway = Gateway::start(Some(&emulator), refuse_conditions);
     let home = Household::found();
-    let (node, url) = (home.serve_with(emulator.variables()), emulator.url("home"));
+    let node = home.serve_with(emulator.variables());
+    let url = emulator.url("home");
     home.json(["household", "--bucket", &url]);
     backs_up(&node, 1);
     let mut location = json!({ "bucket": url, "credentials": emulator.credentials() });

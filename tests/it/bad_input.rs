@@ -128,7 +128,8 @@ fn system_bad_files_do_not_stop_the_import_of_a_folder() {
 #[test]
 fn a_missing_path_does_not_stop_the_import_of_other_paths() {
     let home = Household::found();
-    let (folder, gone) = (home.sample("photos", 2), home.folder("gone"));
+    let folder = home.sample("photos", 2);
+    let gone = home.folder("gone");
     let ran = home
         .run([
             "import".as_ref(),

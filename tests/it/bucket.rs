@@ -293,11 +293,9 @@ fn system_wrong_credentials_and_buckets_are_reported_without_leaking_secrets() {
     let emulator = Emulator::start(Cloud::Azure);
     let url = emulator.url("home");
     let other = url.replace("photos", "fotos");
-    let (right, wrong, expired) = (
-        emulator.variables(),
-        emulator.wrong_variables(),
-        emulator.expired_variables(),
-    );
+    let right = emulator.variables();
+    let wrong = emulator.wrong_variables();
+    let expired = emulator.expired_variables();
     let cases = [
         (&*url, &wrong, "refuses the credentials"),
         (&url, &expired, "refuses the credentials"),

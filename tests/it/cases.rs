@@ -62,7 +62,8 @@ fn ordinary_files_are_imported_correctly() {
     let table = fs::read_to_string(folder.join("cases.toml")).unwrap();
     let table: Table = toml_edit::de::from_str(&table).unwrap();
     assert!(table.case.len() > 40);
-    let (cases, wrong) = (Mutex::new(table.case.iter()), Mutex::new(String::new()));
+    let cases = Mutex::new(table.case.iter());
+    let wrong = Mutex::new(String::new());
     thread::scope(|scope| {
         for _ in 0..2 {
             scope.spawn(|| {
@@ -72,7 +73,8 @@ fn ordinary_files_are_imported_correctly() {
                     };
                     let differences = case.differences(&folder.join(&case.name));
                     if !differences.is_empty() {
-                        let (name, about) = (&case.name, &case.about);
+                        let name = &case.name;
+                        let about = &case.about;
                         let _ = writeln!(wrong.lock().unwrap(), "{name}: {about}\n{differences}");
                     }
                 }

@@ -45,7 +45,8 @@ fn backed_up(store: &Store, encrypted: &str) -> (Household, Node, Vec<String>) {
 
 /// Two PCs with a photo, which is backed up at Backblaze.
 fn two_pcs() -> (Store, [(Household, Node); 2], String) {
-    let (store, pcs) = (Store::start(Provider::Backblaze), Household::two());
+    let store = Store::start(Provider::Backblaze);
+    let pcs = Household::two();
     for (_, node) in &pcs {
         sign_in(node, &store, "aw==");
     }
@@ -405,7 +406,8 @@ fn only_old_uploads_of_this_backup_are_aborted_and_a_missing_permission_is_named
         ("of another program", "home/films/one", long_ago),
         ("under way", "home/originals/aa/bb/dd", JUST_NOW),
     ] {
-        let (key, parts) = (key.to_owned(), BTreeMap::new());
+        let key = key.to_owned();
+        let parts = BTreeMap::new();
         store
             .state()
             .uploads

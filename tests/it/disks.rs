@@ -669,7 +669,8 @@ fn a_blank_disk_takes_turns_and_a_lost_one_is_asked_for_until_it_is_replaced() {
 
 #[test]
 fn an_empty_mount_point_is_no_new_disk() {
-    let (home, disk) = (Household::found(), other_disk());
+    let home = Household::found();
+    let disk = other_disk();
     let mount = home.folder("usb");
     symlink(disk.path(), &mount).unwrap();
     let folder = mount.join("Kinfolio Backup");

@@ -117,7 +117,8 @@ fn system_every_command_in_the_docs_works() {
     let Some(switch) = Switch::with(2) else {
         return;
     };
-    let (mut here, mut there) = (Machine::new(0), Machine::new(1));
+    let mut here = Machine::new(0);
+    let mut there = Machine::new(1);
     for (seed, folder) in [(8, "Pictures"), (7, "Takeout"), (6, "Archive")] {
         here.run(
             &switch,

@@ -84,11 +84,13 @@ fn flip_bits(home: &Household, stride: usize) -> usize {
 #[test]
 fn the_script_computes_the_same_tip_and_detects_changed_or_missing_data() {
     let home = with_long_history();
-    let (text, verified) = (dump(&home), home.json(["verify"]));
+    let text = dump(&home);
+    let verified = home.json(["verify"]);
     let told = check(&home, &text).succeeded().stdout;
     let counts = format!("{} blocks, {} edits", verified["blocks"], verified["edits"]);
     // Opening the library may add a block, so its tip may be a later one.
-    let (node, height) = (home.serve(), verified["blocks"].as_u64().unwrap() - 1);
+    let node = home.serve();
+    let height = verified["blocks"].as_u64().unwrap() - 1;
     let tip = home.ask_node(&format!("/api/v1/ledger/blocks/{height}"))["hash"].clone();
     assert!(node.terminate().success());
     assert!(told.contains(&counts), "{told}");

@@ -8,7 +8,8 @@ use serde_json::{Value, json};
 #[test]
 fn a_clock_in_1970_loses_nothing_and_is_reported() {
     let home = Household::found();
-    let (before, during) = (home.large_sample("before", 3), home.folder("during"));
+    let before = home.large_sample("before", 3);
+    let during = home.folder("during");
     home.run(["import", before.to_str().unwrap()]).succeeded();
     home.run(["edit", "-is:trashed", "--caption", "before"])
         .succeeded();

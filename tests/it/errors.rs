@@ -437,14 +437,13 @@ fn commands_say_what_happened_and_what_to_do() {
     let receipt = home.json(["import".as_ref(), folder.as_os_str()]);
     let photo = receipt["ids"][0].as_str().unwrap();
     let beside = |name: &str| home.folder(name).to_str().unwrap().to_owned();
-    let (key, letter, none) = (
-        home.recovery_key(),
-        &*beside("letter.txt"),
-        &*beside("none"),
-    );
+    let key = home.recovery_key();
+    let letter = &*beside("letter.txt");
+    let none = &*beside("none");
     let key = key.to_str().unwrap();
     fs::write(letter, "Dear all").unwrap();
-    let (no_backup, no_folder) = (&*format!("file://{none}"), &*format!("{letter}/photos"));
+    let no_backup = &*format!("file://{none}");
+    let no_folder = &*format!("{letter}/photos");
     let nowhere = Household::nowhere();
     let full = Household::nowhere();
     fs::create_dir(full.root()).unwrap();

@@ -338,7 +338,8 @@ fn a_takeout_brings_its_albums_dates_and_places() {
     let sample = home.sample("sample", 3);
     let photos = paths(&sample);
     let takeout = home.folder("Takeout/Google Photos");
-    let (year, album) = (takeout.join("Photos from 2018"), takeout.join("Kreta"));
+    let year = takeout.join("Photos from 2018");
+    let album = takeout.join("Kreta");
     for folder in [&year, &album] {
         fs::create_dir_all(folder).unwrap();
     }
@@ -635,7 +636,8 @@ fn system_files_that_cannot_be_exported_are_listed_and_the_export_continues() {
     fs::write(folder.join("large.bin"), large).unwrap();
     home.run(["import", folder.to_str().unwrap()]).succeeded();
     let lost = ids(&home, "-large").remove(0);
-    let (one, two) = (&lost[..2], &lost[2..4]);
+    let one = &lost[..2];
+    let two = &lost[2..4];
     fs::remove_file(home.root().join("blobs").join(one).join(two).join(&lost)).unwrap();
     let failed = |ran: &Ran, name: &str, why: &str| {
         let told = ran.json();

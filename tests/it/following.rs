@@ -35,12 +35,14 @@ fn events(node: &Node, token: &str, header: &str) -> impl Iterator<Item = String
 #[test]
 fn a_client_that_was_offline_gets_every_change() {
     let home = Household::found();
-    let (token, node) = (add_token(&home, "Mirror", "read"), home.serve());
+    let token = add_token(&home, "Mirror", "read");
+    let node = home.serve();
     let seen = add(&node, "seen");
     let id = |line: String| line.strip_prefix("id: ").map(str::to_owned);
     let mut stream = events(&node, &token, "");
     let last = stream.find_map(id).unwrap();
-    let (first, second) = (add(&node, "first"), add(&node, "second"));
+    let first = add(&node, "first");
+    let second = add(&node, "second");
     // The photos of a block come after its id. The event for `seen` may arrive only now.
     let height = |id: &str| id.parse::<u64>().unwrap();
     assert!(height(&stream.find_map(id).unwrap()) <= height(&last));

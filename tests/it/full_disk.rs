@@ -166,7 +166,8 @@ async fn system_an_idle_voter_does_not_count_while_its_disk_is_full_and_votes_on
 
     idle.set_disk_space(1 << 20, false).await;
     eventually("both have decided what waited", || {
-        let (here, there) = (one.status(), idle.status());
+        let here = one.status();
+        let there = idle.status();
         let good = here.pending == 0 && there.standing == VotingStatus::Good;
         (good && one.tip().hash == idle.tip().hash && reaches()).then_some(())
     });

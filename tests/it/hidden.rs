@@ -70,7 +70,8 @@ fn an_import_hides_and_archives_and_an_export_keeps_that() {
         "{month}"
     );
 
-    let (exported, other) = (home.folder("exported"), Household::found());
+    let exported = home.folder("exported");
+    let other = Household::found();
     ran(home
         .command(["export", "", "--sidecars", "--to"])
         .arg(&exported))
@@ -104,7 +105,8 @@ fn the_json_of_a_locked_photo_is_hidden_while_it_waits_for_the_photo() {
 #[test]
 fn all_files_of_a_hidden_photo_are_backed_up_and_restored_as_hidden() {
     let home = Household::found();
-    let (card, backup) = (home.folder("card"), harness::disk::other_disk());
+    let card = home.folder("card");
+    let backup = harness::disk::other_disk();
     for (extension, bytes) in with_raw_and_video(&mut Prng::new(1), 2) {
         put(&card.join(format!("IMG_1.{extension}")), &bytes);
     }
@@ -158,7 +160,8 @@ fn system_a_released_device_is_named_and_hides_the_photo_after_its_update() {
 #[test]
 fn a_takeout_in_parts_shows_nothing_of_a_hidden_photo() {
     use harness::pictures::{put, small};
-    let (home, mut prng) = (Household::found(), harness::prng::Prng::new(1));
+    let home = Household::found();
+    let mut prng = harness::prng::Prng::new(1);
     let about = br#"{ "title": "a.png", "photoTakenTime": { "timestamp": "1593604800" } }"#;
     for (part, path, bytes) in [
         ("1", "Photos from 2020/a.png.json", about.to_vec()),
@@ -242,7 +245,8 @@ fn a_list_that_is_not_understood_shows_no_photo_that_may_be_hidden() {
         ),
     ] {
         let home = Household::found();
-        let (node, folder) = (home.serve(), icloud(&home, ""));
+        let node = home.serve();
+        let folder = icloud(&home, "");
         put(&folder.join("Photo Details.csv"), list.as_bytes());
         let receipt = import(&home, &folder).to_string();
         assert!(

@@ -161,7 +161,8 @@ fn the_app_signs_in_backs_up_and_continues_at_another_device() {
     let [(home, one), (_other, two)] = Household::two();
     let old = upload(&one.client(), "old.jpg", &gradient(10));
     upload(&one.client(), "private.jpg", &gradient(60));
-    let (token, anybody) = (connect(&home, "Phone"), one.stranger());
+    let token = connect(&home, "Phone");
+    let anybody = one.stranger();
     assert_eq!(
         anybody.get("/.well-known/immich").json()["api"]["endpoint"],
         "/api"
@@ -187,7 +188,8 @@ fn the_app_signs_in_backs_up_and_continues_at_another_device() {
     );
     let session = login(&one, &token).is(201);
     expect_fields(&session.json(), LOGIN);
-    let (here, there) = (App::at(&one, &session), App::at(&two, &session));
+    let here = App::at(&one, &session);
+    let there = App::at(&two, &session);
     assert_eq!(
         here.ask("POST", "/api/auth/validateToken", &[], b"").json()["authStatus"],
         true
@@ -350,7 +352,8 @@ fn system_the_cli_uploads_a_folder_with_albums_and_skips_duplicates_on_a_second_
     for (query, count) in [("album:Lake", 2), ("album:Hills", 1), ("", 3)] {
         home.finds(query, count);
     }
-    let (height, again) = (home.ask_node("/api/v1/ledger")["height"].clone(), run());
+    let height = home.ask_node("/api/v1/ledger")["height"].clone();
+    let again = run();
     assert!(
         again.contains("Found 0 new files and 3 duplicates"),
         "{again}"

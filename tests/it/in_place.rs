@@ -87,7 +87,8 @@ fn check(home: &Household, folder: &Path, code: i32) -> Value {
 #[test]
 fn files_are_read_where_they_are_and_outlast_their_photos() {
     let home = Household::found();
-    let (folder, out) = (home.folder("own/Photos"), home.folder("out"));
+    let folder = home.folder("own/Photos");
+    let out = home.folder("out");
     let pictures = leave(&home, &folder);
     let [first, second, _] = &pictures;
     let node = home.serve();
@@ -131,7 +132,8 @@ fn files_are_read_where_they_are_and_outlast_their_photos() {
 #[test]
 fn a_file_in_place_is_no_copy_until_it_is_imported_as_one() {
     let home = Household::found();
-    let (_backup, folder) = (with_backup(&home), home.folder("own/Photos"));
+    let _backup = with_backup(&home);
+    let folder = home.folder("own/Photos");
     leave(&home, &folder);
     fs::write(home.root().join("scrub.json"), r#"{"since_ms":0}"#).unwrap();
     let node = home.serve();
@@ -192,7 +194,8 @@ fn system_other_devices_take_real_copies_and_no_version_counts_the_file() {
 #[test]
 fn a_moved_file_is_found_by_any_command() {
     let home = Household::found();
-    let (folder, out) = (home.folder("own/Photos"), home.folder("out"));
+    let folder = home.folder("own/Photos");
+    let out = home.folder("out");
     let pictures = leave(&home, &folder);
     fs::rename(&pictures[0].path, folder.join("renamed.png")).unwrap();
     fs::rename(&folder, home.folder("own/Old photos")).unwrap();
@@ -265,7 +268,8 @@ fn without_a_copy_a_changed_file_is_never_served_and_its_photo_is_lost_until_it_
 
 #[test]
 fn system_a_disk_that_is_unplugged_is_waited_for() {
-    let (home, content) = (Household::found(), other_disk());
+    let home = Household::found();
+    let content = other_disk();
     let at = home.folder("usb");
     let Some(disk) = Disk::plug(content.path(), &at) else {
         return;
@@ -340,7 +344,8 @@ fn a_new_version_of_a_hidden_photo_is_hidden_whichever_import_brings_it() {
 
 #[test]
 fn a_new_version_of_a_duplicate_stays_in_its_own_folder() {
-    let (home, import) = (Household::found(), Path::new("import"));
+    let home = Household::found();
+    let import = Path::new("import");
     leave(&home, &home.folder("own/Shared"));
     let [duplicate, ..] = leave(&home, &home.folder("own/Private"));
     let version = picture(duplicate.path, 4);
@@ -351,7 +356,8 @@ fn a_new_version_of_a_duplicate_stays_in_its_own_folder() {
 #[test]
 fn a_folder_that_is_kept_up_to_date_deletes_its_own_files_but_none_in_place() {
     let home = Household::found();
-    let (folder, out) = (home.folder("own/Photos"), home.folder("out"));
+    let folder = home.folder("own/Photos");
+    let out = home.folder("out");
     let [hidden, purged, duplicate] = leave(&home, &folder);
     let stored = picture(home.folder("4.png"), 4);
     home.json([Path::new("import"), &stored.path]);

@@ -27,7 +27,8 @@ struct Backup {
 impl Backup {
     fn of(home: &Household, encrypted: &str) -> Self {
         let disk = harness::disk::other_disk();
-        let (folder, key) = (disk.path().join("backup"), disk.path().join("key"));
+        let folder = disk.path().join("backup");
+        let key = disk.path().join("key");
         fs::create_dir(&folder).unwrap();
         let mut set = home.command(["household", "--encrypt-bucket", encrypted, "--bucket"]);
         ran(set.arg(&folder)).succeeded();
@@ -187,7 +188,8 @@ fn the_pending_work_of_a_pc_without_a_majority_is_joined_too() {
 fn a_pc_that_is_set_back_to_an_image_keeps_both_histories() {
     for writes_first in [true, false] {
         let (pc, backup, _) = one_pc();
-        let (image, notes) = (pc.folder("image"), pc.folder("notes"));
+        let image = pc.folder("image");
+        let notes = pc.folder("notes");
         copy(pc.root(), &image);
         copy(&state(), &notes);
         on(&pc, |_| {
@@ -210,7 +212,8 @@ fn a_pc_that_is_set_back_to_an_image_keeps_both_histories() {
         }
         on(&pc, |_| import(&pc, 4, &["--tag", "autumn"]));
 
-        let (autumn, new) = (1 + u64::from(writes_first), backup.restore("New"));
+        let autumn = 1 + u64::from(writes_first);
+        let new = backup.restore("New");
         for home in [&pc, &new] {
             home.finds("tag:summer3", 1);
             home.finds("tag:autumn", autumn);

@@ -14,10 +14,8 @@ use crate::adjustments::upload;
 use crate::networks::until_exists;
 
 fn observer(home: &Household, program: &Program) -> (Household, Node) {
-    let (mut other, invitation) = (
-        Household::nowhere(),
-        home.run(["invite", "--observer"]).succeeded().stdout,
-    );
+    let mut other = Household::nowhere();
+    let invitation = home.run(["invite", "--observer"]).succeeded().stdout;
     other.install(program);
     other
         .run(["join", invitation.trim(), "--device", "Laptop"])
@@ -68,10 +66,8 @@ fn system_a_purge_that_was_held_back_for_an_older_device_is_carried_out_when_tha
     };
     let home = Household::found();
     let node = home.serve();
-    let ((nas, other), id) = (
-        observer(&home, &released),
-        upload(&node.client(), "a.png", &picture(1)),
-    );
+    let (nas, other) = observer(&home, &released);
+    let id = upload(&node.client(), "a.png", &picture(1));
     until_exists(&nas.blob(&id));
     other.terminate();
     node.terminate();
@@ -169,7 +165,8 @@ fn a_file_that_is_sent_again_replaces_only_an_untouched_beginning_of_itself() {
         (5, 300..usize::MAX, "date", false),
         (6, 300..usize::MAX, "place", false),
     ] {
-        let (name, whole) = (format!("sent{seed}.png"), picture(seed));
+        let name = format!("sent{seed}.png");
+        let whole = picture(seed);
         let send = |bytes: &[u8]| {
             assert!(
                 node.client()

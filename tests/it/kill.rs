@@ -17,14 +17,13 @@ fn system_an_import_killed_at_random_moments() {
     let mut prng = Prng::seeded();
     let first = Household::found();
     let folder = first.large_sample("photos", PHOTOS);
-    let (mut round, mut cut_short) = (0, 0);
+    let mut round = 0;
+    let mut cut_short = 0;
     while cut_short < size(3, 20) {
         round += 1;
         let home = Household::found();
-        let (stored, delay) = (
-            prng.below(u64::from(PHOTOS) * 2 / 3) as usize,
-            Duration::from_micros(prng.below(50_000)),
-        );
+        let stored = prng.below(u64::from(PHOTOS) * 2 / 3) as usize;
+        let delay = Duration::from_micros(prng.below(50_000));
         let mut child = home
             .command([OsStr::new("import"), folder.as_os_str()])
             .stdout(Stdio::null())

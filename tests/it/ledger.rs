@@ -8,7 +8,8 @@ use serde_json::Value;
 /// string in it once.
 fn experiment(nodes: u32, entries: u32, more: &[&str]) -> Value {
     let household = Household::found();
-    let (nodes, entries) = (nodes.to_string(), entries.to_string());
+    let nodes = nodes.to_string();
+    let entries = entries.to_string();
     let words = [
         "bench",
         "ledger",

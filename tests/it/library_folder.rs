@@ -27,10 +27,8 @@ fn a_moved_device_keeps_its_photos_and_its_vote() {
     assert_eq!(home.json(["verify", "--deep"])["originals"], 3);
     assert_eq!(home.json(["status"])["standing"], "good");
 
-    let (there, away) = (
-        disk.path().join("Kinfolio library"),
-        disk.path().join("away"),
-    );
+    let there = disk.path().join("Kinfolio library");
+    let away = disk.path().join("away");
     fs::rename(&there, &away).unwrap();
     for command in [&["status"][..], &["init", "--name", "Again"]] {
         assert!(
@@ -58,7 +56,8 @@ fn system_a_library_stays_where_it_is_if_the_disk_is_too_small() {
 
 #[test]
 fn smoke_only_the_admin_creates_a_household_on_the_welcome_page() {
-    let (home, api) = (Household::nowhere(), free_address());
+    let home = Household::nowhere();
+    let api = free_address();
     assert_eq!(home.run(["serve"]).code, Some(1));
     let mut serve = home.command(["serve", "--welcome", "--api", &api, "--peer", "127.0.0.1:0"]);
     let mut server = serve.stderr(Stdio::piped()).spawn().unwrap();
@@ -66,10 +65,8 @@ fn smoke_only_the_admin_creates_a_household_on_the_welcome_page() {
     let outcome = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| {
         let mut line = String::new();
         stderr.read_line(&mut line).unwrap();
-        let (code, browser) = (
-            line.trim().rsplit(' ').next().unwrap(),
-            Client::new(&api, None),
-        );
+        let code = line.trim().rsplit(' ').next().unwrap();
+        let browser = Client::new(&api, None);
         let sign_in =
             |token: &str| browser.send("POST", "/api/v1/session", &json!({ "token": token }));
         let create = |header: &[(&str, &str)]| {

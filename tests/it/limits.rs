@@ -103,10 +103,8 @@ fn system_uploads_at_the_same_time_cannot_count_on_the_same_space() {
     };
     // The disk has 22.5 GB, of which one stays free.
     assert_eq!(tus(&node, 22_000_000_000), Err(507));
-    let (guest, [first, second]) = (
-        guest(&node),
-        [(); 2].map(|()| tus(&node, 20_000_000_000).unwrap()),
-    );
+    let guest = guest(&node);
+    let [first, second] = [(); 2].map(|()| tus(&node, 20_000_000_000).unwrap());
     let running = [
         begin(&first, 1),
         begin(&second, 1),

@@ -114,7 +114,8 @@ fn add_to(client: &Client, album: &str, blue: u8) -> String {
 fn a_link_shows_its_album_on_every_device_and_nothing_else_until_it_is_revoked() {
     let [(home, one), (_other, two)] = Household::two();
     let client = one.client();
-    let (shared, trashed) = (add_to(&client, "Lake", 10), add_to(&client, "Lake", 60));
+    let shared = add_to(&client, "Lake", 10);
+    let trashed = add_to(&client, "Lake", 60);
     let private = add_to(&client, "Lake house", 110);
     assert_eq!(
         change(&client, &trashed, &json!({ "trash": true })).status,
@@ -311,7 +312,8 @@ fn visitors_get_no_file_names_and_no_inner_errors() {
     let home = Household::found();
     let node = home.serve();
     let client = node.client();
-    let (id, private) = (add_to(&client, "Lake", 10), add_to(&client, "Home", 60));
+    let id = add_to(&client, "Lake", 10);
+    let private = add_to(&client, "Home", 60);
     let visitors = [false, true].map(|originals| {
         let (secret, _) = link(&home, &node, json!({ "originals": originals }));
         Visitor::of(&node, &secret, None)

@@ -126,10 +126,8 @@ fn system_a_newcomer_waits_until_somebody_has_compared_the_check_words() {
     let spoken = words.replace('-', " ");
     home.run(["invite", "--let-in", &spoken]).succeeded();
     let joined = waiting.wait_with_output().unwrap();
-    let (said, shown) = (
-        String::from_utf8(joined.stdout).unwrap(),
-        String::from_utf8(joined.stderr).unwrap(),
-    );
+    let said = String::from_utf8(joined.stdout).unwrap();
+    let shown = String::from_utf8(joined.stderr).unwrap();
     assert!(joined.status.success(), "{shown}");
     assert!(shown.contains(words), "{shown}");
     assert!(said.contains("is now a device of the household"), "{said}");
@@ -223,7 +221,8 @@ fn a_device_is_removed_by_name_or_id_prefix_and_leaves_no_check_words() {
     let _node = home.serve();
     join(&home, "second", &invite(&home), Some("Second")).succeeded();
     join(&home, "third", &invite(&home), Some("Third")).succeeded();
-    let (second, third) = (id_of(&home, "Second"), id_of(&home, "Third"));
+    let second = id_of(&home, "Second");
+    let third = id_of(&home, "Third");
     for short in ["", &second[..1], &second[..7], "Secon"] {
         let refused = home.run(["devices", "remove", short]).exited(1);
         assert!(refused.stderr.contains("no device"), "{}", refused.stderr);

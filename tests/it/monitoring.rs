@@ -21,7 +21,8 @@ fn system_promtool_accepts_metrics_rules_and_the_dashboard() {
     let home = Household::found();
     let backup = home.folder("backup");
     fs::create_dir(&backup).unwrap();
-    let (token, node) = (add_token(&home, "Prometheus", "metrics"), home.serve());
+    let token = add_token(&home, "Prometheus", "metrics");
+    let node = home.serve();
     let bucket = json!({ "bucket": format!("file://{}", backup.display()) });
     let _ = node
         .client()
@@ -80,7 +81,8 @@ fn system_promtool_accepts_metrics_rules_and_the_dashboard() {
 #[test]
 fn system_a_collector_gets_logs_metrics_and_spans() {
     const TRACE: &str = "4bf92f3577b34da6a3ce929d0e0e4736";
-    let (home, address) = (Household::found(), free_address());
+    let home = Household::found();
+    let address = free_address();
     let received = home.folder("received");
     let mut rotel = Command::new(tool("api-clients-1/bin/rotel-agent"));
     rotel.args([
@@ -159,7 +161,8 @@ fn system_a_collector_gets_logs_metrics_and_spans() {
 
 #[test]
 fn smoke_the_log_goes_to_stdout_if_configured() {
-    let (home, address) = (Household::found(), free_address());
+    let home = Household::found();
+    let address = free_address();
     let mut serve = home.command([
         "serve",
         "--log-stdout",
@@ -173,7 +176,8 @@ fn smoke_the_log_goes_to_stdout_if_configured() {
     // The pipe must end if the program does.
     drop(serve);
     let mut lines = BufReader::new(printed).lines();
-    let (mut is_logged, mut is_ready) = (false, false);
+    let mut is_logged = false;
+    let mut is_ready = false;
     while !(is_logged && is_ready) {
         let line = lines.next().expect("both lines come").unwrap();
         is_ready |= line.starts_with("ready api=");

@@ -250,7 +250,8 @@ fn the_photos_of_an_apple_library_are_hidden_if_its_database_is_over_a_limit() {
 #[test]
 fn system_immich_is_copied_once_with_albums_people_and_stacks() {
     let home = Household::found();
-    let (address, (mut command, _)) = (free_address(), script("immich", &home));
+    let address = free_address();
+    let (mut command, _) = script("immich", &home);
     let _server = Server::start(command.arg(&address), &address);
     let import = |key: &str| {
         fs::write(home.folder("key"), key).unwrap();

@@ -53,7 +53,8 @@ fn originals_repairs_and_secrets_leave_a_device_behind_a_firewall() {
     let [(desktop, node), (laptop, open)] = Household::two();
     open.terminate();
     let closed = laptop.serve_behind_firewall();
-    let (there, back) = (add(&desktop, 1000), add(&laptop, 2000));
+    let there = add(&desktop, 1000);
+    let back = add(&laptop, 2000);
     gets(&laptop, &there);
     gets(&desktop, &back);
     flip(&desktop.blob(&back));
@@ -186,7 +187,8 @@ fn a_pause_holds_back_copies_but_not_edits_or_the_photo_that_someone_opens() {
     let change = |body: Value| sender.client().send("PATCH", "/api/v1/transfers", &body);
     change(json!({ "upload_limit": 1 })).is_problem(400, "limit_too_low");
     assert_eq!(change(json!({ "paused": true })).json()["paused"], true);
-    let (opened, other) = (add(&desktop, 1000), add(&desktop, 2000));
+    let opened = add(&desktop, 1000);
+    let other = add(&desktop, 2000);
     laptop.finds("", 2);
     says(&laptop, "gets none from the device that is paused");
     assert_eq!(

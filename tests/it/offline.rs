@@ -125,7 +125,8 @@ fn shows(client: &Client, id: &str, field: &str, value: &Value) {
 #[test]
 fn offline_edits_show_immediately_and_are_applied_once() {
     let (couple, [first, second]) = Couple::together();
-    let (here, there) = (first.client(), second.client());
+    let here = first.client();
+    let there = second.client();
     let old = upload(&here, "old")["id"].as_str().unwrap().to_owned();
     shows(&there, &old, "state", &json!("committed"));
     assert!(second.terminate().success());
@@ -230,7 +231,8 @@ fn offline_edits_show_immediately_and_are_applied_once() {
 #[test]
 fn conflicts_are_reported_and_undo_reaches_every_device() {
     let (couple, [first, second]) = Couple::together();
-    let (here, there) = (first.client(), second.client());
+    let here = first.client();
+    let there = second.client();
     let id = upload(&here, "one")["id"].as_str().unwrap().to_owned();
     shows(&there, &id, "state", &json!("committed"));
 
@@ -323,7 +325,8 @@ fn conflicts_are_reported_and_undo_reaches_every_device() {
 #[test]
 fn a_device_continues_after_losing_the_other_device() {
     let (couple, [first, second]) = Couple::together();
-    let (here, there) = (first.client(), second.client());
+    let here = first.client();
+    let there = second.client();
     let old = upload(&here, "old")["id"].as_str().unwrap().to_owned();
     shows(&there, &old, "state", &json!("committed"));
     let refused = here.send("POST", "/api/v1/devices/recover", &json!({}));
@@ -389,7 +392,8 @@ fn a_device_continues_after_losing_the_other_device() {
 #[test]
 fn a_user_chooses_which_of_two_diverged_devices_follows_the_other() {
     let (couple, [first, second]) = Couple::together();
-    let (here, there) = (first.client(), second.client());
+    let here = first.client();
+    let there = second.client();
     let old = upload(&here, "old")["id"].as_str().unwrap().to_owned();
     shows(&there, &old, "state", &json!("committed"));
     first.kill();

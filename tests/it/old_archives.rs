@@ -118,7 +118,8 @@ impl Case {
             )
             .succeeded();
         }
-        let (found, mut wrong) = (own(""), Vec::new());
+        let found = own("");
+        let mut wrong = Vec::new();
         let names: Vec<_> = found.iter().map(|tile| text(&tile["name"])).collect();
         if !names.iter().eq(self.tiles.keys()) {
             return vec![format!("the tiles are {names:?}: {receipt}")];
@@ -169,12 +170,11 @@ fn system_old_archives_come_in_right() {
 #[test]
 fn uploaded_archives_leave_nothing_behind_and_a_database_is_refused() {
     let home = Household::found();
-    let (node, folder) = (home.serve(), home.sample("Trip", 2));
+    let node = home.serve();
+    let folder = home.sample("Trip", 2);
     fs::write(folder.join("Thumbs.db"), "cache").unwrap();
-    let (client, zip) = (
-        node.client(),
-        fs::read(harness::pictures::zip(&folder)).unwrap(),
-    );
+    let client = node.client();
+    let zip = fs::read(harness::pictures::zip(&folder)).unwrap();
     let send = |name| client.form("/api/v1/archives", "file", name, &zip);
     let receipt = client.receipt(&send("../../a.zip").is(202).json());
     assert_eq!(

@@ -114,7 +114,8 @@ fn a_tag_is_renamed_everywhere_in_one_edit_and_back() {
 #[test]
 fn devices_converge_after_an_edit_concurrent_with_a_rename() {
     let [(_home, here), (_other, there)] = Household::two();
-    let (one, two) = (here.client(), there.client());
+    let one = here.client();
+    let two = there.client();
     let ids = ["a", "b"].map(|text| upload(&one, text));
     edit(
         &one,
@@ -328,7 +329,8 @@ fn map_clusters_places_and_suggestions_match_the_photos() {
         assert_eq!(counts.sum::<u64>(), 7);
         for cluster in clusters {
             let number = |at: usize| cluster["bbox"][at].as_f64().unwrap();
-            let (lat, lon) = (&cluster["position"][0], &cluster["position"][1]);
+            let lat = &cluster["position"][0];
+            let lon = &cluster["position"][1];
             assert!((number(0)..=number(2)).contains(&lat.as_f64().unwrap()));
             assert!((number(1)..=number(3)).contains(&lon.as_f64().unwrap()));
         }

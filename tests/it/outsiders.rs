@@ -45,12 +45,14 @@ fn recorder(to: SocketAddr) -> (SocketAddr, mpsc::Receiver<Vec<u8>>) {
     std::thread::spawn(move || {
         let (mut caller, _) = listener.accept().unwrap();
         let mut called = TcpStream::connect(to).unwrap();
-        let (mut back, mut front) = (called.try_clone().unwrap(), caller.try_clone().unwrap());
+        let mut back = called.try_clone().unwrap();
+        let mut front = caller.try_clone().unwrap();
         std::thread::spawn(move || {
             let _ = std::io::copy(&mut back, &mut front);
             let _ = front.shutdown(Shutdown::Both);
         });
-        let (mut bytes, mut piece) = (Vec::new(), [0; 4096]);
+        let mut bytes = Vec::new();
+        let mut piece = [0; 4096];
         while let Ok(length @ 1..) = caller.read(&mut piece) {
             bytes.extend(&piece[..length]);
             if called.write_all(&piece[..length]).is_err() {

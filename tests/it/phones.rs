@@ -54,7 +54,8 @@ fn the_switch_opens_a_port_on_which_a_phone_can_only_upload() {
     assert!(home.json(["phones"])["addresses"][0].is_null());
     assert_eq!(home.run(["phones", "add", "Early"]).code, Some(1));
 
-    let (token, address) = (connect(&home, "Kitchen"), port(&home));
+    let token = connect(&home, "Kitchen");
+    let address = port(&home);
     let phone = Client::new(&address, Some(&token));
     assert_eq!(
         phone
@@ -120,10 +121,8 @@ fn the_cookie_of_a_family_phone_opens_the_app_at_every_device_and_nothing_else_d
         "/api/v1/photos/{}",
         upload(&node.client(), "a.jpg", &gradient(1))
     );
-    let (sender, program) = (
-        connect(&home, "Sender"),
-        add_token(&home, "Program", "edit"),
-    );
+    let sender = connect(&home, "Sender");
+    let program = add_token(&home, "Program", "edit");
     let connected = home.json(["phones", "add", "Kitchen", "--family"]);
     let token = connected["token"].as_str().unwrap();
     let [here, there] = [&home, &laptop].map(port);
@@ -362,10 +361,8 @@ fn system_a_phone_finds_the_device_that_is_awake_by_one_name_and_one_certificate
     let phones = first.json(["phones"]);
     assert!(phones["addresses"][2].is_object(), "{phones}");
     let connected = first.json(["phones", "add", "Kitchen"]);
-    let (link, token) = (
-        connected["links"][0]["url"].as_str().unwrap(),
-        connected["token"].as_str().unwrap(),
-    );
+    let link = connected["links"][0]["url"].as_str().unwrap();
+    let token = connected["token"].as_str().unwrap();
     assert!(
         [0, 1]
             .iter()
@@ -378,7 +375,8 @@ fn system_a_phone_finds_the_device_that_is_awake_by_one_name_and_one_certificate
         .split_once(':')
         .unwrap()
         .0;
-    let (certificate, photo) = (first.folder("ca.crt"), first.folder("a.jpg"));
+    let certificate = first.folder("ca.crt");
+    let photo = first.folder("a.jpg");
     fs::write(&certificate, first.at_socket().get("/kinfolio-ca.crt").body).unwrap();
     let on_phone = |command: &mut Command| ran(&mut switch.on(2, command));
     let send = |awake: u8| {

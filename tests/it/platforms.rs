@@ -40,7 +40,8 @@ pub(crate) fn backed_up(node: &Node, originals: u64) {
 
 /// Restores with a key file as Windows PowerShell writes it.
 fn restore(home: &Household, program: &Program, backup: &str) -> Value {
-    let (key, new) = (home.recovery_key(), Household::nowhere_with(program));
+    let key = home.recovery_key();
+    let new = Household::nowhere_with(program);
     let text = format!("\u{feff}{}\r\n", fs::read_to_string(&key).unwrap());
     fs::write(
         &key,
@@ -92,7 +93,8 @@ fn system_a_key_file_in_utf_16_restores_the_household() {
     let home = Household::found_with(&Program::windows());
     let backup = home.folder("backup");
     fs::create_dir(&backup).unwrap();
-    let (node, backup) = (home.serve(), backup.to_str().unwrap());
+    let node = home.serve();
+    let backup = backup.to_str().unwrap();
     home.json(["household", "--bucket", backup]);
     put(&home.folder("a.png"), &picture(1));
     import(&home, &home.folder("a.png"));
@@ -178,7 +180,8 @@ fn system_a_new_library_in_onedrive_is_refused() {
 #[test]
 fn files_that_are_only_online_are_counted_and_read_only_on_request() {
     let home = Household::found();
-    let (_node, folder) = (home.serve(), home.folder("Pictures"));
+    let _node = home.serve();
+    let folder = home.folder("Pictures");
     put(&folder.join("here.png"), &picture(1));
     put(&folder.join("online.png"), &picture(2));
     mark_online_only(&folder.join("online.png"));
@@ -210,8 +213,10 @@ fn files_that_are_only_online_are_counted_and_read_only_on_request() {
 #[test]
 #[ignore = "needs Wine"]
 fn system_linux_and_windows_share_a_backup_whose_drive_letter_changes() {
-    let (linux, drives) = (Household::found(), wine_prefix().join("dosdevices"));
-    let (disk, backup) = (linux.folder("media/usb"), linux.folder("media/usb/Backup"));
+    let linux = Household::found();
+    let drives = wine_prefix().join("dosdevices");
+    let disk = linux.folder("media/usb");
+    let backup = linux.folder("media/usb/Backup");
     fs::create_dir_all(&backup).unwrap();
     symlink(&disk, drives.join("p:")).unwrap();
     let first = linux.serve_with([(

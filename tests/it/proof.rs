@@ -178,7 +178,8 @@ fn every_entry_is_proved_under_the_tip_and_no_flipped_bit_passes() {
 fn every_tip_is_proved_to_continue_earlier_ones_and_no_flipped_bit_passes() {
     let chain = Chain::grow();
     let node = chain.serving.client();
-    let ((from, old), (to, new)) = (chain.old, chain.new);
+    let (from, old) = chain.old;
+    let (to, new) = chain.new;
     let proved = proof(&node, &format!("from={from}"));
     assert_eq!(proved, proof(&node, &format!("from={from}&to={to}")));
     assert_eq!(continued(&proved).verify(&old, &new), Ok((from, to)));

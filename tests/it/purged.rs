@@ -131,7 +131,8 @@ fn stored(folder: &Path, id: &str) -> Vec<PathBuf> {
 #[test]
 fn a_bucket_that_was_offline_catches_up_with_purges_and_reimports() {
     let dir = tempfile::tempdir().unwrap();
-    let (nas, away) = (dir.path().join("nas"), dir.path().join("away"));
+    let nas = dir.path().join("nas");
+    let away = dir.path().join("away");
     fs::create_dir(&nas).unwrap();
     let variables = || set(&format!("file://{}", nas.display()));
     let home = Household::found();

@@ -42,7 +42,8 @@ fn redo_repeats_what_was_undone_until_something_else_is_done() {
 #[test]
 fn redo_keeps_later_changes_from_another_device() {
     let [(home, one), (_other, two)] = Household::two();
-    let (here, there) = (one.client(), two.client());
+    let here = one.client();
+    let there = two.client();
     let ids = ["a", "b"].map(|text| upload(&here, "a.txt", text.as_bytes()));
     let ratings = |client: &harness::http::Client| {
         ids.each_ref()

@@ -120,7 +120,8 @@ fn an_index_that_is_cut_in_half_or_of_another_version_is_built_again() {
 
 #[test]
 fn an_index_from_another_history_is_built_again() {
-    let (home, other) = (Household::found(), Household::found());
+    let home = Household::found();
+    let other = Household::found();
     let folder = home.sample("sample", 3);
     for (one, tag) in [(&home, "here"), (&other, "there")] {
         one.run(["import", folder.to_str().unwrap(), "--tag", tag])

@@ -216,7 +216,8 @@ fn purged_photos_are_not_restored() {
     let stored = folder.join("originals").join(&id[..2]).join(&id[2..4]);
     house::settle();
     assert!(!stored.join(id).exists(), "it is gone from the bucket");
-    let (last, key) = (backed_up_tip(&client), home.recovery_key());
+    let last = backed_up_tip(&client);
+    let key = home.recovery_key();
     node.kill();
 
     let new = Household::nowhere();
@@ -241,7 +242,8 @@ fn a_household_is_restored_from_only_its_bucket_and_key() {
 fn restoring_from_a_moved_backup_reports_the_configured_address() {
     let dir = tempfile::tempdir().unwrap();
     let [old, moved] = ["old", "moved"].map(|name| dir.path().join(name));
-    let (place, new_place) = (Place::folder(&old), Place::folder(&moved));
+    let place = Place::folder(&old);
+    let new_place = Place::folder(&moved);
     let home = Household::found();
     import(&home, 1);
     home.run(["household", "--bucket", &place.url]).succeeded();
@@ -362,7 +364,8 @@ fn an_isolated_device_fetches_the_uploads_of_another_device_from_the_bucket() {
 #[test]
 fn after_an_outage_the_bucket_catches_up_and_an_idle_household_writes_nothing() {
     let dir = tempfile::tempdir().unwrap();
-    let (folder, away) = (dir.path().join("nas"), dir.path().join("away"));
+    let folder = dir.path().join("nas");
+    let away = dir.path().join("away");
     let place = Place::folder(&folder);
     let home = Household::found();
     let node = home.serve_with(place.set());

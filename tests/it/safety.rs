@@ -54,7 +54,8 @@ fn expect_safety(home: &Household, node: &Node, [safe, one_copy, lost]: [u64; 3]
 
 #[test]
 fn system_only_a_backup_on_another_file_system_makes_a_photo_safe() {
-    let (home, cloud) = (Household::found(), Emulator::start(Cloud::S3));
+    let home = Household::found();
+    let cloud = Emulator::start(Cloud::S3);
     let node = home.serve_with(cloud.variables());
     let [_, lost] = [1, 2].map(|seed| import(&node, seed));
     expect_safety(&home, &node, [0, 2, 0]);
@@ -84,7 +85,8 @@ fn system_only_a_backup_on_another_file_system_makes_a_photo_safe() {
 #[test]
 fn the_scrub_finds_missing_and_damaged_originals_in_the_backup() {
     let home = Household::found();
-    let (node, backup) = (home.serve(), home.folder("backup"));
+    let node = home.serve();
+    let backup = home.folder("backup");
     back_up_to(&home, &backup);
     for seed in 1..4 {
         import(&node, seed);
@@ -113,7 +115,9 @@ fn the_scrub_finds_missing_and_damaged_originals_in_the_backup() {
 #[test]
 fn a_new_backup_gets_the_originals_that_only_the_old_one_has() {
     let home = Household::found();
-    let (node, old, new) = (home.serve(), home.folder("old"), home.folder("new"));
+    let node = home.serve();
+    let old = home.folder("old");
+    let new = home.folder("new");
     back_up_to(&home, &old);
     let ids = [1, 2].map(|seed| import(&node, seed));
     let placement = format!(
@@ -222,7 +226,8 @@ fn a_phone_is_asked_again_for_a_photo_whose_only_copy_is_gone() {
 
 #[test]
 fn system_a_backup_on_the_disk_of_the_other_pc_does_not_make_its_photos_safe() {
-    let (home, laptop) = (Household::found(), Household::nowhere());
+    let home = Household::found();
+    let laptop = Household::nowhere();
     let Some(_disk) = Disk::mount(laptop.root(), "256m") else {
         return;
     };
@@ -360,7 +365,8 @@ fn a_pc_does_not_ask_for_a_disk_that_the_other_pc_sees() {
     house::advance(days(100));
     house::switch_off(node);
     backup.unplug("at home");
-    let (_node, other) = (backup.home.serve(), laptop.serve());
+    let _node = backup.home.serve();
+    let other = laptop.serve();
     house::advance(seconds(60));
     assert_eq!(ledger(&other)["bucket"]["originals"], 1);
     assert_eq!(ledger(&other)["overdue"], json!([]));

@@ -51,7 +51,8 @@ fn damage_on_one_device_is_reported_and_repaired_from_the_other() {
     let receipt = first.json(["import".as_ref(), folder.as_os_str()]);
     let ids = receipt["ids"].as_array().unwrap().iter();
     let ids: Vec<_> = ids.map(|id| id.as_str().unwrap()).collect();
-    let (mine, theirs) = (device(&first), device(&second));
+    let mine = device(&first);
+    let theirs = device(&second);
     let mut both = [mine, theirs.clone()];
     both.sort();
     house::settle();
@@ -65,7 +66,9 @@ fn damage_on_one_device_is_reported_and_repaired_from_the_other() {
     }
 
     assert!(other.terminate().success());
-    let (altered, lost, faded) = (ids[0], ids[1], ids[2]);
+    let altered = ids[0];
+    let lost = ids[1];
+    let faded = ids[2];
     let good = fs::read(preview(&second, faded)).unwrap();
     flip(&second.blob(altered));
     fs::remove_file(second.blob(lost)).unwrap();

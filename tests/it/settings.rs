@@ -170,7 +170,8 @@ fn a_device_drops_originals_that_another_holds_but_one_copy_always_remains() {
     let kept = |home: &Household| ids.iter().filter(|id| home.blob(id).exists()).count();
 
     // Both at the same time: each original stays on one of them.
-    let (a, b) = (device(&first), device(&second));
+    let a = device(&first);
+    let b = device(&second);
     let both = json!({ "placements": { &*a: "on-demand", &*b: "on-demand" } });
     let _ = one
         .client()

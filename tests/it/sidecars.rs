@@ -322,7 +322,8 @@ fn random_changes_arrive_in_another_library() {
     let other = Household::found();
     other.run(["import", to.to_str().unwrap()]).succeeded();
     for id in &all {
-        let (here, there) = (home.json(["show", id]), other.json(["show", id]));
+        let here = home.json(["show", id]);
+        let there = other.json(["show", id]);
         for field in [
             "tags",
             "people",
@@ -363,7 +364,8 @@ fn raw_files_have_sidecars_under_either_name() {
         names.sort();
         names
     };
-    let (full, adobe) = (home.folder("full"), home.folder("adobe"));
+    let full = home.folder("full");
+    let adobe = home.folder("adobe");
     home.run(["export", "", "--to", full.to_str().unwrap(), "--sidecars"])
         .succeeded();
     assert_eq!(

@@ -150,11 +150,9 @@ fn shows(home: &Household, path: &str, field: &str, value: impl Into<Value>) {
 #[test]
 fn a_plain_removal_revokes_and_lists_only_the_tokens_of_that_device() {
     let [(home, node), (laptop, other)] = Household::two();
-    let (theirs, ours, before) = (
-        token(&laptop, "Frame", &node),
-        token(&home, "Script", &other),
-        key(&home),
-    );
+    let theirs = token(&laptop, "Frame", &node);
+    let ours = token(&home, "Script", &other);
+    let before = key(&home);
     let here = format!(
         "/api/v1/devices/{}",
         home.json(["devices"])["device"].as_str().unwrap()
@@ -194,7 +192,8 @@ fn a_stolen_laptop_gets_nothing_new_and_a_device_that_was_off_goes_on() {
     } = Three::found();
     let mut nodes = nodes.into_iter().flatten();
     let [node, stolen, off] = [(); 3].map(|()| nodes.next().unwrap());
-    let (backup, old) = (start_backup(&home, "backup", "yes"), key(&laptop));
+    let backup = start_backup(&home, "backup", "yes");
+    let old = key(&laptop);
     let theirs = token(&laptop, "Frame", &off);
     add(&home, 1);
     laptop.finds("", 1);
@@ -297,7 +296,8 @@ fn a_stolen_laptop_gets_nothing_new_and_a_device_that_was_off_goes_on() {
         (key(&laptop), &laptop.json(["search", ""])["total"]),
         (old.clone(), &json!(1))
     );
-    let (old_id, mut written) = (key_ids(&older_disk).remove(0).1, key_ids(&backup));
+    let old_id = key_ids(&older_disk).remove(0).1;
+    let mut written = key_ids(&backup);
     written.retain(|file| !before.contains(file));
     assert!(
         written.len() > 2 && written.iter().all(|(_, id)| *id != old_id),
@@ -371,16 +371,15 @@ const STEPS: [(&str, &str); 6] = [
 fn system_after_a_kill_at_each_step_the_saved_key_restores_everything_and_the_command_goes_on() {
     let [(home, mut node), (laptop, stolen)] = Household::two();
     house::settle();
-    let (backup, theirs, old) = (
-        start_backup(&home, "backup", "yes"),
-        token(&laptop, "Frame", &node),
-        key(&home),
-    );
+    let backup = start_backup(&home, "backup", "yes");
+    let theirs = token(&laptop, "Frame", &node);
+    let old = key(&home);
     add(&home, 1);
     stolen.kill();
     house::settle();
     assert_eq!(home.ask_node("/api/v1/ledger")["quorum"], false);
-    let (printed, mut saved) = (home.root().join("../printed"), old.clone());
+    let printed = home.root().join("../printed");
+    let mut saved = old.clone();
     for (file, text) in STEPS {
         let out = fs::File::options()
             .create(true)
@@ -431,7 +430,8 @@ fn system_after_a_kill_at_each_step_the_saved_key_restores_everything_and_the_co
 fn the_old_key_starts_no_branch_that_a_restore_follows() {
     let home = Household::found();
     let node = home.serve();
-    let (backup, old) = (start_backup(&home, "backup", "no"), key(&home));
+    let backup = start_backup(&home, "backup", "no");
+    let old = key(&home);
     add(&home, 1);
     assert!(node.terminate().success());
     let older_disk = home.folder("older disk");
@@ -525,10 +525,8 @@ fn secrets_that_only_a_device_that_was_off_shares_with_the_laptop_are_replaced_w
     shows(&three.homes[0], THEFT, "outdated", json!([]));
     three.kill(0);
     let certificate = |three: &Three| three.client(2).get("/kinfolio-ca.crt").is(200).body;
-    let (old, password) = (
-        certificate(&three),
-        json!({ "password": "the old password" }),
-    );
+    let old = certificate(&three);
+    let password = json!({ "password": "the old password" });
     let _ = three
         .client(2)
         .send("PUT", "/api/v1/household/password", &password)
@@ -554,7 +552,8 @@ fn system_tokens_of_a_released_version_end_at_once_and_the_key_waits_for_its_upd
     } = Three::found_with(&released);
     let mut nodes = nodes.into_iter().flatten();
     let [node, stolen, other] = [(); 3].map(|()| nodes.next().unwrap());
-    let (backup, old) = (start_backup(&home, "backup", "yes"), key(&home));
+    let backup = start_backup(&home, "backup", "yes");
+    let old = key(&home);
     let theirs = eventually("all devices know of tokens", || {
         let made = laptop.run(["tokens", "add", "Frame", "--scope", "admin"]);
         (made.code == Some(0)).then(|| made.stdout.trim().to_owned())
@@ -592,10 +591,8 @@ fn system_tokens_of_a_released_version_end_at_once_and_the_key_waits_for_its_upd
     assert_eq!(nas.ask_node(KEY)["recovery_key"], new);
     add(&nas, 2);
     restores(&backup, &new, 2);
-    let (mut late, invitation) = (
-        Household::nowhere(),
-        home.run(["invite"]).succeeded().stdout,
-    );
+    let mut late = Household::nowhere();
+    let invitation = home.run(["invite"]).succeeded().stdout;
     late.install(&released);
     let said = late
         .run(["join", invitation.trim(), "--device", "Late"])

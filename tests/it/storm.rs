@@ -117,7 +117,8 @@ fn storm(three: &Three, files: &[PathBuf], seed: u64) -> (Duration, u64) {
     let took = std::thread::scope(|scope| {
         let readers: Vec<_> = (0..3)
             .map(|n| {
-                let (client, tally) = (three.client(n), &tally);
+                let client = three.client(n);
+                let tally = &tally;
                 scope.spawn(move || read(&client, tally, seed + n as u64))
             })
             .collect();

@@ -384,10 +384,8 @@ fn tests_in(text: &str) -> impl Iterator<Item = (&str, &str)> {
 /// On Windows and macOS, the import of `grid.svelte` would find `Grid.svelte` before `grid.svelte.ts`.
 #[test]
 fn no_names_in_the_ui_differ_only_in_case() {
-    let (mut paths, mut seen) = (
-        vec![root().join("ui/src")],
-        std::collections::HashSet::new(),
-    );
+    let mut paths = vec![root().join("ui/src")];
+    let mut seen = std::collections::HashSet::new();
     while let Some(path) = paths.pop() {
         if path.is_dir() {
             paths.extend(path.read_dir().unwrap().map(|entry| entry.unwrap().path()));

@@ -35,7 +35,8 @@ fn a_title_is_edited_and_comes_back_from_an_export() {
         home.run(["edit", "a.jpg", "--title", title, "--caption", caption])
             .succeeded();
         home.finds("pumpkins", u64::from(number == 0));
-        let (out, other) = (home.folder(&number.to_string()), Household::found());
+        let out = home.folder(&number.to_string());
+        let other = Household::found();
         ran(home
             .command(["export", "a.jpg", "--sidecars", "--to"])
             .arg(&out))

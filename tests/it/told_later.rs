@@ -192,7 +192,8 @@ fn identical_new_details_for_many_photos_are_one_edit() {
 #[test]
 fn existing_photos_end_up_as_if_their_details_had_been_imported_first() {
     let mut prng = Prng::seeded();
-    let (plain, later) = (Household::found(), Household::found());
+    let plain = Household::found();
+    let later = Household::found();
     let (phone, takeout) = phone_and_takeout(&plain);
     let album = plain.folder("Takeout/Kreta");
     for n in 0..size(8, 24) {
@@ -207,7 +208,8 @@ fn existing_photos_end_up_as_if_their_details_had_been_imported_first() {
             said["favorited"] = json!(true);
         }
         if prng.below(2) == 0 {
-            let (lat, lon) = (prng.below(80) as f64, prng.below(170) as f64 + 0.25);
+            let lat = prng.below(80) as f64;
+            let lon = prng.below(170) as f64 + 0.25;
             said["geoData"] = json!({ "latitude": lat, "longitude": lon, "altitude": 5.0 });
         }
         if prng.below(2) == 0 {

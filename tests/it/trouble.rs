@@ -211,7 +211,8 @@ fn a_clock_that_is_a_year_off_loses_nothing_and_blocks_no_device() {
 
 #[test]
 fn an_invitation_of_another_household_changes_nothing_here() {
-    let (ours, theirs) = (Household::found(), Household::found());
+    let ours = Household::found();
+    let theirs = Household::found();
     let _theirs = theirs.serve();
     let invitation = theirs.run(["invite"]).succeeded().stdout;
     let tip = ours.json(["status"])["tip"].clone();

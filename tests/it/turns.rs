@@ -119,7 +119,8 @@ fn a_disk_is_set_up_without_the_other_pc_and_has_another_path_there() {
         family.folder.with_file_name("drive-e"),
     ];
     for turn in 0..4 {
-        let (pc, path) = (turn % 2, &paths[turn % 2]);
+        let pc = turn % 2;
+        let path = &paths[turn % 2];
         if turn < 2 {
             family.pcs[pc]
                 .run([

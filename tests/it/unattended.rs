@@ -119,7 +119,8 @@ fn wait_for_two_voters(volume: &Volume) {
 
 #[test]
 fn system_servers_with_the_same_options_form_one_household_and_keep_their_votes() {
-    let (first, second) = (Volume::empty(), Volume::empty());
+    let first = Volume::empty();
+    let second = Volume::empty();
     let start = |volume: &Volume, device: &str, peer: &str| {
         volume.serve(&[
             ("KINFOLIO_FOUND", "Home"),
@@ -199,7 +200,8 @@ fn system_a_server_does_not_start_without_a_writable_record_and_keeps_its_vote()
 
 #[test]
 fn system_a_device_is_invited_and_found_again_by_its_name() {
-    let (first, second) = (Volume::empty(), Volume::empty());
+    let first = Volume::empty();
+    let second = Volume::empty();
     let advertise = ("KINFOLIO_ADVERTISE", "LocalHost, 127.0.0.1:1");
     let founder = first.serve(&[("KINFOLIO_FOUND", "Home"), advertise]);
     let peer = founder.ready("peer=");
@@ -245,7 +247,8 @@ fn system_an_invitation_with_many_long_names_can_still_be_read() {
 
 #[test]
 fn system_a_server_waits_for_its_inviter_and_ends_on_a_signal_or_a_refusal() {
-    let (home, volume) = (Household::found(), Volume::empty());
+    let home = Household::found();
+    let volume = Volume::empty();
     let node = home.serve();
     let file = volume.path("invitation");
     put_secret(&file, &home.run(["invite"]).succeeded().stdout);

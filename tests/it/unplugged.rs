@@ -65,7 +65,8 @@ fn begun(home: &Household, node: &Node, card: &Path) {
 #[test]
 fn system_a_killed_import_waits_for_its_card_and_resumes() {
     let home = Household::found();
-    let (card, away) = (home.large_sample("card", PHOTOS), home.folder("away"));
+    let card = home.large_sample("card", PHOTOS);
+    let away = home.folder("away");
     let node = home.serve();
     begun(&home, &node, &card);
     node.kill();
@@ -93,7 +94,8 @@ fn system_a_killed_import_waits_for_its_card_and_resumes() {
 #[test]
 fn system_a_card_that_is_taken_out_in_the_middle_is_waited_for() {
     let home = Household::found();
-    let (card, away) = (home.large_sample("card", PHOTOS), home.folder("away"));
+    let card = home.large_sample("card", PHOTOS);
+    let away = home.folder("away");
     let node = home.serve();
     begun(&home, &node, &card);
     fs::rename(&card, &away).unwrap();
@@ -148,7 +150,8 @@ fn system_a_waiting_import_can_be_cancelled() {
 #[test]
 fn system_the_command_says_what_happened_and_does_not_hang() {
     let home = Household::found();
-    let (card, away) = (home.large_sample("card", PHOTOS), home.folder("away"));
+    let card = home.large_sample("card", PHOTOS);
+    let away = home.folder("away");
     let mut import = home.command([OsStr::new("import"), card.as_os_str(), "--json".as_ref()]);
     let import = import
         .stdout(Stdio::piped())
@@ -172,7 +175,8 @@ fn system_the_command_says_what_happened_and_does_not_hang() {
 #[test]
 fn system_a_different_card_at_the_same_path_does_not_end_a_waiting_import() {
     let home = Household::found();
-    let (card, first) = (home.large_sample("card", PHOTOS), home.folder("first"));
+    let card = home.large_sample("card", PHOTOS);
+    let first = home.folder("first");
     let node = home.serve();
     begun(&home, &node, &card);
     fs::rename(&card, &first).unwrap();
@@ -196,11 +200,10 @@ fn system_a_different_card_at_the_same_path_does_not_end_a_waiting_import() {
 #[test]
 fn system_a_card_that_was_read_completely_is_not_waited_for() {
     let home = Household::found();
-    let (small, card) = (
-        home.large_sample("small", 1),
-        home.large_sample("card", PHOTOS),
-    );
-    let (done_with, away) = (home.folder("done with"), home.folder("away"));
+    let small = home.large_sample("small", 1);
+    let card = home.large_sample("card", PHOTOS);
+    let done_with = home.folder("done with");
+    let away = home.folder("away");
     let node = home.serve();
     let paths = json!({ "paths": [small, card] });
     let client = home.at_socket();
@@ -220,7 +223,8 @@ fn system_a_card_that_was_read_completely_is_not_waited_for() {
 #[test]
 fn system_a_disk_that_returns_while_another_one_is_read_is_read_too() {
     let home = Household::found();
-    let (card, disk) = (home.large_sample("card", PHOTOS), home.folder("disk"));
+    let card = home.large_sample("card", PHOTOS);
+    let disk = home.folder("disk");
     put(&disk.join("a.png"), &picture(1));
     let node = home.serve();
     let paths = json!({ "paths": [card, disk] });

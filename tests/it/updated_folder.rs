@@ -26,7 +26,8 @@ fn library() -> Household {
 #[test]
 fn the_folder_follows_changes_and_touches_only_its_own_unchanged_files() {
     let home = library();
-    let (node, out) = (home.serve(), home.folder("out"));
+    let node = home.serve();
+    let out = home.folder("out");
     put(&out.join("Zoo/a.png"), b"somebody else's");
     home.json([
         "export",
@@ -100,7 +101,8 @@ fn a_damaged_file_on_either_side_never_costs_the_good_one() {
 #[test]
 fn the_folder_waits_for_its_disk_and_keeps_the_last_copy_of_a_lost_original() {
     let home = library();
-    let (out, away) = (home.folder("out"), home.folder("away"));
+    let out = home.folder("out");
+    let away = home.folder("away");
     let keep = || home.json(["export", "--keep-updated", "--to", &out.to_string_lossy()]);
     keep();
     let id = record(&home, "a.png")["id"].as_str().unwrap().to_owned();
@@ -133,7 +135,8 @@ fn keep(home: &Household, out: &Path) -> Ran {
 #[test]
 fn the_folder_continues_after_a_restore() {
     let home = library();
-    let (out, backup) = (home.folder("out"), home.folder("backup"));
+    let out = home.folder("out");
+    let backup = home.folder("backup");
     fs::create_dir(&backup).unwrap();
     home.json(["household", "--bucket", backup.to_str().unwrap()]);
     let node = home.serve();
@@ -169,7 +172,8 @@ fn the_folder_continues_after_a_restore() {
 #[test]
 fn a_second_pc_takes_the_folder_over_only_when_the_first_is_removed() {
     let home = library();
-    let (node, out) = (home.serve(), home.folder("out"));
+    let node = home.serve();
+    let out = home.folder("out");
     let laptop = home.joined("Laptop");
     let other = laptop.serve();
     house::settle();
@@ -190,7 +194,8 @@ fn a_second_pc_takes_the_folder_over_only_when_the_first_is_removed() {
 #[test]
 fn a_changed_sidecar_that_lacks_an_edit_is_reported_until_it_is_deleted() {
     let home = library();
-    let (_node, out) = (home.serve(), home.folder("out"));
+    let _node = home.serve();
+    let out = home.folder("out");
     let sidecar = out.join("1985/1985-01/a.png.xmp");
     let trouble = || home.ask_node("/api/v1/exports/folders")["folders"][0]["trouble"].clone();
     keep(&home, &out).succeeded();

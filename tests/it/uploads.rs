@@ -55,7 +55,8 @@ fn stall(
     offset: usize,
     bytes: &[u8],
 ) -> Box<dyn Stream> {
-    let (mut stream, token) = (node.client().connect(), node.token());
+    let mut stream = node.client().connect();
+    let token = node.token();
     let headers = [TUS, PIECE]
         .map(|(name, value)| format!("{name}: {value}\r\n"))
         .concat();
@@ -179,7 +180,8 @@ fn system_an_upload_continues_after_the_disk_was_full() {
 #[test]
 fn system_tus_js_client_delivers_each_photo_once_although_it_is_interrupted() {
     let home = Household::found();
-    let (photos, node) = (home.large_sample("photos", 24), home.serve());
+    let photos = home.large_sample("photos", 24);
+    let node = home.serve();
     let mut upload = Command::new("node");
     upload
         .arg(project("scripts/upload-with-tus.mjs"))

@@ -115,7 +115,8 @@ fn system_a_missing_or_broken_ffmpeg_is_reported_with_advice() {
 fn a_truncated_video_is_kept_and_marked_incomplete() {
     let home = Household::found();
     let whole = Path::new(env!("CARGO_MANIFEST_DIR")).join("it/cases/video-anamorphic/wide.mp4");
-    let (whole, path) = (fs::read(whole).unwrap(), home.folder("cut.mp4"));
+    let whole = fs::read(whole).unwrap();
+    let path = home.folder("cut.mp4");
     let cut = &whole[..200];
     fs::write(&path, cut).unwrap();
     let receipt = home.json(["import".as_ref(), path.as_os_str()]);

@@ -142,7 +142,8 @@ fn system_either_of_two_devices_commits_with_the_bucket_and_they_never_diverge()
         }
 
         // They meet again.
-        let (one, other) = (first.serve_with(bucket()), second.serve_with(bucket()));
+        let one = first.serve_with(bucket());
+        let other = second.serve_with(bucket());
         has_bucket(&one.client());
         has_bucket(&other.client());
         agree([&one, &other]);

@@ -83,7 +83,8 @@ fn system_many_files_arrive_once_and_whole_while_the_program_is_killed() {
         std::io::Read::read_exact(child.stderr.as_mut().unwrap(), &mut [0]).unwrap();
         child
     };
-    let (wave, mut stalled) = (files / 4, Vec::new());
+    let wave = files / 4;
+    let mut stalled = Vec::new();
     for first in (0..files).step_by(wave) {
         let mut child = start();
         for (n, photo) in photos.iter().enumerate().skip(first).take(wave) {
@@ -141,7 +142,8 @@ fn system_many_files_arrive_once_and_whole_while_the_program_is_killed() {
 fn deleted_photos_stay_deleted_and_a_share_that_disappears_is_waited_for() {
     let home = Household::found();
     let _node = home.serve();
-    let (share, away) = (home.folder("share"), home.folder("away"));
+    let share = home.folder("share");
+    let away = home.folder("away");
     let refused = home
         .run(["import", "--watch", share.to_str().unwrap()])
         .exited(2);
@@ -208,7 +210,9 @@ fn a_video_that_was_imported_in_part_is_replaced_by_the_whole_one() {
         let header = b"\x1A\x45\xDF\xA3webm".iter().copied();
         header.chain(content).collect::<Vec<_>>()
     };
-    let (cut, zeros, other) = (video(1), video(2), video(3));
+    let cut = video(1);
+    let zeros = video(2);
+    let other = video(3);
     let mut reserved = zeros.clone();
     reserved[70_000..].fill(0);
     let names = ["cut.webm", "zeros.webm", "other.webm"];

@@ -42,10 +42,8 @@ fn total(home: &Household) -> u64 {
 fn system_litmus_passes() {
     let home = Household::found();
     let node = home.serve();
-    let (token, url) = (
-        connect(&home, "Phone"),
-        format!("http://{}/dav/Inbox/", node.api()),
-    );
+    let token = connect(&home, "Phone");
+    let url = format!("http://{}/dav/Inbox/", node.api());
     let said = ran(Command::new("litmus")
         .args(["--keep-going", &url, "any", &token])
         .current_dir(home.root().parent().unwrap()))
@@ -65,7 +63,8 @@ fn system_litmus_passes() {
 #[test]
 fn system_rclone_sends_each_photo_once_to_any_device_and_deletes_none() {
     let [(home, one), (_other, two)] = Household::two();
-    let (token, folder) = (connect(&home, "Phone"), home.folder("DCIM"));
+    let token = connect(&home, "Phone");
+    let folder = home.folder("DCIM");
     fs::create_dir_all(folder.join("Camera")).unwrap();
     let files = [
         ("Camera/Käse & Brot.jpg", gradient(10)),
@@ -241,7 +240,8 @@ fn write_private(path: &Path, text: &str) {
 fn system_cadaver_uploads_lists_and_deletes() {
     let home = Household::found();
     let node = home.serve();
-    let (token, folder) = (connect(&home, "Phone"), home.folder("user"));
+    let token = connect(&home, "Phone");
+    let folder = home.folder("user");
     fs::create_dir(&folder).unwrap();
     fs::write(folder.join("a.jpg"), gradient(10)).unwrap();
     write_private(
@@ -267,10 +267,8 @@ fn system_cadaver_uploads_lists_and_deletes() {
 fn system_davfs2_mounts_the_inbox() {
     let home = Household::found();
     let node = home.serve();
-    let (token, url) = (
-        connect(&home, "Phone"),
-        format!("http://{}/dav/", node.api()),
-    );
+    let token = connect(&home, "Phone");
+    let url = format!("http://{}/dav/", node.api());
     // davfs2 becomes a user of its own, who has to reach its cache.
     let folder = tempfile::Builder::new()
         .permissions(fs::Permissions::from_mode(0o755))

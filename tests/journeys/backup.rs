@@ -79,7 +79,8 @@ fn open_dialog(session: &UiSession) -> Result<(), Failure> {
 
 fn a_backup_is_set_up_in_a_folder(kind: Kind) -> Result<(), Failure> {
     let session = UiSession::at(kind, library_of(2), Preferences::default())?;
-    let (page, disk) = (&session.page, session.household.folder("disk"));
+    let page = &session.page;
+    let disk = session.household.folder("disk");
     let backup = disk.join("Family/Kinfolio Backup");
     fs::create_dir_all(disk.join("Family"))?;
     open_dialog(&session)?;
@@ -200,7 +201,8 @@ fn restore(page: &Page, backup: &Path, key: &str, answer: &str) -> Result<(), Fa
 
 #[test]
 fn a_spare_pc_only_looks_at_the_backup_until_it_starts_over() -> Result<(), Failure> {
-    let (home, disk) = (library_of(2), other_disk());
+    let home = library_of(2);
+    let disk = other_disk();
     home.json(["household", "--bucket", &disk.path().to_string_lossy()]);
     let node = home.serve();
     let session = UiSession::at_a_new_window(Preferences::default())?;
@@ -239,7 +241,8 @@ fn segments(backup: &Path) -> Result<Vec<PathBuf>, Failure> {
 /// The app recognises the library's sentences about a gap, so this uses the real ones.
 #[test]
 fn after_a_restore_with_a_gap_links_and_phones_wait_for_a_person() -> Result<(), Failure> {
-    let (home, disk) = (library_of(2), other_disk());
+    let home = library_of(2);
+    let disk = other_disk();
     home.json(["household", "--bucket", &disk.path().to_string_lossy()]);
     let node = home.serve();
     home.json(["tokens", "add", "Frame", "--scope", "read"]);
@@ -247,7 +250,8 @@ fn after_a_restore_with_a_gap_links_and_phones_wait_for_a_person() -> Result<(),
     let page = &session.page;
     until_backed_up(page, &home, 2)?;
     home.json(["verify", "--backup"]);
-    let (before, photo) = (segments(disk.path())?, home.folder("later.jpg"));
+    let before = segments(disk.path())?;
+    let photo = home.folder("later.jpg");
     fs::write(&photo, pictures::small(&mut Prng::new(1)))?;
     home.json(["import".as_ref(), photo.as_os_str()]);
     until_backed_up(page, &home, 3)?;
@@ -281,8 +285,10 @@ fn after_a_restore_with_a_gap_links_and_phones_wait_for_a_person() -> Result<(),
 #[test]
 fn a_check_says_when_the_backup_was_last_seen_and_what_to_do_with_an_empty_file()
 -> Result<(), Failure> {
-    let (home, disk) = (library_of(2), other_disk());
-    let (backup, card) = (disk.path().join("E/backup"), home.folder("photos"));
+    let home = library_of(2);
+    let disk = other_disk();
+    let backup = disk.path().join("E/backup");
+    let card = home.folder("photos");
     fs::create_dir_all(&backup)?;
     fs::write(card.join("IMG_0007.JPG"), "")?;
     home.json(["household", "--bucket", &backup.to_string_lossy()]);

@@ -50,10 +50,8 @@ fn a_photo_is_edited_and_reset(kind: Kind) -> Result<(), Failure> {
     click(page, "edit-right")?;
     click(page, "edit-improve")?;
     page.wait("[data-testid=edit-improve][aria-pressed=true]")?;
-    let (corner, middle) = (
-        page.middle(&page.wait(&named("crop-top-left"))?)?,
-        page.middle(&page.wait(&named("crop"))?)?,
-    );
+    let corner = page.middle(&page.wait(&named("crop-top-left"))?)?;
+    let middle = page.middle(&page.wait(&named("crop"))?)?;
     page.drag(&[corner, (corner.0 + 20.0, corner.1 + 20.0), middle])?;
     session.picture("editor")?;
     if kind == Kind::Browser {
@@ -131,10 +129,8 @@ fn an_album_is_put_in_order(kind: Kind) -> Result<(), Failure> {
     click(page, "bulk-to-end")?;
     until_order([1, 2, 0])?;
 
-    let (last, first) = (
-        page.middle(&page.all(&tiles)?[2])?,
-        page.middle(&page.all(&tiles)?[0])?,
-    );
+    let last = page.middle(&page.all(&tiles)?[2])?;
+    let first = page.middle(&page.all(&tiles)?[0])?;
     page.drag(&[last, (last.0 - 30.0, last.1), (first.0 - 40.0, first.1)])?;
     until_order([0, 1, 2])
 }

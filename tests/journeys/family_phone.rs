@@ -120,7 +120,8 @@ fn one_code_opens_the_app_at_whichever_pc_is_on_until_it_is_revoked() -> Result<
     }
     one.terminate();
     two.terminate();
-    let (first, second) = (start(&desk, "127.0.0.2")?, start(&laptop, "127.0.0.3")?);
+    let first = start(&desk, "127.0.0.2")?;
+    let second = start(&laptop, "127.0.0.3")?;
 
     let window = &first.0.page;
     click(window, "phones-allow")?;

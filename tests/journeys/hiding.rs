@@ -29,7 +29,8 @@ fn a_hidden_photo_is_shown_only_with_the_password(kind: Kind) -> Result<(), Fail
             ..Preferences::default()
         },
     )?;
-    let (page, home) = (&session.page, &session.household);
+    let page = &session.page;
+    let home = &session.household;
     let look = |name: &str| {
         if is_window {
             session.picture(name)
@@ -96,7 +97,8 @@ fn a_hidden_photo_is_shown_only_with_the_password(kind: Kind) -> Result<(), Fail
 
 fn photos_of_an_unclear_list_wait_for_one_decision(kind: Kind) -> Result<(), Failure> {
     let session = UiSession::at(kind, library_of(1), Preferences::default())?;
-    let (page, home) = (&session.page, &session.household);
+    let page = &session.page;
+    let home = &session.household;
     let look = |name: &str| match kind {
         Kind::Window => session.picture(name),
         _ => look_at_all_sizes(page, name),

@@ -13,11 +13,10 @@ const CHOOSE_DISK: &str = "Choose a disk or folder for the library";
 
 #[test]
 fn photos_stay_in_their_folder_while_the_library_changes_its_disk() -> Result<(), Failure> {
-    let (session, disk) = (
-        UiSession::at_a_new_window(Preferences::default())?,
-        other_disk(),
-    );
-    let (page, home) = (&session.page, &session.household);
+    let session = UiSession::at_a_new_window(Preferences::default())?;
+    let disk = other_disk();
+    let page = &session.page;
+    let home = &session.household;
     session.choose_folder(&named("folder-choose"), CHOOSE_DISK, disk.path())?;
     until_said(page, "first-folder", "Kinfolio library")?;
     session.picture("first-folder")?;
@@ -69,12 +68,11 @@ fn photos_stay_in_their_folder_while_the_library_changes_its_disk() -> Result<()
 
 #[test]
 fn the_window_waits_for_the_disk_of_its_library() -> Result<(), Failure> {
-    let (home, disk) = (harness::library::Household::found(), other_disk());
+    let home = harness::library::Household::found();
+    let disk = other_disk();
     home.json(["move", "--to", &disk.path().to_string_lossy()]);
-    let (there, away) = (
-        disk.path().join("Kinfolio library"),
-        disk.path().join("away"),
-    );
+    let there = disk.path().join("Kinfolio library");
+    let away = disk.path().join("away");
     fs::rename(&there, &away)?;
     let session = UiSession::at_a_window(
         home,

@@ -101,10 +101,8 @@ fn touch_gestures_swipe_pinch_and_select() -> Result<(), Failure> {
     page.touch(&[&[(80.0, 400.0), (200.0, 405.0), (300.0, 410.0)]])?;
     until_attribute(page, &named("viewer"), "data-photo-id", &first)?;
 
-    let (left, right) = (
-        [(170.0, 400.0), (120.0, 400.0)],
-        [(220.0, 400.0), (270.0, 400.0)],
-    );
+    let left = [(170.0, 400.0), (120.0, 400.0)];
+    let right = [(220.0, 400.0), (270.0, 400.0)];
     page.touch(&[&left, &right])?;
     page.wait(".stage.zoomed")?;
     // A zoomed photo moves, and stays.

@@ -24,7 +24,8 @@ fn a_place_is_named_and_found_on_the_second_device(kind: Kind) -> Result<(), Fai
             dark: is_window,
         },
     )?;
-    let (page, home) = (&session.page, &session.household);
+    let page = &session.page;
+    let home = &session.household;
     let look = |name| {
         if is_window {
             session.picture(name)

@@ -57,8 +57,10 @@ fn take_turn(pc: &Household, seed: u64) -> Result<(), Failure> {
 }
 
 fn the_status_line_leads_to_a_second_copy(kind: Kind) -> Result<(), Failure> {
-    let ([here, _laptop], disk) = (two_pcs(None), other_disk());
-    let (backup, unplugged) = (disk.path().join("backup"), disk.path().join("unplugged"));
+    let [here, _laptop] = two_pcs(None);
+    let disk = other_disk();
+    let backup = disk.path().join("backup");
+    let unplugged = disk.path().join("unplugged");
     fs::create_dir(&backup)?;
     import(&here, 1)?;
     import(&here, 2)?;

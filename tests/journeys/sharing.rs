@@ -57,7 +57,8 @@ fn send_and_visit(preferences: Preferences) -> Result<(), Failure> {
             .succeeded();
     }
     let session = UiSession::at(Kind::Browser, household, preferences)?;
-    let (page, home) = (&session.page, &session.household);
+    let page = &session.page;
+    let home = &session.household;
     let look = |page, name: &str| {
         look_at_all_sizes(
             page,
@@ -125,7 +126,8 @@ fn send_and_visit(preferences: Preferences) -> Result<(), Failure> {
     }
     click(&other, "visit-close")?;
 
-    let (photo, video) = (home.folder("guest.png"), home.folder("wedding.mp4"));
+    let photo = home.folder("guest.png");
+    let video = home.folder("wedding.mp4");
     fs::write(
         &photo,
         harness::pictures::small(&mut harness::prng::Prng::new(1)),
@@ -159,7 +161,8 @@ fn merge_with_private_album(
     id: &str,
     look: impl Fn() -> Result<(), Failure>,
 ) -> Result<(), Failure> {
-    let (page, home) = (&session.page, &session.household);
+    let page = &session.page;
+    let home = &session.household;
     home.run(["edit", id, "--add-album", "Home"]).succeeded();
     click(page, "label-menu")?;
     click(page, "label-rename")?;

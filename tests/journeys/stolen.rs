@@ -25,9 +25,8 @@ fn a_stolen_laptop_is_removed_and_the_new_key_is_saved_first() -> Result<(), Fai
     assert!(node.terminate().success());
     stolen.kill();
     let session = UiSession::at(Kind::Window, home, Preferences::default())?;
-    let (page, key) = (&session.page, || {
-        session.household.json(["recovery-key"])["recovery_key"].clone()
-    });
+    let page = &session.page;
+    let key = || session.household.json(["recovery-key"])["recovery_key"].clone();
     let old = key();
     click(page, "ledger-line")?;
     page.click(&page.wait("li:nth-child(2) [data-testid=device-menu]")?)?;

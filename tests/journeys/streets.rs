@@ -45,10 +45,8 @@ fn a_zoomed_in_map_shows_towns_or_streets(kind: Kind) -> Result<(), Failure> {
     until_said(page, "map-scale", "m")?;
     session.picture("map-close")?;
 
-    let (damaged, map) = (
-        session.household.folder("damaged.pmtiles"),
-        project("tests/it/streets.pmtiles"),
-    );
+    let damaged = session.household.folder("damaged.pmtiles");
+    let map = project("tests/it/streets.pmtiles");
     if kind == Kind::Browser {
         fs::write(&damaged, &fs::read(&map)?[..500])?;
         open_page(page, "settings")?;

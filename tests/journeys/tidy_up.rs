@@ -64,11 +64,9 @@ fn answer_all_cards(session: &UiSession, name: &str) -> Result<(), Failure> {
 
 #[test]
 fn a_mess_is_sorted_and_safe_within_thirty_clicks() -> Result<(), Failure> {
-    let (home, disk, patience) = (
-        Household::found(),
-        harness::disk::other_disk(),
-        Duration::from_secs(600),
-    );
+    let home = Household::found();
+    let disk = harness::disk::other_disk();
+    let patience = Duration::from_secs(600);
     home.json(["household", "--bucket", &disk.path().to_string_lossy()]);
     let source = mess(&home, harness::size("150", "2000"));
     let session = UiSession::at(Kind::Window, home, Preferences::default())?;

@@ -122,7 +122,8 @@ fn short_videos_of_photos_play(kind: Kind) -> Result<(), Failure> {
     let household = Household::found();
     let folder = household.folder("phone");
     std::fs::create_dir(&folder)?;
-    let (live, motion) = (folder.join("IMG_0001.JPG"), folder.join("PXL_0002.jpg"));
+    let live = folder.join("IMG_0001.JPG");
+    let motion = folder.join("PXL_0002.jpg");
     still(&live, &["-Make=Apple", "-Model=iPhone 12"])?;
     film(
         &folder.join("IMG_0001.MOV"),

@@ -12,11 +12,9 @@ use crate::steps::named;
 
 #[test]
 fn smoke_a_server_without_a_library_welcomes_its_admin() -> Result<(), Failure> {
-    let (home, api, token) = (
-        Household::nowhere(),
-        free_address(),
-        "a-token-of-the-operator",
-    );
+    let home = Household::nowhere();
+    let api = free_address();
+    let token = "a-token-of-the-operator";
     fs::write(home.folder("token"), token)?;
     let mut serve = home.command(["serve", "--welcome", "--api", &api, "--peer", "127.0.0.1:0"]);
     let _server = Server::start(

@@ -80,7 +80,9 @@ fn system_a_library_copied_during_an_import_continues_and_the_copy_is_detected()
     let home = Household::found();
     let node = home.serve();
     let client = node.client();
-    let (before, meanwhile, after) = (Album::of(1, 4), Album::of(2, 25), Album::of(3, 4));
+    let before = Album::of(1, 4);
+    let meanwhile = Album::of(2, 25);
+    let after = Album::of(3, 4);
     before.import(&client);
     let twin = Household::nowhere();
     std::thread::scope(|scope| {
@@ -115,7 +117,8 @@ fn system_a_library_copied_during_an_import_continues_and_the_copy_is_detected()
 #[test]
 fn a_clock_in_1970_loses_nothing_and_is_reported() {
     let [(home, here), (laptop, other)] = Household::two();
-    let (first, second) = (Album::of(4, 3), Album::of(5, 3));
+    let first = Album::of(4, 3);
+    let second = Album::of(5, 3);
     first.import(&here.client());
     first.is_at(&other.client());
     assert!(other.terminate().success());
@@ -153,7 +156,8 @@ fn a_clock_in_1970_loses_nothing_and_is_reported() {
 fn a_lone_device_whose_clock_goes_back_to_1970_loses_nothing_and_says_so() {
     let home = Household::found();
     let node = home.serve();
-    let (first, second) = (Album::of(6, 3), Album::of(7, 3));
+    let first = Album::of(6, 3);
+    let second = Album::of(7, 3);
     first.import(&node.client());
     assert!(node.terminate().success());
     let Some(node) = home.serve_at_time(12 * 3600) else {
@@ -172,7 +176,8 @@ fn a_lone_device_whose_clock_goes_back_to_1970_loses_nothing_and_says_so() {
 #[test]
 fn an_old_backup_copied_over_a_library_is_detected_and_peers_restore_the_rest() {
     let [(home, here), (laptop, other)] = Household::two();
-    let (old, new) = (Album::of(8, 3), Album::of(9, 3));
+    let old = Album::of(8, 3);
+    let new = Album::of(9, 3);
     old.import(&here.client());
     old.is_at(&other.client());
     assert!(other.terminate().success());
@@ -204,7 +209,8 @@ fn an_old_backup_copied_over_the_only_library_needs_confirmation_and_is_complete
     std::fs::create_dir(&nas).unwrap();
     let bucket = format!("file://{}", nas.display());
     home.json(["household", "--bucket", &bucket, "--encrypt-bucket", "no"]);
-    let (old, new) = (Album::of(10, 3), Album::of(11, 3));
+    let old = Album::of(10, 3);
+    let new = Album::of(11, 3);
     old.import(&node.client());
     assert!(node.terminate().success());
     let backup = home.folder("last year");

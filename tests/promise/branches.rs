@@ -20,12 +20,11 @@ impl World {
         let photo = self.settle_with_photo(step);
         self.wait_for_backup();
         self.switch(|_| false);
-        let (spare, id) = (
-            self.restore(&self.backup.mounted, "Spare"),
-            self.photos[photo].id.clone(),
-        );
+        let spare = self.restore(&self.backup.mounted, "Spare");
+        let id = self.photos[photo].id.clone();
         let node = spare.serve_unfound([]);
-        let (client, path) = (node.client(), format!("/api/v1/photos/{id}"));
+        let client = node.client();
+        let path = format!("/api/v1/photos/{id}");
         assert_eq!(
             client
                 .send("PATCH", &path, &json!({ "add_tags": ["tried"] }))
@@ -53,10 +52,8 @@ impl World {
         self.share_backup(step)?;
         self.settle_with_photo(step);
         self.switch(|_| false);
-        let (root, old) = (
-            self.devices[0].home.root().to_owned(),
-            tempfile::tempdir().unwrap(),
-        );
+        let root = self.devices[0].home.root().to_owned();
+        let old = tempfile::tempdir().unwrap();
         let id = self.devices[0].id.clone();
         let notes = files_in(&state()).into_iter();
         let notes = notes.filter(|file| is_image && file.to_string_lossy().contains(&id));

@@ -92,7 +92,8 @@ impl World {
         // One that is to keep all again may still be at deleting some.
         self.devices[whose].drops = true;
         let done = self.agree(at, &path, &json!({ "placement": placement }));
-        let (by, name) = (&self.devices[at].name, &self.devices[whose].name);
+        let by = &self.devices[at].name;
+        let name = &self.devices[whose].name;
         Some(format!(
             "{by} sets the originals that {name} keeps to {placement}: {done:?}"
         ))
@@ -294,10 +295,8 @@ impl World {
         let others = others.filter(|&one| one != by && self.can_do_without(one));
         let number = choose(step.roll, others)?;
         let gone = self.at(number);
-        let (id, name) = (
-            self.devices[gone].id.clone(),
-            self.devices[gone].name.clone(),
-        );
+        let id = self.devices[gone].id.clone();
+        let name = self.devices[gone].name.clone();
         let answer = self.devices[at].ask("DELETE", &format!("/api/v1/devices/{id}"), &Value::Null);
         let what = format!("{} removes {name}", self.devices[at].name);
         if answer.status != 200 {
@@ -359,7 +358,8 @@ impl World {
             for device in &self.devices {
                 let path = format!("/api/v1/photos/{}/original", photo.id);
                 let answer = device.client().get(&path);
-                let (whose, name) = (&device.name, photo.name());
+                let whose = &device.name;
+                let name = photo.name();
                 assert!(
                     answer.status == 200,
                     "{whose} cannot show {name}: {}",

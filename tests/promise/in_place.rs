@@ -14,10 +14,8 @@ impl World {
     pub fn leave_in_place(&mut self, step: &PlannedStep, at: usize, fate: Fate) -> Option<String> {
         self.share_backup(step)?;
         let name = format!("own {}", step.number);
-        let (folder, content) = (
-            self.dir.path().join(&name),
-            self.backup.dir.path().join(&name),
-        );
+        let folder = self.dir.path().join(&name);
+        let content = self.backup.dir.path().join(&name);
         let plug = || {
             fs::create_dir_all(&content).unwrap();
             Disk::plug(&content, &folder)
@@ -31,7 +29,8 @@ impl World {
         if matches!(fate, Fate::Moved | Fate::Unplugged) {
             self.unplug();
         }
-        let (photo, mut path) = (self.new_picture(step, 0), folder.join("Photos/a.png"));
+        let photo = self.new_picture(step, 0);
+        let mut path = folder.join("Photos/a.png");
         put(&path, &self.photos[photo].bytes);
         let device = &self.devices[at];
         let mut import = device.home.command(["import", "--json", "--in-place"]);

@@ -15,7 +15,9 @@ impl World {
     pub fn take_turns(&mut self, step: &PlannedStep) -> Option<String> {
         let first = choose(step.roll, 0..self.devices.len()).filter(|_| self.devices.len() > 1)?;
         self.share_backup(step)?;
-        let (mut names, mut edits, mut photo) = (Vec::new(), Edits::new(), None);
+        let mut names = Vec::new();
+        let mut edits = Edits::new();
+        let mut photo = None;
         for turn in 0..TURNS {
             let at = (first + turn) % self.devices.len();
             self.leave_alone(at);

@@ -182,7 +182,8 @@ impl World {
     pub fn edit(&mut self, at: usize, photo: usize, change: &Value) -> String {
         let path = format!("/api/v1/photos/{}", self.photos[photo].id);
         let device = &self.devices[at];
-        let (id, name) = (device.id.clone(), device.name.clone());
+        let id = device.id.clone();
+        let name = device.name.clone();
         let answer = device.ask("PATCH", &path, change);
         let what = format!("{name} changes {}: {change}", self.photos[photo].name());
         if answer.status != 200 {
@@ -198,7 +199,8 @@ impl World {
         let photo = self.photo_of(step.photo, |photo| self.is(at, photo, "trashed"))?;
         let was_safe = self.photos[photo].safe;
         let what = self.edit(at, photo, &json!({ "trash": false }));
-        let (device, kept) = (&self.devices[at], &self.photos[photo]);
+        let device = &self.devices[at];
+        let kept = &self.photos[photo];
         let here = is_good(&device.home.blob(&kept.id), &kept.id);
         if !was_safe && here && !self.is(at, kept, "purged") && !self.is(at, kept, "trashed") {
             self.photos[photo].safe = true;
@@ -474,7 +476,8 @@ impl World {
         let device = &mut self.devices[at];
         device.on = None;
         device.start();
-        let (id, name) = (device.id.clone(), device.name.clone());
+        let id = device.id.clone();
+        let name = device.name.clone();
         let mut taken = 0;
         for ((photo, tag), answer) in requests.into_iter().zip(answers) {
             let Some(answer) = answer.filter(|answer| matches!(answer.status, 200 | 201)) else {

@@ -72,10 +72,8 @@ impl World {
         } else {
             with_raw_and_video(&mut Prng::new(step.roll), 3).into()
         };
-        let (folder, first) = (
-            self.dir.path().join(format!("camera {}", step.number)),
-            self.photos.len(),
-        );
+        let folder = self.dir.path().join(format!("camera {}", step.number));
+        let first = self.photos.len();
         for (ending, bytes) in &files {
             put(&folder.join(format!("DSC_{}.{ending}", step.number)), bytes);
         }
@@ -118,11 +116,9 @@ impl World {
         photo: usize,
     ) -> Option<String> {
         self.devices[at].owes = true;
-        let (device, id, record) = (
-            &self.devices[at],
-            &self.photos[photo].id,
-            self.record(at, photo),
-        );
+        let device = &self.devices[at];
+        let id = &self.photos[photo].id;
+        let record = self.record(at, photo);
         let ask = |method, path: &str, body: Value| {
             accepted(device.ask(method, &format!("/api/v1/{path}"), &body)).map(drop)
         };
@@ -185,13 +181,11 @@ impl World {
 
     /// Moves files to the trash, and purges them if asked to.
     pub fn remove_files(&mut self, at: usize, files: &[usize], purges: bool) {
-        let (device, ids) = (
-            &self.devices[at],
-            files
-                .iter()
-                .map(|&file| self.photos[file].id.clone())
-                .collect::<Vec<_>>(),
-        );
+        let device = &self.devices[at];
+        let ids = files
+            .iter()
+            .map(|&file| self.photos[file].id.clone())
+            .collect::<Vec<_>>();
         let _ = device
             .ask(
                 "POST",
@@ -317,18 +311,14 @@ impl World {
     }
 
     pub fn keep_best(&mut self, step: &PlannedStep, at: usize) -> Option<String> {
-        let (files, copy) = (
-            self.import_files(step, at, false)?,
-            self.new_picture(step, 0),
-        );
+        let files = self.import_files(step, at, false)?;
+        let copy = self.new_picture(step, 0);
         self.send_picture(at, copy);
         self.edit(at, copy, &json!({ "caption": "Scan" }));
         self.edit(at, files[0], &json!({ "caption": "Wedding" }));
         self.work(step, at, Work::Rotate, files[0]);
-        let (before, body) = (
-            self.record(at, files[0]),
-            json!({ "keep": self.photos[copy].id, "others": [self.photos[files[0]].id], "group": true }),
-        );
+        let before = self.record(at, files[0]);
+        let body = json!({ "keep": self.photos[copy].id, "others": [self.photos[files[0]].id], "group": true });
         let _ = self.devices[at]
             .ask("POST", "/api/v1/alike/keep", &body)
             .is(200);

@@ -120,10 +120,8 @@ impl World {
     /// Makes a device from a copy of the backup. It has each edit and each original that was called backed up.
     pub fn restores_what_was_promised(&self) {
         // Real devices keep writing. Bundles are copied first, because they are deleted once the ledger has their edits.
-        let (disk, image) = (
-            self.backup.disk(),
-            TempDir::new().expect("a temporary folder"),
-        );
+        let disk = self.backup.disk();
+        let image = TempDir::new().expect("a temporary folder");
         copy(&disk.join("pending"), image.path());
         copy(&disk.join("."), image.path());
         let restored = self.restore(image.path(), "Trial");
@@ -142,7 +140,8 @@ impl World {
 
     /// A new device from the backup in this folder. It may lack originals that were not backed up yet.
     pub fn restore(&self, backup: &Path, name: &str) -> Household {
-        let (new, url) = (Household::nowhere(), format!("file://{}", backup.display()));
+        let new = Household::nowhere();
+        let url = format!("file://{}", backup.display());
         let mut restore = new.command(["restore", &url, "--device", name, "--json", "--key"]);
         let restored = ran(restore.arg(self.recovery_key()));
         assert!(

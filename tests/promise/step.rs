@@ -264,7 +264,8 @@ pub fn plan(seed: u64, count: usize) -> Vec<PlannedStep> {
             here
         });
         let kind = drawn.next().expect("a kind").0;
-        let (roll, other) = (prng.below(u64::MAX), prng.below(u64::MAX));
+        let roll = prng.below(u64::MAX);
+        let other = prng.below(u64::MAX);
         PlannedStep {
             number,
             kind,

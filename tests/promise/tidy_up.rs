@@ -13,10 +13,8 @@ use crate::world::{World, sha256, text};
 impl World {
     /// `None` if the device refuses it, as it does while another one has a released version.
     pub fn tidy_up(&mut self, step: &PlannedStep, at: usize) -> Option<String> {
-        let (device, folder) = (
-            &self.devices[at],
-            self.dir.path().join(format!("Outing {}", step.number)),
-        );
+        let device = &self.devices[at];
+        let folder = self.dir.path().join(format!("Outing {}", step.number));
         let sample = self.dir.path().join(format!("sample {}", step.number));
         device.home.json([
             "sample",
@@ -36,8 +34,9 @@ impl World {
             })?;
             std::fs::read(sample.join(text(&file["path"]))).ok()
         };
-        let (located, unlocated, scan) =
-            (pick(true, true)?, pick(false, true)?, pick(false, false)?);
+        let located = pick(true, true)?;
+        let unlocated = pick(false, true)?;
+        let scan = pick(false, false)?;
         let files = [
             ("a.jpg", [&located[..], b"notes"].concat()),
             ("a - Copy.jpg", located),
@@ -50,7 +49,8 @@ impl World {
         import(device, &folder)?;
         put(&folder.join("1985/c.jpg"), &scan);
         import(device, &folder);
-        let (first, device) = (self.photos.len(), device.id.clone());
+        let first = self.photos.len();
+        let device = device.id.clone();
         for (nth, (_, bytes)) in files.into_iter().enumerate() {
             self.photos.push(Photo {
                 safe: true,

@@ -131,7 +131,8 @@ impl World {
             .len()
             == 72;
         (self.devices.len() <= DEVICES_MAX && !would_delete && has_first_key).then_some(())?;
-        let (mut home, name) = (Household::nowhere(), format!("PC {}", self.made + 1));
+        let mut home = Household::nowhere();
+        let name = format!("PC {}", self.made + 1);
         home.install(&Program::released(commit)?);
         // This takes firewalls away, which keep a new device from joining.
         self.switch(|_| false);

@@ -33,10 +33,8 @@ impl World {
         way: Way,
         photo: usize,
     ) -> Option<String> {
-        let (folder, mut photos) = (
-            self.dir.path().join(format!("source {}", step.number)),
-            vec![photo],
-        );
+        let folder = self.dir.path().join(format!("source {}", step.number));
+        let mut photos = vec![photo];
         if matches!(
             way,
             Way::Folder
@@ -57,20 +55,19 @@ impl World {
             photos.push(notes);
         }
         if way == Way::Heic {
-            let (undrawn, bytes) = (self.new_picture(step, 1), heic("wrong", step.number as u64));
+            let undrawn = self.new_picture(step, 1);
+            let bytes = heic("wrong", step.number as u64);
             put(&folder.join("first.png"), &self.photos[photo].bytes);
             put(&folder.join("second.heic"), &bytes);
             (self.photos[undrawn].id, self.photos[undrawn].bytes) = (sha256(&bytes), bytes);
             photos.push(undrawn);
         }
         self.devices[at].owes = true;
-        let (device, bytes) = (
-            &self.devices[at],
-            photos
-                .iter()
-                .map(|&one| &self.photos[one].bytes[..])
-                .collect::<Vec<_>>(),
-        );
+        let device = &self.devices[at];
+        let bytes = photos
+            .iter()
+            .map(|&one| &self.photos[one].bytes[..])
+            .collect::<Vec<_>>();
         match way {
             Way::Folder => expect_sum(&import(device, &source(&folder, &bytes))?, 3, &OTHERS),
             Way::Archive => {
@@ -249,10 +246,8 @@ fn listed(report: &Value) -> Vec<String> {
 }
 
 fn expect_sum(receipt: &Value, pictures: u64, others: &[&str]) {
-    let (number, listed) = (
-        |name: &str| receipt[name].as_u64().unwrap(),
-        listed(receipt),
-    );
+    let number = |name: &str| receipt[name].as_u64().unwrap();
+    let listed = listed(receipt);
     assert_eq!(
         (
             number("found"),
@@ -340,7 +335,8 @@ fn webdav(device: &Device, number: usize, bytes: &[u8]) -> Option<()> {
 }
 
 fn tus(device: &Device, bytes: &[u8]) -> Option<()> {
-    let (client, version) = (device.client(), ("tus-resumable", "1.0.0"));
+    let client = device.client();
+    let version = ("tus-resumable", "1.0.0");
     let begun = accepted(client.ask(
         "POST",
         "/api/v1/uploads",

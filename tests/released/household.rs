@@ -75,7 +75,8 @@ impl Pair {
     fn import(&self, n: usize) {
         let home = &self.homes[n];
         let to = home.folder("photos");
-        let (count, seed) = (PHOTOS.to_string(), (n + 10).to_string());
+        let count = PHOTOS.to_string();
+        let seed = (n + 10).to_string();
         let mut sample = home.command(["sample", "--count", &count, "--seed", &seed, "--to"]);
         ran(sample.arg(&to)).succeeded();
         assert_eq!(

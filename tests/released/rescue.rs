@@ -79,7 +79,8 @@ fn check_release(folder: &Path) {
     tar.arg("-xzf").arg(folder.join("library.tar.gz"));
     ran(tar.arg("-C").arg(dir.path()).arg("bucket")).succeeded();
 
-    let (backup, output) = (dir.path().join("bucket"), dir.path().join("rescued"));
+    let backup = dir.path().join("bucket");
+    let output = dir.path().join("rescued");
     let done = rescue(&backup, &output, &folder.join("recovery.key")).succeeded();
     assert_eq!(done.stderr, "");
 
@@ -204,7 +205,8 @@ impl Backup {
         let left = files(&self.output().join("damaged"));
         assert_eq!(left.len(), 1);
         assert_eq!(fs::read(&left[0]).unwrap().len(), VIDEO_BYTES);
-        let (stored, left) = (stored.display(), left[0].display());
+        let stored = stored.display();
+        let left = left[0].display();
         assert_eq!(
             done.stderr,
             format!("{stored} is damaged. What is left of it is in {left}.\n")
@@ -257,7 +259,8 @@ fn an_encrypted_backup_gives_all_originals_and_a_damaged_file_costs_only_itself(
 #[test]
 fn a_wrong_or_replaced_key_gets_one_sentence_and_the_right_one_works_as_printed_or_saved() {
     let backup = Backup::new("yes");
-    let (output, file) = (backup.output(), backup.home.folder("typed"));
+    let output = backup.output();
+    let file = backup.home.folder("typed");
     let key = fs::read_to_string(&backup.key).unwrap();
 
     assert_eq!(

@@ -82,7 +82,8 @@ impl Checker {
         branches: &[EpochStart],
         block: &Block,
     ) -> Result<(), Violation> {
-        let (height, hash) = (block.height(), block.hash());
+        let height = block.height();
+        let hash = block.hash();
         self.hash(who, branches, height, hash)?;
         self.check_member_changes(block)?;
         if let Some(epoch) = block.epoch() {

@@ -35,7 +35,8 @@ fn concurrent_writes_never_diverge_or_livelock() {
         let (together, rate, blocks_rate) = run((0..voters).collect());
         let (_, single, single_blocks) = run(vec![0]);
         let (_, at_one, _) = run(vec![0; voters]);
-        let (blocks, duels) = (together.of("blocks"), together.of("duels"));
+        let blocks = together.of("blocks");
+        let duels = together.of("duels");
         let ballots = ballots_per_block(&together);
         eprintln!(
             "{voters:>5}  {blocks:>6}  {ballots:>13.3}  {duels:>5}  {blocks_rate:>8.0}  {rate:>7.0}  {single:>13.0}  {at_one:>17.0}"

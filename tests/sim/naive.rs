@@ -124,7 +124,8 @@ impl Run {
         node.votes = [0, 1];
         node.longest = Chain::default();
         Rc::make_mut(&mut node.chain).push(text);
-        let (chain, attempt) = (node.chain.clone(), node.attempt);
+        let chain = node.chain.clone();
+        let attempt = node.attempt;
         for to in 0..self.nodes.len() {
             if to != index {
                 let chain = chain.clone();

@@ -101,7 +101,8 @@ pub fn told_message(message: &PeerMessage, devices: &[Device]) -> String {
         PeerMessage::Synod(message) => told_synod(message, devices),
         PeerMessage::Edits(batches) => {
             let those = batches.iter().map(|batch| {
-                let (author, last) = (batch.author, batch.next_seq() - 1);
+                let author = batch.author;
+                let last = batch.next_seq() - 1;
                 format!(
                     "{}#{} {}–{last}",
                     told(author.device, devices),

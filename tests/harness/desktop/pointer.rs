@@ -79,15 +79,14 @@ pub(super) fn drag_out(
 ) -> Result<Vec<PathBuf>, Failure> {
     let mut target = Group::spawn(receiver(display).arg("drop").stdout(Stdio::piped()))?;
     let said = said(&mut target);
-    let (source, handle) = (
-        window(display, title, TIMEOUT)?,
-        window(display, RECEIVER_TITLE, TIMEOUT)?,
-    );
+    let source = window(display, title, TIMEOUT)?;
+    let handle = window(display, RECEIVER_TITLE, TIMEOUT)?;
     xdotool(display, &["windowmove", &source, "200", "30"])?;
     xdotool(display, &["windowactivate", &source])?;
     xdotool(display, &["windowmove", &handle, "4", "200"])?;
     sleep(PAUSE * 10);
-    let (from, to) = (place(display, &source)?, place(display, &handle)?.middle());
+    let from = place(display, &source)?;
+    let to = place(display, &handle)?.middle();
     hold_and_move(
         display,
         (from.x + x as i64, from.y + from.height - y as i64),

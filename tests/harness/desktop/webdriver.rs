@@ -155,7 +155,8 @@ impl Page {
     fn mouse(&self, points: &[(f64, f64)], held: bool) -> Result<(), Failure> {
         let mut steps = Vec::new();
         for (index, (x, y)) in points.iter().enumerate() {
-            let (x, y) = (x.round(), y.round());
+            let x = x.round();
+            let y = y.round();
             steps.push(json!({ "type": "pointerMove", "x": x, "y": y, "duration": MOVE_MS }));
             if held && index == 0 {
                 steps.push(json!({ "type": "pointerDown", "button": 0 }));

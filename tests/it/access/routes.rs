@@ -49,9 +49,11 @@ impl Operation {
                 .as_str()
                 .map_or_else(|| value.to_string(), str::to_owned)
         };
-        let (mut path, mut headers) = (format!("{}?", self.route), Vec::new());
+        let mut path = format!("{}?", self.route);
+        let mut headers = Vec::new();
         for parameter in self.declared["parameters"].as_array().into_iter().flatten() {
-            let (name, example) = (text(&parameter["name"]), &parameter["example"]);
+            let name = text(&parameter["name"]);
+            let example = &parameter["example"];
             let encoded = text(example).replace(' ', "%20");
             match parameter["in"].as_str().unwrap() {
                 _ if example.is_null() => assert_ne!(
@@ -81,7 +83,8 @@ body
             .iter()
             .map(|(name, value)| (name.as_str(), value.as_str()))
             .collect();
-        let (path, body) = (path.trim_end_matches(['?', '&']), body.unwrap_or_default());
+        let path = path.trim_end_matches(['?', '&']);
+        let body = body.unwrap_or_default();
         let answer = client.ask(&self.method, path, &headers, body.as_bytes());
         let is_listed = self.declared["responses"]
             .get(answer.status.to_string())
@@ -248,7 +251,9 @@ struct Proxy {
 }
 
 fn nginx(home: &Household, node: &Node) -> Proxy {
-    let (plain, tls, folder) = (free_address(), free_address(), home.folder("nginx"));
+    let plain = free_address();
+    let tls = free_address();
+    let folder = home.folder("nginx");
     let [certificate, key] = certificate(home, "proxy", 30);
     let server = fs::read_to_string(project("deploy/proxy/nginx.conf")).unwrap();
     let server = server
@@ -281,7 +286,9 @@ fn nginx(home: &Household, node: &Node) -> Proxy {
 }
 
 fn caddy(home: &Household, node: &Node) -> Proxy {
-    let (plain, tls, folder) = (free_address(), free_address(), home.folder("caddy"));
+    let plain = free_address();
+    let tls = free_address();
+    let folder = home.folder("caddy");
     let [certificate, key] =
         ["proxy.crt", "proxy.key"].map(|name| home.folder(name).display().to_string());
     let site = fs::read_to_string(project("deploy/proxy/Caddyfile")).unwrap();

@@ -67,10 +67,8 @@ fn system_beyond_loopback_only_the_admin_token_works_without_tls() {
         return;
     };
     let home = Household::found();
-    let (token, api) = (
-        add_token(&home, "Script", "admin"),
-        format!("{}:8787", address(0)),
-    );
+    let token = add_token(&home, "Script", "admin");
+    let api = format!("{}:8787", address(0));
     let node = home.serve_api_on(&switch, 0, &api);
     let root = home.folder("root.crt");
     fs::write(&root, home.at_socket().get("/kinfolio-ca.crt").is(200).body).unwrap();

@@ -334,7 +334,9 @@ impl State {
                     "<ListMultipartUploadsResult>{found}</ListMultipartUploadsResult>"
                 ));
             }
-            let (id, began, parts) = (self.log.len().to_string(), JUST_NOW, BTreeMap::new());
+            let id = self.log.len().to_string();
+            let began = JUST_NOW;
+            let parts = BTreeMap::new();
             self.uploads
                 .insert(id.clone(), Upload { key, began, parts });
             return xml(format!(

@@ -21,7 +21,8 @@ fn names(home: &Household, folder: &str) -> Vec<String> {
 #[test]
 fn an_edited_photo_keeps_every_pixel_and_its_title_and_its_faces_follow() {
     let home = Household::found();
-    let (photo, sidecar) = (home.folder("in/a.jpg"), home.folder("in/a.jpg.xmp"));
+    let photo = home.folder("in/a.jpg");
+    let sidecar = home.folder("in/a.jpg.xmp");
     make(&photo, "-frames:v 1 -s 14000x200");
     tag(&photo, "-xmp:Creator=Studio");
     let face = |name, x| {
@@ -127,7 +128,8 @@ fn a_second_export_replaces_only_its_own_unchanged_copy_of_the_same_kind() {
 
 #[test]
 fn the_files_of_one_photo_keep_one_stem_and_albums_get_all_their_photos() {
-    let (home, mut prng) = (Household::found(), Prng::new(1));
+    let home = Household::found();
+    let mut prng = Prng::new(1);
     for (ending, bytes) in with_raw_and_video(&mut prng, 3) {
         put(&home.folder(&format!("in/old/ä.{ending}")), &bytes);
     }

@@ -90,10 +90,8 @@ fn edit_randomly(client: &Client, prng: &mut Prng, photos: &[String]) {
     send("POST", "edits", json!({ "query": "", "change": labels }));
     for _ in 0..3 {
         for field in fields("ChangeBody") {
-            let (ids, value) = (
-                [pick(prng, photos), pick(prng, photos)],
-                value(&field, prng, photos),
-            );
+            let ids = [pick(prng, photos), pick(prng, photos)];
+            let value = value(&field, prng, photos);
             send(
                 "POST",
                 "edits",
@@ -138,7 +136,8 @@ fn edit_randomly(client: &Client, prng: &mut Prng, photos: &[String]) {
 
 /// Every field of all photos and albums that is not listed.
 fn seen(client: &Client, photos: &[String]) -> BTreeMap<String, Value> {
-    let (mut all, listed) = (BTreeMap::new(), listed());
+    let mut all = BTreeMap::new();
+    let listed = listed();
     let mut add = |of: &str, record: &Value| {
         let fields = record
             .as_object()
@@ -189,7 +188,9 @@ fn seen(client: &Client, photos: &[String]) -> BTreeMap<String, Value> {
 fn an_imported_export_shows_the_same_except_what_the_documentation_lists() {
     let mut seeds = harness::size(Prng::new(1), Prng::seeded());
     for seed in (0..harness::size(2, 30)).map(|_| seeds.below(u64::MAX)) {
-        let (old, new, prng) = (Household::found(), Household::found(), &mut Prng::new(seed));
+        let old = Household::found();
+        let new = Household::found();
+        let prng = &mut Prng::new(seed);
         let folder = old.sample("in", 5);
         tag(
             &folder,

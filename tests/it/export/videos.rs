@@ -45,7 +45,8 @@ fn a_sent_video_has_the_same_frames_and_rotation_and_the_sound_that_can_be_decod
     let node = home.serve();
     assert_eq!(export(&home, "out", "--jpeg")["exported"], 1);
     assert_eq!(export(&home, "out", "--jpeg")["there"], 1);
-    let (sent, played) = (home.folder("out/a.mp4"), home.folder("played.mp4"));
+    let sent = home.folder("out/a.mp4");
+    let played = home.folder("played.mp4");
     assert!(decoded(&sent, "-f rawvideo") == decoded(&original, "-f rawvideo"));
     assert_eq!(exiftool(&sent)["Rotation"], 90);
     fs::write(
@@ -109,7 +110,8 @@ fn an_hdr_video_is_converted_again_and_has_the_colours_of_its_tile() {
 #[test]
 fn footage_that_was_trimmed_away_is_not_sent() {
     let home = Household::found();
-    let (whole, trimmed) = (home.folder("whole.mp4"), home.folder("a.mp4"));
+    let whole = home.folder("whole.mp4");
+    let trimmed = home.folder("a.mp4");
     make(&whole, "-r 30 -an -pix_fmt yuv420p");
     harness::library::ran(
         Command::new("ffmpeg")

@@ -93,10 +93,8 @@ fn every_kind(folder: &Path) {
         let stream = folder.with_file_name(format!("{name}.h264"));
         make(&stream, &format!("-pix_fmt yuv420p {options}"));
         fs::write(&stream, [USER_DATA, &fs::read(&stream).unwrap()].concat()).unwrap();
-        let (timed, video) = (
-            stream.with_extension("mp4"),
-            folder.join(format!("{name}.mts")),
-        );
+        let timed = stream.with_extension("mp4");
+        let video = folder.join(format!("{name}.mts"));
         for (from, to) in [(&stream, &timed), (&timed, &video)] {
             ran(Command::new("ffmpeg")
                 .args(["-nostdin", "-i"])
@@ -239,7 +237,8 @@ fn each_way_keeps_what_its_purpose_allows_of_each_kind_of_file() {
     let home = Household::found();
     every_kind(&home.folder("in"));
     import(&home, &home.folder("in"));
-    let (node, originals) = (home.serve(), files(&home.folder("in")));
+    let node = home.serve();
+    let originals = files(&home.folder("in"));
     edit(
         &home,
         "edited.jpg",
@@ -269,15 +268,14 @@ fn each_way_keeps_what_its_purpose_allows_of_each_kind_of_file() {
         );
         for tags in copies {
             let photo = record_of(&tags, &photos).unwrap();
-            let (name, bytes) = (
-                photo["name"].as_str().unwrap(),
-                fs::read(tags["SourceFile"].as_str().unwrap()).unwrap(),
-            );
+            let name = photo["name"].as_str().unwrap();
+            let bytes = fs::read(tags["SourceFile"].as_str().unwrap()).unwrap();
             if place && people && photo["adjusted"].is_null() {
                 assert!(bytes == originals[name], "{way:?} changes {name}");
                 continue;
             }
-            let (text, is_video) = (String::from_utf8_lossy(&bytes), photo["kind"] == "video");
+            let text = String::from_utf8_lossy(&bytes);
+            let is_video = photo["kind"] == "video";
             assert_eq!(
                 (
                     has_position(&tags),

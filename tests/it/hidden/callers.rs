@@ -31,7 +31,8 @@ fn family_phone(home: &Household) -> String {
 #[test]
 fn a_zip_file_changes_no_hidden_photo_without_the_key() {
     let home = Household::found();
-    let (node, id) = (home.serve(), hidden_photo(&home));
+    let node = home.serve();
+    let id = hidden_photo(&home);
     assert!(set_password(&home, PASSWORD));
     let details = json!({
         "title": "a.png", "description": "sent", "photoTakenTime": { "timestamp": "1500000000" }
@@ -65,7 +66,8 @@ fn a_zip_file_changes_no_hidden_photo_without_the_key() {
 #[test]
 fn a_zip_file_from_a_phone_brings_back_no_purged_photo() {
     let home = Household::found();
-    let (node, id) = (home.serve(), hidden_photo(&home));
+    let node = home.serve();
+    let id = hidden_photo(&home);
     home.run(["edit", &id, "--hide", "off"]).succeeded();
     home.run(["edit", &id, "--trash", "on"]).succeeded();
     home.run(["purge", &id, "--last-copy", &id, "--yes"])

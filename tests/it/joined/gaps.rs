@@ -35,10 +35,8 @@ fn after_a_gap_links_and_tokens_are_off_and_known_purges_stay() {
     let backup = Backup::of(&pc, "no");
     let node = pc.serve();
     let [shared, hidden, purged] = [1, 2, 3].map(|seed| import(&pc, seed, &["--album", "Lake"]));
-    let (token, secret) = (
-        add_token(&pc, "Frame", "read"),
-        link(&pc, &node, json!({})).0,
-    );
+    let token = add_token(&pc, "Frame", "read");
+    let secret = link(&pc, &node, json!({})).0;
     let mut unrecorded = String::new();
     let gap = files_of(&backup, || {
         edit(&pc, &hidden, &["--hide", "on"]);
@@ -149,11 +147,9 @@ fn a_rehearsal_writes_again_what_is_damaged_or_missing() {
         let node = pc.serve();
         let photo = import(&pc, 1, &[]);
         let tag = |name| files_of(&backup, || edit(&pc, &photo, &["--add-tag", name]));
-        let (one, both, run) = (
-            tag("one"),
-            tag("both"),
-            [tag("three"), tag("four")].concat(),
-        );
+        let one = tag("one");
+        let both = tag("both");
+        let run = [tag("three"), tag("four")].concat();
         tag("last");
         assert_eq!((one.len(), both.len()), (2, 2));
         assert_eq!(ledger(&pc)["bucket"]["rehearsed_at"], Value::Null);

@@ -87,10 +87,8 @@ fn photos_of_an_excluded_place_stay_out_when_its_name_is_undone_or_removed() {
     let home = Household::found();
     let node = home.serve();
     let client = node.client();
-    let (private, public) = (
-        taken_at(&client, 10, HOME),
-        taken_at(&client, 60, TIMES_SQUARE),
-    );
+    let private = taken_at(&client, 10, HOME);
+    let public = taken_at(&client, 60, TIMES_SQUARE);
     let visitor = Visitor::of(&node, &share(&home, &node, "is:video"), None);
     let place = json!({ "name": "Home", "position": HOME, "radius_m": 200 });
     let _ = client.send("POST", "/api/v1/own-places", &place).is(200);
@@ -121,7 +119,8 @@ fn a_link_to_a_person_shows_nobody_else_once_her_photos_are_gone() {
     let node = home.serve();
     let client = node.client();
     let edit = |id: &str, values| assert_eq!(change(&client, id, &values).status, 200);
-    let (anna, anne) = (taken_at(&client, 10, HOME), taken_at(&client, 60, HOME));
+    let anna = taken_at(&client, 10, HOME);
+    let anne = taken_at(&client, 60, HOME);
     edit(&anna, json!({ "add_people": ["Anna"] }));
     edit(&anne, json!({ "add_people": ["Anne"] }));
     let visitor = Visitor::of(&node, &share(&home, &node, "Anna"), None);
@@ -145,15 +144,14 @@ fn system_after_the_update_a_link_shows_what_it_showed_and_new_photos() {
     let mut home = Household::found_with(&released);
     let node = home.serve();
     let yellowstone = [44.4605, -110.8281];
-    let (shown, unnamed) = (
-        taken_at(&node.client(), 10, TIMES_SQUARE),
-        taken_at(&node.client(), 60, yellowstone),
-    );
+    let shown = taken_at(&node.client(), 10, TIMES_SQUARE);
+    let unnamed = taken_at(&node.client(), 60, yellowstone);
     let secret = share(&home, &node, "place:usa");
     sees(&Visitor::of(&node, &secret, None), &[&shown]);
 
     let node = home.updated(node, &Program::built());
-    let (client, visitor) = (node.client(), Visitor::of(&node, &secret, None));
+    let client = node.client();
+    let visitor = Visitor::of(&node, &secret, None);
     sees(&visitor, &[&shown]);
     let new = taken_at(&client, 110, yellowstone);
     sees(&visitor, &[&shown, &new]);

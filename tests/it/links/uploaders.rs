@@ -46,10 +46,8 @@ fn uploaders_cannot_change_cover_or_publish_a_photo_of_the_household() {
     let other = |mark: u8| [&bytes[..], &[mark]].concat();
 
     for (token, mark) in [(phone.as_str(), 1), (add.trim(), 3)] {
-        let (app, direct) = (
-            App::sign_in(&node, token),
-            Client::new(node.api(), Some(token)),
-        );
+        let app = App::sign_in(&node, token);
+        let direct = Client::new(node.api(), Some(token));
         let asset = send(&app, "again.jpg", &bytes).is(200).json()["id"].clone();
         for album in ["Lake", "Mine"] {
             assert_eq!(app.sort(&asset, album), "no_permission");
@@ -73,10 +71,8 @@ fn uploaders_cannot_change_cover_or_publish_a_photo_of_the_household() {
         assert_eq!(app.sort(&own["id"], "Lake"), refusal);
         assert_eq!(state(), before);
     }
-    let (script, stars) = (
-        Client::new(node.api(), Some(add.trim())),
-        sidecar("xmp:Rating", "4"),
-    );
+    let script = Client::new(node.api(), Some(add.trim()));
+    let stars = sidecar("xmp:Rating", "4");
     upload(
         &script,
         &format!("a.jpg&beside={}", stars.len()),
@@ -121,10 +117,8 @@ fn uploaders_cannot_change_cover_or_publish_a_photo_of_the_household() {
 fn the_file_time_of_windows_dates_only_own_photos_without_a_date() {
     let home = Household::found();
     let node = home.serve();
-    let (client, phone) = (
-        node.client(),
-        Client::new(node.api(), Some(&connect(&home, "PC"))),
-    );
+    let client = node.client();
+    let phone = Client::new(node.api(), Some(&connect(&home, "PC")));
     let time = "Mon, 15 Jun 2015 10:00:00 GMT";
     let patch = format!(
         r#"<D:propertyupdate xmlns:D="DAV:" xmlns:Z="urn:schemas-microsoft-com:"><D:set><D:prop>
@@ -132,7 +126,8 @@ fn the_file_time_of_windows_dates_only_own_photos_without_a_date() {
     );
     let mut prng = Prng::new(2);
     for name in ["own", "dated", "foreign"] {
-        let (path, bytes) = (format!("/dav/Inbox/{name}.png"), small(&mut prng));
+        let path = format!("/dav/Inbox/{name}.png");
+        let bytes = small(&mut prng);
         if name == "foreign" {
             upload(&client, "a.png", &bytes);
         }
@@ -169,7 +164,8 @@ fn a_token_takes_no_part_in_an_import_of_the_household() {
         .run(["tokens", "add", "Script", "--scope", "add"])
         .succeeded()
         .stdout;
-    let (client, script) = (node.client(), Client::new(node.api(), Some(token.trim())));
+    let client = node.client();
+    let script = Client::new(node.api(), Some(token.trim()));
     let mut prng = Prng::new(3);
     for sender in [&client, &script] {
         upload(sender, "a.png&import=0123456789abcdef", &small(&mut prng));

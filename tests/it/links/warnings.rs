@@ -24,10 +24,8 @@ fn a_change_is_held_back_exactly_if_a_link_would_show_more() {
         assert_eq!(change(&client, id, &values).status, 200);
     }
     home.run(["edit", &hidden, "--hide", "on"]).succeeded();
-    let (settings, search) = (
-        "albums/Lake/settings",
-        json!({ "search": "tag:beach OR rating:5 OR taken:2001 OR -person:Annabel" }),
-    );
+    let settings = "albums/Lake/settings";
+    let search = json!({ "search": "tag:beach OR rating:5 OR taken:2001 OR -person:Annabel" });
     assert_eq!(
         client
             .send("PATCH", &format!("/api/v1/{settings}"), &search)
@@ -106,7 +104,8 @@ fn a_change_is_held_back_exactly_if_a_link_would_show_more() {
 fn people_are_asked_before_a_link_shows_another_file_of_a_photo() {
     let home = Household::found();
     let node = home.serve();
-    let (client, folder) = (node.client(), home.folder("Trip"));
+    let client = node.client();
+    let folder = home.folder("Trip");
     // Each photo has an edited version, which is the one that visitors see.
     let files = [
         ("a-edited.jpg", 10),

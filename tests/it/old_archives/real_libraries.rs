@@ -99,7 +99,8 @@ fn apple_libraries_give_one_tile_for_each_photo_with_the_values_of_osxphotos() {
             return;
         };
         let home = Household::found();
-        let (node, library) = (home.serve(), home.folder("Test.photoslibrary"));
+        let node = home.serve();
+        let library = home.folder("Test.photoslibrary");
         let files = rebuild(&real, &library);
         let receipt = ran(home.command(["import", "--json"]).arg(library)).json();
         let mut left = tiles(&node.client(), "");
@@ -167,7 +168,9 @@ fn a_digikam_database_gives_titles_captions_tags_and_dates() {
         return;
     };
     let home = Household::found();
-    let (node, folder, mut prng) = (home.serve(), home.folder("Pictures"), Prng::new(1));
+    let node = home.serve();
+    let folder = home.folder("Pictures");
+    let mut prng = Prng::new(1);
     put(&folder.join("digikam4.db"), &fs::read(real).unwrap());
     for path in [
         "Calvados_Drouin/20210806_165143.jpg",

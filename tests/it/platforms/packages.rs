@@ -98,7 +98,8 @@ fn system_the_installed_command_needs_nothing_else_and_uninstalling_keeps_the_li
 #[ignore = "needs qemu"]
 fn system_the_server_for_arm_joins_a_household_and_imports_photos() {
     let pc = Household::found();
-    let (unpacked, script) = (pc.folder("package"), pc.folder("kinfolio"));
+    let unpacked = pc.folder("package");
+    let script = pc.folder("kinfolio");
     let package = project(&format!(
         "target/package-arm/kinfolio-server_{VERSION}_arm64.deb"
     ));

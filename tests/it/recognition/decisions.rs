@@ -79,10 +79,8 @@ fn system_a_face_is_named_once_and_the_name_follows_renames_and_rejections() {
         .is(200);
     assert_eq!(summary(&client), "Anne:4 Ben:4");
     finds(&client, "anne", &["p1n1", "p1n3", "p1n4", "both"]);
-    let (path, change) = (
-        record(&client, "p1n1")["id"].clone(),
-        json!({ "taken_at": "1993-08-01" }),
-    );
+    let path = record(&client, "p1n1")["id"].clone();
+    let change = json!({ "taken_at": "1993-08-01" });
     let dated = client
         .send(
             "PATCH",
@@ -263,7 +261,8 @@ fn system_a_scan_is_analysed_again_when_somebody_turns_it_upright() {
 #[test]
 fn system_exported_regions_name_the_faces_in_another_household() {
     let home = Household::found();
-    let (folder, exported) = (home.folder("photos"), home.folder("exported"));
+    let folder = home.folder("photos");
+    let exported = home.folder("exported");
     fs::create_dir(&folder).unwrap();
     // The camera was held upright, so the stored picture lies on its side.
     let turned = folder.join("both.jpg");

@@ -32,7 +32,8 @@ fn guessed(client: &Client, query: &str) -> Vec<String> {
 fn film(path: &Path, pictures: &[&Path]) {
     let mut ffmpeg = Command::new("ffmpeg");
     ffmpeg.args(["-nostdin", "-loglevel", "error"]);
-    let (mut scaled, mut all) = (String::new(), String::new());
+    let mut scaled = String::new();
+    let mut all = String::new();
     for (number, picture) in pictures.iter().enumerate() {
         ffmpeg
             .args(["-loop", "1", "-t", "2", "-r", "2", "-i"])
@@ -235,7 +236,8 @@ fn system_a_person_is_found_late_in_a_video() {
     let home = Household::found();
     let folder = home.folder("photos");
     copy_faces(&folder, 1, 2);
-    let (other, wanted) = (vision::face(2, 1), vision::face(1, 8));
+    let other = vision::face(2, 1);
+    let wanted = vision::face(1, 8);
     film(
         &folder.join("v1.mp4"),
         &[&picture("things/rocket.jpg"), &other, &other, &wanted],

@@ -66,7 +66,8 @@ fn system_a_killed_device_returns_and_no_photo_is_analysed_twice() {
     // A file also has the records that were replaced by others for the same photo.
     let stored = |home: &Household| {
         let bytes = fs::read(home.root().join("recognised/findings")).unwrap();
-        let (mut rest, mut records) = (&bytes[8..], Vec::new());
+        let mut rest = &bytes[8..];
+        let mut records = Vec::new();
         while let Some((length, _)) = rest.split_first_chunk() {
             records.push(
                 rest.split_off(..8 + u32::from_le_bytes(*length) as usize)
@@ -120,7 +121,8 @@ fn system_a_laptop_waits_for_power_and_a_device_without_models_shows_its_results
     let home = Household::found();
     let node = home.serve();
     let laptop = home.joined("Laptop");
-    let (folder, battery) = (home.folder("photos"), laptop.folder("power/BAT0"));
+    let folder = home.folder("photos");
+    let battery = laptop.folder("power/BAT0");
     fs::create_dir_all(&battery).unwrap();
     fs::write(battery.join("type"), "Battery\n").unwrap();
     fs::write(battery.join("status"), "Discharging\n").unwrap();
@@ -154,10 +156,8 @@ fn system_a_laptop_waits_for_power_and_a_device_without_models_shows_its_results
     shows(&node.client(), "-:5");
 
     // A purged photo leaves no face behind.
-    let (before, ids) = (
-        findings(&laptop),
-        [face(&node.client(), "p1n1")["photo"].clone()],
-    );
+    let before = findings(&laptop);
+    let ids = [face(&node.client(), "p1n1")["photo"].clone()];
     let _ = node
         .client()
         .send(

@@ -45,7 +45,8 @@ fn incomplete_files(home: &Household) -> usize {
 
 #[test]
 fn system_nothing_is_downloaded_without_consent_and_the_command_gives_it() {
-    let (home, hub) = (lacking_faces(Household::found()), Hub::start(None));
+    let home = lacking_faces(Household::found());
+    let hub = Hub::start(None);
     let node = home.serve_with([hub.variable()]);
     house::settle();
     let offer = download(&node.client());
@@ -83,10 +84,8 @@ fn system_nothing_is_downloaded_without_consent_and_the_command_gives_it() {
 #[test]
 fn system_a_download_that_is_cut_continues_after_a_restart() {
     for afterwards in [None, Some(Fault::NoRanges)] {
-        let (home, hub) = (
-            lacking_faces(Household::found()),
-            Hub::start(Some(Fault::CutAt(CUT))),
-        );
+        let home = lacking_faces(Household::found());
+        let hub = Hub::start(Some(Fault::CutAt(CUT)));
         let node = agreed(&home, &hub);
         let state = until_problem(&node.client(), "interrupted", true);
         assert_eq!(job(&node.client(), "faces")["problem"]["code"], "no_model");
@@ -105,10 +104,8 @@ fn system_a_download_that_is_cut_continues_after_a_restart() {
 
 #[test]
 fn system_an_altered_file_is_deleted_and_not_asked_for_again() {
-    let (home, hub) = (
-        lacking_faces(Household::found()),
-        Hub::start(Some(Fault::Altered)),
-    );
+    let home = lacking_faces(Household::found());
+    let hub = Hub::start(Some(Fault::Altered));
     let node = agreed(&home, &hub);
     until_problem(&node.client(), "altered", false);
     assert!(!home.root().join("models/faces").exists());
@@ -126,15 +123,14 @@ fn system_an_altered_file_is_deleted_and_not_asked_for_again() {
 
 #[test]
 fn system_stopping_deletes_what_has_arrived_and_holds_after_a_restart() {
-    let (home, hub) = (
-        lacking_faces(Household::found()),
-        Hub::start(Some(Fault::CutAt(CUT))),
-    );
+    let home = lacking_faces(Household::found());
+    let hub = Hub::start(Some(Fault::CutAt(CUT)));
     let node = agreed(&home, &hub);
     until_problem(&node.client(), "interrupted", true);
     home.run(["recognition", "--stop-download"]).succeeded();
     node.terminate();
-    let (asked, node) = (hub.asked(), home.serve_with([hub.variable()]));
+    let asked = hub.asked();
+    let node = home.serve_with([hub.variable()]);
     house::settle();
     assert_eq!(download(&node.client())["running"], false);
     assert_eq!((hub.asked(), incomplete_files(&home)), (asked, 0));
@@ -142,7 +138,8 @@ fn system_stopping_deletes_what_has_arrived_and_holds_after_a_restart() {
 
 #[test]
 fn system_a_download_waits_while_it_would_fill_the_disk() {
-    let (dir, hub) = (tempfile::tempdir().unwrap(), Hub::start(None));
+    let dir = tempfile::tempdir().unwrap();
+    let hub = Hub::start(None);
     let mounted = tempfile::tempdir().unwrap();
     let Some(disk) = Disk::mount(&mounted.path().join("disk"), "200m") else {
         return;
@@ -162,7 +159,8 @@ fn system_a_download_waits_while_it_would_fill_the_disk() {
 
 #[test]
 fn system_another_device_gets_the_models_from_the_household_by_itself() {
-    let (home, hub) = (lacking_faces(Household::found()), Hub::start(None));
+    let home = lacking_faces(Household::found());
+    let hub = Hub::start(None);
     install_models(&home, &["faces"]);
     let node = home.serve();
     let laptop = home.joined("Laptop");
@@ -179,10 +177,8 @@ fn system_another_device_gets_the_models_from_the_household_by_itself() {
 
 #[test]
 fn system_a_disk_that_fills_during_a_download_gets_its_space_back() {
-    let (dir, hub) = (
-        tempfile::tempdir().unwrap(),
-        Hub::start(Some(Fault::WaitAt(CUT))),
-    );
+    let dir = tempfile::tempdir().unwrap();
+    let hub = Hub::start(Some(Fault::WaitAt(CUT)));
     let mounted = tempfile::tempdir().unwrap();
     let Some(disk) = Disk::mount(&mounted.path().join("disk"), "1g") else {
         return;

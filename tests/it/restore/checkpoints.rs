@@ -66,7 +66,8 @@ fn stored(sealed: bool) -> Stored {
     house::settle();
     assert_eq!(stored_by(&home), 1, "a checkpoint is there");
     home.json(["edit", "rating:0", "--rating", "5"]);
-    let (key, tip) = (home.recovery_key(), backed_up_tip(&client));
+    let key = home.recovery_key();
+    let tip = backed_up_tip(&client);
     assert!(node.terminate().success());
     for left in ["bucket-checkpoint", "bucket-checkpoint.card"] {
         assert!(!home.root().join(left).exists(), "{left}");
@@ -173,7 +174,8 @@ fn an_unusable_checkpoint_is_skipped() {
     let stored = stored(false);
     let card = only(&stored.folder.join("checkpoints"));
     let content = only(&stored.folder.join("catalogues"));
-    let (whole_card, whole) = (fs::read(&card).unwrap(), fs::read(&content).unwrap());
+    let whole_card = fs::read(&card).unwrap();
+    let whole = fs::read(&content).unwrap();
     let told: Value = serde_json::from_slice(&whole_card).unwrap();
     let with = |name: &str, value: Value| {
         let mut other = told.clone();
@@ -246,7 +248,8 @@ fn forge(stored: &Stored) {
     let card = only(&stored.folder.join("checkpoints"));
     let content = only(&stored.folder.join("catalogues"));
     let mut rows = fs::read(&content).unwrap();
-    let (right, wrong) = (b"holiday/greece", b"holiday/grease");
+    let right = b"holiday/greece";
+    let wrong = b"holiday/grease";
     let places: Vec<_> = (0..rows.len() - right.len())
         .filter(|&at| rows[at..].starts_with(right))
         .collect();

@@ -233,7 +233,8 @@ fn a_restored_library_is_usable_before_its_originals_are_downloaded() {
     let dir = tempfile::tempdir().unwrap();
     let folder = dir.path().join("nas");
     let (place, key, last, _home) = stored(&folder, PHOTOS);
-    let (originals, away) = (folder.join("originals"), dir.path().join("away"));
+    let originals = folder.join("originals");
+    let away = dir.path().join("away");
     fs::rename(&originals, &away).unwrap();
     let new = Household::nowhere();
     let restored = restore(&new, &place, &key).exited(3).json();

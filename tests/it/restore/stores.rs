@@ -85,7 +85,8 @@ fn own_segments(gateway: &Gateway) -> Vec<String> {
 fn system_two_devices_write_the_same_segments_without_conditions_and_lose_nothing() {
     let moto = Emulator::start(Cloud::S3);
     // A write of a segment waits a while for the other device's, so that both find the number free.
-    let (arrived, another) = (Mutex::new(0_u32), Condvar::new());
+    let arrived = Mutex::new(0_u32);
+    let another = Condvar::new();
     let gateway = Gateway::start(Some(&moto), move |request: &mut Request| {
         if request.method == "PUT" && request.target.contains(".own/") {
             let mut count = arrived.lock().unwrap();

@@ -32,7 +32,10 @@ fn most_proposals_for_a_generated_family_are_right_and_each_card_has_one_undo() 
     let _node = home.serve();
     home.json([Path::new("import"), &mess.join("Photos")]);
     let truth = Truth::read(&mess);
-    let (mut right, mut all, mut found, mut trips) = (0, 0, 0, 0);
+    let mut right = 0;
+    let mut all = 0;
+    let mut found = 0;
+    let mut trips = 0;
     for card in CARDS {
         // The albums of folders would stand for some of the trips.
         if card == "folders" {

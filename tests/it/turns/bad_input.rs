@@ -82,7 +82,8 @@ fn a_deleted_bundle_is_detected_and_stored_again() {
 #[test]
 fn a_disk_that_is_pulled_out_in_a_write_gets_everything_when_it_is_back() {
     let mut family = Family::with_folder();
-    let (node, away) = (family.start(0), family.folder.with_file_name("away"));
+    let node = family.start(0);
+    let away = family.folder.with_file_name("away");
     family.work(&node);
     backed_up(&node);
     let last = family.bundles().pop().unwrap();
@@ -161,10 +162,8 @@ fn changes_of_a_pc_that_reappears_after_a_restore_are_adopted() {
 #[test]
 fn a_rolled_back_library_recovers_its_later_edits_from_the_backup() {
     let mut family = Family::with_folder();
-    let (root, image) = (
-        family.pcs[0].root().to_owned(),
-        family.folder.with_file_name("image"),
-    );
+    let root = family.pcs[0].root().to_owned();
+    let image = family.folder.with_file_name("image");
     assert!(
         std::process::Command::new("cp")
             .arg("-a")

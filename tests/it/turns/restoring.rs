@@ -10,7 +10,8 @@ use super::family::{Family, files};
 #[test]
 fn a_backup_that_was_chosen_without_a_majority_stays_the_backup() {
     let mut family = Family::with_folder();
-    let (old, disk) = (family.folder.clone(), family.folder.with_file_name("disk"));
+    let old = family.folder.clone();
+    let disk = family.folder.with_file_name("disk");
     let before = files(&old);
     family.folder = disk.join("Kinfolio Backup");
     fs::create_dir_all(&family.folder).unwrap();

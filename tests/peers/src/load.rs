@@ -34,7 +34,9 @@ pub(crate) async fn run(args: &Args, cluster: &mut Cluster) -> Result<Load, Box<
     let (done, mut dones) = mpsc::unbounded_channel();
     let began = Instant::now();
     for client in 0..args.amount.clients {
-        let (clients, left, done) = (clients.clone(), left.clone(), done.clone());
+        let clients = clients.clone();
+        let left = left.clone();
+        let done = done.clone();
         let value = vec![b'x'; args.amount.size];
         tokio::spawn(async move {
             let mut chance = Prng::of(client);

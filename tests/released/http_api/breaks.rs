@@ -98,7 +98,8 @@ fn in_parameters(
         if now["required"] == true && then["required"] != true {
             breaks.push(format!("{at}: is required now"));
         }
-        let (then, now) = (&then["schema"], &now["schema"]);
+        let then = &then["schema"];
+        let now = &now["schema"];
         breaks.extend(schemas.breaks(Direction::Request, &at, then, now));
     }
     let new = after.parameters.iter();
@@ -157,7 +158,8 @@ fn in_content(
         match now["content"].get(media_type) {
             None => breaks.push(format!("{at}: is no longer {media_type}")),
             Some(after) => {
-                let (before, after) = (&before["schema"], &after["schema"]);
+                let before = &before["schema"];
+                let after = &after["schema"];
                 breaks.extend(schemas.breaks(direction, at, before, after));
             }
         }

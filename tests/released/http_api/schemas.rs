@@ -94,8 +94,8 @@ impl<'a> Schemas<'a> {
             let at = format!("{at}[]");
             breaks.extend(self.breaks(direction, &at, &then["items"], &now["items"]));
         }
-        let (others_then, others_now) =
-            (&then["additionalProperties"], &now["additionalProperties"]);
+        let others_then = &then["additionalProperties"];
+        let others_now = &now["additionalProperties"];
         let had_others = match direction {
             Direction::Request => others_then != false,
             Direction::Response => others_then.is_object(),
@@ -231,7 +231,8 @@ fn in_values(direction: Direction, at: &str, then: &Value, now: &Value) -> Vec<S
         _ => {}
     }
     for key in ["format", "pattern"] {
-        let (before, after) = (&then[key], &now[key]);
+        let before = &then[key];
+        let after = &now[key];
         let size = |format: &Value| NUMBERS.iter().position(|one| format == one);
         let narrower = match (direction, size(before), size(after)) {
             (Direction::Request, Some(before), Some(after)) => after < before,
@@ -251,7 +252,8 @@ fn in_values(direction: Direction, at: &str, then: &Value, now: &Value) -> Vec<S
 fn in_limits(at: &str, then: &Value, now: &Value) -> Vec<String> {
     let mut breaks = Vec::new();
     for (key, larger_allows_more) in LIMITS {
-        let (before, after) = (then[key].as_f64(), now[key].as_f64());
+        let before = then[key].as_f64();
+        let after = now[key].as_f64();
         let narrower = match (before, after) {
             (_, None) => false,
             (None, Some(_)) => true,

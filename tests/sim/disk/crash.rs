@@ -40,10 +40,8 @@ impl SimDisk {
             .cloned()
             .collect();
         for path in changed {
-            let (now, durable) = (
-                inner.names.get(&path).copied(),
-                inner.durable_names.get(&path).copied(),
-            );
+            let now = inner.names.get(&path).copied();
+            let durable = inner.durable_names.get(&path).copied();
             if now != durable && prng.permille(500) {
                 match now {
                     Some(id) => inner.durable_names.insert(path, id),
@@ -125,7 +123,8 @@ fn tear(durable: &mut Vec<u8>, at: usize, bytes: &[u8], mode: u64, prng: &mut Pr
         }
         // Any pages.
         _ => {
-            let (mut from, end) = (at, at + bytes.len());
+            let mut from = at;
+            let end = at + bytes.len();
             let mut has_hole = false;
             while from < end {
                 let to = (from / PAGE_BYTES + 1) * PAGE_BYTES;

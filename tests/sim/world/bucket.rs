@@ -108,7 +108,8 @@ impl World {
         };
         let reader = engine.store().reader();
         let own: OwnBlocks = Arc::new(move |height| reader.block(height).ok().flatten());
-        let (store, branch) = (self.store.clone(), stretch(engine.state().branches()));
+        let store = self.store.clone();
+        let branch = stretch(engine.state().branches());
         let acceptor = Acceptor::new(
             voter,
             Counter {
@@ -310,7 +311,8 @@ impl World {
             let Some(engine) = &mut self.devices[index].engine else {
                 continue;
             };
-            let (tip, branch) = (engine.state().height(), stretch(engine.state().branches()));
+            let tip = engine.state().height();
+            let branch = stretch(engine.state().branches());
             if alone {
                 let news = self.store.blocks_from(branch, tip + 1);
                 if news.is_empty() {

@@ -36,7 +36,8 @@ impl World {
     }
 
     pub(super) fn take_blocks(&mut self, index: usize) -> Result<(), Violation> {
-        let (clock, is_alone) = (self.devices[index].clock(self.now), self.is_alone(index));
+        let clock = self.devices[index].clock(self.now);
+        let is_alone = self.is_alone(index);
         let Some(engine) = self.devices[index].engine.as_mut().filter(|_| is_alone) else {
             return Ok(());
         };
@@ -86,7 +87,8 @@ impl World {
         is_wanted: impl Fn(&EditRange, Holding) -> bool,
     ) -> Result<u64, NodeError> {
         let device = &mut self.devices[index];
-        let (clock, mut taken) = (device.clock(self.now), 0);
+        let clock = device.clock(self.now);
+        let mut taken = 0;
         let Some(engine) = &mut device.engine else {
             return Ok(0);
         };

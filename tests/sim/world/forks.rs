@@ -34,7 +34,8 @@ impl World {
         let shared: Vec<_> = shared.map(|(_, begun)| begun.epoch).collect();
         let mut left = Vec::new();
         if let Some(engine) = &mut device.engine {
-            let (reader, tip) = (engine.store().reader(), engine.state().height());
+            let reader = engine.store().reader();
+            let tip = engine.state().height();
             let blocks = (fork + 1..=tip).map(|height| reader.block(height).ok().flatten());
             left = blocks.flatten().collect();
         }

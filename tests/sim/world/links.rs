@@ -65,7 +65,8 @@ impl World {
     fn tell_missed(&mut self, pair: (usize, usize)) {
         let link = self.links.entry(pair).or_default();
         let missed = std::mem::take(&mut link.missed);
-        let (low_id, high_id) = (self.devices[pair.0].id, self.devices[pair.1].id);
+        let low_id = self.devices[pair.0].id;
+        let high_id = self.devices[pair.1].id;
         if missed[0] {
             self.hand(pair.0, Event::Down(high_id));
         }
@@ -75,7 +76,8 @@ impl World {
     }
 
     fn may_link(&self, (low, high): (usize, usize)) -> bool {
-        let (one, other) = (&self.devices[low], &self.devices[high]);
+        let one = &self.devices[low];
+        let other = &self.devices[high];
         let can_dial = !self.firewalls.contains(&low) || !self.firewalls.contains(&high);
         can_dial && one.is_up() && other.is_up() && one.admits(other.id) && other.admits(one.id)
     }
@@ -103,7 +105,8 @@ impl World {
         link.last_arrival = [self.now; 2];
         link.greeting = [self.now; 2];
         link.missed = [false; 2];
-        let (low_id, high_id) = (self.devices[low].id, self.devices[high].id);
+        let low_id = self.devices[low].id;
+        let high_id = self.devices[high].id;
         self.hand(low, Event::Up(high_id));
         self.hand(high, Event::Up(low_id));
         for (one, other) in [(low, high), (high, low)] {
@@ -132,7 +135,8 @@ impl World {
 
     fn say_misses(&mut self, from: usize, to: usize) {
         if self.plan.prune_after.is_some() {
-            let (device, voters) = (self.devices[from].id, self.devices[from].misses.clone());
+            let device = self.devices[from].id;
+            let voters = self.devices[from].misses.clone();
             self.hand(to, Event::Misses { device, voters });
         }
     }
@@ -146,7 +150,8 @@ impl World {
             return;
         }
         let (low, high) = pair;
-        let (low_id, high_id) = (self.devices[low].id, self.devices[high].id);
+        let low_id = self.devices[low].id;
+        let high_id = self.devices[high].id;
         let returns = self.may_link(pair);
         for (side, (end, other)) in [(low, high_id), (high, low_id)].into_iter().enumerate() {
             if !(returns && self.prng.permille(300)) {
@@ -243,7 +248,8 @@ impl World {
         let keeps_order = self.plan.lost + self.plan.doubled == 0 || self.healed || is_greeting;
         let link = self.links.entry(pair(from, to)).or_default();
         let end = usize::from(to > from);
-        let (last, greeting) = (&mut link.last_arrival[end], &mut link.greeting[end]);
+        let last = &mut link.last_arrival[end];
+        let greeting = &mut link.greeting[end];
         let earliest = if keeps_order { *last } else { *greeting };
         let at = (self.now + travel).max(earliest + 1);
         *last = at.max(*last);
@@ -259,7 +265,8 @@ impl World {
         }
         let from_device = &self.devices[from];
         self.tell(|| {
-            let (from, to) = (&from_device.name, &self.devices[to].name);
+            let from = &from_device.name;
+            let to = &self.devices[to].name;
             format!("{from} → {to}: {}", told_message(&message, &self.devices))
         });
         let from = from_device.id;

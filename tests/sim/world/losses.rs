@@ -108,7 +108,8 @@ impl World {
         }
         self.tell(|| format!("{} is to go on alone", self.devices[index].name));
         self.devices[index].branches.told = true;
-        let (ticket, right) = (u64::MAX, EpochReason::Survivor);
+        let ticket = u64::MAX;
+        let right = EpochReason::Survivor;
         self.hand(
             index,
             Event::Recover {
@@ -197,7 +198,8 @@ impl World {
             engine.follow(to);
             self.tally.one("devices told to follow");
             self.tell(|| {
-                let (one, other) = (&self.devices[index].name, &self.devices[chosen].name);
+                let one = &self.devices[index].name;
+                let other = &self.devices[chosen].name;
                 format!("{one} is to follow {other}")
             });
             self.hand(index, Event::Tick);
@@ -245,14 +247,16 @@ impl World {
                 continue;
             }
             for &other in &running {
-                let (here, there) = (branches(one), branches(other));
+                let here = branches(one);
+                let there = branches(other);
                 let is_ahead = there.len() > here.len() && there.starts_with(here);
                 let voted = is_ahead
                     && !self.are_strangers(one, other)
                     && self.is_begun_by_voter(engine, &there[here.len()])
                     && !self.has_continued_since(one, engine, &there[here.len()]);
                 must(!voted, || {
-                    let (one, other) = (&self.devices[one].name, &self.devices[other].name);
+                    let one = &self.devices[one].name;
+                    let other = &self.devices[other].name;
                     format!("{one} cannot go on, and does not follow {other}")
                 })?;
             }

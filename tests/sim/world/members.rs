@@ -252,7 +252,8 @@ impl World {
             let Some(engine) = &mut self.devices[source].engine else {
                 continue;
             };
-            let (reader, tip) = (engine.store().reader(), engine.state().height());
+            let reader = engine.store().reader();
+            let tip = engine.state().height();
             let blocks: Option<Vec<_>> = (0..=tip)
                 .map(|height| reader.block(height).ok().flatten())
                 .collect();

@@ -133,7 +133,8 @@ impl World {
     /// Reads all chains through, and checks what clients were told.
     pub(super) fn conclude(&mut self) -> Result<(), Violation> {
         let mut places = Places::default();
-        let (mut branches, mut chain) = (Vec::new(), Vec::new());
+        let mut branches = Vec::new();
+        let mut chain = Vec::new();
         for device in &mut self.devices {
             // Who was removed on the line that all are on is given no more blocks.
             let is_member = self.household.members.member(device.id).is_some();
@@ -148,7 +149,8 @@ impl World {
                 continue;
             }
             let reader = engine.store().reader();
-            let (counts, tip) = (engine.counts(), engine.state().height());
+            let counts = engine.counts();
+            let tip = engine.state().height();
             self.tally.add("duels", counts.duels);
             self.tally.add("ballots", counts.ballots);
             let blocks: Result<Vec<_>, _> = (0..=tip).map(|height| reader.block(height)).collect();
@@ -213,8 +215,10 @@ impl World {
     /// next: nothing promises that who reads in one sees what was written in the other, or that what
     /// re-enters from a line that was left stands where it stood.
     fn check_history(&self, branches: &[EpochStart]) -> Result<(), Violation> {
-        let (mut appends, mut append_names) = (Vec::new(), Vec::new());
-        let (mut reads, mut read_names) = (Vec::new(), Vec::new());
+        let mut appends = Vec::new();
+        let mut append_names = Vec::new();
+        let mut reads = Vec::new();
+        let mut read_names = Vec::new();
         let places = self.checker.texts_on(branches);
         let here = |block: (EpochId, Height)| line_at(branches, block.1) == block.0;
         for (request, asked) in self.requests.iter().enumerate() {

@@ -52,10 +52,8 @@ impl World {
 
     /// A change of the members that does no harm, whenever it is decided.
     pub(super) fn rename(&mut self, index: usize) {
-        let (device, name) = (
-            self.devices[index].id,
-            format!("PC {}", self.requests.len()),
-        );
+        let device = self.devices[index].id;
+        let name = format!("PC {}", self.requests.len());
         self.ask_for(index, Change::Name { device, name });
     }
 

@@ -33,7 +33,8 @@ impl World {
             self.stop(index);
             return Ok(());
         }
-        let (life, engine) = (device.life, device.engine.as_ref());
+        let life = device.life;
+        let engine = device.engine.as_ref();
         self.checker.isolated.extend(engine.map(Engine::me));
         let height = engine.map_or(0, |engine| engine.state().height());
         let me = engine.map_or(0, |engine| engine.me().incarnation.counter);
@@ -339,7 +340,8 @@ impl World {
         let Some(engine) = &mut device.engine else {
             return Ok(());
         };
-        let (height, tip) = (engine.state().height(), engine.state().tip());
+        let height = engine.state().height();
+        let tip = engine.state().tip();
         let branches = engine.state().branches().to_vec();
         let from = device.height_seen + 1;
         let mut blocks = Vec::new();

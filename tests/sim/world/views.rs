@@ -119,7 +119,8 @@ impl World {
         let (Some(engine), Some(_)) = (&mut device.engine, self.plan.schedule) else {
             return Ok(());
         };
-        let (mut requests, mut last) = (Vec::new(), BTreeMap::new());
+        let mut requests = Vec::new();
+        let mut last = BTreeMap::new();
         for batch in engine.waiting(&Positions::new()).batches {
             let edit = batch.summary.range.last();
             last.insert(edit.device, edit);
@@ -145,7 +146,8 @@ impl World {
             }
         }
         engine.set_shown_edits(last.into_values().collect());
-        let (view, tip) = (&mut device.view, engine.state().tip());
+        let view = &mut device.view;
+        let tip = engine.state().tip();
         if view.tip == Some(tip) && *view.requests == requests {
             return Ok(());
         }
@@ -182,7 +184,8 @@ impl World {
                 agreed.clear();
                 continue;
             }
-            let (here, there) = (&device.view.requests, &other.view.requests);
+            let here = &device.view.requests;
+            let there = &other.view.requests;
             must(common(here, there) == common(there, here), || {
                 format!(
                     "{} shows the order {here:?}, and {} shows {there:?}",

@@ -59,7 +59,8 @@ impl DeviceRecord {
     pub(crate) fn save(&self) -> Result<()> {
         let _writing = self.writing.lock();
         let content = {
-            let (mut content, now) = (self.content(), now_ms());
+            let mut content = self.content();
+            let now = now_ms();
             content.signed_out.retain(|_, end_ms| *end_ms > now);
             content.clone()
         };

@@ -162,7 +162,8 @@ pub fn all(access: &Access, prefix: &str) -> BTreeMap<String, Secret> {
     let entries = access.secrets.entries.lock();
     let secret = |(name, entry): (&String, &Entry)| {
         let name = name.strip_prefix(prefix)?.to_owned();
-        let (value, written_ms) = (entry.value.clone()?, entry.written_ms);
+        let value = entry.value.clone()?;
+        let written_ms = entry.written_ms;
         Some((name, Secret { value, written_ms }))
     };
     entries.iter().filter_map(secret).collect()
@@ -178,7 +179,8 @@ pub fn is_before_theft(access: &Access, written_ms: i64) -> bool {
 /// # Errors
 /// It cannot be stored on this device.
 pub async fn set(access: &Access, name: &str, value: Option<String>) -> Result<()> {
-    let (here, name) = (access.clone(), name.to_owned());
+    let here = access.clone();
+    let name = name.to_owned();
     let write = move |entries: &mut Entries| {
         let earlier = entries
             .iter()
@@ -234,7 +236,8 @@ impl Worker<Access> for Fetching {
     const CHANGES: &'static [Change] = &[Change::Household];
 
     async fn round(&mut self, access: &Access) -> Result<Next> {
-        let (version, status) = (settings(access).secrets_version, access.node().status());
+        let version = settings(access).secrets_version;
+        let status = access.node().status();
         let members = status.members.iter().filter(|member| {
             let is_other_device = member.id != status.device.id && member.role != Role::Bucket;
             is_other_device && member.reachable && !member.first_release
@@ -269,9 +272,11 @@ impl Worker<Access> for Fetching {
 }
 
 async fn fetch(access: &Access, device: DeviceId) -> Option<Entries> {
-    let (kind, id) = (FileKind::Secrets, [0; 32]);
+    let kind = FileKind::Secrets;
+    let id = [0; 32];
     let opened = access.node().fetch(device, kind.file(id), 0).await;
-    let (mut pieces, mut bytes) = (opened.ok()?.pieces, Vec::new());
+    let mut pieces = opened.ok()?.pieces;
+    let mut bytes = Vec::new();
     while let Some(piece) = pieces.try_next().await.ok()? {
         bytes.extend(piece);
         if bytes.len() > BYTES_MAX {

@@ -163,7 +163,8 @@ fn read(access: &Access, text: &str) -> Result<Session, AccessError> {
 
 fn parse(text: &str) -> Option<Session> {
     let mut parts = text.split('.');
-    let (id, end_ms) = (parts.next()?.to_owned(), parts.next()?.parse().ok()?);
+    let id = parts.next()?.to_owned();
+    let end_ms = parts.next()?.parse().ok()?;
     let scope = *SCOPES.get(parts.next()?.parse::<usize>().ok()?)?;
     let credential = match parts.next()?.split_at_checked(1)? {
         ("a", "") => Credential::AdminToken,

@@ -69,7 +69,8 @@ fn all(access: &Access) -> Result<Arc<Tokens>> {
 
 /// What a token allows now. Records that it was used.
 pub(crate) fn scope(access: &Access, hash: &TokenHash) -> Result<Scope, AccessError> {
-    let (tokens, now) = (all(access)?, now_ms());
+    let tokens = all(access)?;
+    let now = now_ms();
     let known = tokens
         .get(hash)
         .filter(|_| secrets::get(access, &revocation(hash)).is_none());
@@ -134,7 +135,8 @@ pub async fn create(
         return Err(AccessError::NameTaken { name });
     }
     if known.len() >= TOKENS_MAX {
-        let (what, max) = ("tokens", TOKENS_MAX);
+        let what = "tokens";
+        let max = TOKENS_MAX;
         return Err(LibraryError::TooMany { what, max }.into());
     }
     let level = match scope {
@@ -142,7 +144,8 @@ pub async fn create(
         _ => FeatureLevel::TOKENS,
     };
     features::need(access, level).await?;
-    let (secret, created_ms) = (format!("{PREFIX}{}", hex::encode(random::<32>())), now_ms());
+    let secret = format!("{PREFIX}{}", hex::encode(random::<32>()));
+    let created_ms = now_ms();
     let token = NamedToken {
         name,
         scope,

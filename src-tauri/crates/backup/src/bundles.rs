@@ -69,7 +69,8 @@ impl Bundles {
 
     /// Lists the bundles, reads the unknown ones and shows their edits. Returns whether any edits were new.
     async fn fetch(&mut self, backup: &Backup, bucket: &Bucket) -> Result<bool> {
-        let (node, before_strangers) = (backup.node(), gone::strangers(&self.listing));
+        let node = backup.node();
+        let before_strangers = gone::strangers(&self.listing);
         if !self.knows(bucket) {
             backup.link().note(|status| status.backed_up = None);
             bucket.reach().await.map_err(bucket_error)?;
@@ -109,7 +110,8 @@ impl Bundles {
             .keys()
             .map(|(range, _)| range.author.device)
             .collect();
-        let (outdated, here) = (pending::outdated_voter(backup, &authors)?, backup.device());
+        let outdated = pending::outdated_voter(backup, &authors)?;
+        let here = backup.device();
         let is_wanted = |range: &EditRange, holding| {
             outdated.is_none() || range.author.device == here || holding != Holding::Missing
         };
@@ -229,7 +231,8 @@ impl Bundles {
         // A refused bundle is the reason why others wait.
         let trouble = unused.min_by_key(|(_, finding)| **finding == Finding::Open).and_then(|((range, _), finding)| {
             let is_gone = !self.household.0.contains(&range.author.device) && names.contains_key(&range.author.device);
-            let (name, why) = (name(range), why_unused(*finding, outdated.as_deref(), is_gone)?);
+            let name = name(range);
+            let why = why_unused(*finding, outdated.as_deref(), is_gone)?;
             Some(format!(
                 "a file with changes from {name} in the backup {bucket} is not used, because {why}"
             ))

@@ -157,7 +157,9 @@ async fn check(
     let progress = StateFile::json(path.clone());
     let sampled_to = path.exists().then(|| progress.read_cache());
     let inventory = bucket.inventory().await.map_err(bucket_error)?;
-    let (mut seen, mut lost, mut archived) = (Cursor::default(), 0, BTreeSet::new());
+    let mut seen = Cursor::default();
+    let mut lost = 0;
+    let mut archived = BTreeSet::new();
     loop {
         let (stored, upto) = stored(backup, &name, seen).await?;
         let is_due = sampled_to.is_some_and(|height| upto.height >= height);
@@ -202,7 +204,8 @@ fn show_archived(
     bucket: String,
     originals: BTreeSet<PhotoId>,
 ) -> Option<BackupError> {
-    let (link, count) = (backup.link(), originals.len());
+    let link = backup.link();
+    let count = originals.len();
     link.note(|status| status.archived = count as u64);
     if link.archived.set(&bucket, Some(originals)) {
         // The safe photos are counted again.

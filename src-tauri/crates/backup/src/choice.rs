@@ -94,7 +94,8 @@ async fn claim_folder(backup: &Backup, address: &str) -> Result<()> {
         let Some(found) = found else {
             return Ok(());
         };
-        let (address, is_on_own_disk) = (found.address, found.is_on_own_disk);
+        let address = found.address;
+        let is_on_own_disk = found.is_on_own_disk;
         local.change(|local| local.claimed.extend([address.clone()]))?;
         // Another PC may have an empty mount point at the same path.
         record_folder(

@@ -216,13 +216,12 @@ async fn forget_copies(backup: &Backup, address: &str, disk: &str) -> Result<()>
             .chain([address.to_owned()]),
     );
     let members = backup.node().status().members;
-    let (devices, disk) = (
-        Vec::from_iter(members.iter().map(|one| one.id)),
-        disk.to_owned(),
-    );
+    let devices = Vec::from_iter(members.iter().map(|one| one.id));
+    let disk = disk.to_owned();
     let core = backup.showing_hidden(true);
     let look = core.read(move |view| {
-        let (folders, mut held) = (view.backup_folders()?, BTreeMap::<_, Vec<PhotoId>>::new());
+        let folders = view.backup_folders()?;
+        let mut held = BTreeMap::<_, Vec<PhotoId>>::new();
         view.visit_copies(&devices, |original, copies| {
             for (name, _) in copies
                 .buckets
@@ -284,7 +283,8 @@ mod tests {
         let address = format!("file://{}", nas.display());
         // Both opened it before it had a marker.
         let open = || connect(&nas, &address).unwrap().guarded(&address, false);
-        let (fast, late) = (open(), open());
+        let fast = open();
+        let late = open();
         let mark = |first| Mark::new(backup.node().status().household_id, first);
         let first = put_mark(&backup, &fast, mark(true)).await.unwrap();
         assert_eq!(first.as_deref(), Some(&*address));

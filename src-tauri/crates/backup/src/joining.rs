@@ -85,7 +85,8 @@ async fn join(
     others: &mut Others,
     accepted: Option<DeviceId>,
 ) -> Result<()> {
-    let (name, knowledge) = (bucket.to_string(), &backup.link().knowledge);
+    let name = bucket.to_string();
+    let knowledge = &backup.link().knowledge;
     let parts = own_parts(backup, bucket);
     let names = Vec::from_iter(parts.iter().map(Part::name));
     let of = format!("{name} {} {}", names.join(" "), fingerprint(bucket));
@@ -124,13 +125,15 @@ async fn join(
         };
     }
     if is_new {
-        let (root, view) = (backup.layout().root(), backup.shown().view());
+        let root = backup.layout().root();
+        let view = backup.shown().view();
         let mut adopter = Adopter::new(backup.node(), root, view)?;
         adopter.accepted = accepted;
         for device in knowledge.removed() {
             others.findings.signers.remove(device);
         }
-        let (parts, restored) = (&parts[..], None);
+        let parts = &parts[..];
+        let restored = None;
         let own = Own { parts, restored };
         others.join(&mut adopter, bucket, &own, &lines).await?;
         others
@@ -168,7 +171,8 @@ async fn join(
 /// The branches with blocks that this device lacks, and that it will not get as blocks.
 fn to_adopt(backup: &Backup, mut lines: Vec<Line>) -> Vec<Line> {
     let status = backup.node().status();
-    let (tip, mut later) = (status.tip.height, Vec::new());
+    let tip = status.tip.height;
+    let mut later = Vec::new();
     let own = lines.iter().find(|one| one.first_other.is_none());
     let own = own.map(|own| own.part.line);
     lines.retain(|line| {
@@ -220,7 +224,8 @@ async fn is_left_out(
 }
 
 fn note_left_out(backup: &Backup, bucket: &Bucket, is_left_out: bool) -> Result<()> {
-    let (link, name) = (backup.link(), bucket.to_string());
+    let link = backup.link();
+    let name = bucket.to_string();
     if link.knowledge.leaves_out_history(&name) != is_left_out {
         let change =
             |known: &mut crate::knowledge::OfBackup| known.leaves_out_history = is_left_out;
@@ -279,7 +284,8 @@ pub async fn settle_late_changes(backup: &Backup, device: DeviceId, accepts: boo
     bundles::fetch_all(backup, &bucket).await?;
     let mut others = backup.state.others.lock().await;
     look(backup, &bucket, &mut others, None).await?;
-    let (root, waiting) = (backup.layout().root(), others.findings.waiting.get(&device));
+    let root = backup.layout().root();
+    let waiting = others.findings.waiting.get(&device);
     let mut all_held = held::read(root)?;
     let is_held = all_held
         .iter()

@@ -49,7 +49,8 @@ impl Keys {
     /// The current keys. All buckets that were opened with them before are brought up to date, too.
     pub(crate) fn seal(&self) -> Result<Arc<Seal>> {
         let mut known = self.known.lock();
-        let (replacement, is_restored) = (self.node.key_replacement(), self.node.is_restored());
+        let replacement = self.node.key_replacement();
+        let is_restored = self.node.is_restored();
         let of = Some((replacement.clone(), is_restored));
         if let Some(known) = known.as_ref().filter(|known| known.of == of) {
             return Ok(Arc::clone(&known.seal));

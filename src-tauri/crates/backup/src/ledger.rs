@@ -274,7 +274,8 @@ async fn fill_parts(backup: &Backup, bucket: &Bucket, kept: &mut Kept) -> Result
             find(backup, bucket, &parts, first).await?
         }
     };
-    let (mut read_again, compared) = (None, kept.compared.take());
+    let mut read_again = None;
+    let compared = kept.compared.take();
     let step = loop {
         let part = &parts[at.part];
         if part.to.is_some_and(|to| at.next > to) && at.part + 1 < parts.len() {
@@ -306,10 +307,8 @@ async fn fill_parts(backup: &Backup, bucket: &Bucket, kept: &mut Kept) -> Result
             (at.number, at.is_second, kept.theirs) = (at.number - 1, true, None);
             continue;
         }
-        let (tip, fit) = (
-            backup.node().tip().height,
-            follow(backup, bucket, part, &mut at, &theirs).await?,
-        );
+        let tip = backup.node().tip().height;
+        let fit = follow(backup, bucket, part, &mut at, &theirs).await?;
         // A segment above the own tip, or above the end of this part, does not show whether it builds on them.
         let is_above = starts > Some(part.to.unwrap_or(tip));
         let is_unsure = is_above && (part.to.is_some() || compared != Some(tip));

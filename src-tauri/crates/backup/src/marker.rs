@@ -225,7 +225,8 @@ impl KnownHousehold {
         let household = self.node.status().household_id;
         // Before the marker is read, so that one that is written from now on counts as new.
         let unmarked = bucket.clone().guarded(&address, false);
-        let (mut mark, mut is_taken) = (intact_mark(&bucket, household).await?, false);
+        let mut mark = intact_mark(&bucket, household).await?;
+        let mut is_taken = false;
         if mark.is_none() {
             is_taken = self.is_taken(&bucket, is_claimed).await?;
             // Other work may have begun the backup and recorded that meanwhile, so the folder is read last.
@@ -269,7 +270,8 @@ impl KnownHousehold {
         if segment_position::is_noted(&self.layout, address) {
             return Ok(true);
         }
-        let (catalog, address) = (self.catalog.clone(), address.to_owned());
+        let catalog = self.catalog.clone();
+        let address = address.to_owned();
         let look = move || Ok(!catalog.view()?.stored_at(&address)?.is_empty());
         tokio::task::spawn_blocking(look).await?
     }

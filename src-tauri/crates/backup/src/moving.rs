@@ -117,9 +117,11 @@ impl Moving {
         if self.awaited.is_empty() {
             return Ok(Vec::new());
         }
-        let (awaited, name) = (self.awaited.clone(), bucket.to_string());
+        let awaited = self.awaited.clone();
+        let name = bucket.to_string();
         let look = backup.read(move |view| {
-            let (began, mut changed) = (Instant::now(), Vec::new());
+            let began = Instant::now();
+            let mut changed = Vec::new();
             for (id, addresses) in awaited {
                 let stored = view.stored(&id)?;
                 if stored.iter().any(|(one, _)| *one == name)
@@ -136,7 +138,8 @@ impl Moving {
     }
 
     async fn copy(&mut self, backup: &Backup, bucket: &Bucket, ids: Vec<PhotoId>) -> Result<()> {
-        let (mut stored, mut stranded) = (Vec::new(), Vec::new());
+        let mut stored = Vec::new();
+        let mut stranded = Vec::new();
         let (candidates, awaited) = absent(backup, bucket.to_string(), ids.clone()).await?;
         for one in candidates {
             let object = original_id(one.id, one.generation);
@@ -174,9 +177,11 @@ async fn absent(
     name: String,
     ids: Vec<PhotoId>,
 ) -> Result<(Vec<Candidate>, Awaited)> {
-    let (here, places) = (backup.clone(), Places::of(backup));
+    let here = backup.clone();
+    let places = Places::of(backup);
     let look = backup.read(move |view| {
-        let (mut found, mut awaited) = (Vec::new(), Awaited::new());
+        let mut found = Vec::new();
+        let mut awaited = Awaited::new();
         for (id, generation) in view.not_stored(&name, &ids)? {
             if here.originals().can_read(&id) {
                 continue;
@@ -221,7 +226,8 @@ pub(crate) async fn fetch_elsewhere(
 ) -> Result<Option<ByteStream>> {
     let look = backup.read(move |view| {
         // A pending edit of another device must not make this one contact a new server.
-        let (mut stored, agreed) = (view.stored(&id)?, view.snapshot().settings()?.bucket);
+        let mut stored = view.stored(&id)?;
+        let agreed = view.snapshot().settings()?.bucket;
         let decided = view.snapshot().stored(&id)?;
         stored.retain(|(name, _)| {
             name.starts_with("file:")

@@ -39,7 +39,9 @@ impl Noted {
     pub(crate) fn write(&self, layout: &Layout) -> Result<()> {
         let name = self.name.as_deref().unwrap_or_default();
         let mode = if self.is_read_only { READ_ONLY } else { "" };
-        let (bucket, told, height) = (&self.bucket, self.told, self.height);
+        let bucket = &self.bucket;
+        let told = self.told;
+        let height = self.height;
         let text = format!("{bucket}\n{told}\n{height}\n{name}\n{mode}\n");
         StateFile::text(layout.restored_from()).write(&text)
     }

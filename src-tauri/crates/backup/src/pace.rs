@@ -146,7 +146,8 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn looks_that_cost_more_become_rarer() {
         for cost in [2, 4, 8] {
-            let (mut pace, mut requests) = (Pace::default(), 0);
+            let mut pace = Pace::default();
+            let mut requests = 0;
             tokio::time::advance(IDLE_AFTER).await;
             let began = Instant::now();
             while began.elapsed() < Duration::from_hours(24) {

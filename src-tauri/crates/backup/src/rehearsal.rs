@@ -124,7 +124,8 @@ async fn count_absent(backup: &Backup, name: String) -> Result<u64> {
 
 /// Ends a rehearsal. Returns the number of originals that were missing or damaged.
 async fn check_originals(backup: &Backup, bucket: &Bucket) -> Result<u64> {
-    let (name, knowledge) = (bucket.to_string(), &backup.link().knowledge);
+    let name = bucket.to_string();
+    let knowledge = &backup.link().knowledge;
     let checked = checking::check_now(backup, bucket).await;
     if matches!(&checked, Err(LibraryError::Feature(error)) if error.is_charged()) {
         // A cloud would charge for reading the ledger again, so only the check of the originals is repeated.

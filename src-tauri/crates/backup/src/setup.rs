@@ -115,7 +115,8 @@ pub async fn disks(root: &Path) -> Vec<Folder> {
 
 /// Describes a folder, or the nearest one above it that exists. `None` if its disk does not answer.
 pub async fn folder(root: &Path, path: &Path) -> Option<Folder> {
-    let (root, path) = (root.to_owned(), path.to_owned());
+    let root = root.to_owned();
+    let path = path.to_owned();
     let looking = spawn_blocking(move || describe(&root, nearest(&path)));
     timeout(DISK_TIME, looking).await.ok()?.ok()?
 }

@@ -73,7 +73,9 @@ fn write(backup: &Backup, snapshot: &Snapshot, path: &Path) -> Result<Option<([u
     let failed = |source| LibraryError::io("write", path, source);
     let closing = backup.closing();
     let mut file = BufWriter::new(File::create(path).map_err(failed)?);
-    let (mut hash, mut size, mut written) = (Sha256::new(), 0, Ok(()));
+    let mut hash = Sha256::new();
+    let mut size = 0;
+    let mut written = Ok(());
     snapshot.checkpoint(&mut |piece: Bytes| {
         hash.update(&piece);
         size += piece.len() as u64;

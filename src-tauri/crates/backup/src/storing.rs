@@ -165,7 +165,8 @@ async fn round(
 }
 
 async fn look(backup: &Backup, waiting: &mut UploadQueue, address: &str) -> Result<()> {
-    let (originals, address) = (backup.originals().clone(), address.to_owned());
+    let originals = backup.originals().clone();
+    let address = address.to_owned();
     let mut looking = std::mem::take(waiting);
     let looked = backup.read(move |catalog| {
         looking.look(catalog, &originals, &address)?;
@@ -193,7 +194,9 @@ async fn store(
     let mut uploads = stream::iter(claimed)
         .map(|one| {
             // Each is a task, so that all cores hash and encrypt, and go on while others are recorded.
-            let (here, files, bucket) = (backup.clone(), files.clone(), bucket.clone());
+            let here = backup.clone();
+            let files = files.clone();
+            let bucket = bucket.clone();
             let upload = async move { upload(&here, &*files, &bucket, one).await };
             AbortOnDropHandle::new(backup.tasks().spawn(upload))
         })

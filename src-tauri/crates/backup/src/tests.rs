@@ -12,9 +12,11 @@ use crate::{Backup, Link};
 
 /// The backup of a new library, whose workers do not run, and an empty folder beside it.
 pub(crate) async fn new_backup(folder: &Path) -> (Backup, PathBuf) {
-    let (layout, nas) = (Layout::new(&folder.join("here")), folder.join("nas"));
+    let layout = Layout::new(&folder.join("here"));
+    let nas = folder.join("nas");
     std::fs::create_dir(&nas).unwrap();
-    let (household, device) = ("Test".to_owned(), "Here".to_owned());
+    let household = "Test".to_owned();
+    let device = "Here".to_owned();
     found(layout.root(), &Founding { household, device }).unwrap();
     let parts = Stores::open(layout.clone())
         .unwrap()

@@ -123,10 +123,12 @@ pub struct Entries {
 impl Entries {
     /// Adds the entries that were created since. A thorough reader also reads the spares, and goes past missing ones.
     pub async fn read_on(&mut self, bucket: &Bucket, is_thorough: bool) -> Result<()> {
-        let (all, next) = (&mut self.all, &mut self.next);
+        let all = &mut self.all;
+        let next = &mut self.next;
         let lost = read_on(bucket, LedgerFile::Epoch, all, next, is_thorough).await?;
         self.lost.extend(lost);
-        let (all, next) = (&mut self.forks, &mut self.next_fork);
+        let all = &mut self.forks;
+        let next = &mut self.next_fork;
         let lost = read_on(bucket, LedgerFile::Fork, all, next, is_thorough).await?;
         self.lost.extend(lost);
         Ok(())
@@ -142,7 +144,8 @@ impl Entries {
 /// The entries about epochs, up to the first one that is missing.
 pub async fn entries(bucket: &Bucket) -> Result<Entries> {
     let mut entries = Entries::default();
-    let (all, next) = (&mut entries.all, &mut entries.next);
+    let all = &mut entries.all;
+    let next = &mut entries.next;
     read_on(bucket, LedgerFile::Epoch, all, next, false).await?;
     Ok(entries)
 }
@@ -155,7 +158,8 @@ async fn read_on<T: DeserializeOwned + PartialEq>(
     next: &mut u64,
     is_thorough: bool,
 ) -> Result<Vec<LedgerFile<'static>>> {
-    let (mut lost, mut missing) = (Vec::new(), Vec::new());
+    let mut lost = Vec::new();
+    let mut missing = Vec::new();
     for number in *next..ENTRIES_MAX {
         match read(bucket, file(number), is_thorough).await? {
             None if is_thorough && missing.len() < MISSING_MAX => missing.push(file(number)),
@@ -218,7 +222,8 @@ pub fn encode(bucket: &Bucket, entry: &impl Serialize) -> Result<bytes::Bytes> {
 
 /// Records these forks in the bucket, if they are missing there.
 pub async fn tell_forks(bucket: &Bucket, forks: &[Fork]) -> Result<()> {
-    let (mut told, mut next) = (Vec::new(), 0);
+    let mut told = Vec::new();
+    let mut next = 0;
     for fork in forks {
         read_on(bucket, LedgerFile::Fork, &mut told, &mut next, false).await?;
         while !told.contains(fork) && next < ENTRIES_MAX {

@@ -180,7 +180,8 @@ pub async fn newest(
     household: Option<HouseholdId>,
 ) -> Result<Newest> {
     let mut known: Vec<Known> = Vec::new();
-    let (confirmed, mut unconfirmed) = (confirmed::epochs(bucket, entries), Vec::new());
+    let confirmed = confirmed::epochs(bucket, entries);
+    let mut unconfirmed = Vec::new();
     for entry in entries {
         let What::EpochStart {
             before,

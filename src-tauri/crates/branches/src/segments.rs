@@ -187,7 +187,8 @@ pub async fn last_where(
         let mut first = all.iter().filter_map(|one| one.blocks().first());
         Ok::<_, LibraryError>(first.any(|first| is_below(first)))
     };
-    let (mut below, mut stride) = (0, 1);
+    let mut below = 0;
+    let mut stride = 1;
     while accepts(below + stride).await? {
         below += stride;
         stride *= 2;

@@ -189,7 +189,8 @@ impl Observed {
 
     /// The error that only the headers of an answer tell, or only what was seen before.
     fn hidden_error(&self, asked: Asked, response: &HttpResponse) -> Option<(StatusCode, String)> {
-        let (status, headers) = (response.status(), response.headers());
+        let status = response.status();
+        let headers = response.headers();
         if status == StatusCode::MOVED_PERMANENTLY && !headers.contains_key(LOCATION) {
             let region = header(headers, "x-amz-bucket-region").unwrap_or_default();
             let body = format!("<Code>PermanentRedirect</Code><Region>{region}</Region>");

@@ -36,8 +36,10 @@ impl Bucket {
                 created => return created.map_err(|error| self.error_writing(real, &error)),
             }
         }
-        let (bucket, folder) = (self.clone(), folder.to_path_buf());
-        let (path, at) = (real.clone(), at.clone());
+        let bucket = self.clone();
+        let folder = folder.to_path_buf();
+        let path = real.clone();
+        let at = at.clone();
         // A task of its own, so that the lock is held until the write ends, even if the caller
         // stops waiting.
         let writing = tokio::spawn(async move {

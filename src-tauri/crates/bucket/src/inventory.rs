@@ -67,7 +67,8 @@ impl Inventory {
         sample_bytes: u64,
         is_doubted: bool,
     ) -> Result<(), BucketError> {
-        let (bucket, path) = (&self.bucket, named("originals", id));
+        let bucket = &self.bucket;
+        let path = named("originals", id);
         let is_sampled =
             size <= sample_bytes && u64::from_le_bytes(random()) % self.bytes.max(1) < sample_bytes;
         match self.has(id, size) {

@@ -81,7 +81,8 @@ impl Bucket {
     }
 
     async fn check_key(&self) -> Result<Lock, BucketError> {
-        let (path, bucket) = (Path::from(LOCK), self.name.to_string());
+        let path = Path::from(LOCK);
+        let bucket = self.name.to_string();
         let lock = match self.read_raw(&path, &path).await {
             Ok(lock) => Some(lock),
             Err(BucketError::Missing { .. }) => None,

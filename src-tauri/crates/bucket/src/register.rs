@@ -109,7 +109,8 @@ impl Bucket {
         let again = swap("again", None).await?.is_some();
         let (one, other) =
             futures_util::join!(swap("one", Some(&first)), swap("other", Some(&first)));
-        let (one, other) = (one?.is_some(), other?.is_some());
+        let one = one?.is_some();
+        let other = other?.is_some();
         let late = swap("late", Some(&first)).await?.is_some();
         let expected = if one { "one" } else { "other" };
         let kept = self.read(path).await? == expected;

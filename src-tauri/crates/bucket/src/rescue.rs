@@ -95,7 +95,8 @@ impl Expected {
             let failed = |error| bucket.error_all(&error);
             while let Some(found) = listed.try_next().await.map_err(failed)? {
                 if !self.has(&found.location) {
-                    let (at, size) = (found.location, found.size);
+                    let at = found.location;
+                    let size = found.size;
                     strays.push(Stray { at, size });
                 }
             }
@@ -164,7 +165,8 @@ impl Bucket {
     ) -> Result<StrayContent, BucketError> {
         let failed = |error| self.error(&stray.at, &error);
         let found = self.store.get(&stray.at).await.map_err(failed)?;
-        let (mut pieces, mut buffer) = (found.into_stream(), BytesMut::new());
+        let mut pieces = found.into_stream();
+        let mut buffer = BytesMut::new();
         let mut next = async |length: u64| {
             while (buffer.len() as u64) < length
                 && let Some(piece) = pieces.try_next().await.map_err(failed)?
@@ -180,7 +182,9 @@ impl Bucket {
             .size
             .saturating_sub(HEAD_BYTES)
             .div_ceil(CHUNK_BYTES + TAG_BYTES);
-        let (mut hash, mut size, mut ledger) = (Context::new(&SHA256), 0, None);
+        let mut hash = Context::new(&SHA256);
+        let mut size = 0;
+        let mut ledger = None;
         for chunk in 0..chunks {
             let sealed = next(CHUNK_BYTES + TAG_BYTES).await?;
             let Ok(bytes) = cipher.open_unchecked(chunk, chunk + 1 == chunks, &sealed) else {

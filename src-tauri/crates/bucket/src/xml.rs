@@ -2,7 +2,8 @@
 
 /// The contents of all elements with this name.
 pub(crate) fn elements<'a>(xml: &'a str, name: &str) -> impl Iterator<Item = &'a str> + use<'a> {
-    let (opening, closing) = (format!("<{name}>"), format!("</{name}>"));
+    let opening = format!("<{name}>");
+    let closing = format!("</{name}>");
     let mut rest = xml;
     std::iter::from_fn(move || {
         let (_, inside) = rest.split_once(&opening)?;

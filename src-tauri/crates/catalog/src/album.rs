@@ -236,7 +236,8 @@ impl AlbumLog {
 
     /// Who has set an album's search, and who has made each of its links.
     pub(crate) fn sharers(self, album: &str, renames: &Renames) -> (Option<Writer>, Vec<Writer>) {
-        let (mut search, mut links) = (None, Vec::new());
+        let mut search = None;
+        let mut links = Vec::new();
         for entry in self
             .0
             .into_iter()

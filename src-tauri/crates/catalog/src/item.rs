@@ -283,7 +283,8 @@ impl Clues {
 
     /// The time between two files, by their clocks or in the same time zone.
     fn apart_ms(&self, other: &Clues) -> Option<i64> {
-        let ((one, here), (two, there)) = (self.taken?, other.taken?);
+        let (one, here) = self.taken?;
+        let (two, there) = other.taken?;
         let by_clock = one.abs_diff(two);
         let by_moment = here.zip(there).map(|(here, there)| {
             let utc =

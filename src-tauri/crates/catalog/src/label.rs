@@ -187,7 +187,8 @@ impl LabelRename {
     /// The new name of `label`; `None` if it does not change, because it is not affected, is removed, or its new name
     /// would be too long.
     pub fn renamed(&self, label: &str) -> Option<String> {
-        let (to, rest) = (self.to.as_ref()?, self.rest(label)?);
+        let to = self.to.as_ref()?;
+        let rest = self.rest(label)?;
         let renamed = self.list.label(&format!("{to}{rest}")).ok()?;
         (renamed != label).then_some(renamed)
     }
@@ -261,7 +262,8 @@ mod tests {
     #[test]
     fn moving_a_tag_also_moves_its_children() {
         let moved = |list, from: &str, to: &str, label: &str| {
-            let (from, to) = (from.to_owned(), Some(to.to_owned()));
+            let from = from.to_owned();
+            let to = Some(to.to_owned());
             LabelRename { list, from, to }.renamed(label)
         };
         let tag = |from, to, label| moved(LabelKind::Tags, from, to, label);

@@ -23,7 +23,8 @@ pub const EARTH_RADIUS_M: f64 = 6_371_008.8;
 /// Great-circle distance in metres between two positions in degrees: the haversine formula
 /// (R. W. Sinnott, Virtues of the Haversine, Sky and Telescope 68, 1984).
 pub fn distance_m(from: (f64, f64), to: (f64, f64)) -> f64 {
-    let (lat_1, lat_2) = (from.0.to_radians(), to.0.to_radians());
+    let lat_1 = from.0.to_radians();
+    let lat_2 = to.0.to_radians();
     let half_lat = ((lat_2 - lat_1) / 2.0).sin();
     let half_lon = ((to.1 - from.1).to_radians() / 2.0).sin();
     let h = half_lat * half_lat + lat_1.cos() * lat_2.cos() * half_lon * half_lon;

@@ -19,7 +19,8 @@ pub(crate) async fn send(
     output: &Output,
     yes: bool,
 ) -> Result<EditsDone> {
-    let (asking, agreed) = (format!("{path}?share=ask"), format!("{path}?share=yes"));
+    let asking = format!("{path}?share=ask");
+    let agreed = format!("{path}?share=yes");
     let problem = match progress::waiting(api, api.send(method.clone(), &asking, body)).await {
         Err(Failure::Api(problem)) if problem.code == "shown_through_link" => problem,
         done => return done,

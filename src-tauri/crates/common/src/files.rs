@@ -24,7 +24,8 @@ const RETRIES: u32 = 12;
 /// # Errors
 /// The system's error.
 pub fn rename(from: impl AsRef<Path>, to: impl AsRef<Path>) -> io::Result<()> {
-    let (from, to) = (from.as_ref(), to.as_ref());
+    let from = from.as_ref();
+    let to = to.as_ref();
     despite_read_only(to, || retried(from, || fs::rename(from, to)))
 }
 

@@ -145,7 +145,8 @@ fn watched<T: Clone + Send + Sync + 'static>(
 
 /// Starts a worker that runs until the library closes.
 pub fn start<H: Host, W: Worker<H>>(host: &H, worker: W) {
-    let (here, closing) = (host.clone(), host.core().closing());
+    let here = host.clone();
+    let closing = host.core().closing();
     let work = async move { closing.run_until_cancelled(run(&here, worker)).await }.boxed();
     let work = activity::track(name::<W>(), work);
     let core = host.core();

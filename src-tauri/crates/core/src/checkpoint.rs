@@ -171,7 +171,8 @@ async fn compare(core: &Core, of: u64) -> Result<bool> {
             changed.map_err(|_| LibraryError::Closing)?;
         }
         tips.mark_unchanged();
-        let (here, copy) = (core.clone(), own.clone());
+        let here = core.clone();
+        let copy = own.clone();
         let replay = move || replay(&here, &copy, of);
         core.blocking(replay).await?;
         if own.height() < Some(of) && is_above_all(core, of) {

@@ -122,7 +122,8 @@ pub struct InBucket {
 impl CopyCounts {
     /// Counts all originals by their records.
     fn of(view: &View, places: &Places, empty: &Self, here: DeviceId) -> Result<Self> {
-        let (mut counts, mut safety) = (empty.clone(), SafetyCounter::default());
+        let mut counts = empty.clone();
+        let mut safety = SafetyCounter::default();
         places.visit(view, |original, copies| {
             safety.add(original, &copies, here);
             counts.files += u64::from(!original.is_trashed);
@@ -301,16 +302,15 @@ impl Worker for Counting {
 /// # Errors
 /// The catalogue cannot be read.
 pub async fn count(core: &Core) -> Result<Option<Duration>> {
-    let (name, address) = (
-        core.backup_place().name(),
-        core.backup_place().address().unwrap_or_default(),
-    );
+    let name = core.backup_place().name();
+    let address = core.backup_place().address().unwrap_or_default();
     let downloaded = if core.node().is_restored() {
         core.download_progress().borrow().here
     } else {
         0
     };
-    let (revision, place) = (core.shown().view().revision(), core.backup_place());
+    let revision = core.shown().view().revision();
+    let place = core.backup_place();
     let mut places = Places::of(core);
     let of = Subject {
         revision,

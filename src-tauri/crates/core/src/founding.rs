@@ -84,7 +84,8 @@ impl Joining {
         check_name("a device", device)?;
         let layout = Layout::new(root);
         let joining = layout.joining();
-        let (was_there, had_key) = (root.exists(), root.join(IDENTITY_FOLDER).exists());
+        let was_there = root.exists();
+        let had_key = root.join(IDENTITY_FOLDER).exists();
         let lock = if is_joining(&layout) {
             reset_unfinished(&layout, &[joining.clone(), root.join(IDENTITY_FOLDER)])?
         } else {

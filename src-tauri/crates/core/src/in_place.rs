@@ -221,7 +221,8 @@ impl InPlace {
             return Ok(Some(Presence::Away));
         }
         let mut search = self.search.lock();
-        let (path, mut absence) = (entry.file.path.clone(), Presence::Gone);
+        let path = entry.file.path.clone();
+        let mut absence = Presence::Gone;
         let mut found = None;
         if path
             .metadata()
@@ -337,7 +338,8 @@ impl Entry {
 }
 
 fn key_of(path: &Path) -> PathKey {
-    let (real, mut hash) = (path.canonicalize(), Hash::default());
+    let real = path.canonicalize();
+    let mut hash = Hash::default();
     hash.update(
         real.as_deref()
             .unwrap_or(path)

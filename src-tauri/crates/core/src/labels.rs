@@ -29,7 +29,8 @@ pub async fn list(core: &Core, list: LabelKind, of_items: bool) -> Result<At<Vec
 
 /// The albums with a link that has not expired, by name.
 pub fn shared_albums(view: &View) -> Result<BTreeMap<String, Album>> {
-    let (mut albums, now) = (view.albums()?, kinfolio_environment::now_ms());
+    let mut albums = view.albums()?;
+    let now = kinfolio_environment::now_ms();
     albums.retain(|_, album| album.links.values().any(|link| link.expires_ms > now));
     Ok(albums)
 }

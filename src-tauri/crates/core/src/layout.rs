@@ -267,13 +267,15 @@ mod tests {
 
     #[test]
     fn a_new_library_is_in_local_data_and_an_existing_one_stays_where_it_is() {
-        let (linux, macos) = (".local/share", "Library/Application Support");
+        let linux = ".local/share";
+        let macos = "Library/Application Support";
         for (local, roaming) in [
             (linux, linux),
             (macos, macos),
             ("AppData/Local", "AppData/Roaming"),
         ] {
-            let (local, roaming) = (Path::new(local), Path::new(roaming));
+            let local = Path::new(local);
+            let roaming = Path::new(roaming);
             assert_eq!(
                 folder_among(local, roaming, |_| false),
                 local.join("kinfolio")

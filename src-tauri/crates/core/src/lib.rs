@@ -308,7 +308,8 @@ impl Core {
     pub fn follow_settings(&self) -> Result<()> {
         let view = self.shown().view();
         // A backup that was set up here is used at once. It is needed most when there is no majority.
-        let (mut settings, pending) = (view.snapshot().settings()?, view.settings()?);
+        let mut settings = view.snapshot().settings()?;
+        let pending = view.settings()?;
         (settings.bucket, settings.bucket_encrypted) = match self.backup_place().restored_from() {
             Some((address, is_encrypted)) => (Some(address), is_encrypted),
             None => (pending.bucket, pending.bucket_encrypted),
@@ -423,7 +424,8 @@ mod tests {
     async fn the_core_closes_while_a_task_waits_for_a_change() {
         let folder = TempDir::new().unwrap();
         let root = folder.path().join("library");
-        let (household, device) = ("Home".to_owned(), "Here".to_owned());
+        let household = "Home".to_owned();
+        let device = "Here".to_owned();
         found(&root, &Founding { household, device }).unwrap();
         let core = Core::open(&root).await.unwrap();
         let here = core.clone();
@@ -438,7 +440,8 @@ mod tests {
     async fn a_closed_core_reopens_immediately_even_after_an_abandoned_blocking_task() {
         let folder = TempDir::new().unwrap();
         let root = folder.path().join("library");
-        let (household, device) = ("Home".to_owned(), "Here".to_owned());
+        let household = "Home".to_owned();
+        let device = "Here".to_owned();
         found(&root, &Founding { household, device }).unwrap();
         let core = Core::open(&root).await.unwrap();
         let held = core.clone();

@@ -123,8 +123,10 @@ pub fn root(data: &Path) -> Result<PathBuf> {
 /// # Errors
 /// The library is open, or the place cannot hold it. Then it stays where it is.
 pub fn choose(data: &Path, chosen: &Path, go_on: &dyn Fn(Progress) -> bool) -> Result<PathBuf> {
-    let (old, new) = (Layout::new(&intended(data)?), place_in(data, chosen)?);
-    let (from, to) = (old.root(), new.root());
+    let old = Layout::new(&intended(data)?);
+    let new = place_in(data, chosen)?;
+    let from = old.root();
+    let to = new.root();
     if is_same(from, to) {
         return Ok(from.to_owned());
     }
@@ -133,7 +135,8 @@ pub fn choose(data: &Path, chosen: &Path, go_on: &dyn Fn(Progress) -> bool) -> R
     if !old.settings().exists() {
         if !new.settings().exists() && !is_same(data, to) {
             if root(data).is_err() {
-                let (path, missing) = (chosen.to_owned(), from.to_owned());
+                let path = chosen.to_owned();
+                let missing = from.to_owned();
                 return Err(LocationError::NotThere { path, missing }.into());
             }
             prepare(&new, pointer.as_slice())?;
@@ -198,7 +201,8 @@ fn claim(old: &Layout, new: &Layout, allowed: &[&str]) -> Result<fs::File> {
 
 /// Notes durably that the library of `data` is at `place`.
 fn point(data: &Path, place: &Layout) -> Result<()> {
-    let (own, root) = (place.moved_to(), place.root());
+    let own = place.moved_to();
+    let root = place.root();
     files::ignore_missing(files::remove_file(&own)).doing("remove", &own)?;
     if is_same(data, root) {
         return files::ignore_missing(platform::sync_folder(root)).doing("write", root);

@@ -124,7 +124,8 @@ impl Stores {
         permission: Option<Arc<dyn RestorePermission>>,
         reporter: &Reporter,
     ) -> Result<Parts> {
-        let (root, is_node) = (self.layout.root(), options.is_some());
+        let root = self.layout.root();
+        let is_node = options.is_some();
         let node = match options {
             None => Node::open_with_folder_marks(root, folder_marks().as_deref()),
             Some(mut options) => {
@@ -282,7 +283,8 @@ fn open_catalog(
             }));
         }
         replay::catch_up(node, &catalog, || {
-            let (done, of) = (catalog.height().unwrap_or(0), node.tip().height);
+            let done = catalog.height().unwrap_or(0);
+            let of = node.tip().height;
             if done < of {
                 reporter.send_replace(Some(Rebuilding::Catalog(Progress { done, of })));
             }

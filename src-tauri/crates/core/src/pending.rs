@@ -63,7 +63,8 @@ pub async fn take<S: Source>(
     let mut taken = 0;
     // Devices build on each other's edits, so each pass can open the way for another one.
     loop {
-        let (before, mut held_up) = (taken, BTreeSet::new());
+        let before = taken;
+        let mut held_up = BTreeSet::new();
         for ((range, name), finding) in listing
             .iter_mut()
             .filter(|(_, finding)| **finding == Finding::Open)
@@ -98,7 +99,8 @@ pub async fn take<S: Source>(
 /// The name of a voter that may run a version which merges without notes. As long as there is one, no pending edits
 /// of others are taken. `updated` are devices that have just shown that they know bundles.
 pub fn outdated_voter(core: &Core, updated: &BTreeSet<DeviceId>) -> Result<Option<String>> {
-    let (view, status) = (core.shown().view(), core.node().status());
+    let view = core.shown().view();
+    let status = core.node().status();
     let levels = view.levels()?;
     let is_updated = |device| {
         device == status.device.id

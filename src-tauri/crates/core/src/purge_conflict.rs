@@ -43,7 +43,8 @@ pub fn is_older(levels: &Levels, member: &MemberStatus) -> bool {
 /// Decides about a purged original, for devices and backups alike. The view must have the edits of those `others`
 /// that are in reach.
 pub fn fate(view: &View, others: &[MemberStatus], id: &PhotoId) -> Result<Fate> {
-    let (unheard, levels) = (view.snapshot().unheard_since_purge(id)?, view.levels()?);
+    let unheard = view.snapshot().unheard_since_purge(id)?;
+    let levels = view.levels()?;
     // Older versions do not confirm a purge.
     let is_awaited = |one: &MemberStatus| {
         unheard.contains(&one.id) && !(one.reachable && is_older(&levels, one))
@@ -80,7 +81,8 @@ pub fn taken_out_of_trash(view: &View, id: &PhotoId) -> Result<Option<HistoryEnt
 
 /// Adds a purged photo again whose original is still here or in the backup. Its metadata is still in the ledger.
 pub async fn add_again(core: &Core, photo: PhotoAdded) -> Result<()> {
-    let (id, name) = (photo.id, photo.name.clone());
+    let id = photo.id;
+    let name = photo.name.clone();
     let photo = without_details(photo);
     let mut edits = vec![LibraryEdit::PhotoAdded(Box::new(photo)).encode()];
     // The device that adds a photo counts as holding it, unless it says otherwise.

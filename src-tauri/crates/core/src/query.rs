@@ -99,7 +99,8 @@ pub async fn search(searcher: &Searcher, wanted: Wanted) -> Result<Found> {
 /// As [`search`], and there may be no model.
 pub async fn guesses(searcher: &Searcher, mut wanted: Wanted) -> Result<Found> {
     wanted.forms = true;
-    let (text, query) = (&wanted.query, read_wanted(searcher, &wanted).await?);
+    let text = &wanted.query;
+    let query = read_wanted(searcher, &wanted).await?;
     let Some(guesses) = query.guesses(text) else {
         return Ok(Found::default());
     };
@@ -293,7 +294,8 @@ async fn names(core: &Core, of: Named) -> Result<Vec<(String, u64)>> {
 /// Notes what the words of a parsed query are in this library.
 async fn read(searcher: &Searcher, query: Query, text: &str, of_items: bool) -> Result<Query> {
     let query = if of_items { query.of_items() } else { query };
-    let (here, text) = (searcher.clone(), text.to_owned());
+    let here = searcher.clone();
+    let text = text.to_owned();
     let know = move |view: &View| {
         let is_thing = |word: &str| here.findings.is_thing(word);
         Ok(here.index().know_words(view, query, &text, &is_thing)?)
@@ -325,10 +327,8 @@ pub async fn matching(
 ) -> Result<Vec<PhotoId>> {
     // The places in the index decide what a sentence means.
     searcher.wait_for_initial_index().await?;
-    let (query, index) = (
-        prepare(searcher, text, true, naming).await?,
-        searcher.index().clone(),
-    );
+    let query = prepare(searcher, text, true, naming).await?;
+    let index = searcher.index().clone();
     searcher
         .read(move |view| Ok(index.matching(view, &query, &photos, naming)?))
         .await
@@ -360,7 +360,8 @@ async fn every(searcher: &Searcher, query: Query) -> Result<Vec<PhotoId>> {
     let here = searcher.clone();
     searcher
         .blocking(move || {
-            let (view, index) = (here.view(), here.index());
+            let view = here.view();
+            let index = here.index();
             let mut found = Vec::new();
             let mut cursor: Option<String> = None;
             loop {

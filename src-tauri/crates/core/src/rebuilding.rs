@@ -57,7 +57,8 @@ mod tests {
                 .await
                 .unwrap();
         }
-        let (catalog, of) = (core.layout().catalog(), core.node().tip().height);
+        let catalog = core.layout().catalog();
+        let of = core.node().tip().height;
         core.wait_until_shown(of).await.unwrap();
         core.close().await;
         drop(core);

@@ -34,7 +34,8 @@ pub(crate) fn catch_up(
 
 /// The first of the blocks from `from` to `to`, as many as one step takes.
 pub fn next_blocks(node: &Node, from: u64, to: u64) -> Result<Vec<Block>> {
-    let (mut blocks, mut bytes) = (Vec::new(), 0);
+    let mut blocks = Vec::new();
+    let mut bytes = 0;
     for height in (from..=to).take(BLOCKS_PER_STEP) {
         let Some(block) = node.block(height).map_err(LibraryError::Node)? else {
             break;

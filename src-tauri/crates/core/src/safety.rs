@@ -94,7 +94,8 @@ pub(crate) struct SafetyCounter {
 impl Places {
     /// The current members and backups.
     pub fn of(core: &Core) -> Self {
-        let (status, is_restored) = (core.node().status(), core.node().is_restored());
+        let status = core.node().status();
+        let is_restored = core.node().is_restored();
         let members = status.members.iter().map(|member| member.id);
         let addresses = [core.backup_place().address(), settings(core).bucket]
             .into_iter()

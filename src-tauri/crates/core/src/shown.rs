@@ -78,7 +78,9 @@ pub async fn update(core: &Core) -> Result<()> {
 
 /// Returns the photos that changed, or at least one more than an event names.
 fn advance(core: &Core) -> Result<Vec<PhotoId>> {
-    let (node, catalog, shown) = (core.node(), core.catalog(), core.shown());
+    let node = core.node();
+    let catalog = core.catalog();
+    let shown = core.shown();
     // A catalogue from another device stays at its height until it is verified, and has none of the pending edits.
     let is_given = core.proving().borrow().is_some();
     if !is_given && node.has_new_history() {
@@ -151,7 +153,8 @@ fn append(
     let node = core.node();
     let mut stored = waiting.batches.iter().peekable();
     while stored.peek().is_some() {
-        let (mut step, mut bytes) = (Vec::new(), 0);
+        let mut step = Vec::new();
+        let mut bytes = 0;
         while let Some(batch) = stored.next_if(|_| bytes < BYTES_PER_STEP) {
             bytes += batch.summary.bytes;
             step.push(

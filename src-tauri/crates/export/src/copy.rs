@@ -60,7 +60,8 @@ pub use drawing::Drawn;
 /// # Errors
 /// The purpose leaves it out, its original cannot be had, or it cannot be drawn or converted.
 pub async fn make(exporter: &Exporter, mut photo: Photo, purpose: Purpose) -> Result<PhotoCopy> {
-    let (keeps, id) = (purpose.keeps(), photo.id);
+    let keeps = purpose.keeps();
+    let id = photo.id;
     if photo.hidden && !keeps.hidden {
         return Err(LibraryError::PhotoUnknown { id });
     }
@@ -121,7 +122,8 @@ async fn leaves_as_is(exporter: &Exporter, photo: &Photo, purpose: Purpose) -> R
 async fn video(exporter: &Exporter, photo: &mut Photo, keeps: Keeps) -> Result<TempPath> {
     let _turn = CLEANING.acquire().await;
     exporter.files.fetch_original(photo).await?;
-    let (scratch, size) = (exporter.layout().scratch(), photo.size);
+    let scratch = exporter.layout().scratch();
+    let size = photo.size;
     let file = exporter
         .blocking(move || scratch_file(&scratch, size))
         .await?;

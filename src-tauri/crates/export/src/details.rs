@@ -72,7 +72,8 @@ impl AlbumCache {
 impl Details {
     /// Those of a photo's original.
     pub(crate) async fn read(exporter: &Exporter, photo: &Photo) -> Result<Self> {
-        let (here, photo) = (exporter.clone(), photo.clone());
+        let here = exporter.clone();
+        let photo = photo.clone();
         let read = move |view: &View| {
             let past = Past::of(view, &photo.id)?;
             let mut now = current(&photo, &past);
@@ -111,7 +112,8 @@ impl Details {
                 is_caption_replaced: false,
             };
         }
-        let (now, file) = (&mut self.now, &photo.metadata);
+        let now = &mut self.now;
+        let file = &photo.metadata;
         now.facts.adjustments = None;
         now.drops_place_names =
             now.removed.position || now.is_position_corrected && file.position.is_some();
@@ -159,7 +161,8 @@ impl Details {
 }
 
 fn regions(view: &View, photo: &Photo) -> Result<FaceRegions> {
-    let (file, mut named) = (&photo.metadata, named_areas(&view.people_in(&photo.id)?));
+    let file = &photo.metadata;
+    let mut named = named_areas(&view.people_in(&photo.id)?);
     // The faces of a video are from several frames, and their rectangles mean nothing to other programs.
     named.retain(|_| file.kind != kinfolio_catalog::Kind::Video);
     let is_turned = (5..=8).contains(&file.orientation);

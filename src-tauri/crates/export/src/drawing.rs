@@ -65,7 +65,8 @@ pub async fn whole(
     adjustments: Adjustments,
     edge: Option<u32>,
 ) -> Result<Bytes> {
-    let (id, orientation) = (photo.id, photo.metadata.orientation);
+    let id = photo.id;
+    let orientation = photo.metadata.orientation;
     draw(exporter, photo, move |here| {
         let drawn = here
             .previews()
@@ -85,7 +86,9 @@ pub(crate) async fn jpeg(exporter: &Exporter, photo: &Photo, purpose: Purpose) -
         quality: QUALITY,
     };
     let mut details = Details::read(exporter, photo).await?.of_drawn(photo, keeps);
-    let (id, file, taken) = (photo.id, photo.metadata.clone(), taken(photo));
+    let id = photo.id;
+    let file = photo.metadata.clone();
+    let taken = taken(photo);
     let copy = move |here: &Exporter| {
         let drawn = here.previews().render(&id, here.originals(), how);
         let drawn = drawn.map_err(|error| match preview_error(here.layout().root(), error) {
@@ -125,7 +128,8 @@ async fn draw<T: Send + 'static>(
         return Err(LibraryError::Purged { id: photo.id });
     }
     exporter.files.fetch_original(photo).await?;
-    let (here, turn) = (exporter.clone(), DRAWING.acquire().await);
+    let here = exporter.clone();
+    let turn = DRAWING.acquire().await;
     let drawing = move || {
         // The caller may be gone before this ends.
         let _turn = turn;

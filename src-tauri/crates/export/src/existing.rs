@@ -45,7 +45,8 @@ pub(crate) fn at(path: &Path, copy: &PhotoCopy, request: &Request) -> Option<Exi
     if path.symlink_metadata().is_err() {
         return Some(Existing::Nothing);
     }
-    let (photo, purpose) = (&copy.photo, request.purpose);
+    let photo = &copy.photo;
+    let purpose = request.purpose;
     let size = fs::metadata(path).ok().filter(fs::Metadata::is_file)?.len();
     let is_same = size == photo.size
         && match &copy.content {

@@ -87,15 +87,14 @@ struct Place {
 
 impl Export<'_> {
     async fn all(&mut self) -> Result<()> {
-        let (exporter, request) = (self.exporter, Arc::clone(&self.request));
+        let exporter = self.exporter;
+        let request = Arc::clone(&self.request);
         let _turn = self.unless_stopped(exporter.state.turn()).await?;
         let to = request.to.clone();
         self.device = exporter.blocking(move || device_of(&to)).await?;
         if let Selection::Query { query, .. } = &request.photos {
-            let (query, albums) = (
-                query::parse(exporter, query)?,
-                labels::list(exporter, LabelKind::Albums, false).await?,
-            );
+            let query = query::parse(exporter, query)?;
+            let albums = labels::list(exporter, LabelKind::Albums, false).await?;
             let names = albums.value.into_iter().map(|album| album.name);
             self.named_albums = names.filter(|name| query.names_album(name)).collect();
             self.named_albums.sort_by_key(String::len);
@@ -135,11 +134,9 @@ impl Export<'_> {
             }
         }
         self.warn_sender(&copies);
-        let (albums, request, mut names) = (
-            self.albums(&copies),
-            Arc::clone(&self.request),
-            mem::take(&mut self.names),
-        );
+        let albums = self.albums(&copies);
+        let request = Arc::clone(&self.request);
+        let mut names = mem::take(&mut self.names);
         let placing = self.exporter.blocking(move || {
             let places: Vec<_> = albums
                 .iter()

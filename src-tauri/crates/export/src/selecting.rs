@@ -53,7 +53,8 @@ pub(crate) async fn photos(
         }
     };
     let group = move |view: &View| {
-        let (mut left, mut photos) = (ids.iter().copied().collect::<HashSet<_>>(), Vec::new());
+        let mut left = ids.iter().copied().collect::<HashSet<_>>();
+        let mut photos = Vec::new();
         for id in ids {
             if left.contains(&id) {
                 let mut files = view.item(&id)?;
@@ -75,7 +76,8 @@ async fn found_by(exporter: &Exporter, query: String, of_items: bool) -> Result<
             "the search index is behind; photos that it does not know yet are not exported"
         );
     }
-    let (mut found, mut cursor) = (Vec::new(), None);
+    let mut found = Vec::new();
+    let mut cursor = None;
     loop {
         let wanted = Wanted {
             query: query.clone(),

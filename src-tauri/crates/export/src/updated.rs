@@ -62,10 +62,8 @@ fn list_file(exporter: &Exporter) -> StateFile<Vec<Folder>> {
 /// # Errors
 /// The list cannot be read.
 pub fn list(exporter: &Exporter) -> Result<Vec<(Option<Status>, Folder)>> {
-    let (folders, statuses) = (
-        list_file(exporter).read()?,
-        exporter.state.updated.statuses.lock(),
-    );
+    let folders = list_file(exporter).read()?;
+    let statuses = exporter.state.updated.statuses.lock();
     Ok(folders
         .into_iter()
         .flatten()
@@ -82,7 +80,8 @@ pub async fn add(exporter: &Exporter, folder: Folder) -> Result<()> {
         .template
         .parse::<Template>()
         .map_err(ExportError::from)?;
-    let (here, path) = (exporter.clone(), folder.path.clone());
+    let here = exporter.clone();
+    let path = folder.path.clone();
     let prepare = move || {
         let create = || {
             let existing = path
@@ -119,7 +118,8 @@ pub async fn remove(exporter: &Exporter, path: &Path) -> Result<()> {
 }
 
 async fn replace(exporter: &Exporter, path: &Path, with: Option<Folder>) -> Result<()> {
-    let (state, file) = (&exporter.state.updated, list_file(exporter));
+    let state = &exporter.state.updated;
+    let file = list_file(exporter);
     let mut trees = state.trees.lock().await;
     let mut all = file.read()?.unwrap_or_default();
     let real = fs::canonicalize(path).ok();

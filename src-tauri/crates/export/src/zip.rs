@@ -53,7 +53,8 @@ pub fn zip(
     permit: impl Permit,
 ) -> ByteStream {
     let (sender, receiver) = mpsc::channel(4);
-    let (closing, buffer) = (exporter.closing(), Buffer::default());
+    let closing = exporter.closing();
+    let buffer = Buffer::default();
     let zip = Zip {
         exporter: exporter.clone(),
         purpose,
@@ -93,7 +94,8 @@ struct Zip<P> {
 
 impl<P: Permit> Zip<P> {
     async fn all(mut self, photos: Selection) -> io::Result<()> {
-        let (mut names, template) = (Names::default(), Template::default());
+        let mut names = Names::default();
+        let template = Template::default();
         names.take(Path::new(LIST));
         for files in selecting::photos(&self.exporter, photos, self.purpose)
             .await
@@ -164,7 +166,8 @@ impl<P: Permit> Zip<P> {
             .last_modified(time)
             .unix_permissions(0o100_644);
         let (entry, config) = file.start().map_err(io::Error::other)?;
-        let (mut writer, mut sent) = (config.wrap(entry), 0);
+        let mut writer = config.wrap(entry);
+        let mut sent = 0;
         let fault = loop {
             match pieces.try_next().await {
                 Ok(Some(_)) if sent > READ_AHEAD_BYTES && !self.permit.is_valid() => {
@@ -208,7 +211,9 @@ impl<P: Permit> Zip<P> {
 type Pieces = stream::BoxStream<'static, Result<Bytes>>;
 
 async fn read_ahead(exporter: &Exporter, copy: &PhotoCopy) -> Result<Pieces> {
-    let (mut pieces, mut ahead, mut size) = (copy.pieces(exporter).await?.fuse(), Vec::new(), 0);
+    let mut pieces = copy.pieces(exporter).await?.fuse();
+    let mut ahead = Vec::new();
+    let mut size = 0;
     while size < READ_AHEAD_BYTES
         && let Some(piece) = pieces.try_next().await?
     {

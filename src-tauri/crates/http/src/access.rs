@@ -205,7 +205,8 @@ pub(crate) fn expect_own_origin(
 
 pub(crate) fn expect_scope(grant: Grant, needed: Scope) -> Result<(), Problem> {
     if !grant.scope.allows(needed) {
-        let (needed, given) = (ScopeBody::from(needed), ScopeBody::from(grant.scope));
+        let needed = ScopeBody::from(needed);
+        let given = ScopeBody::from(grant.scope);
         let detail = format!(
             "this needs the scope {needed}, and you have the scope {given}: use a token with the scope {needed}"
         );

@@ -72,7 +72,8 @@ fn failures(
     operation: &Value,
     needed: Option<Scope>,
 ) -> Vec<StatusCode> {
-    let (writes, is_api) = (!method.is_safe(), route.starts_with("/api/"));
+    let writes = !method.is_safe();
+    let is_api = route.starts_with("/api/");
     let has_path = route.contains('{');
     let has_body = operation.get("requestBody").is_some();
     let parameters = operation["parameters"]

@@ -63,10 +63,8 @@ impl Key {
 
 impl Keys {
     pub(crate) fn create(&self, library: &Library, caller: &Caller) -> String {
-        let (key, mut all) = (
-            hex::encode(kinfolio_environment::random::<32>()),
-            self.0.lock(),
-        );
+        let key = hex::encode(kinfolio_environment::random::<32>());
+        let mut all = self.0.lock();
         all.truncate(KEYS_MAX - 1);
         all.insert(0, (Key::new(library, caller, &key), Instant::now()));
         key

@@ -79,7 +79,8 @@ impl Metrics {
 }
 
 pub(crate) async fn collect(library: &Library) -> Result<Vec<Metric>, LibraryError> {
-    let (status, mut all) = (ledger::status(library).await?, Metrics::default());
+    let status = ledger::status(library).await?;
+    let mut all = Metrics::default();
     ledger_metrics(&mut all, &status);
     device_metrics(&mut all, &status);
     photo_metrics(&mut all, &status, library);
@@ -104,7 +105,8 @@ pub(crate) async fn collect(library: &Library) -> Result<Vec<Metric>, LibraryErr
 
 #[rustfmt::skip]
 fn ledger_metrics(all: &mut Metrics, status: &ledger::Status) {
-    let (node, counts) = (&status.node, &status.node.counts);
+    let node = &status.node;
+    let counts = &status.node.counts;
     all.count("blocks", "Blocks in this device's chain.", node.tip.height + 1);
     all.count("edits_pending", "Edits that are not in the chain yet.", node.pending);
     all.flag("quorum", "Whether a majority of the voters is within reach.", node.quorum);
@@ -139,7 +141,8 @@ fn device_metrics(all: &mut Metrics, status: &ledger::Status) {
 
 #[rustfmt::skip]
 fn photo_metrics(all: &mut Metrics, status: &ledger::Status, library: &Library) {
-    let (jobs, scrub) = (import::list(library.ingest()), &status.scrub);
+    let jobs = import::list(library.ingest());
+    let scrub = &status.scrub;
     all.count("photos", "Known photos, including the trash.", status.photos);
     all.count("imports_running", "Running imports.", jobs.iter().filter(|job| !job.state.is_over()).count() as u64);
     all.count("imports_total", "Imports.", jobs.len() as u64);
@@ -187,14 +190,12 @@ fn bucket_metrics(all: &mut Metrics, status: &backup::Status) {
 pub(crate) fn as_text(metrics: &[Metric]) -> String {
     let mut text = String::new();
     for metric in metrics {
-        let (name, kind) = (
-            metric.name(),
-            if metric.is_counter() {
-                "counter"
-            } else {
-                "gauge"
-            },
-        );
+        let name = metric.name();
+        let kind = if metric.is_counter() {
+            "counter"
+        } else {
+            "gauge"
+        };
         // Writing to a String cannot fail.
         let _ = writeln!(text, "# HELP {name} {}\n# TYPE {name} {kind}", metric.help);
         for (labels, value) in &metric.values {

@@ -13,7 +13,8 @@ use crate::metrics::COUNTERS;
 
 /// Spans name the route and not the path, which can name a photo, a tag or a person.
 pub(crate) async fn request(request: Request, next: Next) -> Response {
-    let (method, began) = (request.method().clone(), Instant::now());
+    let method = request.method().clone();
+    let began = Instant::now();
     let route = request
         .extensions()
         .get()
@@ -31,7 +32,8 @@ pub(crate) async fn request(request: Request, next: Next) -> Response {
     let path = request.uri().path().to_owned();
     COUNTERS.requests.fetch_add(1, Ordering::Relaxed);
     let response = next.run(request).instrument(span.clone()).await;
-    let (status, time) = (response.status(), began.elapsed());
+    let status = response.status();
+    let time = began.elapsed();
     COUNTERS
         .request_micros
         .fetch_add(time.as_micros() as u64, Ordering::Relaxed);

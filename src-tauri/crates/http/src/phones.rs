@@ -59,7 +59,8 @@ async fn add_gate(
     let is_https = kinfolio_immich::IsHttps(client.is_https);
     request.extensions_mut().insert(is_https);
     let gate: Gate = Arc::new(move |token| {
-        let (app, client) = (app.clone(), client.clone());
+        let app = app.clone();
+        let client = client.clone();
         let refusal = |problem: Problem| {
             Refusal(
                 StatusCode::from_u16(problem.status).unwrap_or(StatusCode::FORBIDDEN),
@@ -160,10 +161,8 @@ async fn listen(library: &Library, stop: &CancellationToken) -> Result<(), Strin
 
 /// Answers to the household's name. Its other devices do too, and a phone takes the first answer.
 fn announce(library: &Library, address: SocketAddr) -> Result<ServiceDaemon, mdns_sd::Error> {
-    let (daemon, host) = (
-        ServiceDaemon::new()?,
-        format!("{}.", phones::host_name(library)),
-    );
+    let daemon = ServiceDaemon::new()?;
+    let host = format!("{}.", phones::host_name(library));
     daemon.disable_interface(mdns_sd::IfKind::IPv6)?;
     let ips: Vec<_> = Some(address.ip())
         .filter(|ip| !ip.is_unspecified())

@@ -27,7 +27,8 @@ pub(crate) fn asked(header: Option<&str>, len: u64) -> Asked {
     let Some((first, last)) = spec.split_once('-') else {
         return Asked::Whole;
     };
-    let (first, last) = (first.trim(), last.trim());
+    let first = first.trim();
+    let last = last.trim();
     let number = |text: &str| -> Option<u64> {
         let digits = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
         digits.then(|| text.parse().unwrap_or(u64::MAX))

@@ -128,7 +128,9 @@ async fn plain_or_tls(
     stream.set_nodelay()?;
     let first = stream.peek().await?;
     let tls = tls.filter(|_| first == Some(HANDSHAKE));
-    let (local, address, is_tls) = (stream.local_addr()?.ip(), address.ip(), tls.is_some());
+    let local = stream.local_addr()?.ip();
+    let address = address.ip();
+    let is_tls = tls.is_some();
     let stream: Box<dyn Duplex> = match tls {
         Some(tls) => Box::new(tls.accept(stream, local).await?),
         None => Box::new(stream),

@@ -116,7 +116,8 @@ impl Telemetry {
 
     /// Sends until the library closes, and then once more.
     pub async fn send_all(self, library: Library) {
-        let (mut metrics_due, mut works) = (Instant::now(), true);
+        let mut metrics_due = Instant::now();
+        let mut works = true;
         let resource = otlp::resource(&library);
         let work = async {
             loop {
@@ -195,10 +196,8 @@ impl<S: Subscriber + for<'a> LookupSpan<'a>> Layer<S> for Telemetry {
             .take("traceparent")
             .and_then(|header| SpanIds::parse(header.as_str()?));
         let parent = remote.or_else(|| span.parent()?.extensions().get().copied());
-        let (trace, started) = (
-            parent.map_or_else(random, |parent| parent.trace),
-            kinfolio_environment::now(),
-        );
+        let trace = parent.map_or_else(random, |parent| parent.trace);
+        let started = kinfolio_environment::now();
         let mut extensions = span.extensions_mut();
         extensions.insert(SpanIds {
             trace,

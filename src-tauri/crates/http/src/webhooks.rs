@@ -100,7 +100,8 @@ pub(crate) async fn create(library: &Library, new: NewWebhook) -> Result<Webhook
         return Err(Problem::new(StatusCode::CONFLICT, "webhook_exists", detail));
     }
     if known.len() >= WEBHOOKS_MAX {
-        let (what, max) = ("webhooks", WEBHOOKS_MAX);
+        let what = "webhooks";
+        let max = WEBHOOKS_MAX;
         return Err(LibraryError::TooMany { what, max }.into());
     }
     let webhook = Webhook {
@@ -223,7 +224,8 @@ async fn call(library: &Library, webhook: &Webhook, since: u64) -> Result<u64, S
     }
     let now = kinfolio_environment::now();
     let body = json!({ "type": "photos.changed", "timestamp": now.to_string(), "data": ChangesBody::from(&page) });
-    let (body, now) = (body.to_string(), now.as_second());
+    let body = body.to_string();
+    let now = now.as_second();
     let id = format!("msg_{}_{since}_{}", webhook.id, page.height);
     let request = outgoing::client()?
         .post(&webhook.url)

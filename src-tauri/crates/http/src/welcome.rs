@@ -256,9 +256,11 @@ async fn restore(
     let key = source.recovery_key.parse();
     let key =
         key.map_err(|error: KeyError| Problem::unprocessable("bad_key", error.to_string()))?;
-    let (url, credentials) = (source.bucket.trim(), source.credentials.map(Into::into));
+    let url = source.bucket.trim();
+    let credentials = source.credentials.map(Into::into);
     let _making = welcome.making.lock().await;
-    let (root, stopped) = (location::root(&welcome.data)?, welcome.stop.notified());
+    let root = location::root(&welcome.data)?;
+    let stopped = welcome.stop.notified();
     let _shown = Shown::new(&welcome.restoring, Some(0));
     let show = |blocks| {
         welcome.restoring.send_replace(Some(blocks));

@@ -58,9 +58,8 @@ pub(crate) async fn server(
         "storage" => {
             user?;
             let (free, size) = phones::disk_space(&library);
-            let (used, text) = (size.saturating_sub(free), |bytes: u64| {
-                format!("{} GiB", bytes >> 30)
-            });
+            let used = size.saturating_sub(free);
+            let text = |bytes: u64| format!("{} GiB", bytes >> 30);
             json!({
                 "diskAvailable": text(free), "diskAvailableRaw": free, "diskSize": text(size), "diskSizeRaw": size,
                 "diskUse": text(used), "diskUseRaw": used, "diskUsagePercentage": 100.0 * used as f64 / size.max(1) as f64,

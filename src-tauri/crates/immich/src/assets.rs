@@ -187,7 +187,8 @@ pub(crate) async fn check(
 }
 
 pub(crate) async fn statistics(State(library): State<Library>, user: User) -> Answer {
-    let (mut total, mut videos) = (0, 0);
+    let mut total = 0;
+    let mut videos = 0;
     loop {
         let (page, _) = uploads::list(&library, user.sender.id, total, 10 * PAGE_MAX).await?;
         if page.is_empty() {
@@ -216,10 +217,8 @@ pub(crate) async fn search(
     User { sender, .. }: User,
     Json(search): Json<Search>,
 ) -> Answer {
-    let (page, size) = (
-        search.page.unwrap_or(1).max(1),
-        search.size.unwrap_or(250).clamp(1, PAGE_MAX),
-    );
+    let page = search.page.unwrap_or(1).max(1);
+    let size = search.size.unwrap_or(250).clamp(1, PAGE_MAX);
     let (photos, all) = match search.visibility.as_deref() {
         None | Some("" | "timeline") => {
             uploads::list(&library, sender.id, (page - 1).saturating_mul(size), size).await?

@@ -172,10 +172,8 @@ async fn add(
     label: &str,
     assets: Vec<String>,
 ) -> Result<Value, Refusal> {
-    let ((name, _), is_album) = (
-        named(library, sender, list, label).await?,
-        list == LabelKind::Albums,
-    );
+    let (name, _) = named(library, sender, list, label).await?;
+    let is_album = list == LabelKind::Albums;
     let found = ids::assets(library, &assets).await?;
     let has_label =
         |photo: &Photo| (if is_album { &photo.albums } else { &photo.tags }).contains(&name);

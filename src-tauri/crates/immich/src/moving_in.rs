@@ -42,7 +42,8 @@ const PAGE: u32 = 1000;
 
 /// Starts the import and returns at once. Its photos get these tags and albums too.
 pub fn start(library: &Library, address: &str, key: &str, labels: LibraryEntry) -> Job {
-    let (download, server) = (Download::begin(library.ingest()), Server::at(address, key));
+    let download = Download::begin(library.ingest());
+    let server = Server::at(address, key);
     let job = download.job();
     tokio::spawn(async move {
         let copied = async { copy(&server?, &download, &labels).await }.await;
@@ -107,7 +108,8 @@ impl Server {
     }
 
     async fn json(&self, path: &str, body: Option<&Value>) -> Result<Value, String> {
-        let (mut response, mut bytes) = (self.ask(path, body).await?, Vec::new());
+        let mut response = self.ask(path, body).await?;
+        let mut bytes = Vec::new();
         while let Some(piece) = response.chunk().await.map_err(reason)?
             && bytes.len() < IMMICH_ANSWER_BYTES_MAX
         {
@@ -146,7 +148,9 @@ impl Server {
         // An older server ignores the visibility, and lists the same assets each time.
         let mut met = HashSet::new();
         for visibility in VISIBILITIES {
-            let (mut filter, mut until, mut page) = (filter.clone(), Timestamp::MAX, 1);
+            let mut filter = filter.clone();
+            let mut until = Timestamp::MAX;
+            let mut page = 1;
             let mut on_these_pages = HashSet::new();
             loop {
                 (filter["visibility"], filter["page"], filter["size"]) =
@@ -197,10 +201,12 @@ fn label(name: &str) -> String {
 
 async fn copy(server: &Server, download: &Download, labels: &LibraryEntry) -> Result<(), String> {
     let me = server.json("users/me", None).await?["id"].clone();
-    let (mut assets, mut checksums) = (HashMap::new(), HashMap::new());
+    let mut assets = HashMap::new();
+    let mut checksums = HashMap::new();
     let everything = json!({ "withExif": true, "withPeople": true });
     // A search also finds the photos of partners.
-    let (mut of_partners, mut visible) = (0, 0);
+    let mut of_partners = 0;
+    let mut visible = 0;
     let add = |asset: &Value| {
         if asset["ownerId"] == me {
             visible += usize::from(asset["visibility"] != "hidden");
@@ -289,7 +295,8 @@ async fn copy(server: &Server, download: &Download, labels: &LibraryEntry) -> Re
         .map(Ok);
     wanted
         .try_for_each_concurrent(PARALLEL, |(id, (name, entry))| {
-            let (sha1, entry) = (checksums.get(&id).copied(), Some(entry));
+            let sha1 = checksums.get(&id).copied();
+            let entry = Some(entry);
             fetch(
                 server,
                 download,
@@ -377,7 +384,8 @@ fn entry(asset: &Value, labels: &LibraryEntry) -> (String, LibraryEntry) {
 /// `localDateTime` is the camera's clock, written as if it showed UTC.
 fn taken(asset: &Value) -> Option<String> {
     let time = |name: &str| asset[name].as_str()?.parse::<Timestamp>().ok();
-    let (local, moment) = (time("localDateTime")?, time("fileCreatedAt")?);
+    let local = time("localDateTime")?;
+    let moment = time("fileCreatedAt")?;
     let offset =
         Offset::from_seconds((local.as_second() - moment.as_second()).try_into().ok()?).ok()?;
     Some(if asset["exifInfo"]["timeZone"].is_null() {

@@ -57,7 +57,8 @@ pub(crate) async fn open(
         &[key.as_bytes(), ACCEPT_SUFFIX].concat(),
     );
     tokio::spawn(async move {
-        let (_place, closing) = (place, library.closing());
+        let _place = place;
+        let closing = library.closing();
         let talking = async { talk(TokioIo::new(upgrade.await.map_err(io::Error::other)?)).await };
         tokio::select! {
             ended = talking => tracing::debug!(?ended, "the websocket of an Immich app has ended"),
@@ -75,15 +76,14 @@ pub(crate) async fn open(
 /// Each text begins with its type: 0 open, 2 ping, 3 pong, 40 connect.
 async fn talk(stream: impl AsyncRead + AsyncWrite + Unpin) -> io::Result<()> {
     let stream = &mut BufReader::new(stream);
-    let (sid, ms) = (
-        hex::encode(kinfolio_environment::random::<8>()),
-        INTERVAL.as_secs() * 1000,
-    );
+    let sid = hex::encode(kinfolio_environment::random::<8>());
+    let ms = INTERVAL.as_secs() * 1000;
     let open = json!({
         "sid": sid, "upgrades": [], "pingInterval": ms, "pingTimeout": ms, "maxPayload": SIGN_IN_BYTES_MAX,
     });
     write(stream, TEXT, format!("0{open}").as_bytes()).await?;
-    let (mut next_ping, mut has_answered) = (Instant::now() + INTERVAL, true);
+    let mut next_ping = Instant::now() + INTERVAL;
+    let mut has_answered = true;
     loop {
         if timeout_at(next_ping, stream.fill_buf()).await.is_err() {
             if !has_answered {

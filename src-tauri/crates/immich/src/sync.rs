@@ -93,7 +93,8 @@ pub(crate) async fn stream(
             .find(is_wanted)
             .map(|(_, kind)| (kind, since)),
         move |next| {
-            let (library, albums) = (library.clone(), albums.clone());
+            let library = library.clone();
+            let albums = albums.clone();
             async move {
                 let Some((kind, since)) = next else {
                     return Ok::<_, LibraryError>(None);

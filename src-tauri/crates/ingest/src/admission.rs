@@ -145,7 +145,8 @@ impl Admission {
 
     /// Says which bytes must not even be stored: those that were deleted for good, unless a person brings them.
     pub(crate) fn refusal(&self) -> impl Fn(&PhotoId) -> bool + use<> {
-        let (ingest, rights) = (self.ingest.clone(), self.rights);
+        let ingest = self.ingest.clone();
+        let rights = self.rights;
         move |id| {
             let view = ingest.shown().view();
             !rights.restores_purged
@@ -158,7 +159,8 @@ impl Admission {
 
     /// The pipeline that stores and reads the files. `zone` is the time zone of the device that sends them.
     pub(crate) fn pipeline(&self, zone: Option<TimeZone>) -> Pipeline {
-        let (ingest, here) = (&self.ingest, self.ingest.clone());
+        let ingest = &self.ingest;
+        let here = self.ingest.clone();
         // If the catalogue fails here, the error is reported when the record is written.
         let known = move |id: &PhotoId| here.shown().view().contains_unpurged(id).unwrap_or(false);
         let options = PipelineOptions {
@@ -196,7 +198,8 @@ impl Admission {
             }
             File::Read(prepared) => *prepared,
         };
-        let (ingest, id) = (self.ingest.clone(), prepared.id);
+        let ingest = self.ingest.clone();
+        let id = prepared.id;
         record::announce_level(&ingest, &prepared).await?;
         while !ingest.claims().take(id) {
             // Our own claims are released first, so that two imports cannot deadlock.
@@ -295,7 +298,9 @@ impl Admission {
         repaired: bool,
     ) -> Result<Verdict> {
         let origin = self.origin.clone();
-        let (here, import, rights) = (self.ingest.device(), self.import, self.rights);
+        let here = self.ingest.device();
+        let import = self.import;
+        let rights = self.rights;
         let look = self.ingest.read(move |view| {
             let copies = view.copy_locations(&[id], here)?;
             let photo = view.photo(&id)?;

@@ -61,7 +61,8 @@ impl Arrangements {
     }
 
     fn changes(self, view: &View) -> Result<Vec<SettingsChange>> {
-        let (mut existing, mut changes) = (view.albums()?, Vec::new());
+        let mut existing = view.albums()?;
+        let mut changes = Vec::new();
         for (name, mut told) in self.0 {
             let now = existing.remove(&name);
             // An export that comes back to its own library must not undo what people have changed since.
@@ -71,7 +72,8 @@ impl Arrangements {
             if !is_member || now.is_some() && !told.has_new_photos {
                 continue;
             }
-            let (now, mut seen) = (now.unwrap_or_default(), HashSet::new());
+            let now = now.unwrap_or_default();
+            let mut seen = HashSet::new();
             told.numbered.sort_unstable();
             let sequence = told.numbered.into_iter().map(|(_, id)| id);
             let sequence: Vec<_> = sequence

@@ -105,8 +105,9 @@ pub fn start(ingest: &Ingest, backup: Arc<dyn BackupCopies>, paths: Vec<PathBuf>
         absent: Vec::new(),
         files: Default::default(),
     };
-    let ((publisher, watcher), stop, here) =
-        (watch::channel(check.clone()), Cancel::new(), ingest.clone());
+    let (publisher, watcher) = watch::channel(check.clone());
+    let stop = Cancel::new();
+    let here = ingest.clone();
     ingest.state.checks.add(watcher, stop.clone());
     let work = copies::with_current(ingest.clone(), backup, move |copies| {
         run(&here, copies, &paths, &publisher, &stop);
@@ -148,7 +149,8 @@ fn run(
     publisher: &watch::Sender<Check>,
     stop: &Cancel,
 ) {
-    let (scratch, seen) = (ingest.layout().scratch(), SourceSnapshot::at(paths));
+    let scratch = ingest.layout().scratch();
+    let seen = SourceSnapshot::at(paths);
     let note = |path, content| {
         let (verdict, reason) = match content {
             Content::Hashed(id, left_out) => judge(ingest, copies, id, left_out)

@@ -17,7 +17,9 @@ pub async fn record(core: &Core, sender: Option<SenderId>, ids: Vec<PhotoId>) ->
     }
     let is_supported = features::level(core)? >= FeatureLevel::WHOLE_PHOTOS;
     let look = core.read(move |view| {
-        let (mut new, mut undone, mut albums) = (Vec::new(), Vec::new(), Vec::new());
+        let mut new = Vec::new();
+        let mut undone = Vec::new();
+        let mut albums = Vec::new();
         for photo in view.photos(&ids)?.into_iter().filter(|photo| !photo.purged) {
             let id = photo.id;
             if photo.trashed {
@@ -60,7 +62,8 @@ pub async fn record(core: &Core, sender: Option<SenderId>, ids: Vec<PhotoId>) ->
 
 /// Whether the last thing that moved a photo to or from the trash was the undo of its import.
 pub(crate) fn is_import_undone(view: &View, id: &PhotoId) -> Result<bool> {
-    let (mut added, mut is_undone) = (None, false);
+    let mut added = None;
+    let mut is_undone = false;
     for entry in view.history(id)? {
         match entry.what {
             HistoryEvent::Added => (added, is_undone) = (Some(entry.edit), false),

@@ -107,7 +107,8 @@ pub(crate) async fn draw_all(
         })
         .buffer_unordered(ingest.threads())
         .boxed();
-    let (mut batch, mut failures) = (Batch::default(), Vec::new());
+    let mut batch = Batch::default();
+    let mut failures = Vec::new();
     while let Some(next) = drawn.next().await {
         match next.unwrap_or_else(|ended| resume_unwind(ended.into_panic())) {
             Ok((id, Some(drawing))) => {
@@ -136,9 +137,8 @@ fn draw(ingest: &Ingest, id: PhotoId) -> Result<Option<Drawing>> {
     let Some(photo) = photo.filter(|photo| photo.metadata.is_undrawn && !photo.purged) else {
         return Ok(None);
     };
-    let (previews, failed) = (ingest.previews(), |error| {
-        preview_error(ingest.layout().root(), error)
-    });
+    let previews = ingest.previews();
+    let failed = |error| preview_error(ingest.layout().root(), error);
     match previews.drawing(&id, ingest.originals(), photo.metadata.orientation) {
         Ok(drawing) if ingest.shown().view().contains_unpurged(&id)? => Ok(Some(drawing)),
         // A purge may have deleted its other files meanwhile.

@@ -112,11 +112,13 @@ mod tests {
 
     #[test]
     fn a_long_list_is_complete_or_says_that_it_is_not() {
-        let (folder, file) = (tempfile::tempdir().unwrap(), NamedTempFile::new().unwrap());
+        let folder = tempfile::tempdir().unwrap();
+        let file = NamedTempFile::new().unwrap();
         let entries: Vec<_> = (0..2500)
             .map(|n| (format!("a\n\"{n}"), GONE.with("path", n)))
             .collect();
-        let (mut stored, mut unwritable) = (FileList::default(), FileList::default());
+        let mut stored = FileList::default();
+        let mut unwritable = FileList::default();
         for entry in &entries {
             stored.push(folder.path(), entry.clone());
             unwritable.push(file.path(), entry.clone());

@@ -37,7 +37,8 @@ impl Folders {
                 new.extend(view.photo(&id)?.filter(lacks).map(|_| id));
             }
             edits.extend(new.chunks(PHOTOS_PER_PAYLOAD).map(|photos| {
-                let (photos, folder) = (photos.to_vec(), folder.clone());
+                let photos = photos.to_vec();
+                let folder = folder.clone();
                 LibraryEdit::FoundIn { photos, folder }.encode()
             }));
         }

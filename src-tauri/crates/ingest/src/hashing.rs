@@ -69,7 +69,8 @@ impl Worker<Ingest> for Hashing {
         for ids in mine.chunks(PAGE) {
             let mut notes = Vec::new();
             for &id in ids {
-                let (here, began) = (ingest.clone(), Instant::now());
+                let here = ingest.clone();
+                let began = Instant::now();
                 let sha1 = ingest
                     .blocking(move || Ok(sha1(&here, id).ok().flatten()))
                     .await?;
@@ -95,14 +96,10 @@ impl Worker<Ingest> for Hashing {
 
 /// `None` if this device's copy is damaged, or the library closes.
 fn sha1(ingest: &Ingest, id: PhotoId) -> io::Result<Option<Sha1>> {
-    let (mut file, mut piece) = (
-        File::open(ingest.originals().path(&id))?,
-        vec![0; 256 << 10],
-    );
-    let (mut sha1, mut sha256) = (
-        Context::new(&SHA1_FOR_LEGACY_USE_ONLY),
-        Context::new(&SHA256),
-    );
+    let mut file = File::open(ingest.originals().path(&id))?;
+    let mut piece = vec![0; 256 << 10];
+    let mut sha1 = Context::new(&SHA1_FOR_LEGACY_USE_ONLY);
+    let mut sha256 = Context::new(&SHA256);
     while let length @ 1.. = file.read(&mut piece)?
         && !ingest.closing().is_cancelled()
     {

@@ -53,14 +53,16 @@ impl Worker<Ingest> for FollowingFiles {
 
     async fn round(&mut self, ingest: &Ingest) -> Result<Next> {
         ingest.after_first_photos().await;
-        let (began, here) = (Instant::now(), ingest.clone());
+        let began = Instant::now();
+        let here = ingest.clone();
         let ids = ingest.read(move |view| followed(&here, view)).await?;
         if ids.is_empty() {
             return Ok(Next::Change);
         }
         let mut new_versions = BTreeMap::new();
         for step in ids.chunks(STEP) {
-            let (here, step) = (ingest.clone(), step.to_vec());
+            let here = ingest.clone();
+            let step = step.to_vec();
             let mut findings = ingest.blocking(move || look(&here, &step)).await?;
             new_versions.append(&mut findings.new_versions);
             record(ingest, findings).await?;
@@ -104,7 +106,8 @@ fn look(ingest: &Ingest, ids: &[PhotoId]) -> Result<Findings> {
         presences.extend(ingest.in_place().find(id)?.map(|presence| (id, presence)));
     }
     // Finding may have taken long, so the catalogue is read afterwards.
-    let (view, mut findings) = (ingest.shown().view(), Findings::default());
+    let view = ingest.shown().view();
+    let mut findings = Findings::default();
     for (id, copies) in view.copy_locations(ids, ingest.device())? {
         let Some(presence) = presences.remove(&id).filter(|_| !copies.purged) else {
             continue;

@@ -190,7 +190,8 @@ async fn write(ingest: &Ingest, journal: &mut Journal) -> Result<()> {
         }
         Ok(left)
     });
-    let (mut same, mut better) = (Vec::new(), Vec::new());
+    let mut same = Vec::new();
+    let mut better = Vec::new();
     let context = EditContext {
         action: Some(action),
         ..undoable_context()

@@ -10,7 +10,8 @@ use kinfolio_core::photo::GUEST_FOLDER;
 /// The labels, texts and stars that some files lack and others of the same item have, as changes. Only for items
 /// with one of `files`.
 pub(crate) fn missing_labels(view: &View, files: &[PhotoId]) -> Result<Vec<(PhotoId, Change)>> {
-    let (mut met, mut changes) = (HashSet::new(), Vec::new());
+    let mut met = HashSet::new();
+    let mut changes = Vec::new();
     let new: HashSet<_> = files.iter().collect();
     for file in files {
         if met.contains(file) {
@@ -53,7 +54,8 @@ pub(crate) fn missing_labels(view: &View, files: &[PhotoId]) -> Result<Vec<(Phot
         let all = |labels: fn(&Photo) -> &Vec<String>| -> BTreeSet<String> {
             photos.iter().flat_map(labels).cloned().collect()
         };
-        let (tags, albums) = (all(|photo| &photo.tags), all(|photo| &photo.albums));
+        let tags = all(|photo| &photo.tags);
+        let albums = all(|photo| &photo.albums);
         let people = all(|photo| &photo.people);
         // Visitors see captions, and not the back of a print.
         let caption = photos

@@ -49,7 +49,8 @@ impl EarlierParts for TakeoutParts {
     }
 
     fn in_folder(&self, folder: &str) -> Vec<DescribedPhoto> {
-        let (name, mut photos) = (folder_name(folder), Vec::new());
+        let name = folder_name(folder);
+        let mut photos = Vec::new();
         let words = name.replace(['"', '“', '”', '„', '\\'], " ");
         let view = self.ingest.shown().view();
         let listed = self.for_each(&format!("folder:\"{words}\" -type:file"), |photo| {
@@ -168,7 +169,8 @@ impl TakeoutParts {
         let query = Query::parse(query).map_err(LibraryError::BadQuery)?;
         let mut cursor: Option<String> = None;
         loop {
-            let (index, limit) = (self.ingest.index(), SEARCH_LIMIT_MAX as usize);
+            let index = self.ingest.index();
+            let limit = SEARCH_LIMIT_MAX as usize;
             let page = index.search(&view, &query, Sort::Newest, cursor.as_deref(), limit)?;
             view.photos(&page.ids)?.into_iter().for_each(&mut each);
             cursor = page.next;

@@ -51,7 +51,8 @@ async fn trash(
 ) -> Result<()> {
     let here = ingest.clone();
     let find = move || {
-        let (view, mut found) = (here.shown().view(), Vec::new());
+        let view = here.shown().view();
+        let mut found = Vec::new();
         let path = |photo: &Photo| here.originals().path(&photo.id);
         for whole in view.photos(&new)?.iter().filter(|photo| !photo.trashed) {
             for part in candidates(&here, &view, whole)? {
@@ -127,8 +128,10 @@ fn is_untouched(view: &View, photo: &Photo) -> Result<bool> {
 /// Whether `part` is the beginning of `whole`, followed by zeros if the file was created at its full size. Zeros in the
 /// middle are something else: Android hides a photo's position that way.
 fn is_part_of(part: &Path, whole: &Path) -> io::Result<bool> {
-    let (mut part, mut whole) = (File::open(part)?, File::open(whole)?);
-    let (mut ours, mut theirs) = (vec![0; CHUNK_BYTES], vec![0; CHUNK_BYTES]);
+    let mut part = File::open(part)?;
+    let mut whole = File::open(whole)?;
+    let mut ours = vec![0; CHUNK_BYTES];
+    let mut theirs = vec![0; CHUNK_BYTES];
     let mut has_ended = false;
     while let length @ 1.. = part.read(&mut ours)? {
         whole.read_exact(&mut theirs[..length])?;

@@ -196,7 +196,8 @@ pub async fn record(ingest: &Ingest, upload: Upload, received: Received) -> Resu
     if admission.refusal()(&id) {
         uploaded.trashed = true;
     } else {
-        let (here, pipeline) = (ingest.clone(), admission.pipeline(upload.zone.clone()));
+        let here = ingest.clone();
+        let pipeline = admission.pipeline(upload.zone.clone());
         let file = ingest
             .blocking(move || store_and_read(&here, pipeline, upload, received.file))
             .await?;
@@ -249,11 +250,9 @@ fn store_and_read(
     let modified = upload
         .modified
         .filter(|time| upload.origin.sender().is_none() || unix_ms(*time) >= FIRST_PHONE_PHOTO_MS);
-    let (pipeline, name, beside) = (
-        pipeline.with_entry(upload.entry),
-        &upload.name,
-        &upload.beside,
-    );
+    let pipeline = pipeline.with_entry(upload.entry);
+    let name = &upload.name;
+    let beside = &upload.beside;
     let file = if ingest.shown().view().contains_unpurged(&stored.id)? {
         pipeline
             .met_stored(stored, name, modified, beside)
@@ -314,7 +313,8 @@ pub(crate) fn notes(
     let Some(sender) = upload.origin.sender() else {
         return Ok(Vec::new());
     };
-    let (view, mut notes) = (ingest.shown().view(), Vec::new());
+    let view = ingest.shown().view();
+    let mut notes = Vec::new();
     if view.sha1(&photo)?.is_none() {
         notes.extend(sha1.map(|sha1| UploadNote::Sha1(photo, sha1)));
     }

@@ -122,7 +122,8 @@ fn folders(ingest: &Ingest) -> Result<Vec<Folder>> {
 /// # Errors
 /// The list cannot be read.
 pub fn list(ingest: &Ingest) -> Result<Vec<(Folder, Option<Status>)>> {
-    let (folders, running) = (folders(ingest)?, ingest.state.watched.running.lock());
+    let folders = folders(ingest)?;
+    let running = ingest.state.watched.running.lock();
     let with_status = |folder: Folder| {
         let status = running.get(&folder.path).map(|(_, status)| status.clone());
         (folder, status)
@@ -208,7 +209,8 @@ pub fn start(ingest: &Ingest) {
 }
 
 fn spawn(ingest: &Ingest, folder: Folder) {
-    let (here, stop) = (ingest.clone(), ingest.closing().child_token());
+    let here = ingest.clone();
+    let stop = ingest.closing().child_token();
     ingest
         .state
         .watched
@@ -227,7 +229,8 @@ async fn watch(ingest: &Ingest, folder: &Folder) -> Option<()> {
     let mut scanner = Scanner::new(folder.path.clone(), own, seen_file(ingest, &folder.path));
     let mut status = Status::default();
     loop {
-        let (began, before) = (Instant::now(), status.clone());
+        let began = Instant::now();
+        let before = status.clone();
         // A share that hangs must not keep the library from closing, so the library does not wait for this.
         let look = tokio::task::spawn_blocking(move || (scanner.look(Instant::now()), scanner));
         let ready;

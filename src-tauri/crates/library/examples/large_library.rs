@@ -32,7 +32,8 @@ fn main() -> Result<(), Box<dyn Error>> {
         Some(text) => text.to_string_lossy().parse::<u64>(),
         None => Ok(default),
     };
-    let (photos, edits) = (number(100_000)?, number(1_000_000)?);
+    let photos = number(100_000)?;
+    let edits = number(1_000_000)?;
     tokio::runtime::Runtime::new()?.block_on(make(&folder, photos, edits))
 }
 

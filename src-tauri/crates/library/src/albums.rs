@@ -118,7 +118,8 @@ async fn counts(library: &Library, of_items: bool) -> Result<Vec<LabelCount>> {
         if !album.links.is_empty()
             && let Err(at) = counts.binary_search_by(|one| one.name.cmp(name))
         {
-            let (name, count) = (name.clone(), 0);
+            let name = name.clone();
+            let count = 0;
             counts.insert(at, LabelCount { name, count });
         }
     }

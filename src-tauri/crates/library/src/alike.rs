@@ -57,7 +57,8 @@ pub async fn groups(
     let here = library.clone();
     library
         .blocking(move || {
-            let (view, places) = (here.view(), Places::of(&here));
+            let view = here.view();
+            let places = Places::of(&here);
             let alike = here.index().alike(&view, of_items)?;
             let some = alike.groups.iter().skip(skip).take(limit.min(GROUPS_MAX));
             let mut groups = Vec::new();
@@ -185,7 +186,8 @@ pub(crate) fn merge(
     }
     let theirs = view.photos(&Vec::from_iter(theirs))?;
     let gains = gains::edits(view, kept, own, &theirs)?;
-    let (mut replaced, mut stayed) = (Vec::new(), Vec::new());
+    let mut replaced = Vec::new();
+    let mut stayed = Vec::new();
     for file in theirs {
         if is_replaced(view, originals, &file, &remaining)? {
             replaced.push(file.id);

@@ -204,7 +204,8 @@ async fn of_files(
     if targets.is_empty() {
         return Ok(None);
     }
-    let (mut names, mut exposed) = (BTreeSet::new(), HashSet::new());
+    let mut names = BTreeSet::new();
+    let mut exposed = HashSet::new();
     let everything = library.with_hidden();
     for some in files.chunks(PHOTOS_PER_STEP) {
         let some = Vec::from_iter(some.iter().map(|id| (*id, regrouped.get(id).copied())));

@@ -55,7 +55,8 @@ pub async fn offered(library: &Library) -> Result<Vec<CustomField>> {
     library.wait_until_indexed().await?;
     let here = library.clone();
     let look = move || {
-        let (view, index) = (here.view(), here.index());
+        let view = here.view();
+        let index = here.index();
         let names = index.own_names()?;
         let unknown = |name: &String| defined.keys().all(|one| folded(one) != *name);
         let mut offered = Vec::new();
@@ -101,7 +102,8 @@ pub async fn define(library: &Library, name: &str, of: FieldType) -> Result<Comm
     let known = settings(library).fields;
     let alike = known.keys().find(|one| folded(one) == folded(name));
     if let Some(alike) = alike.filter(|alike| *alike != name) {
-        let (name, alike) = (name.to_owned(), alike.clone());
+        let name = name.to_owned();
+        let alike = alike.clone();
         return Err(EditError::FieldAlike { name, alike }.into());
     }
     let many = kinfolio_catalog::settings::FIELDS_MAX;

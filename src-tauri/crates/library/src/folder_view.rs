@@ -94,7 +94,8 @@ async fn read(library: &Library, parts: &[&str]) -> Result<BTreeMap<String, Entr
             return Ok(folders(of_year));
         }
         ["Albums", name] => {
-            let (all, name) = (albums::list(library, false).await?, label(name));
+            let all = albums::list(library, false).await?;
+            let name = label(name);
             match all.iter().find(|album| album.name == name) {
                 Some(album) => {
                     query::all(
@@ -155,7 +156,8 @@ fn folders(names: impl Iterator<Item = String>) -> BTreeMap<String, Entry> {
 /// Of photos with the same name, the first that was added keeps it. The others get the beginning of their id.
 fn files(mut photos: Vec<Photo>) -> BTreeMap<String, Entry> {
     photos.sort_by_key(|photo| (photo.block.unwrap_or(u64::MAX), photo.id));
-    let (mut all, mut taken) = (BTreeMap::new(), BTreeSet::new());
+    let mut all = BTreeMap::new();
+    let mut taken = BTreeSet::new();
     for photo in photos {
         let mut name = photo.name.replace('/', SLASH);
         if !taken.insert(name.to_lowercase()) || matches!(name.as_str(), "" | "." | "..") {

@@ -99,14 +99,16 @@ pub async fn create(
         .ok_or(LinkError::NoAddress)?;
     let album = albums::known(library, &new.album).await?;
     if list(library)?.len() >= LINKS_MAX {
-        let (what, max) = ("links", LINKS_MAX);
+        let what = "links";
+        let max = LINKS_MAX;
         return Err(LibraryError::TooMany { what, max }.into());
     }
     let password_hash = match new.password {
         Some(given) => Some(password::hashed(library.access(), &given).await?),
         None => None,
     };
-    let (secret, created_ms) = (hex::encode(random::<16>()), now_ms());
+    let secret = hex::encode(random::<16>());
+    let created_ms = now_ms();
     let link = Link {
         created_ms,
         expires_ms: created_ms.saturating_add_unsigned(new.lifetime.as_seconds() * 1000),

@@ -52,7 +52,9 @@ impl Library {
         options: Option<NetworkOptions>,
         reporter: &Reporter,
     ) -> Result<Self> {
-        let (layout, reporter, is_node) = (Layout::new(root), reporter.clone(), options.is_some());
+        let layout = Layout::new(root);
+        let reporter = reporter.clone();
+        let is_node = options.is_some();
         let read = tokio::task::spawn_blocking(move || Opened::read(&layout, options, &reporter));
         let opened = async { read.await??.start(is_node).await };
         opened.await.map_err(|error| match error {
@@ -96,7 +98,8 @@ impl Opened {
         let secrets = Arc::new(Secrets::read(layout.secrets())?);
         let findings = Arc::new(kinfolio_recognition::State::new(layout));
         if let Some(options) = &mut options {
-            let (secrets, findings) = (secrets.clone(), findings.clone());
+            let secrets = secrets.clone();
+            let findings = findings.clone();
             let files =
                 FileProvider::new(
                     stores.served.clone(),
@@ -148,7 +151,8 @@ impl Opened {
             is_node,
             listener(&events, |job| Event::Import(Box::new(job))),
         );
-        let (files, imports) = (Arc::new(replication.clone()), ingest.clone());
+        let files = Arc::new(replication.clone());
+        let imports = ingest.clone();
         let recognizer = Recognizer::new(
             core.clone(),
             self.findings,

@@ -181,10 +181,8 @@ pub fn set_listening(library: &Library, result: Option<Result<SocketAddr, String
 /// # Errors
 /// They cannot be stored.
 pub async fn publish_addresses(library: &Library, addresses: &[SocketAddr]) -> Result<()> {
-    let (name, value) = (
-        format!("{ADDRESSES}{}", library.device()),
-        serde_json::to_string(addresses).ok(),
-    );
+    let name = format!("{ADDRESSES}{}", library.device());
+    let value = serde_json::to_string(addresses).ok();
     if secrets::get(library.access(), &name).map(|secret| secret.value) == value {
         Ok(())
     } else {
@@ -194,10 +192,8 @@ pub async fn publish_addresses(library: &Library, addresses: &[SocketAddr]) -> R
 
 /// The last known addresses of the household's devices, each with the device's name. This device comes first.
 pub fn addresses(library: &Library) -> Vec<(String, SocketAddr)> {
-    let (known, mut members) = (
-        secrets::all(library.access(), ADDRESSES),
-        library.node().status().members,
-    );
+    let known = secrets::all(library.access(), ADDRESSES);
+    let mut members = library.node().status().members;
     members.sort_by_key(|member| member.id != library.device());
     let of_member = members.into_iter().flat_map(|member| {
         let text = known

@@ -33,7 +33,8 @@ pub async fn apply(
     let _alone = library.undoing().lock().await;
     let items = resolve(library.searcher(), selection).await?;
     if items.files.len() > FILES_MAX {
-        let (given, max) = (items.files.len() as u64, FILES_MAX as u64);
+        let given = items.files.len() as u64;
+        let max = FILES_MAX as u64;
         return Err(LibraryError::TooManyPhotos { given, max });
     }
     let read = library.read(move |view| {
@@ -98,13 +99,11 @@ mod tests {
     #[test]
     fn the_maximum_number_of_files_fits_in_one_batch() {
         let taken_at = Some("0001-01-01T00:00:00.001-11:30".parse().unwrap());
-        let (photos, change) = (
-            vec![PhotoId([9; 32])],
-            Change {
-                taken_at,
-                ..Change::default()
-            },
-        );
+        let photos = vec![PhotoId([9; 32])];
+        let change = Change {
+            taken_at,
+            ..Change::default()
+        };
         let payload = LibraryEdit::Change { photos, change }.encode_on(undoable_context());
         assert!(
             (payload.len() + 8) * FILES_MAX < 4 << 20,

@@ -38,7 +38,8 @@ pub async fn suggest(library: &Library, typed: &str) -> Result<Vec<Suggestion>> 
     let here = library.clone();
     library
         .blocking(move || {
-            let (view, index) = (here.view(), here.index());
+            let view = here.view();
+            let index = here.index();
             let mut found = Vec::new();
             for (field, list) in [
                 ("tag", LabelKind::Tags),

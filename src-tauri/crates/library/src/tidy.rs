@@ -70,7 +70,8 @@ pub struct Plan {
 /// [`TidyError::Changed`], a device needs an update, or the catalogue cannot be read.
 pub async fn plan(library: &Library, decision: Decision) -> Result<Plan> {
     features::need(library, FeatureLevel::PROPOSALS).await?;
-    let (all, here) = (library.tidy().proposals().await?, library.clone());
+    let all = library.tidy().proposals().await?;
+    let here = library.clone();
     let planned = library.tidy().read(move |view| {
         let mut chosen: Vec<_> = all.iter().filter(|one| one.card == decision.card).collect();
         if let Some(seen) = decision

@@ -200,7 +200,8 @@ fn convert(
         gently,
     };
     running.insert(id, conversion.clone());
-    let (here, draft) = (library.clone(), conversion.draft.clone());
+    let here = library.clone();
+    let draft = conversion.draft.clone();
     let stop = conversion.stop.clone();
     library
         .tasks()

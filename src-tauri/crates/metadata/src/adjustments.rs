@@ -221,7 +221,8 @@ impl Adjustments {
 
     /// How many pixels of an upright picture are shown across and down. It is 0 if the crop is too small for it.
     pub fn size(&self, size: (u32, u32)) -> (u32, u32) {
-        let ((width, height), (across, down)) = (self.frame(size), self.crop.shares());
+        let (width, height) = self.frame(size);
+        let (across, down) = self.crop.shares();
         let pixels = |length: f64| (length / self.zoom(size)).round() as u32;
         (pixels(width * across), pixels(height * down))
     }
@@ -229,11 +230,10 @@ impl Adjustments {
     /// Where an area of an upright picture of this size is afterwards. `None` if its centre is cropped away.
     pub fn area(&self, area: Area, size: (u32, u32)) -> Option<Area> {
         let [left, top, right, bottom] = area.upright(self.orientation()).shares().map(f64::from);
-        let ((width, height), zoom) = (self.frame(size), self.zoom(size));
-        let (x, y) = (
-            (left.midpoint(right) - 0.5) * width,
-            (top.midpoint(bottom) - 0.5) * height,
-        );
+        let (width, height) = self.frame(size);
+        let zoom = self.zoom(size);
+        let x = (left.midpoint(right) - 0.5) * width;
+        let y = (top.midpoint(bottom) - 0.5) * height;
         let (sin, cos) = self.angle().sin_cos();
         let edges = |from_centre: f64, length: f64, cut: u16, share: f64| {
             let centre =
@@ -289,7 +289,9 @@ impl fmt::Display for Adjustments {
             right,
             bottom,
         } = self.crop;
-        let (turns, tilt, tone) = (self.turns, self.tilt, self.tone);
+        let turns = self.turns;
+        let tilt = self.tilt;
+        let tone = self.tone;
         write!(f, "{turns}_{tilt}_{left}_{top}_{right}_{bottom}_{tone}")?;
         let Colours {
             brightness,

@@ -140,7 +140,8 @@ impl Metadata {
     /// The camera's name for people, without repeating the brand: "NIKON CORPORATION" and "NIKON D750" is "NIKON
     /// D750". Empty if unknown.
     pub fn camera_name(&self) -> String {
-        let (make, model) = (self.camera_make.trim(), self.camera_model.trim());
+        let make = self.camera_make.trim();
+        let model = self.camera_model.trim();
         let brand = make.split_whitespace().next().unwrap_or_default();
         if model.to_lowercase().starts_with(&brand.to_lowercase()) {
             model.to_owned()

@@ -42,7 +42,8 @@ async fn measure(strings: u64) -> Result<(), Box<dyn Error>> {
         places.push((device, free_address()?));
     }
     tokio::time::sleep(Duration::from_millis(100)).await;
-    let (first, second) = (start(&roots[0], &places, 0)?, start(&roots[1], &places, 1)?);
+    let first = start(&roots[0], &places, 0)?;
+    let second = start(&roots[1], &places, 1)?;
     let mut writers = tokio::task::JoinSet::new();
     for writer in 0..OUTSTANDING {
         let node = if writer % 2 == 0 { &first } else { &second }.clone();

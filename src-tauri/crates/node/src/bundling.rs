@@ -53,7 +53,8 @@ impl Waiting {
         let mut plans = Vec::<BundlePlan>::new();
         let mut last = BTreeMap::new();
         for batch in &self.batches {
-            let (range, bytes) = (batch.summary.range, batch.summary.bytes);
+            let range = batch.summary.range;
+            let bytes = batch.summary.bytes;
             let follows = last.insert(range.author.device, range.last());
             let Some(author) = members
                 .member(range.author.device)

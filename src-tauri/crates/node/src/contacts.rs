@@ -189,7 +189,8 @@ mod tests {
     fn addresses_announced_by_a_device_itself_take_precedence() {
         let folder = tempfile::tempdir().unwrap();
         std::fs::create_dir(folder.path().join(IDENTITY_FOLDER)).unwrap();
-        let (one, two) = (DeviceId([1; 16]), DeviceId([2; 16]));
+        let one = DeviceId([1; 16]);
+        let two = DeviceId([2; 16]);
         let given = vec![(two, vec!["10.0.0.2:1".parse().unwrap()])];
         let mut contacts = Contacts::read(folder.path(), given.clone());
         assert!(contacts.hear(

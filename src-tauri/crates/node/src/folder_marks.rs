@@ -110,7 +110,9 @@ impl FolderMarks {
 impl ExternalMark {
     fn parse(text: &str) -> Option<Self> {
         let mut words = text.split_whitespace();
-        let (now, before, inode) = (words.next()?, words.next()?, words.next()?);
+        let now = words.next()?;
+        let before = words.next()?;
+        let inode = words.next()?;
         Some(Self {
             now: now.to_owned(),
             before: (before != "-").then(|| before.to_owned()),
@@ -189,7 +191,8 @@ mod tests {
     #[test]
     fn a_restart_is_distinguished_from_a_rolled_back_copied_or_moved_folder() {
         let dir = tempfile::tempdir().unwrap();
-        let (root, state) = (dir.path().join("library"), dir.path().join("state"));
+        let root = dir.path().join("library");
+        let state = dir.path().join("state");
         let keys = root.join(IDENTITY_FOLDER);
         fs::create_dir_all(&keys).unwrap();
         let start = |root: &Path, state: &Path| {
@@ -230,7 +233,8 @@ mod tests {
     #[test]
     fn an_interrupted_start_is_not_mistaken_for_a_rollback() {
         let dir = tempfile::tempdir().unwrap();
-        let (root, state) = (dir.path().join("library"), dir.path().join("state"));
+        let root = dir.path().join("library");
+        let state = dir.path().join("state");
         let keys = root.join(IDENTITY_FOLDER);
         fs::create_dir_all(&keys).unwrap();
         let look = || FolderMarks::look(&root, &state, device()).unwrap();

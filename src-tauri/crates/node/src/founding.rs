@@ -109,7 +109,8 @@ pub(crate) fn first_block(
 
 /// Writes the log of the first device, which alone voted for the block.
 fn write_founded(root: &Path, block: &Arc<Block>) -> Result<(), NodeError> {
-    let (height, hash) = (block.height(), block.hash());
+    let height = block.height();
+    let hash = block.hash();
     let owner = block.header().proposer;
     let ballot = Ballot {
         round: 0,

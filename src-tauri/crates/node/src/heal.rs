@@ -61,7 +61,8 @@ impl LedgerFault {
 
 /// Finishes a repair that was interrupted after the old ledger was moved away.
 pub(crate) fn finish(root: &Path) -> Result<(), NodeError> {
-    let (ledger, draft) = (root.join(LEDGER_FOLDER), root.join(DRAFT));
+    let ledger = root.join(LEDGER_FOLDER);
+    let draft = root.join(DRAFT);
     if !ledger.exists() && draft.exists() {
         take_place(root, &draft)?;
     }
@@ -119,7 +120,8 @@ pub(crate) fn heal(
     fault: LedgerFault,
     durable_mark: LogEnd,
 ) -> Result<bool, NodeError> {
-    let (ledger, draft) = (root.join(LEDGER_FOLDER), root.join(DRAFT));
+    let ledger = root.join(LEDGER_FOLDER);
+    let draft = root.join(DRAFT);
     let files: Arc<dyn Files> = Arc::new(SystemFiles);
     let mut salvage = Salvage::of(&*files, &ledger)?;
     let is_newer = |corruption: &StoreError| matches!(corruption, StoreError::Newer { .. });

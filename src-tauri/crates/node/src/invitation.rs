@@ -305,7 +305,8 @@ mod tests {
 
     #[test]
     fn a_proof_is_for_one_newcomer_and_one_name() {
-        let (one, other) = (DeviceId([1; 16]), DeviceId([2; 16]));
+        let one = DeviceId([1; 16]);
+        let other = DeviceId([2; 16]);
         let invitation = invitation();
         let proof = invitation.proof(one, "Laptop");
         assert!(invitation.is_proven(one, "Laptop", &proof));

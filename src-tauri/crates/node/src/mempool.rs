@@ -334,7 +334,8 @@ impl Mempool {
         self.heads()
             .filter(|entry| entry.is_original_of(self.me))
             .find_map(|entry| {
-                let (author, to) = (entry.summary.range.author, entry.summary.range.start);
+                let author = entry.summary.range.author;
+                let to = entry.summary.range.start;
                 let from = chain.next_seq(author.device, author.incarnation);
                 (from < to).then_some(Gap { author, from, to })
             })

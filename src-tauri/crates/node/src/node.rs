@@ -113,7 +113,8 @@ impl Node {
             opening::check_folder_state(root, folder, &mut engine, options.is_some(), is_required)?;
         }
         // A removed device keeps showing the household as it was before the removal.
-        let (me, before) = (engine.me().device, identity::members(root));
+        let me = engine.me().device;
+        let before = identity::members(root);
         let device = engine
             .trusted_devices()
             .member(me)
@@ -192,7 +193,8 @@ impl Node {
                 .iter()
                 .all(|payload| payload.len() <= PAYLOAD_BYTES_MAX);
         if !fits {
-            let (edits_max, bytes_max) = (SUBMITTED_EDITS_MAX, BATCH_BYTES_MAX);
+            let edits_max = SUBMITTED_EDITS_MAX;
+            let bytes_max = BATCH_BYTES_MAX;
             return Err(SubmitError::Size {
                 edits,
                 bytes,

@@ -61,7 +61,8 @@ impl Pairings for PairingListener {
         request: JoinRequest,
         proven: Box<dyn FnOnce() + Send>,
     ) -> BoxFuture<'static, Result<Welcome, JoinRefused>> {
-        let (invitations, node) = (self.invitations.upgrade(), (self.node)());
+        let invitations = self.invitations.upgrade();
+        let node = (self.node)();
         async move {
             let (Some(invitations), Some(node)) = (invitations, node) else {
                 return Err(JoinRefused::NoInvitation);

@@ -46,10 +46,8 @@ fn copy_of(root: &Path) -> tempfile::TempDir {
         std::fs::create_dir(copy.path().join(folder)).expect("made");
         for entry in std::fs::read_dir(root.join(folder)).expect("listed") {
             let name = entry.expect("listed").file_name();
-            let (from, to) = (
-                root.join(folder).join(&name),
-                copy.path().join(folder).join(&name),
-            );
+            let from = root.join(folder).join(&name);
+            let to = copy.path().join(folder).join(&name);
             std::fs::copy(from, to).expect("copied");
         }
     }
@@ -70,7 +68,8 @@ async fn edits_survive_a_close_and_a_kill() {
         assert_eq!(receipt.height, Some(n + 1));
         assert_eq!(receipt.hash, Some(node.tip().hash));
     }
-    let (tip, before) = (node.tip(), texts(&node));
+    let tip = node.tip();
+    let before = texts(&node);
     assert_eq!(before.len(), 10);
 
     let killed = copy_of(folder.path());
@@ -169,7 +168,8 @@ async fn a_restarted_device_continues_its_task() {
     node.close().await.expect("sealed");
 
     let node = Node::open(folder.path()).expect("opened again");
-    let (by, token) = (node.status().device.id, 1);
+    let by = node.status().device.id;
+    let token = 1;
     let answer = node.claim(task.clone(), term).await.expect("answered");
     assert_eq!(answer, TaskAnswer::Judged(TaskOutcome::Held { by, token }));
     let answer = node.renew(task.clone(), token, term).await;

@@ -228,7 +228,8 @@ impl Node {
 /// The last waiting question about a vote and the last one of a read. Earlier questions are
 /// obsolete or will be repeated.
 fn latest(first: Question, more: &mut mpsc::Receiver<Question>) -> impl Iterator<Item = Question> {
-    let (mut vote, mut read) = (None, None);
+    let mut vote = None;
+    let mut read = None;
     let mut next = Some(first);
     while let Some(question) = next {
         match question.message {

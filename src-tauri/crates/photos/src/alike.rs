@@ -59,7 +59,8 @@ fn reduced(rgb: &[u8], width: usize, height: usize) -> Vec<f32> {
     let mut grey = Vec::with_capacity(EDGE * EDGE);
     for y in 0..EDGE {
         for x in 0..EDGE {
-            let (mut sum, mut area) = (0.0, 0.0);
+            let mut sum = 0.0;
+            let mut area = 0.0;
             for (py, part_y) in across(y, height) {
                 for (px, part_x) in across(x, width) {
                     let at = (py * width + px) * 3;

@@ -151,7 +151,8 @@ fn read(file: &mut File, from: u64, length: u64) -> io::Result<Vec<u8>> {
 
 /// The thumbnail in the segments has an end marker too, and phones append data after the picture's.
 fn has_jpeg_end(bytes: &[u8]) -> bool {
-    let (mut header, mut has_frame) = (2, false);
+    let mut header = 2;
+    let mut has_frame = false;
     for (marker, content) in jpeg::segments(bytes) {
         header += 4 + content.len();
         has_frame |= matches!(marker, 0xC0..=0xC3 | 0xC9..=0xCB);

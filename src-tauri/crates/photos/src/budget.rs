@@ -84,7 +84,8 @@ mod tests {
         let peak = Mutex::new((0u64, 0u64));
         std::thread::scope(|scope| {
             for demand in [60, 60, 30, 500, 10] {
-                let (budget, peak) = (&budget, &peak);
+                let budget = &budget;
+                let peak = &peak;
                 scope.spawn(move || {
                     let grant = budget.take(demand);
                     {

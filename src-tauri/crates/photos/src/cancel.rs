@@ -46,7 +46,8 @@ mod tests {
     #[test]
     fn cancellation_propagates_only_from_parent_to_child() {
         let parent = Cancel::new();
-        let (left, right) = (parent.child(), parent.child());
+        let left = parent.child();
+        let right = parent.child();
         left.cancel();
         assert!(left.is_cancelled() && !right.is_cancelled() && !parent.is_cancelled());
         parent.cancel();

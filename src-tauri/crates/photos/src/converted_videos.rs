@@ -141,7 +141,8 @@ impl ConvertedVideos {
     ) -> Result<(), FfmpegError> {
         let store = FfmpegError::Store;
         let mut file = draft.write().map_err(store)?;
-        let (mut bytes, mut pieces) = (0, pin!(pieces));
+        let mut bytes = 0;
+        let mut pieces = pin!(pieces);
         while let Some(piece) = pieces.next().await {
             let piece = piece.map_err(store)?;
             file.write_all(&piece).await.map_err(store)?;

@@ -237,7 +237,8 @@ impl Tags {
     }
 
     fn date(&self, date: Tag, subsec: Tag, offset: Tag) -> Option<Evidence> {
-        let (subsec, offset) = (self.text(subsec), self.text(offset));
+        let subsec = self.text(subsec);
+        let offset = self.text(offset);
         taken::from_exif(&self.text(date)?, subsec.as_deref(), offset.as_deref())
             .map(Evidence::Local)
     }
@@ -367,7 +368,8 @@ fn with_known_types(mut block: Vec<u8>) -> Vec<u8> {
     };
     let short = |block: &[u8], at: usize| Some(order(*block.get(at..)?.first_chunk()?));
     let first = |block: &[u8]| {
-        let (one, other) = (short(block, 4)?, short(block, 6)?);
+        let one = short(block, 4)?;
+        let other = short(block, 6)?;
         let (low, high) = if is_little {
             (one, other)
         } else {

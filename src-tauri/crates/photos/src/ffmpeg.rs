@@ -124,9 +124,12 @@ async fn follow(
         return Err(failed(io::Error::other("it has no output")));
     };
     let mut report = Report::default();
-    let (mut piece, mut text) = (vec![0; OUTPUT_BYTES], vec![0; 4096]);
+    let mut piece = vec![0; OUTPUT_BYTES];
+    let mut text = vec![0; 4096];
     let mut deadline = Instant::now() + timeout;
-    let (mut is_writing, mut is_reporting, mut bytes) = (true, true, 0);
+    let mut is_writing = true;
+    let mut is_reporting = true;
+    let mut bytes = 0;
     while is_writing || is_reporting {
         let next = async {
             tokio::select! {

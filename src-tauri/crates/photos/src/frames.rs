@@ -34,7 +34,8 @@ fn gif_has_several(bytes: &[u8]) -> Option<bool> {
             6 << (flags & 7)
         }
     };
-    let (mut at, mut has_one) = (13 + palette(*bytes.get(10)?), false);
+    let mut at = 13 + palette(*bytes.get(10)?);
+    let mut has_one = false;
     loop {
         at += match bytes.get(at)? {
             b';' => return Some(false),
@@ -55,7 +56,8 @@ fn gif_has_several(bytes: &[u8]) -> Option<bool> {
 }
 
 fn read(path: &Path) -> io::Result<Vec<u8>> {
-    let (mut file, mut bytes) = (File::open(path)?, Vec::new());
+    let mut file = File::open(path)?;
+    let mut bytes = Vec::new();
     if file.metadata()?.len() > BYTES_MAX {
         return Err(io::ErrorKind::FileTooLarge.into());
     }

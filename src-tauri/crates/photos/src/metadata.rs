@@ -202,7 +202,8 @@ fn read(source: &mut Source, name: &str, beside: SidecarDetails) -> Read {
         details.embedded = embedded;
         warnings.extend(fault);
     }
-    let (camera, xmp) = (&mut facts.metadata, &details.embedded);
+    let camera = &mut facts.metadata;
+    let xmp = &details.embedded;
     if camera.camera_model.is_empty()
         && movie.model.is_none()
         && let Some(model) = &xmp.camera_model

@@ -270,7 +270,9 @@ impl OriginalStore {
         }
         let mut stored = Vec::with_capacity(staged.len());
         for file in staged {
-            let (id, size, held) = (file.id, file.size, file.held(self));
+            let id = file.id;
+            let size = file.size;
+            let held = file.held(self);
             file.rename_to(&self.stored_path(&id))?;
             stored.push(Stored {
                 id,

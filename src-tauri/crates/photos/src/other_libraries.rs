@@ -56,7 +56,8 @@ impl Libraries {
         let mut all = Self::default();
         for path in std::mem::take(paths) {
             if let Some(read) = reader(&path).filter(|_| path.is_file()) {
-                let (faults, folders) = (all.faults.len(), all.open(&path, scratch, read));
+                let faults = all.faults.len();
+                let folders = all.open(&path, scratch, read);
                 let is_counted = match &folders {
                     Some(folders) => is_in(&path, folders),
                     None => all.faults.len() > faults && is_of_digikam(&path),
@@ -266,7 +267,8 @@ fn folder_with<'a>(
     files: impl Iterator<Item = &'a Path>,
     candidates: impl Iterator<Item = PathBuf>,
 ) -> rusqlite::Result<Option<PathBuf>> {
-    let (samples, mut best) = (Vec::from_iter(files.take(SAMPLES)), (0, None));
+    let samples = Vec::from_iter(files.take(SAMPLES));
+    let mut best = (0, None);
     for folder in candidates {
         database.count(0)?;
         let found = samples

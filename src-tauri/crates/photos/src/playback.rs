@@ -100,7 +100,8 @@ fn codecs(file: &mut (impl Read + Seek)) -> io::Result<Vec<[u8; 4]>> {
             break;
         }
         file.seek(SeekFrom::Start(at))?;
-        let (mut size, name) = (u64::from(u32::from_be_bytes(read(file)?)), read(file)?);
+        let mut size = u64::from(u32::from_be_bytes(read(file)?));
+        let name = read(file)?;
         let mut body = at + 8;
         if size == 1 {
             size = u64::from_be_bytes(read(file)?);

@@ -17,7 +17,8 @@ const ISLANDS: &str = "Mallorca,Majorca,Menorca,Minorca,Ibiza,Eivissa,Formentera
 /// The texts whose words found a photo at this position: the nearest town with its region, county, country, island
 /// and neighbours.
 pub fn former_names(lat: f64, lon: f64) -> Vec<String> {
-    let (lat, lon) = (lat as f32, lon as f32);
+    let lat = lat as f32;
+    let lon = lon as f32;
     let Some(town) = nearest(lat, lon, NAMED_WITHIN_KM) else {
         return Vec::new();
     };

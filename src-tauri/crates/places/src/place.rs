@@ -37,7 +37,8 @@ pub fn place(lat: f64, lon: f64) -> Place {
     if !(-90.0..=90.0).contains(&lat) || !(-180.0..=180.0).contains(&lon) {
         return Place::default();
     }
-    let (south, west) = (lat.floor().min(89.0), lon.floor());
+    let south = lat.floor().min(89.0);
+    let west = lon.floor();
     let shapes = cell(south as i32, west as i32).shapes().iter();
     let shapes = shapes.filter(|shape| shape.holds(lat - south, lon - west));
     let mut areas: Vec<_> = shapes.filter_map(|shape| area(shape.area)).collect();

@@ -31,7 +31,8 @@ pub(crate) fn km_per_degree_east(lat: f32) -> f32 {
 /// Those whose centres are within this distance.
 pub(crate) fn around(lat: f32, lon: f32, within_km: f32) -> Vec<Near> {
     let width = km_per_degree_east(lat);
-    let (north, east) = (within_km / KM_PER_DEGREE, within_km / width);
+    let north = within_km / KM_PER_DEGREE;
+    let east = within_km / width;
     let edges =
         |middle: f32, reach: f32| (middle - reach).floor() as i32..=(middle + reach).floor() as i32;
     let mut found = Vec::new();
@@ -42,7 +43,8 @@ pub(crate) fn around(lat: f32, lon: f32, within_km: f32) -> Vec<Near> {
             // The cell may be on the other side of the 180th meridian.
             let lon = lon - 360.0 * (west + 180).div_euclid(360) as f32;
             for town in towns.iter().take_while(|town| town.lat <= lat + north) {
-                let (x, y) = ((town.lon - lon) * width, (town.lat - lat) * KM_PER_DEGREE);
+                let x = (town.lon - lon) * width;
+                let y = (town.lat - lat) * KM_PER_DEGREE;
                 let km = (x * x + y * y).sqrt();
                 if km <= within_km {
                     found.push(Near { town, km });

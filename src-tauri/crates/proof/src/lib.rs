@@ -148,7 +148,8 @@ impl ConsistencyProof {
             return Ok((before.height, after.height));
         }
         is_below(&before, &after, "old_tip_path", &old_tip_path)?;
-        let (first, second) = (before.height, after.height);
+        let first = before.height;
+        let second = after.height;
         let roots = (&before.history_root, &after.history_root);
         if !tree::is_continued(first, second, roots.0, roots.1, &path) {
             return Err(Unproven::Path {
@@ -178,7 +179,8 @@ fn is_below(
     field: &'static str,
     path: &[Hash],
 ) -> Result<(), Unproven> {
-    let (height, tip) = (header.height, top.height);
+    let height = header.height;
+    let tip = top.height;
     if height >= tip {
         return Err(Unproven::Height { height, tip });
     }

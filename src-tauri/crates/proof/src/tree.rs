@@ -29,7 +29,8 @@ pub fn is_included(leaf: &Hash, index: u64, size: u64, path: &[Hash], root: &Has
     if index >= size {
         return false;
     }
-    let (mut fnode, mut snode) = (index, size - 1);
+    let mut fnode = index;
+    let mut snode = size - 1;
     let mut hash = *leaf;
     for sibling in path {
         if snode == 0 {
@@ -77,7 +78,8 @@ pub fn is_continued(
     // If the old tree is complete, its root is the first node of the path, and is left out.
     let known = first.is_power_of_two().then_some(first_root);
     let mut nodes = known.into_iter().chain(path);
-    let (mut fnode, mut snode) = (first - 1, second - 1);
+    let mut fnode = first - 1;
+    let mut snode = second - 1;
     while fnode & 1 == 1 {
         fnode >>= 1;
         snode >>= 1;
@@ -85,7 +87,8 @@ pub fn is_continued(
     let Some(start) = nodes.next() else {
         return false;
     };
-    let (mut old, mut new) = (*start, *start);
+    let mut old = *start;
+    let mut new = *start;
     for node in nodes {
         if snode == 0 {
             return false;
@@ -150,7 +153,8 @@ mod tests {
         for (index, size, texts) in included {
             let leaf = leaf(&hex::decode(leaves[index]).unwrap());
             let root = hash(ROOTS[size - 1]);
-            let (index, path) = (index as u64, path(texts));
+            let index = index as u64;
+            let path = path(texts);
             assert!(
                 is_included(&leaf, index, size as u64, &path, &root),
                 "leaf {index} of {size}"
@@ -165,7 +169,9 @@ mod tests {
         ];
         for (first, second, texts) in continued {
             let roots = (hash(ROOTS[first - 1]), hash(ROOTS[second - 1]));
-            let (first, second, path) = (first as u64, second as u64, path(texts));
+            let first = first as u64;
+            let second = second as u64;
+            let path = path(texts);
             assert!(
                 is_continued(first, second, &roots.0, &roots.1, &path),
                 "{first} to {second}"

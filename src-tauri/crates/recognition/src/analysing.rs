@@ -71,8 +71,10 @@ impl Worker<Recognizer> for Analysing {
     }
 
     async fn round(&mut self, recognizer: &Recognizer) -> Result<Next> {
-        let (state, device) = (&recognizer.state, recognizer.device().0);
-        let (here, backlog) = (recognizer.clone(), Arc::clone(&self.backlog));
+        let state = &recognizer.state;
+        let device = recognizer.device().0;
+        let here = recognizer.clone();
+        let backlog = Arc::clone(&self.backlog);
         let (jobs, has_work) = recognizer
             .read(move |view| backlog.lock().follow(&here, view))
             .await?;
@@ -155,7 +157,9 @@ impl Analysing {
 
     /// Analyses photos for the time of a round. Returns whether there were any.
     async fn work(&mut self, recognizer: &Recognizer, jobs: &[Job], plan: Plan) -> Result<bool> {
-        let (here, backlog, jobs) = (recognizer.clone(), Arc::clone(&self.backlog), jobs.to_vec());
+        let here = recognizer.clone();
+        let backlog = Arc::clone(&self.backlog);
+        let jobs = jobs.to_vec();
         let share = recognizer
             .read(move |view| backlog.lock().share(&here, view, &jobs, &plan))
             .await?;
@@ -300,7 +304,8 @@ fn frames(recognizer: &Recognizer, video: &Photo, preview: &[u8]) -> Vec<Vec<u8>
 impl Backlog {
     /// Takes in the changes of photos, switches and models. Returns the jobs that are on, and whether photos are open.
     fn follow(&mut self, recognizer: &Recognizer, view: &View) -> Result<(Vec<Job>, bool)> {
-        let (state, jobs) = (&recognizer.state, jobs(view.recognition()?));
+        let state = &recognizer.state;
+        let jobs = jobs(view.recognition()?);
         let models: Vec<_> = jobs
             .iter()
             .filter_map(|&job| Some((job, state.models.model(job).ok()?)))
@@ -362,7 +367,8 @@ impl Backlog {
         jobs: &[Job],
         plan: &Plan,
     ) -> Result<Vec<(Job, PhotoId)>> {
-        let (device, has_quorum) = (recognizer.device().0, recognizer.node().status().quorum);
+        let device = recognizer.device().0;
+        let has_quorum = recognizer.node().status().quorum;
         let pictures = recognizer.state.pictures.lock();
         let contents = recognizer.state.store.contents()?;
         for &job in jobs {
@@ -376,7 +382,9 @@ impl Backlog {
                 .filter(|(_, offer)| can(offer))
                 .map(|(device, _)| *device)
                 .collect();
-            let (mut share, mut done, mut videos) = (Vec::new(), Vec::new(), Vec::new());
+            let mut share = Vec::new();
+            let mut done = Vec::new();
+            let mut videos = Vec::new();
             for &(taken, photo) in open
                 .iter()
                 .filter(|(_, photo)| !self.failed.contains(&(job, *photo)))

@@ -34,7 +34,8 @@ impl Seen {
 
     /// The photos that may be different in `view`. The first time, and in another history, these are all.
     pub(crate) fn changed(&self, view: &View) -> Result<Vec<PhotoId>> {
-        let (mut ids, mut cursor) = (Vec::new(), self.cursor);
+        let mut ids = Vec::new();
+        let mut cursor = self.cursor;
         while cursor != view.cursor() {
             let (more, upto) = view.changes(cursor, usize::MAX)?;
             ids.extend(more);

@@ -74,7 +74,8 @@ pub async fn decide(
         Ok((edits.photos(), edits.finish(view)?, target))
     };
     let (photos, edits, target) = recognizer.read(plan).await?;
-    let (context, mut done) = (undoable_context(), Done::nothing(recognizer));
+    let context = undoable_context();
+    let mut done = Done::nothing(recognizer);
     for batch in edits.chunks(EDITS_PER_BATCH) {
         done = write(
             recognizer,
@@ -91,7 +92,8 @@ fn chosen<'a>(view: &View, groups: &'a Groups, faces: &Faces) -> Result<Vec<&'a 
     if faces.groups.is_empty() && faces.single.is_empty() {
         return Err(BadDecision("give at least one group or face").into());
     }
-    let (names, mut members) = (view.labels(LabelKind::People)?, Vec::new());
+    let names = view.labels(LabelKind::People)?;
+    let mut members = Vec::new();
     for id in faces.groups.iter().collect::<BTreeSet<_>>() {
         match groups.all.get(id) {
             Some(group) => members.extend(&group.members),
@@ -178,7 +180,8 @@ impl Edits<'_> {
             .iter()
             .filter(|id| **id != target && target.name().is_some());
         for from in merged.filter_map(GroupId::name).collect::<BTreeSet<_>>() {
-            let (from, to) = (from.to_owned(), target.name().map(str::to_owned));
+            let from = from.to_owned();
+            let to = target.name().map(str::to_owned);
             self.renames.push(LabelRename {
                 list: LabelKind::People,
                 from,

@@ -184,7 +184,8 @@ pub async fn agree(recognizer: &Recognizer) -> Result<()> {
 /// # Errors
 /// The files cannot be changed.
 pub async fn stop(recognizer: &Recognizer) -> Result<()> {
-    let (downloads, here) = (&recognizer.state.downloads, recognizer.clone());
+    let downloads = &recognizer.state.downloads;
+    let here = recognizer.clone();
     recognizer
         .blocking(move || consent_file(&here).write(&Consent::Withdrawn))
         .await?;
@@ -240,7 +241,8 @@ impl Worker<Recognizer> for Downloading {
 
 impl Downloading {
     async fn fetch_all(&mut self, recognizer: &Recognizer) -> Result<Next> {
-        let (here, downloads) = (recognizer.clone(), &recognizer.state.downloads);
+        let here = recognizer.clone();
+        let downloads = &recognizer.state.downloads;
         let read =
             move |view: &View| Ok((consent(&here), lacking(&here, &jobs(view.recognition()?))));
         let (agreed, lacking) = match recognizer.read(read).await? {
@@ -254,7 +256,8 @@ impl Downloading {
             .copied()
             .filter(|job| !lacking.contains(job))
             .collect();
-        let (mut problem, mut has_news) = (None, false);
+        let mut problem = None;
+        let mut has_news = false;
         for job in lacking {
             for source in self.sources(recognizer, job, agreed.contains(&job)) {
                 let result = fetch(recognizer, job, &source).await;

@@ -64,11 +64,9 @@ pub async fn serve(
     offset: u64,
 ) -> Result<OpenedFile, FileRefused> {
     let answer = move || {
-        let (generation, device, number) = (
-            id[..8].try_into().unwrap_or_default(),
-            &id[8..24],
-            &id[24..],
-        );
+        let generation = id[..8].try_into().unwrap_or_default();
+        let device = &id[8..24];
+        let number = &id[24..];
         let mut served = state.served.lock();
         if served
             .heard
@@ -140,7 +138,8 @@ impl Peers {
 
     /// Asks the devices that have news or lack ours. Returns whether all that can be reached have answered.
     pub(crate) async fn copy(&mut self, recognizer: &Recognizer, jobs: &[Job]) -> Result<bool> {
-        let (state, status) = (&recognizer.state, recognizer.node().status());
+        let state = &recognizer.state;
+        let status = recognizer.node().status();
         let path = state.store.path("cursors");
         let saved = match self.cursors.clone() {
             // The store deletes the file when it has lost records.

@@ -69,7 +69,8 @@ impl Worker<Recognizer> for Regrouping {
     }
 
     async fn round(&mut self, recognizer: &Recognizer) -> Result<Next> {
-        let (here, began) = (recognizer.clone(), Instant::now());
+        let here = recognizer.clone();
+        let began = Instant::now();
         let has_findings =
             move || cluster(&here).map(|()| here.state.store.path("findings").exists());
         if recognizer.blocking(has_findings).await? {
@@ -147,7 +148,8 @@ fn cluster(recognizer: &Recognizer) -> Result<()> {
         .map(|(photo, _)| Ok((*photo, people(&view, photo)?)));
     let people: Vec<_> = people.collect::<Result<_>>()?;
 
-    let (seen, mut shown) = (Seen::at(&view), state.grouping.shown.lock());
+    let seen = Seen::at(&view);
+    let mut shown = state.grouping.shown.lock();
     shown.people.extend(people);
     if shown.records.is_empty() || shown.seen.is_after(&seen) {
         shown.seen = seen;
@@ -196,7 +198,8 @@ impl Shown {
         let groups = self.groups.get_or_insert_with(|| {
             let mut rest = self.clusters.as_slice();
             let photos = self.records.iter().filter_map(|(photo, found)| {
-                let (photo, faces) = (*photo, &found.faces);
+                let photo = *photo;
+                let faces = &found.faces;
                 let clusters = rest.split_off(..faces.len())?;
                 let people = self.people.get(&photo)?.as_deref()?;
                 (!faces.is_empty() || !people.marks.is_empty()).then_some(PhotoFaces {

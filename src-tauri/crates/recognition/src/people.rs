@@ -56,15 +56,14 @@ impl Person {
 }
 
 fn named(view: &View, groups: &Groups) -> Result<Vec<Person>> {
-    let (birthdays, none) = (view.birthdays()?, Group::default());
+    let birthdays = view.birthdays()?;
+    let none = Group::default();
     let people = view
         .item_labels(LabelKind::People)?
         .into_iter()
         .map(|label| {
-            let (birthday, id) = (
-                birthdays.get(&label.name).copied(),
-                GroupId::Person(label.name),
-            );
+            let birthday = birthdays.get(&label.name).copied();
+            let id = GroupId::Person(label.name);
             let person = Person::of(id.clone(), groups.all.get(&id).unwrap_or(&none));
             Person {
                 photos: label.count + person.suggestions,
@@ -138,12 +137,10 @@ pub async fn in_photo(recognizer: &Recognizer, photo: &Photo) -> Result<Recognis
         .await?
         .in_photo(&photo.id)
         .to_vec();
-    let (here, id, taken, people) = (
-        recognizer.clone(),
-        photo.id,
-        photo.taken_at,
-        photo.people.clone(),
-    );
+    let here = recognizer.clone();
+    let id = photo.id;
+    let taken = photo.taken_at;
+    let people = photo.people.clone();
     let read = move |view: &View| {
         let birthdays = if people.is_empty() && faces.is_empty() {
             BTreeMap::new()
@@ -219,7 +216,8 @@ pub async fn picture(recognizer: &Recognizer, id: PhotoId, area: Area) -> Result
 
 /// The square that shows a face in a picture of this size.
 pub(crate) fn square_around(area: Area, (width, height): (u32, u32)) -> Crop {
-    let (width, height) = (width.max(1) as f32, height.max(1) as f32);
+    let width = width.max(1) as f32;
+    let height = height.max(1) as f32;
     let [left, top, right, bottom] = area.shares();
     let edge = (((right - left) * width).max((bottom - top) * height) * FACE_MARGIN)
         .max(width.max(height) / 100.0);
@@ -228,10 +226,8 @@ pub(crate) fn square_around(area: Area, (width, height): (u32, u32)) -> Crop {
         let start = (middle - share / 2.0).min(1.0 - share).max(0.0);
         (start, start + share)
     };
-    let (across, down) = (
-        span(left.midpoint(right), width),
-        span(top.midpoint(bottom), height),
-    );
+    let across = span(left.midpoint(right), width);
+    let down = span(top.midpoint(bottom), height);
     let [left, top, right, bottom] = Area::from_shares([across.0, down.0, across.1, down.1])
         .unwrap_or(area)
         .into();

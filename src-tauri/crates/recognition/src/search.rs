@@ -24,7 +24,9 @@ const ALIKE: f32 = 0.4;
 #[async_trait]
 impl Findings for Recognizer {
     async fn add_to(&self, mut query: Query, text: &str) -> Result<Query> {
-        let (mut is_asked, mut needs_groups, mut excludes) = (false, false, false);
+        let mut is_asked = false;
+        let mut needs_groups = false;
+        let mut excludes = false;
         query.clone().recognise::<LibraryError>(&mut |asked| {
             is_asked = true;
             needs_groups |= matches!(asked, Asked::Person(..));
@@ -39,7 +41,8 @@ impl Findings for Recognizer {
         } else {
             Arc::default()
         };
-        let (here, text) = (self.clone(), text.to_owned());
+        let here = self.clone();
+        let text = text.to_owned();
         let add = move || {
             let state = &here.state;
             // A model that people have added keeps its released meaning.
@@ -189,14 +192,16 @@ fn matching(state: &State, job: Job, is_meant: impl Fn(&Found) -> bool) -> Resul
 fn unanalysed(state: &State, view: &View) -> Result<Vec<PhotoId>> {
     let mut pictures = state.pictures.lock();
     pictures.follow(view)?;
-    let (contents, model) = (state.store.contents()?, ModelId::built_in());
+    let contents = state.store.contents()?;
+    let model = ModelId::built_in();
     let is_open = |photo: &PhotoId| contents.get(Job::Scenes, model, photo).is_none();
     let photos = pictures.all.keys().chain(&pictures.skipped);
     Ok(photos.copied().filter(is_open).collect())
 }
 
 fn like(state: &State, photo: PhotoId) -> Result<Vec<PhotoId>> {
-    let (store, missing) = (&state.store, || RecognitionError::NotCompared(photo));
+    let store = &state.store;
+    let missing = || RecognitionError::NotCompared(photo);
     let model = store
         .contents()?
         .current(Job::Things)
@@ -223,9 +228,8 @@ fn about(
         .map_err(RecognitionError::NoSceneModel)?;
     // The analysis frees the encoder's memory later.
     state.news.send_replace(());
-    let (lowest, score) = (description.cut_off(f32::MIN), |one: &[i8]| {
-        description.score(one)
-    });
+    let lowest = description.cut_off(f32::MIN);
+    let score = |one: &[i8]| description.score(one);
     let mut found = state
         .store
         .best(Job::Scenes, description.model, lowest, score)?;
@@ -236,10 +240,8 @@ fn about(
     let mut least = description.fixed_cut_off();
     if let Some(filters) = filters {
         // A hidden photo would give itself away by raising the cut-off.
-        let (view, left) = (
-            recognizer.showing_hidden(false).view(),
-            filters.among(photos(&found)),
-        );
+        let view = recognizer.showing_hidden(false).view();
+        let left = filters.among(photos(&found));
         let first = recognizer
             .index()
             .search(&view, &left, Sort::Relevance, None, 1)?;

@@ -69,11 +69,9 @@ pub async fn status(recognizer: &Recognizer) -> Result<Status> {
 }
 
 fn read(recognizer: &Recognizer, view: &View) -> Result<Status> {
-    let (state, on, devices) = (
-        &recognizer.state,
-        jobs(view.recognition()?),
-        view.devices()?,
-    );
+    let state = &recognizer.state;
+    let on = jobs(view.recognition()?);
+    let devices = view.devices()?;
     let Activity { pause, processed } = state.activity.lock().clone();
     let plan = state.served.lock().plan.clone().unwrap_or_default();
     state.pictures.lock().follow(view)?;

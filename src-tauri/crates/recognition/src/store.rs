@@ -290,7 +290,8 @@ impl Store {
         };
         let expected = contents.last;
         drop(contents);
-        let (mut records, mut last) = (Vec::new(), Span::default());
+        let mut records = Vec::new();
+        let mut last = Span::default();
         AppendLog::read(&self.log(), |bytes| {
             last = last.next(bytes);
             if decode_one(bytes).is_some_and(|one| kept.wants(&one) && !purged.contains(&one.photo))

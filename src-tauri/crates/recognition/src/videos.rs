@@ -20,7 +20,9 @@ pub(crate) fn analyse(
     frames: &[Vec<u8>],
 ) -> Result<(ModelId, Findings, Vec<Vec<u8>>), VisionError> {
     let model = models.model(job)?;
-    let (mut faces, mut embeddings, mut things) = (Vec::new(), Vec::new(), Vec::new());
+    let mut faces = Vec::new();
+    let mut embeddings = Vec::new();
+    let mut things = Vec::new();
     for (number, jpeg) in frames.iter().enumerate() {
         let (_, findings) = models.analyse(job, jpeg)?;
         faces.extend(findings.faces.into_iter().map(|face| (face, number)));
@@ -63,7 +65,8 @@ fn portrait(frame: &[u8], area: Area) -> Option<Vec<u8>> {
 
 fn in_quarter(area: Area, frame: usize) -> Option<Area> {
     let [left, top, right, bottom] = area.shares();
-    let (column, row) = ((frame % 2) as f32, (frame / 2) as f32);
+    let column = (frame % 2) as f32;
+    let row = (frame / 2) as f32;
     Area::from_shares(
         [left + column, top + row, right + column, bottom + row].map(|edge| edge / 2.0),
     )

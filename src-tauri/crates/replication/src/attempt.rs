@@ -97,7 +97,8 @@ pub(crate) fn is_paused(replication: &Replication) -> bool {
 
 /// Publishes how many bytes of these originals are missing. Their downloads count that down.
 pub(crate) async fn note_missing(replication: &Replication, ids: Vec<PhotoId>) -> Result<()> {
-    let (originals, places) = (replication.originals().clone(), Places::of(replication));
+    let originals = replication.originals().clone();
+    let places = Places::of(replication);
     let sum = replication.read(move |view| {
         let mut bytes = 0_u64;
         for id in &ids {

@@ -223,7 +223,9 @@ impl Downloads {
     /// that does not build on the blocks checked before.
     async fn look(&mut self, replication: &Replication, height: Height) -> Result<()> {
         while self.looked_at < height && self.missing.len() < MISSING_MAX {
-            let (here, what, from) = (replication.clone(), self.what, self.looked_at + 1);
+            let here = replication.clone();
+            let what = self.what;
+            let from = self.looked_at + 1;
             let mut below = self.looked_at_hash;
             let look = move || {
                 let mut blocks = next_blocks(here.node(), from, height)?;
@@ -267,7 +269,8 @@ impl Downloads {
     /// Purged photos are not downloaded, and neither are originals in place.
     async fn forget_unwanted(&mut self, replication: &Replication) -> Result<()> {
         let ids: Vec<_> = self.missing.keys().copied().collect();
-        let (what, here) = (self.what, replication.device());
+        let what = self.what;
+        let here = replication.device();
         let unwanted = replication.read(move |view| {
             let mut unwanted = Vec::new();
             for id in ids {
@@ -290,7 +293,8 @@ impl Downloads {
         if !replication.belongs() {
             return;
         }
-        let (from, to) = (self.mark + 1, self.looked_at);
+        let from = self.mark + 1;
+        let to = self.looked_at;
         match record_all(replication, from, to).await {
             Ok(()) => {
                 self.has_unreported = false;
@@ -437,7 +441,8 @@ impl Seen {
         what: DownloadKind,
         block: &Block,
     ) -> Result<()> {
-        let (here, view) = (replication.device(), replication.shown().view());
+        let here = replication.device();
+        let view = replication.shown().view();
         for (added_by, edit) in edits_by_device(block) {
             let (id, thumbhash) = match edit {
                 LibraryEdit::PhotoAdded(photo) => (photo.id, photo.metadata.thumbhash),

@@ -49,7 +49,8 @@ impl Files for FileProvider {
         file: FileRef,
         offset: u64,
     ) -> BoxFuture<'static, Result<OpenedFile, FileRefused>> {
-        let (provider, id) = (self.clone(), PhotoId(file.id));
+        let provider = self.clone();
+        let id = PhotoId(file.id);
         let Some(kind) = FileKind::of(file) else {
             let why = "this version does not know that kind of file".to_owned();
             return std::future::ready(Err(FileRefused::Unreadable(why))).boxed();
@@ -146,7 +147,8 @@ impl FileProvider {
     async fn look_at(self, id: [u8; 32]) -> Inspected {
         // The semaphore is never closed.
         let _place = self.hashing.acquire().await;
-        let (began, originals) = (Instant::now(), self.served.originals.stored());
+        let began = Instant::now();
+        let originals = self.served.originals.stored();
         let look = tokio::task::spawn_blocking(move || {
             let id = PhotoId(id);
             let size = originals.len(&id).ok().flatten();

@@ -190,8 +190,10 @@ impl Incoming {
 
     /// Asks a source for the bytes that are still missing.
     fn ask(&self, source: Source) -> BoxFuture<'static, (Source, Answer)> {
-        let (replication, id, size, offset) =
-            (self.replication.clone(), self.id, self.size, self.offset);
+        let replication = self.replication.clone();
+        let id = self.id;
+        let size = self.size;
+        let offset = self.offset;
         let priority = self.priority;
         let asking = async move {
             let answer = match source {
@@ -253,10 +255,8 @@ impl Incoming {
                 }
                 continue;
             };
-            let (traffic, is_background) = (
-                self.replication.node().traffic(),
-                self.priority == Priority::Background,
-            );
+            let traffic = self.replication.node().traffic();
+            let is_background = self.priority == Priority::Background;
             if is_background
                 && self.has_begun_slowly
                 && matches!(source, Source::Device(_))

@@ -143,7 +143,8 @@ pub(crate) async fn stream(
         return Err(explained(replication, photo.id, error).await);
     }
     let (tap, pieces) = mpsc::channel(PIECES_AHEAD);
-    let (here, id) = (replication.clone(), photo.id);
+    let here = replication.clone();
+    let id = photo.id;
     replication
         .tasks()
         .spawn(activity::track("download", async move {

@@ -197,7 +197,8 @@ impl KeptOriginals {
         replication
             .wait_until_shown(replication.node().tip().height)
             .await?;
-        let (mut ask, mut unheld) = (Vec::new(), Vec::new());
+        let mut ask = Vec::new();
+        let mut unheld = Vec::new();
         for (id, copy_locations) in copy_locations(replication, due).await? {
             // One that is in use stays anyway. But if it is the last copy, the ledger must learn of it.
             let has_copy = copy_locations.held || copy_locations.held_elsewhere;

@@ -61,7 +61,8 @@ pub(crate) async fn download(
     size: PreviewSize,
     added_by: DeviceId,
 ) -> Result<Bytes> {
-    let (from, priority) = (Some(added_by), Priority::Background);
+    let from = Some(added_by);
+    let priority = Priority::Background;
     if added_by != replication.device()
         && replication.originals().can_read(&id)
         && !replication.previews().path(&id, size).is_file()
@@ -125,7 +126,8 @@ async fn fetch_from_devices(
             tracing::warn!(%id, %device, "a device sent an invalid preview");
             continue;
         };
-        let (here, kept) = (replication.clone(), jpeg.clone());
+        let here = replication.clone();
+        let kept = jpeg.clone();
         let keep = move || {
             let kept = here.previews().keep(&id, size, &kept);
             kept.map_err(|error| preview_error(here.layout().root(), error))

@@ -47,14 +47,13 @@ impl Worker<Replication> for Purging {
         if self.left.is_empty() {
             return Ok(Next::Change);
         }
-        let (left, here, mut others) = (
-            self.left.clone(),
-            replication.device(),
-            purge_conflict::others(replication),
-        );
+        let left = self.left.clone();
+        let here = replication.device();
+        let mut others = purge_conflict::others(replication);
         let others_before = others.clone();
         let look = replication.read(move |view| {
-            let (mut due, mut is_awaited) = (Vec::new(), false);
+            let mut due = Vec::new();
+            let mut is_awaited = false;
             for id in left {
                 is_awaited |= view.snapshot().unheard_since_purge(&id)?.contains(&here)
                     && view.unheard_since_purge(&id)?.contains(&here);

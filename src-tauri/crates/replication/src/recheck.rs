@@ -119,7 +119,8 @@ impl Named {
         replication: &Replication,
         to_download: &BTreeSet<PhotoId>,
     ) -> Result<()> {
-        let (mut lost, mut back) = (Vec::new(), Vec::new());
+        let mut lost = Vec::new();
+        let mut back = Vec::new();
         for id in self.here.clone() {
             let Some((photo, held)) = look_up(replication, id).await? else {
                 self.here.remove(&id);
@@ -240,7 +241,9 @@ async fn look_up(replication: &Replication, id: PhotoId) -> Result<Option<(Photo
 
 /// Whether an original is stored here and its hash is right.
 pub(crate) async fn is_whole(replication: &Replication, photo: &Photo) -> Result<bool> {
-    let (stored, id, size) = (replication.originals().stored(), photo.id, photo.size);
+    let stored = replication.originals().stored();
+    let id = photo.id;
+    let size = photo.size;
     let inspect = move || Ok(original_check::inspect(&stored, id, size).is_none());
     replication.blocking(inspect).await
 }

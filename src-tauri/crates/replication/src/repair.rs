@@ -64,7 +64,8 @@ fn text(fault: &OriginalFault) -> String {
 }
 
 async fn repair(replication: &Replication, photo: &Photo, fault: &str) -> Result<()> {
-    let (id, name) = (photo.id, &photo.name);
+    let id = photo.id;
+    let name = &photo.name;
     match replace(replication, photo).await {
         Ok(()) => {
             tracing::warn!(%id, name, fault, "repaired a damaged original");
@@ -140,7 +141,8 @@ pub(crate) fn watched(
                     return Ok(last.map(|last| (last, one)));
                 }
                 None => {
-                    let (replication, id) = (one.replication.clone(), one.id);
+                    let replication = one.replication.clone();
+                    let id = one.id;
                     one.replication.tasks().spawn(activity::track("repair", async move {
                         if let Err(error) = repair_if_damaged(&replication, id).await {
                             tracing::error!(%id, %error, "a damaged original could not be repaired");

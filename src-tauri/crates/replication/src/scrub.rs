@@ -76,7 +76,8 @@ async fn go_on(replication: &Replication, pass: &mut Pass) -> Result<()> {
         .await?;
     pass.begin(replication.height());
     while pass.looked_at < pass.height {
-        let (here, from) = (replication.clone(), pass.looked_at + 1);
+        let here = replication.clone();
+        let from = pass.looked_at + 1;
         let wanted = (pass.height - pass.looked_at).min(BLOCKS_PER_STEP as u64);
         // This detects damaged blocks. The node then repairs them with the help of the other
         // devices.
@@ -138,7 +139,8 @@ async fn look_at(
         return Ok(());
     }
     pass.checked += 1;
-    let (here, size) = (replication.clone(), photo.size);
+    let here = replication.clone();
+    let size = photo.size;
     let inspect = move || Ok(original_check::inspect(here.originals(), id, size));
     if let Some(fault) = replication.blocking(inspect).await? {
         repair(replication, pass, &photo, &format!("{fault:?}")).await?;
@@ -161,7 +163,8 @@ async fn repair(
     photo: &Photo,
     fault: &str,
 ) -> Result<()> {
-    let (id, name) = (photo.id, &photo.name);
+    let id = photo.id;
+    let name = &photo.name;
     match original::replace(replication, photo).await {
         Ok(()) => {
             tracing::warn!(%id, name, fault, "repaired a damaged original");
@@ -204,7 +207,8 @@ async fn record_present(replication: &Replication, pass: &Pass) -> Result<()> {
     let partial =
         settings::placement(replication) != Placement::All || !replication.in_place().is_empty();
     let missing: BTreeSet<_> = pass.missing().into_iter().collect();
-    let (mut here, mut gone) = (Vec::new(), Vec::new());
+    let mut here = Vec::new();
+    let mut gone = Vec::new();
     for (id, copy_locations) in all {
         if copy_locations.purged {
             continue;

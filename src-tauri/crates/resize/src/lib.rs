@@ -63,7 +63,8 @@ pub fn ycbcr_to_rgb(brightness: &[u8], blue: &[u8], red: &[u8], width: usize) ->
     let pairs = rgb.chunks_mut(width * 6).zip(brightness.chunks(width * 2));
     for ((rows, brightness), (blue, red)) in pairs.zip(colours) {
         for ((added, blue), red) in added.as_chunks_mut().0.iter_mut().zip(blue).zip(red) {
-            let (blue, red) = (i32::from(*blue) - 128, i32::from(*red) - 128);
+            let blue = i32::from(*blue) - 128;
+            let red = i32::from(*red) - 128;
             let [r, g, b] = [91_881 * red, -22_554 * blue - 46_802 * red, 116_130 * blue]
                 .map(|value| ((value + (1 << 15)) >> 16) as i16);
             *added = [r, g, b, r, g, b];

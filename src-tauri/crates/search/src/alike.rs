@@ -53,7 +53,8 @@ impl Alike {
 fn groups(likenesses: &[u64]) -> Vec<Vec<usize>> {
     let mut above: Vec<usize> = (0..likenesses.len()).collect();
     for band in BANDS.windows(2) {
-        let (from, to) = (band[0], band[1]);
+        let from = band[0];
+        let to = band[1];
         let bits = |at: usize| likenesses[at] << (64 - to) >> (64 - to + from);
         let mut order: Vec<usize> = (0..likenesses.len()).collect();
         order.sort_unstable_by_key(|&at| (bits(at), at));
@@ -87,7 +88,8 @@ fn top(above: &mut [usize], mut at: usize) -> usize {
 }
 
 fn join(above: &mut [usize], one: usize, other: usize) {
-    let (one, other) = (top(above, one), top(above, other));
+    let one = top(above, one);
+    let other = top(above, other);
     above[one.max(other)] = one.min(other);
 }
 
@@ -191,7 +193,8 @@ mod tests {
             for a in 0..of.len() {
                 for b in a + 1..of.len() {
                     if (likenesses[a] ^ likenesses[b]).count_ones() <= DISTANCE_MAX {
-                        let (from, to) = (of[b].max(of[a]), of[b].min(of[a]));
+                        let from = of[b].max(of[a]);
+                        let to = of[b].min(of[a]);
                         of.iter_mut().filter(|one| **one == from).for_each(|one| *one = to);
                     }
                 }

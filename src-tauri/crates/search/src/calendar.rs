@@ -20,7 +20,9 @@ pub fn date_of(wall_ms: i64) -> Date {
 /// Good Friday and Easter Monday of the Western churches (Meeus, Astronomical Algorithms, chapter 8).
 pub fn easter(year: i16) -> Option<(Date, Date)> {
     let y = i32::from(year);
-    let (a, b, c) = (y % 19, y / 100, y % 100);
+    let a = y % 19;
+    let b = y / 100;
+    let c = y % 100;
     let h = (19 * a + b - b / 4 - (b - (b + 8) / 25 + 1) / 3 + 15) % 30;
     let l = (32 + 2 * (b % 4) + 2 * (c / 4) - h - c % 4) % 7;
     let n = h + l - 7 * ((a + 11 * h + 22 * l) / 451) + 114;

@@ -135,7 +135,8 @@ impl Filter {
     pub(crate) fn scored(&self, segment: &SegmentReader, candidates: DocSet) -> Result<Scored> {
         match self {
             Filter::Tiers(tiers) => {
-                let (mut scored, mut left) = (Scored::default(), candidates);
+                let mut scored = Scored::default();
+                let mut left = candidates;
                 for (score, filter) in tiers {
                     let found = filter.matches(segment, left.clone())?;
                     left = left.without(&found);

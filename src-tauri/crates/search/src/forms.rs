@@ -114,10 +114,14 @@ impl Forms {
 pub(crate) fn is_typo(one: &str, other: &str) -> bool {
     let same = one.chars().zip(other.chars()).take_while(|(a, b)| a == b);
     let start: usize = same.map(|(letter, _)| letter.len_utf8()).sum();
-    let (one, other) = (&one[start..], &other[start..]);
-    let (mut rest, mut other_rest) = (one.chars(), other.chars());
-    let (letter, other_letter) = (rest.next(), other_rest.next());
-    let (after, other_after) = (rest.as_str(), other_rest.as_str());
+    let one = &one[start..];
+    let other = &other[start..];
+    let mut rest = one.chars();
+    let mut other_rest = other.chars();
+    let letter = rest.next();
+    let other_letter = other_rest.next();
+    let after = rest.as_str();
+    let other_after = other_rest.as_str();
     let is_swap = rest.next() == other_letter && other_rest.next() == letter && rest.eq(other_rest);
     letter != other_letter
         && (after == other_after || after == other || one == other_after || is_swap)

@@ -231,7 +231,8 @@ mod tests {
 
         #[test]
         fn cells_cover_rectangles(a in positions(), b in positions(), at in positions()) {
-            let (south, north) = (a.0.min(b.0), a.0.max(b.0));
+            let south = a.0.min(b.0);
+            let north = a.0.max(b.0);
             let rectangle = Rectangle { south, west: a.1, north, east: b.1 };
             for (lat, lon) in [at, (south, a.1), (north, b.1), (a.0, -b.1)] {
                 if rectangle.holds(lat, lon) {

@@ -61,7 +61,8 @@ impl SquareStats {
         self.lat_sum += other.lat_sum;
         self.lon_sum += other.lon_sum;
         self.count += other.count;
-        let ([south, west, north, east], others) = (self.bounds, other.bounds);
+        let [south, west, north, east] = self.bounds;
+        let others = other.bounds;
         self.bounds = [
             south.min(others[0]),
             west.min(others[1]),
@@ -216,8 +217,8 @@ mod tests {
     fn a_deeper_zoom_splits_a_square_into_four() {
         for (lat, lon) in [(48.85, 2.35), (-35.5, -179.9), (84.0, 179.99), (-89.0, 0.0)] {
             for zoom in 0..ZOOM_MAX {
-                let ((x, y), (deep_x, deep_y)) =
-                    (square(lat, lon, zoom), square(lat, lon, zoom + 1));
+                let (x, y) = square(lat, lon, zoom);
+                let (deep_x, deep_y) = square(lat, lon, zoom + 1);
                 assert_eq!((x, y), (deep_x >> 1, deep_y >> 1), "{lat} {lon} {zoom}");
             }
         }

@@ -139,7 +139,8 @@ impl PlaceNames {
     /// Adds the areas that fit a word.
     pub(crate) fn find(&self, asked: InRow<'_>, [whole, begun, mistyped]: &mut Fits) {
         let InRow { row, at, .. } = asked;
-        let (word, own_key) = (row[at].as_str(), key(&row[at..=at]));
+        let word = row[at].as_str();
+        let own_key = key(&row[at..=at]);
         let exactly = |terms: &Terms, text: &str| terms.get(text).cloned().unwrap_or_default();
         let mut is_name = false;
         for first in at.saturating_sub(NAME_WORDS_MAX - 1)..=at {

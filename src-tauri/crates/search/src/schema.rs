@@ -298,7 +298,8 @@ impl Fields {
             document.add_text(self.place_words, whole(&names));
             return document.add_text(self.beginning, words::beginnings(names.iter()));
         }
-        let (place, own) = (kinfolio_places::place(lat, lon), photo.own_place());
+        let place = kinfolio_places::place(lat, lon);
+        let own = photo.own_place();
         for area in &place.areas {
             document.add_text(self.area, area.id.to_string());
         }
@@ -416,7 +417,8 @@ fn size(photo: &Photo) -> (u64, u64) {
 }
 
 fn flags(photo: &Photo) -> impl Iterator<Item = Flag> {
-    let ((width, height), (first, last)) = (size(photo), days(photo));
+    let (width, height) = size(photo);
+    let (first, last) = days(photo);
     let easter = calendar::easter(first.year());
     let flags = [
         (Flag::Favorite, photo.favorite),

@@ -48,7 +48,8 @@ impl<'s> Albums<'s> {
                 .filter(|shot| shot.answer(topic) == Some(answer))
                 .count()
         };
-        let (accepted, dismissed) = (answered(true), answered(false));
+        let accepted = answered(true);
+        let dismissed = answered(false);
         let name = LabelKind::Albums.label(name).ok()?;
         let named = self.spellings.get(&folded(&name)).copied();
         let shares = by_frequency(

@@ -50,10 +50,8 @@ pub(crate) fn propose(shots: &[&Shot], trips: &[Trip<'_>]) -> Vec<Proposal> {
         let by_camera = grouped(others.iter().map(|shot| (&shot.camera, *shot)));
         for ((camera, folder), mut suspects) in early {
             // A camera that was in use in that year may be right.
-            let (own, ms) = (
-                by_camera.get(camera).map_or(&[][..], Vec::as_slice),
-                suspects[0].ms(),
-            );
+            let own = by_camera.get(camera).map_or(&[][..], Vec::as_slice);
+            let ms = suspects[0].ms();
             if during(own, ms - YEAR_MS..ms + YEAR_MS).is_empty() {
                 suspects.sort_by_cached_key(|shot| shot.series());
                 // The clock begins again with each new battery.
@@ -104,7 +102,8 @@ fn in_other_zone(mut own: Vec<&Shot>, trip: &Trip<'_>) -> Option<Proposal> {
 
 /// `beside` are the photos with a plausible time in the same folder, and `others` those in all folders.
 fn after_reset(run: &[&Shot], beside: &[&Shot], others: &[&Shot]) -> Option<Proposal> {
-    let (first, last) = (run.first()?, run.last()?);
+    let first = run.first()?;
+    let last = run.last()?;
     let named = folder_name::date(first.folder(), now_ms());
     if named.is_some_and(|date| (date.wall_ms - first.ms()).abs() < YEAR_MS) {
         return None;
@@ -113,10 +112,12 @@ fn after_reset(run: &[&Shot], beside: &[&Shot], others: &[&Shot]) -> Option<Prop
     let numbered = || {
         let own = beside.iter().filter(|shot| shot.camera == first.camera);
         let own: Vec<_> = own.map(|shot| (shot.series(), shot.ms())).collect();
-        let (from, to) = (first.series(), last.series());
+        let from = first.series();
+        let to = last.series();
         let before = own.iter().filter(|(series, _)| *series < from).max();
         let after = own.iter().filter(|(series, _)| *series > to).min();
-        let (before, after) = (before.map(|(_, ms)| *ms), after.map(|(_, ms)| *ms));
+        let before = before.map(|(_, ms)| *ms);
+        let after = after.map(|(_, ms)| *ms);
         let start = before.or(after.map(|ms| ms - YEAR_MS))?;
         aligned(start..after.unwrap_or(start + YEAR_MS))
     };
@@ -168,7 +169,8 @@ fn shifted(shots: &[&Shot], reason: Reason, shift_ms: i64) -> Proposal {
 
 /// What to add to the times of `own` so that they meet those of `others`, in whole minutes, if one answer stands out.
 fn best_shift(own: &[&Shot], others: &[&Shot], allowed: Range<i64>) -> Option<i64> {
-    let (own, others) = (moments(own, MOMENTS_MAX.0), moments(others, MOMENTS_MAX.1));
+    let own = moments(own, MOMENTS_MAX.0);
+    let others = moments(others, MOMENTS_MAX.1);
     let mut shifts: Vec<_> = own
         .iter()
         .flat_map(|ms| others.iter().map(move |other| other - ms))

@@ -43,7 +43,8 @@ pub(crate) fn propose(shots: &[&Shot]) -> Vec<Proposal> {
             shot.id,
         )
     });
-    let (mut originals, mut found) = (HashMap::<Clue<'_>, Vec<&Shot>>::new(), Vec::new());
+    let mut originals = HashMap::<Clue<'_>, Vec<&Shot>>::new();
+    let mut found = Vec::new();
     for shot in pictures {
         let exact = shot.recorded_ms.filter(|ms| ms % 1000 != 0);
         let clues = [Clue::Name(plain_name(shot))]

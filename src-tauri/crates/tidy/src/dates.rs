@@ -11,7 +11,8 @@ use crate::shot::{Dating, Shot, grouped};
 const WITNESSES_MIN: usize = 3;
 
 pub(crate) fn propose(shots: &[&Shot]) -> Vec<Proposal> {
-    let (topic, mut proposals) = (Card::Dates.topic(""), Vec::new());
+    let topic = Card::Dates.topic("");
+    let mut proposals = Vec::new();
     for (folder, mut dated) in grouped(shots.iter().map(|shot| (shot.folder(), *shot))) {
         let mut undated: Vec<_> = dated
             .extract_if(.., |shot| {
@@ -56,7 +57,8 @@ pub(crate) fn propose(shots: &[&Shot]) -> Vec<Proposal> {
 fn between_neighbours(shot: &Shot, dated: &[&Shot]) -> Option<WallTime> {
     let (before, after) =
         dated.split_at(dated.partition_point(|other| other.series() < shot.series()));
-    let (before, after) = (before.last()?, after.first()?);
+    let before = before.last()?;
+    let after = after.first()?;
     common_period(before, after).filter(|_| before.series().0 == after.series().0)
 }
 

@@ -26,11 +26,13 @@ pub(crate) fn propose(
     birthdays: &[(String, Date)],
     albums: &Albums<'_>,
 ) -> Vec<Proposal> {
-    let (mut groups, mut names) = (Vec::new(), HashSet::new());
+    let mut groups = Vec::new();
+    let mut names = HashSet::new();
     for trip in trips {
         let members = trip.members(shots, homes);
         if members.len() >= PHOTOS_MIN {
-            let (place, first) = (trip.destination(), date_of(trip.span().start));
+            let place = trip.destination();
+            let first = date_of(trip.span().start);
             let name = format!("{place}, {}", first.strftime("%B %Y"));
             if names.insert(name.clone()) {
                 groups.push((name, members));

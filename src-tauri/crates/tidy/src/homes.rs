@@ -30,7 +30,8 @@ pub(crate) struct Homes(BTreeMap<i64, Vec<Position>>);
 impl Homes {
     pub(crate) fn learn(shots: &[&Shot]) -> Self {
         let dated = shots.iter().filter(|shot| shot.is_known_to(Precision::Day));
-        let (mut places, mut weeks) = (Vec::<Position>::new(), BTreeMap::<i64, Vec<usize>>::new());
+        let mut places = Vec::<Position>::new();
+        let mut weeks = BTreeMap::<i64, Vec<usize>>::new();
         for (shot, position) in dated.filter_map(|shot| Some((shot, shot.position?))) {
             let visited = weeks.entry(week(shot)).or_default();
             let is_here = |place: &Position| {

@@ -206,7 +206,8 @@ fn propose(
 
 fn in_parallel<A: Send, B>(one: impl FnOnce() -> A + Send, other: impl FnOnce() -> B) -> (A, B) {
     std::thread::scope(|scope| {
-        let (one, other) = (scope.spawn(one), other());
+        let one = scope.spawn(one);
+        let other = other();
         (
             one.join().unwrap_or_else(|panic| resume_unwind(panic)),
             other,

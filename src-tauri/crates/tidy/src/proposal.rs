@@ -110,7 +110,8 @@ impl Proposal {
         steps: impl IntoIterator<Item = (&'s Shot, Step)>,
     ) -> Self {
         let mut hash = Sha256::new_with_prefix([card as u8]).chain_update(title);
-        let (mut times, mut bytes) = (Vec::new(), 0_u64);
+        let mut times = Vec::new();
+        let mut bytes = 0_u64;
         let steps = steps.into_iter().map(|(shot, step)| {
             hash.update(shot.id.0);
             match step {

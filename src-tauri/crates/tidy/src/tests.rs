@@ -222,7 +222,8 @@ fn a_copy_needs_more_evidence_than_looking_alike() {
         size,
         ..shot(path, camera, ms, None)
     };
-    let (full, half) = ((4000, 3000), (2000, 1500));
+    let full = (4000, 3000);
+    let half = (2000, 1500);
     let small = alike("Mail/IMG_1.jpg", "", ms, half);
     for (what, other, count) in [
         (
@@ -315,7 +316,8 @@ fn a_clock_is_corrected_by_the_moments_that_it_shares_with_a_phone() {
     for wrong_ms in [0, 6 * HOUR_MS, start - noon("2000-01-01")] {
         let shots: Vec<_> = (0..12)
             .flat_map(|n| {
-                let (ms, path) = (start + n * n * 47 * MINUTE_MS, format!("Crete/{n}.jpg"));
+                let ms = start + n * n * 47 * MINUTE_MS;
+                let path = format!("Crete/{n}.jpg");
                 [
                     shot(&path, "Phone", ms, Some(CHANIA)),
                     shot(&path, "Canon", ms - wrong_ms, None),

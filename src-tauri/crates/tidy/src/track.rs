@@ -25,8 +25,11 @@ pub(crate) fn is_track(photo: &Photo) -> bool {
 
 /// A file that is cut or damaged gives the points before that.
 pub(crate) fn read(text: &str) -> Vec<Point> {
-    let (mut reader, mut points) = (Reader::from_str(text), Vec::new());
-    let (mut position, mut is_time, mut last_ms) = (None, false, i64::MIN);
+    let mut reader = Reader::from_str(text);
+    let mut points = Vec::new();
+    let mut position = None;
+    let mut is_time = false;
+    let mut last_ms = i64::MIN;
     loop {
         match reader.read_event() {
             Ok(Event::Start(start)) if start.local_name().into_inner() == "trkpt" => {

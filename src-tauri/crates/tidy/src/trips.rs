@@ -19,7 +19,8 @@ const SAMPLES: usize = 24;
 pub(crate) struct Trip<'s>(pub(crate) Vec<&'s Shot>);
 
 pub(crate) fn find<'s>(shots: &[&'s Shot], homes: &Homes) -> Vec<Trip<'s>> {
-    let (mut trips, mut is_back) = (Vec::<Trip<'s>>::new(), false);
+    let mut trips = Vec::<Trip<'s>>::new();
+    let mut is_back = false;
     for day in shots.chunk_by(|one, other| one.day() == other.day()) {
         let away: Vec<_> = day
             .iter()

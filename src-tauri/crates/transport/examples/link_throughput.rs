@@ -132,7 +132,8 @@ async fn exchange(
     ahead: usize,
 ) -> Result<Duration, Box<dyn Error + Send + Sync>> {
     let began = Instant::now();
-    let (mut sent, mut answered) = (0, 0);
+    let mut sent = 0;
+    let mut answered = 0;
     while answered < count {
         while sent < count && sent - answered < ahead {
             link.send_encoded(message.clone())?;

@@ -469,7 +469,8 @@ fn bytes(id: &[u8]) -> Bytes {
 
 /// An id of `N` bytes.
 fn id<const N: usize>(what: &'static str, bytes: &[u8]) -> Result<[u8; N], DecodeError> {
-    let (len, wanted) = (bytes.len(), N);
+    let len = bytes.len();
+    let wanted = N;
     bytes
         .try_into()
         .map_err(|_| DecodeError::Length { what, len, wanted })

@@ -79,7 +79,8 @@ mod tests {
 
     #[test]
     fn a_late_message_is_not_repeated_until_an_answer_has_had_time() {
-        let (mut link, start) = (InTransit::default(), Instant::now());
+        let mut link = InTransit::default();
+        let start = Instant::now();
         let at = |seconds| start + Duration::from_secs(seconds);
         link.confirm(at(0), 0);
         assert!(link.admit(at(0), &large(1, 0)));
@@ -95,7 +96,8 @@ mod tests {
     #[test]
     fn nothing_is_dropped_on_a_fast_link_or_for_a_released_version() {
         for confirms in [true, false] {
-            let (mut link, start) = (InTransit::default(), Instant::now());
+            let mut link = InTransit::default();
+            let start = Instant::now();
             for round in 1..5 {
                 let now = start + Duration::from_secs(round);
                 assert!(link.admit(now, &large(1, 0)) && link.admit(now, &large(1, 1)));

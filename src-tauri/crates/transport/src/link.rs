@@ -120,7 +120,8 @@ pub(crate) async fn run(
     mut inbound: Streaming<Frame>,
     events: mpsc::Sender<LinkEvent>,
 ) {
-    let (device, link_id) = (link.device, link.id);
+    let device = link.device;
+    let link_id = link.id;
     let up = LinkEvent::Up {
         device,
         link: sender,
@@ -152,7 +153,9 @@ async fn receive(
     inbound: &mut Streaming<Frame>,
     events: &mpsc::Sender<LinkEvent>,
 ) -> DownReason {
-    let (device, mut count, mut received) = (link.device, 0, 0);
+    let device = link.device;
+    let mut count = 0;
+    let mut received = 0;
     loop {
         let frame = match inbound.message().await {
             Ok(Some(frame)) => frame,

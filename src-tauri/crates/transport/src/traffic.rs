@@ -216,7 +216,8 @@ mod tests {
 
     #[test]
     fn uploads_keep_to_the_limit_and_their_speed_is_measured() {
-        let (traffic, start) = (Traffic::default(), Instant::now());
+        let traffic = Traffic::default();
+        let start = Instant::now();
         traffic.change(|state| state.upload_limit = NonZeroU64::new(100_000));
         let end = (0..=3000).fold(start, |now, _| now + traffic.reserve(now, 1000));
         assert_eq!(end - start + BURST, 30 * SECOND);

@@ -41,7 +41,8 @@ fn main() -> Result<(), Box<dyn Error>> {
 fn analyse(job: Job, models: &Models, paths: &[String]) -> Result<Value, Box<dyn Error>> {
     let (model, trial_ms) = timed(|| models.model(job));
     let model = model?.to_string();
-    let (mut pictures, mut faces) = (Vec::new(), Vec::new());
+    let mut pictures = Vec::new();
+    let mut faces = Vec::new();
     for (number, path) in paths.iter().enumerate() {
         let jpeg = fs::read(path)?;
         let (result, ms) = timed(|| models.analyse(job, &jpeg));

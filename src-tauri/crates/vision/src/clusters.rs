@@ -107,7 +107,8 @@ impl Clusters {
     fn nearest(&self, photo: &PhotoId, embedding: &Embedding) -> Option<usize> {
         let of_photo = self.faces.iter().rev().take_while(|face| face.0 == *photo);
         let taken: Vec<usize> = of_photo.map(|face| face.2).collect();
-        let (mut best, mut singles) = ((self.threshold, None), 0);
+        let mut best = (self.threshold, None);
+        let mut singles = 0;
         for (position, mean) in self.means.iter().enumerate().rev() {
             singles += usize::from(mean.count == 1);
             if mean.count > 1 || singles <= SINGLES_COMPARED {
@@ -143,19 +144,17 @@ impl Clusters {
         {
             photos[*mean].insert(photo);
         }
-        let (mut means, mut into) = (
-            self.means.clone(),
-            (0..self.means.len()).collect::<Vec<_>>(),
-        );
+        let mut means = self.means.clone();
+        let mut into = (0..self.means.len()).collect::<Vec<_>>();
         for (_, one, other) in pairs {
-            let (one, other) = (root(&into, one), root(&into, other));
-            let (first, second) = (one.min(other), one.max(other));
+            let one = root(&into, one);
+            let other = root(&into, other);
+            let first = one.min(other);
+            let second = one.max(other);
             let is_similar = means[first].value.similarity(&means[second].value) >= self.threshold;
             if first != second && is_similar && photos[first].is_disjoint(&photos[second]) {
-                let (mean, of_second) = (
-                    std::mem::take(&mut means[second]),
-                    std::mem::take(&mut photos[second]),
-                );
+                let mean = std::mem::take(&mut means[second]);
+                let of_second = std::mem::take(&mut photos[second]);
                 means[first].merge(&mean);
                 photos[first].extend(of_second);
                 into[second] = first;
@@ -193,7 +192,8 @@ pub(crate) mod tests {
     fn the_result_does_not_depend_on_earlier_lists() {
         for seed in 0..50 {
             let mut random = fastrand::Rng::with_seed(seed);
-            let (mut faces, mut kept) = (Vec::new(), Clusters::with_threshold(0.68));
+            let mut faces = Vec::new();
+            let mut kept = Clusters::with_threshold(0.68);
             for number in 0..60 {
                 let new = (photo(number), face(random.u64(..5), &mut random));
                 faces.insert(random.usize(..=faces.len()), new);

@@ -145,7 +145,8 @@ impl Groups {
         let mut decided: Vec<Vec<Decided<'_>>> = photos.iter().map(decided::faces).collect();
         names::place(photos, &mut decided);
         let anchors = anchors(&decided);
-        let (mut groups, mut unnamed) = (Groups::default(), HashMap::new());
+        let mut groups = Groups::default();
+        let mut unnamed = HashMap::new();
         for (photo, faces) in photos
             .iter()
             .zip(&decided)

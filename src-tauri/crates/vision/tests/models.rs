@@ -64,10 +64,8 @@ fn drawn(width: usize, height: usize, colour: impl Fn(usize, usize) -> [u8; 3]) 
 /// The colours of a picture at another size.
 fn scaled(name: &str, width: usize, height: usize) -> impl Fn(usize, usize) -> [u8; 3] {
     let image = turbojpeg::decompress(&picture(name), PixelFormat::RGB).unwrap();
-    let (from, to) = (
-        (image.width as u32, image.height as u32),
-        (width as u32, height as u32),
-    );
+    let from = (image.width as u32, image.height as u32);
+    let to = (width as u32, height as u32);
     let pixels = resize(&image.pixels, 3, from, to, FilterType::Lanczos3).unwrap();
     move |x, y| pixels.as_chunks().0[y * width + x]
 }
@@ -185,10 +183,8 @@ fn face_results_are_the_same_without_the_object_model() {
         ("faces/embed.onnx", "test-models/faces/embed.onnx"),
         (&runtime(), &format!("test-models/{}", runtime())),
     ]);
-    let (alone, jpeg) = (
-        Models::new(vec![folder.path().into()]),
-        picture("faces/s01/01"),
-    );
+    let alone = Models::new(vec![folder.path().into()]);
+    let jpeg = picture("faces/s01/01");
     assert_eq!(
         alone.analyse(Job::Faces, &jpeg).unwrap(),
         MODELS.analyse(Job::Faces, &jpeg).unwrap()
@@ -288,7 +284,8 @@ fn odd_pictures_have_no_findings_and_damaged_ones_are_refused() {
 #[test]
 fn added_changed_and_removed_model_files_are_detected() {
     let folder = scene_folder();
-    let (scenes, aside) = (folder.path().join("scenes"), folder.path().join("aside"));
+    let scenes = folder.path().join("scenes");
+    let aside = folder.path().join("aside");
     let models = before_the_others(&folder);
     let settings = |text: &str| {
         fs::write(
@@ -330,10 +327,8 @@ fn a_truncated_or_missing_file_is_named() {
         ("tokenizer.json", "not a tokenizer"),
     ] {
         let folder = scene_folder();
-        let (models, path) = (
-            before_the_others(&folder),
-            folder.path().join("scenes").join(file),
-        );
+        let models = before_the_others(&folder);
+        let path = folder.path().join("scenes").join(file);
         models.model(Job::Scenes).unwrap();
         halve(&path);
         assert_unusable(&models, Job::Scenes, file, reason);
@@ -364,10 +359,8 @@ fn wrong_settings_are_explained() {
 
 #[test]
 fn a_model_for_another_job_is_refused() {
-    let (detector, tiny) = (
-        "test-models/faces/detect.onnx",
-        "test-scenes/scenes/image.onnx",
-    );
+    let detector = "test-models/faces/detect.onnx";
+    let tiny = "test-scenes/scenes/image.onnx";
     let folder = folder_with(&[
         ("faces/detect.onnx", detector),
         ("faces/embed.onnx", tiny),

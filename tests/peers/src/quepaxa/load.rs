@@ -79,7 +79,9 @@ pub(crate) async fn run(amount: &Amount) -> Result<Measured, Box<dyn Error>> {
     let began = Instant::now();
     let mut clients = tokio::task::JoinSet::new();
     for client in 0..amount.clients {
-        let (ways, left, numbers) = (ways.clone(), left.clone(), Arc::clone(&numbers));
+        let ways = ways.clone();
+        let left = left.clone();
+        let numbers = Arc::clone(&numbers);
         let size = amount.size;
         clients.spawn(async move {
             let mut chance = Prng::of(client);

@@ -63,7 +63,8 @@ pub async fn take_before_removal(backup: &Backup, device: DeviceId) {
         let is_wanted = |range: &EditRange, holding| {
             range.author.device == device && holding == Holding::Missing
         };
-        let (source, listing) = (&InBucket(&bucket), &mut list(&bucket).await?);
+        let source = &InBucket(&bucket);
+        let listing = &mut list(&bucket).await?;
         pending::take(
             backup.node(),
             source,

@@ -57,7 +57,8 @@ pub(super) async fn find(backup: &Backup, bucket: &Bucket, part: &Part) -> Resul
 /// Records in the bucket which of these parts are such branches, each with the epoch that continues it.
 pub(super) async fn tell(backup: &Backup, bucket: &Bucket, parts: &[Part]) -> Result<()> {
     let known = backup.link().knowledge.of(&bucket.to_string()).forks;
-    let (mut forks, mut next) = (Vec::new(), None);
+    let mut forks = Vec::new();
+    let mut next = None;
     for part in parts.iter().rev() {
         match known.iter().find(|fork| Some(fork.id()) == part.line) {
             Some(fork) => forks.insert(0, Fork { next, ..*fork }),

@@ -32,7 +32,9 @@ pub(super) async fn create(
     part: &Part,
     at: &mut Place,
 ) -> Result<Created> {
-    let (here, from, of) = (backup.clone(), at.next, *part);
+    let here = backup.clone();
+    let from = at.next;
+    let of = *part;
     let Some(excerpt) = backup.blocking(move || take(&here, of, from)).await? else {
         return Ok(Created::Nothing);
     };

@@ -133,13 +133,15 @@ async fn of_part(
     files_max: u64,
     rehearsed: &mut Rehearsed,
 ) -> Result<bool> {
-    let (folder, household) = (part.folder(), backup.node().status().household_id);
+    let folder = part.folder();
+    let household = backup.node().status().household_id;
     for number in first.. {
         if part.to.is_some_and(|to| next > to) {
             break;
         }
         if number > first && number % SAVE_EVERY == 0 {
-            let (knowledge, place) = (&backup.link().knowledge, (part.name(), number, next));
+            let knowledge = &backup.link().knowledge;
+            let place = (part.name(), number, next);
             knowledge.change(&bucket.to_string(), |known| {
                 known.rehearsed_to = Some(place);
             })?;
@@ -148,7 +150,8 @@ async fn of_part(
             }
         }
         let copies = Copies::read(bucket, LedgerFile::Segment(folder.as_deref(), number)).await?;
-        let (mut intact, mut is_ahead) = (Vec::new(), false);
+        let mut intact = Vec::new();
+        let mut is_ahead = false;
         for bytes in copies.contents() {
             let excerpt = decode(bucket, number, bytes.clone())?;
             let excerpt = excerpt.filter(|one| one.household() == household);
@@ -192,7 +195,8 @@ async fn rebuilt(
     (number, next): (u64, Height),
     is_missing: bool,
 ) -> Result<Option<(Height, Bytes)>> {
-    let (mut later, mut end) = (number, None);
+    let mut later = number;
+    let mut end = None;
     while end.is_none()
         && let Some(found) = following(bucket, part, later).await?
     {
@@ -215,7 +219,8 @@ async fn rebuilt(
         None if next > tip && !is_own => return Ok(None),
         None => next.min(tip),
     };
-    let (here, part) = (backup.clone(), Part { to, ..*part });
+    let here = backup.clone();
+    let part = Part { to, ..*part };
     let excerpt = backup.blocking(move || take(&here, part, from)).await?;
     Ok(excerpt.map(|one| (one.end(), one.encode().into())))
 }

@@ -155,7 +155,8 @@ async fn on_top(
 
 /// Builds the search index for the catalogue's current state.
 fn index(layout: &Layout, catalog: &Catalog) -> JoinHandle<Result<()>> {
-    let (folder, catalog) = (layout.index(), catalog.clone());
+    let folder = layout.index();
+    let catalog = catalog.clone();
     spawn_blocking(move || {
         Index::open(&folder)?.follow(&catalog.view()?)?;
         Ok(())
@@ -170,7 +171,8 @@ async fn follow(
 ) -> Result<()> {
     loop {
         let is_over = come.changed().await.is_err();
-        let (catalog, taken) = (catalog.clone(), taken.clone());
+        let catalog = catalog.clone();
+        let taken = taken.clone();
         spawn_blocking(move || apply(&catalog, &taken)).await??;
         if is_over {
             return Ok(());

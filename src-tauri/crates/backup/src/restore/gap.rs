@@ -107,7 +107,8 @@ pub(super) async fn close_access(
     purged: BTreeSet<PhotoId>,
     later: Vec<SettingsChange>,
 ) -> Result<bool> {
-    let (mut off, mut on) = (SettingsChange::default(), SettingsChange::default());
+    let mut off = SettingsChange::default();
+    let mut on = SettingsChange::default();
     for (hash, (token, _)) in view.tokens()? {
         off.tokens.insert(hash, None);
         on.tokens.insert(hash, Some(token));

@@ -47,7 +47,9 @@ impl Source<'_> {
         entries: Entries,
         stop: Option<((String, u64), String)>,
     ) -> Result<Rest> {
-        let (root, node, bucket) = (self.root, self.node, self.bucket);
+        let root = self.root;
+        let node = self.node;
+        let bucket = self.bucket;
         let mut others = Others::default();
         others.entries = entries;
         let mut adopter = Adopter::new(node, root, self.catalog.view()?)?;
@@ -144,10 +146,13 @@ impl Source<'_> {
         others: &Others,
         found: Unrecorded,
     ) -> Result<Vec<String>> {
-        let (import, mut added, mut sentences) = (ImportId(random()), 0, Vec::new());
+        let import = ImportId(random());
+        let mut added = 0;
+        let mut sentences = Vec::new();
         let mut taken = None;
         for (object, size) in found.originals {
-            let (id, findings) = (PhotoId(object.sha256()), &others.findings);
+            let id = PhotoId(object.sha256());
+            let findings = &others.findings;
             let is_known = view.contains(&id)?;
             let is_purged = is_known && !view.contains_unpurged(&id)?;
             let is_kept = is_purged && is_kept_elsewhere(view, &id)?;

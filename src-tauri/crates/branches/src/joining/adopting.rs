@@ -194,7 +194,8 @@ impl<'a> Adopter<'a> {
         place: &Place,
         (batch, known): (&Batch, Known),
     ) -> Result<bool> {
-        let (summary, signer) = (Summary::of(batch), batch.author.device);
+        let summary = Summary::of(batch);
+        let signer = batch.author.device;
         let epoch = match findings.signers.check(batch, Some(place.epoch)) {
             Signed::For(epoch) => epoch,
             Signed::ByStranger if place.trusts_strangers || past.wait.is_some() => place.epoch,
@@ -268,12 +269,14 @@ impl<'a> Adopter<'a> {
         summary: &Summary,
         parts: Vec<Divided>,
     ) {
-        let (range, extent) = (summary.range, self.privacy.extent());
+        let range = summary.range;
+        let extent = self.privacy.extent();
         if self.hold(findings, past, (place, summary), &parts, extent) {
             let mark = empty_copy(held::mark(range, extent), vec![range.first()]);
             self.copies.push(mark);
         }
-        let (base, seen) = (summary.base.min(place.shared), past.seen_by(summary));
+        let base = summary.base.min(place.shared);
+        let seen = past.seen_by(summary);
         let now = parts.into_iter().map(|part| part.now).collect();
         self.copies
             .push(Batch::unsigned_copy(range.first(), base, seen, now));
@@ -292,7 +295,8 @@ impl<'a> Adopter<'a> {
         if parts.iter().all(|part| part.held.is_empty()) {
             return false;
         }
-        let (range, seen) = (summary.range, past.seen_by(summary));
+        let range = summary.range;
+        let seen = past.seen_by(summary);
         self.held.push(Held::new(
             (range, summary.base.min(place.shared), &seen),
             parts.iter().map(|part| part.held.clone()).collect(),

@@ -52,7 +52,8 @@ pub fn of_use(
                 _ => continue,
             },
         };
-        let (fork, what_to_do) = (line.shared, what_to_do(line, &status));
+        let fork = line.shared;
+        let what_to_do = what_to_do(line, &status);
         news.push((time_ms, format!(
             "this household has two ledgers: {who} continues separately from this device, from block {fork} to block \
             {height} so far. Its photos and its changes to photos arrive here through the backup, but its links, \

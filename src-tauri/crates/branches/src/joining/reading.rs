@@ -215,7 +215,8 @@ impl Others {
         let restored = restored.copied().find(|one| one.line == line.part.line);
         block_in_place(|| {
             for block in blocks {
-                let (height, header) = (block.height(), block.header());
+                let height = block.height();
+                let header = block.header();
                 let place = Place {
                     source: line.part.name(),
                     shared: line.shared,

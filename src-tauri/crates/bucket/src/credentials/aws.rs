@@ -103,7 +103,8 @@ fn with_profile(
 
 /// A profile from both files. `None` if neither has it.
 fn profile(variables: &Variables, name: &str) -> Result<Option<Section>, SetupError> {
-    let (config, credentials) = (read(variables, "config")?, read(variables, "credentials")?);
+    let config = read(variables, "config")?;
+    let credentials = read(variables, "credentials")?;
     let found = [
         section(&config, "default").filter(|_| name == "default"),
         section(&config, &format!("profile {name}")),
@@ -168,7 +169,8 @@ fn section(text: &str, heading: &str) -> Option<Section> {
             && is_inside
             && !line.starts_with(['#', ';'])
         {
-            let (name, value) = (name.trim().to_ascii_lowercase(), value.trim());
+            let name = name.trim().to_ascii_lowercase();
+            let value = value.trim();
             parent = parent.filter(|(_, of_parent)| indentation > *of_parent);
             let name = match &parent {
                 Some((parent, _)) => format!("{parent}.{name}"),

@@ -186,7 +186,8 @@ async fn a_profile_and_the_variables_of_the_azure_cli_reach_their_stores() {
             .unwrap()
             .1
     };
-    let (account, key) = (value("_NAME"), value("_KEY"));
+    let account = value("_NAME");
+    let key = value("_KEY");
     for variables in [
         format!(
             "AZURE_STORAGE_ACCOUNT={account} AZURE_STORAGE_KEY={key} AZURE_STORAGE_SERVICE_ENDPOINT={{}}/{account} AZURE_ALLOW_HTTP=true"
@@ -211,7 +212,8 @@ async fn concurrent_writes_overwrite_nothing_on_a_store_without_conditional_writ
         refuse_conditions(request)
     });
     let [one, other, reader] = [(); 3].map(|()| at(Cloud::S3, &gateway));
-    let (short, long) = (Bytes::from("short"), Bytes::from("longer"));
+    let short = Bytes::from("short");
+    let long = Bytes::from("longer");
     let segments = tokio::join!(
         one.create_segment(None, 0, short.clone()),
         other.create_segment(None, 0, long.clone())

@@ -118,7 +118,8 @@ async fn an_original_is_there_once_and_right(bucket: &Bucket, length: usize) {
     let put = bucket.put_original(id, size, pieces(&bytes)).await.unwrap();
     assert_eq!(put, Put::Found, "{length}");
     assert_eq!(whole(bucket.original(id, size).await.unwrap()).await, bytes);
-    let (end, half) = (size, size / 2);
+    let end = size;
+    let half = size / 2;
     let ranges = [
         0..end,
         0..1,
@@ -142,7 +143,8 @@ async fn an_original_is_there_once_and_right(bucket: &Bucket, length: usize) {
 async fn what_is_deleted_is_gone_and_may_come_again(bucket: &Bucket) {
     for length in [4096, 17 * MIB] {
         let (id, bytes) = original(length, 3);
-        let (size, again) = (length as u64, id.with_generation(7));
+        let size = length as u64;
+        let again = id.with_generation(7);
         bucket.delete_original(id).await.unwrap();
         for one in [id, again] {
             let put = bucket.put_original(one, size, pieces(&bytes)).await;

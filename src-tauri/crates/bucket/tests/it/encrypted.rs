@@ -47,12 +47,11 @@ async fn put(bucket: &Bucket, length: usize, seed: u64) -> (OriginalId, Vec<u8>)
 
 #[tokio::test]
 async fn a_replaced_key_opens_only_what_was_written_before() {
-    let (store, first) = (Bucket::in_memory(), key());
+    let store = Bucket::in_memory();
+    let first = key();
     let seal = Arc::new(Seal::new(&first));
-    let (ours, old) = (
-        store.clone().with_keys(seal.clone(), true),
-        store.encrypted(&first),
-    );
+    let ours = store.clone().with_keys(seal.clone(), true);
+    let old = store.encrypted(&first);
     ours.reach().await.unwrap();
     let (before, _) = put(&ours, 100, 1).await;
     seal.set_later_keys(&[key(), key()], Some("a notice".into()));
@@ -197,7 +196,8 @@ async fn tampered_objects_are_rejected() {
     }
     // Two chunks in the middle, swapped.
     let mut exchanged = stored.clone();
-    let (one, two) = (HEAD + CHUNK, HEAD + 2 * CHUNK);
+    let one = HEAD + CHUNK;
+    let two = HEAD + 2 * CHUNK;
     exchanged[one..two].copy_from_slice(&stored[two..two + CHUNK]);
     exchanged[two..two + CHUNK].copy_from_slice(&stored[one..two]);
     fs::write(&path, exchanged).unwrap();

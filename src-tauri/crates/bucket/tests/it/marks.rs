@@ -39,7 +39,8 @@ async fn nothing_is_stored_below_a_mount_point_that_is_unmounted_during_an_uploa
             let bucket = mounted(&dir, encrypted).await;
             let (id, bytes) = original(size, 1);
             let half = size / 2;
-            let (one, other) = (bytes[..half].to_vec(), bytes[half..].to_vec());
+            let one = bytes[..half].to_vec();
+            let other = bytes[half..].to_vec();
             let swapped = stream::iter([one, other])
                 .enumerate()
                 .map(|(number, piece)| {

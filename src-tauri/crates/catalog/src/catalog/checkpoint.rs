@@ -118,8 +118,10 @@ impl CheckpointSender<'_> {
         let rows = transaction.open_table(definition)?;
         for row in rows.iter()? {
             let (key, value) = row?;
-            let (key, value) = (key.value(), value.value());
-            let (key, value) = (K::as_bytes(&key), V::as_bytes(&value));
+            let key = key.value();
+            let value = value.value();
+            let key = K::as_bytes(&key);
+            let value = V::as_bytes(&value);
             self.put(&[number]);
             self.put(&length(key.as_ref()));
             self.put(&length(value.as_ref()));
@@ -287,7 +289,8 @@ impl Reader<'_> {
             return Ok(None);
         }
         let mut lengths = self.take(ROW_HEAD_BYTES - 1)?;
-        let (key, value) = (lengths.get_u32() as usize, lengths.get_u32() as usize);
+        let key = lengths.get_u32() as usize;
+        let value = lengths.get_u32() as usize;
         if key.max(value) > FIELD_BYTES_MAX {
             return Err(CheckpointError::Damaged("a row is too long"));
         }

@@ -266,10 +266,8 @@ impl Snapshot {
         let all_parts = self.transaction.open_table(tables::PARTS)?;
         for row in self.transaction.open_table(tables::PHOTOS)?.iter()? {
             let (id, photo) = row?;
-            let (id, photo) = (
-                PhotoId(*id.value().1),
-                row::decode::<PhotoRow>(photo.value(), "photos")?,
-            );
+            let id = PhotoId(*id.value().1);
+            let photo = row::decode::<PhotoRow>(photo.value(), "photos")?;
             if photo.purged.is_none() {
                 let is_alone = heads.get(&id.0)?.is_none() && parts(&all_parts, &id)?.is_empty();
                 let original = ListedOriginal {
@@ -399,7 +397,8 @@ impl Snapshot {
         for row in leftovers.range((bucket, &[0; 32], 0)..=(bucket, &[255; 32], u64::MAX))? {
             let (key, since) = row?;
             let (_, id, generation) = key.value();
-            let (since, one) = (since.value(), (PhotoId(*id), generation));
+            let since = since.value();
+            let one = (PhotoId(*id), generation);
             match &mut first {
                 _ if since < from => {}
                 Some(first) if first.since == since => first.originals.push(one),

@@ -73,7 +73,8 @@ impl Snapshot {
         let Some(written) = meta.get(tables::META_SUPPORTS)? else {
             return Ok(None);
         };
-        let (written, now) = (written.value(), u64::from(supports.0));
+        let written = written.value();
+        let now = u64::from(supports.0);
         let used = u64::from(self.levels()?.level().0);
         let same = written == now || (used <= written.min(now) && self.newer_edits()? == 0);
         Ok((!same).then(|| {

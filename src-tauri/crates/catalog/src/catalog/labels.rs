@@ -149,7 +149,8 @@ impl Snapshot {
             let (key, _) = row?;
             let name = key.value().1;
             if let Err(at) = labels.binary_search_by(|one| one.name.as_str().cmp(name)) {
-                let (name, count) = (name.to_owned(), 0);
+                let name = name.to_owned();
+                let count = 0;
                 labels.insert(at, LabelCount { name, count });
             }
         }
@@ -195,7 +196,8 @@ fn labelled(
     }
     if moved.list == LabelKind::Tags {
         // All nested tags start with the tag and a slash. The next character after the slash is `0`.
-        let (below, end) = (format!("{from}/"), format!("{from}0"));
+        let below = format!("{from}/");
+        let end = format!("{from}0");
         let all = (number, below.as_str(), 0, &[0; 32])..(number, end.as_str(), 0, &[0; 32]);
         for row in table.range(all)? {
             photos.insert(PhotoId(*row?.0.value().3));

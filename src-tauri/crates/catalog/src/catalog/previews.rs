@@ -26,7 +26,8 @@ impl Snapshot {
         photos: Vec<PhotoId>,
         height: Option<Height>,
     ) -> Result<Vec<PhotoId>, CatalogError> {
-        let (rows, mut read) = (self.rows()?, Vec::new());
+        let rows = self.rows()?;
+        let mut read = Vec::new();
         for id in rows.in_import_order(photos)? {
             let last = rows
                 .get(&id)?

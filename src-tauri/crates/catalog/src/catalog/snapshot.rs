@@ -71,7 +71,8 @@ impl Snapshot {
     pub fn photos(&self, ids: &[PhotoId]) -> Result<Vec<Photo>, CatalogError> {
         let rows = self.rows()?;
         let edits = self.transaction.open_table(tables::EDITS)?;
-        let (mut photos, places) = (Vec::with_capacity(ids.len()), self.own_places()?);
+        let mut photos = Vec::with_capacity(ids.len());
+        let places = self.own_places()?;
         let unlisted = self.transaction.open_table(tables::UNLISTED)?;
         for id in ids {
             let visibility = visibility(&unlisted, id)?;
@@ -104,7 +105,8 @@ impl Snapshot {
     /// The edits of an action in chain order, if it was not undone.
     pub(super) fn steps(&self, name: ActionName) -> Result<Vec<Step>, CatalogError> {
         let steps = self.transaction.open_table(tables::STEPS)?;
-        let (device, action) = (&name.device.0, &name.action.0);
+        let device = &name.device.0;
+        let action = &name.action.0;
         let all = (device, action, 0, 0)..=(device, action, u64::MAX, u32::MAX);
         let mut found = Vec::new();
         for row in steps.range(all)? {

@@ -314,7 +314,8 @@ fn blocks_must_be_consecutive_and_a_rejected_call_changes_nothing() {
 fn blocks_of_a_different_chain_require_a_rebuild() {
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
-    let (mut chain, mut other) = (Chain::founded(), Chain::founded());
+    let mut chain = Chain::founded();
+    let mut other = Chain::founded();
     chain.block(1, 0, &[photo(1, "2019-07-14")]);
     other.block(1, 0, &[photo(2, "2019-07-14")]);
     for chain in [&mut chain, &mut other] {
@@ -419,10 +420,8 @@ fn the_catalogue_tracks_which_device_holds_each_original_and_since_when() {
     let added_ms = chain.blocks()[1].header().timestamp_ms;
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
-    let (one, two) = (
-        kinfolio_chain::DeviceId([1; 16]),
-        kinfolio_chain::DeviceId([2; 16]),
-    );
+    let one = kinfolio_chain::DeviceId([1; 16]);
+    let two = kinfolio_chain::DeviceId([2; 16]);
     let check = |chain: &Chain, n: u8, expect: &[(kinfolio_chain::DeviceId, i64)]| {
         let next = catalog.height().map_or(0, |height| height + 1) as usize;
         catalog.apply(&chain.blocks()[next..]).unwrap();
@@ -501,7 +500,8 @@ fn the_catalogue_tracks_which_bucket_holds_each_original_and_since_when() {
 
 #[test]
 fn the_file_shrinks_at_the_start_after_a_change_of_all_photos() {
-    let (dir, mut chain) = (tempfile::tempdir().unwrap(), Chain::founded_by(&[1]));
+    let dir = tempfile::tempdir().unwrap();
+    let mut chain = Chain::founded_by(&[1]);
     chain.block(
         1,
         0,
@@ -517,7 +517,8 @@ fn the_file_shrinks_at_the_start_after_a_change_of_all_photos() {
         catalog.apply(block).unwrap();
         catalog.sync().unwrap();
     }
-    let (path, state) = (catalog.path().to_owned(), catalog.state_hash().unwrap());
+    let path = catalog.path().to_owned();
+    let state = catalog.state_hash().unwrap();
     drop(catalog);
     let before = std::fs::metadata(&path).unwrap().len();
     let catalog = open(&dir);

@@ -174,7 +174,8 @@ impl Tables<'_> {
             }
         }
         while let Some(id) = open.pop_first() {
-            let (mut files, mut visibility) = (Vec::new(), Visibility::default());
+            let mut files = Vec::new();
+            let mut visibility = Visibility::default();
             for file in self.item(&id)? {
                 let row = self.file(&file)?.ok_or(CatalogError::Row("parts"))?;
                 visibility.hidden |= row.annotations.visibility().hidden;

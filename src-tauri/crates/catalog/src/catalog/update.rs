@@ -53,7 +53,8 @@ impl Update<'_> {
     /// Drops the pending edits, and applies the next blocks.
     pub fn blocks(&mut self, blocks: &[Block]) -> Result<(), CatalogError> {
         self.drop_pending()?;
-        let (mut writing, mut next) = (self.writing(false)?, self.next);
+        let mut writing = self.writing(false)?;
+        let mut next = self.next;
         if let Some(first) = blocks.first()
             && first.height() == next
             && !writing.is_continued_by(first)?

@@ -145,10 +145,8 @@ impl View {
             .into_iter()
             .filter(|(_, rename)| rename.list == list);
         let mut names: BTreeSet<_> = renames.map(|(_, rename)| rename.from).collect();
-        let (table, mut last) = (
-            self.transaction.open_table(tables::LABELLED)?,
-            String::new(),
-        );
+        let table = self.transaction.open_table(tables::LABELLED)?;
+        let mut last = String::new();
         loop {
             // The rows of each label are skipped.
             let rest = (list.number(), last.as_str(), u64::MAX, &[0; 32])

@@ -73,7 +73,9 @@ fn check_captions(edits: &[(Author, &str)], stands: &str, replaced: &[&str]) {
 
 #[test]
 fn the_later_caption_wins_and_conflicts_are_kept() {
-    let (a, b, c) = (1, 2, 3);
+    let a = 1;
+    let b = 2;
+    let c = 3;
     // In sequence, each author having seen the previous edit.
     check_captions(
         &[(author(a, 0, 1, 0), "one"), (author(b, 0, 2, 1), "two")],
@@ -201,7 +203,8 @@ fn a_removal_affects_only_the_additions_that_its_author_saw() {
     let check = |edits: &[(Author, Change)], expect: &[&str]| {
         assert_eq!(annotations(edits).tags.names().collect::<Vec<_>>(), expect);
     };
-    let (add, remove) = (tags(&["x"], &[]), tags(&[], &["x"]));
+    let add = tags(&["x"], &[]);
+    let remove = tags(&[], &["x"]);
     check(
         &[
             (author(1, 0, 1, 0), add.clone()),
@@ -241,7 +244,9 @@ fn tag_chains() -> impl Strategy<Value = Vec<(Author, Change)>> {
     let tag_set = || prop::collection::vec(prop::sample::select(vec!["x", "y"]), 0..3);
     let step = (1..4u8, 0..3u64, 0..6u64, tag_set(), tag_set());
     prop::collection::vec(step, 0..40).prop_map(|steps| {
-        let (mut height, mut seen, mut seq) = (1, [0; 4], [0; 4]);
+        let mut height = 1;
+        let mut seen = [0; 4];
+        let mut seq = [0; 4];
         let mut chain = Vec::new();
         for (device, grow, look, add, remove) in steps {
             let d = usize::from(device);

@@ -263,7 +263,8 @@ fn check_count(list: LabelKind, texts: &[String]) -> Result<(), LabelError> {
 }
 
 fn normalised(list: LabelKind, texts: &[String]) -> Result<Vec<String>, LabelError> {
-    let (mut labels, mut met) = (Vec::with_capacity(texts.len()), HashSet::new());
+    let mut labels = Vec::with_capacity(texts.len());
+    let mut met = HashSet::new();
     for text in texts {
         let label = list.label(text)?;
         if met.insert(label.clone()) {

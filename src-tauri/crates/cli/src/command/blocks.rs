@@ -19,7 +19,8 @@ pub(crate) struct BlocksArgs {
 }
 
 pub(crate) async fn run(api: &Api, args: &BlocksArgs, output: &Output) -> Result<()> {
-    let (from, limit) = (args.from.to_string(), args.limit.to_string());
+    let from = args.from.to_string();
+    let limit = args.limit.to_string();
     let path = with_parameters(
         "/api/v1/ledger/blocks",
         &[("from", &from), ("limit", &limit)],

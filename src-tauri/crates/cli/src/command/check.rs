@@ -58,10 +58,8 @@ pub(crate) async fn run(root: &Path, args: &CheckArgs, output: &Output) -> Resul
 }
 
 async fn report(api: &Api, body: &CheckBody, output: &Output) -> Result<Report> {
-    let (job, mut lists) = (
-        watched::<CheckJob>(api, body, output).await?,
-        BTreeMap::new(),
-    );
+    let job = watched::<CheckJob>(api, body, output).await?;
+    let mut lists = BTreeMap::new();
     for list in job.lists {
         lists.insert(
             list.name,

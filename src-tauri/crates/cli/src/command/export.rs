@@ -121,7 +121,8 @@ pub(crate) async fn run(root: &Path, args: &ExportArgs, output: &Output) -> Resu
     let job = exporting(&api, args, output).await;
     api.close().await;
     let job = job?;
-    let (state, error) = (job.state, job.error.clone());
+    let state = job.state;
+    let error = job.error.clone();
     let done = exported(job);
     output.print(&done, describe)?;
     for one in done.warned.iter().chain(&done.failed) {

@@ -158,7 +158,8 @@ pub(crate) async fn run(root: &Path, args: &ImportArgs, output: &Output) -> Resu
             safe(&why)
         ));
     }
-    let (state, error) = (job.state, job.error.clone());
+    let state = job.state;
+    let error = job.error.clone();
     output.print_large(&receipt, describe)?;
     match state {
         ImportState::Failed => {

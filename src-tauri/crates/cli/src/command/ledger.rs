@@ -23,7 +23,8 @@ pub(crate) fn dump(root: &Path) -> Result<ExitCode> {
     let mut printed = Ok(());
     let mut tip = None;
     let report = verify::ledger(root, |block| {
-        let (height, hash) = (block.height(), block.hash());
+        let height = block.height();
+        let hash = block.hash();
         tip = Some(hash);
         if printed.is_ok() {
             let bytes = hex::encode(block.encode());
@@ -34,7 +35,8 @@ pub(crate) fn dump(root: &Path) -> Result<ExitCode> {
         }
     })?;
     printed.and_then(|()| out.flush()).map_err(Failure::Print)?;
-    let (blocks, edits) = (report.blocks, report.edits);
+    let blocks = report.blocks;
+    let edits = report.edits;
     if let Some(fault) = report.faults.first() {
         print_error(&safe(&format!(
             "kinfolio: the dump is incomplete after {} ({} at {}: {}): run `kinfolio verify` for all faults",

@@ -82,10 +82,8 @@ fn describe(all: &Links) -> String {
     }
     let mut text = String::new();
     for link in &all.links {
-        let (state, day) = (
-            if link.expired { "expired" } else { "until  " },
-            link.expires_at.get(..10),
-        );
+        let state = if link.expired { "expired" } else { "until  " };
+        let day = link.expires_at.get(..10);
         push_line!(
             text,
             "{}  {state} {}  {}",

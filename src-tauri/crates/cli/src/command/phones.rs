@@ -56,7 +56,8 @@ pub(crate) async fn run(api: &Api, args: &PhonesArgs, output: &Output) -> Result
             output.print(&api.patch(PATH, &change).await?, describe)
         }
         Some(PhonesCommand::Add { name, family }) => {
-            let (name, family) = (name.clone(), *family);
+            let name = name.clone();
+            let family = *family;
             let connected: PhoneConnected = api.post(PATH, &NewPhone { name, family }).await?;
             if !output.is_json() {
                 show_links(&connected);

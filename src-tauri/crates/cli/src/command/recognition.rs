@@ -88,12 +88,11 @@ fn name(job: JobName) -> &'static str {
 
 fn describe_download(download: &ModelDownload) -> String {
     let jobs = Vec::from_iter(download.jobs.iter().copied().map(name)).join(" and ");
-    let (hosts, size) = (download.hosts.join(" and "), bytes(download.bytes));
+    let hosts = download.hosts.join(" and ");
+    let size = bytes(download.bytes);
     let state = if download.running {
-        let (done, from) = (
-            bytes(download.bytes_done),
-            download.device.as_ref().unwrap_or(&hosts),
-        );
+        let done = bytes(download.bytes_done);
+        let from = download.device.as_ref().unwrap_or(&hosts);
         format!("The models for {jobs} are coming from {from}: {done} of {size}.")
     } else {
         format!(

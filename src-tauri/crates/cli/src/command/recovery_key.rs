@@ -95,7 +95,8 @@ pub(super) async fn replace(api: &Api, yes: bool, output: &Output) -> Result<New
         writeln!(stdout(), "{recovery_key}").and_then(|()| stdout().flush())
     };
     printed.map_err(Failure::Print)?;
-    let (saved, mut state) = (SavedKey { recovery_key }, None);
+    let saved = SavedKey { recovery_key };
+    let mut state = None;
     if yes || output.asks(yes) && output.agreed("Have you saved it?").await.is_ok() {
         let changed: HouseholdChanged = api.send(Method::PUT, KEY, &saved).await?;
         state = Some(changed.state);

@@ -122,7 +122,8 @@ pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Res
             originals => break (status, as_of?, originals?, bucket),
         }
     };
-    let (read_only, access_paused) = (status.is_read_only, status.is_access_paused);
+    let read_only = status.is_read_only;
+    let access_paused = status.is_access_paused;
     let (status, restored) = (status.node, status.restored);
     bar.finish_and_clear();
     let missing = originals.missing.into_iter();

@@ -99,7 +99,8 @@ fn describe(found: &TidyCards) -> String {
     }
     let mut text = String::new();
     for card in &found.cards {
-        let (name, photos) = (name_of(card.card), counted(card.photos, "photo", "photos"));
+        let name = name_of(card.card);
+        let photos = counted(card.photos, "photo", "photos");
         push_line!(
             text,
             "{name}: {} for {photos} ({})",
@@ -128,14 +129,12 @@ fn effect(card: CardName, proposal: &ProposalBody) -> String {
             .flat_map(|time| time.chars().take(10))
             .collect::<String>()
     });
-    let (title, period) = (
-        &proposal.title,
-        if first == last {
-            first
-        } else {
-            format!("{first} to {last}")
-        },
-    );
+    let title = &proposal.title;
+    let period = if first == last {
+        first
+    } else {
+        format!("{first} to {last}")
+    };
     match proposal.reason {
         ProposalReason::Copy => {
             format!("in “{title}”: move to the trash, and keep the better photo")

@@ -116,7 +116,9 @@ fn shaped(report: Report, seconds: f64) -> Verified {
 fn describe(verified: &Verified, deep: bool) -> String {
     let mut text = String::new();
     for fault in &verified.faults {
-        let (what, place, detail) = (safe(&fault.what), safe(&fault.place), safe(&fault.detail));
+        let what = safe(&fault.what);
+        let place = safe(&fault.place);
+        let detail = safe(&fault.detail);
         push_line!(text, "FAULT  {what} at {place}: {detail}");
     }
     let originals = counted(verified.originals, "original", "originals");
@@ -182,7 +184,9 @@ mod tests {
     #[test]
     fn the_advice_fits_the_fault() {
         let check = |what: &str, detail: &str, expect: &str| {
-            let (what, place, detail) = (what.to_owned(), String::new(), detail.to_owned());
+            let what = what.to_owned();
+            let place = String::new();
+            let detail = detail.to_owned();
             let report = Report {
                 faults: vec![Fault {
                     what,

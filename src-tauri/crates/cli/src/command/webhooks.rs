@@ -39,7 +39,8 @@ pub(crate) async fn run(api: &Api, args: &WebhooksArgs, output: &Output) -> Resu
     match &args.command {
         None => output.print(&api.get(PATH).await?, describe),
         Some(WebhooksCommand::Add { name, url }) => {
-            let (name, url) = (name.clone(), url.clone());
+            let name = name.clone();
+            let url = url.clone();
             let created: WebhookCreated = api.post(PATH, &NewWebhook { name, url }).await?;
             output.print(&created, |created| format!("{}\n", created.secret))
         }

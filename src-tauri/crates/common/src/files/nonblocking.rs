@@ -7,7 +7,8 @@ use tokio::task::spawn_blocking;
 
 /// See [`super::rename`].
 pub async fn rename(from: impl AsRef<Path>, to: impl AsRef<Path>) -> io::Result<()> {
-    let (from, to) = (from.as_ref().to_owned(), to.as_ref().to_owned());
+    let from = from.as_ref().to_owned();
+    let to = to.as_ref().to_owned();
     spawn_blocking(|| super::rename(from, to)).await?
 }
 

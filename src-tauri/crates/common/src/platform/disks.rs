@@ -100,7 +100,8 @@ fn mount_table() -> String {
 fn mounts(table: &str) -> impl Iterator<Item = Mount<'_>> {
     table.lines().filter_map(|line| {
         let mut fields = line.split(' ');
-        let (source, point) = (fields.next()?, fields.next()?);
+        let source = fields.next()?;
+        let point = fields.next()?;
         let point = point.replace("\\040", " ").replace("\\011", "\t");
         Some(Mount {
             device: source.strip_prefix("/dev/").filter(|name| *name != "fuse"),

@@ -58,7 +58,8 @@ pub fn restrict_access(folder: &Path) -> io::Result<()> {
 /// # Errors
 /// It belongs to another account, or its file system has no access rights.
 pub fn inherit_access(path: &Path, folder: &Path) -> io::Result<()> {
-    let (own, above) = (fs::symlink_metadata(path)?, fs::metadata(folder)?);
+    let own = fs::symlink_metadata(path)?;
+    let above = fs::metadata(folder)?;
     if own.is_symlink() || own.mode() & above.mode() & 0o002 != 0 {
         return Ok(());
     }

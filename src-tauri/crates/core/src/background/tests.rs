@@ -27,7 +27,8 @@ impl Worker for Scripted {
 #[tokio::test(start_paused = true)]
 async fn backoff_grows_after_errors_and_a_change_interrupts_only_other_pauses() {
     let folder = tempfile::tempdir().unwrap();
-    let (household, device) = ("Test".to_owned(), "Here".to_owned());
+    let household = "Test".to_owned();
+    let device = "Here".to_owned();
     found(folder.path(), &Founding { household, device }).unwrap();
     let core = Core::open(folder.path()).await.unwrap();
     let failed = || Err(LibraryError::OutdatedDevices);
@@ -75,7 +76,8 @@ impl Worker for Bulky {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_bulk_worker_has_its_own_threads_and_ends_with_the_library() {
     let folder = tempfile::tempdir().unwrap();
-    let (household, device) = ("Test".to_owned(), "Here".to_owned());
+    let household = "Test".to_owned();
+    let device = "Here".to_owned();
     found(folder.path(), &Founding { household, device }).unwrap();
     let core = Core::open(folder.path()).await.unwrap();
     let (sender, mut threads) = tokio::sync::mpsc::channel(8);

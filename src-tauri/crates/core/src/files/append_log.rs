@@ -111,7 +111,8 @@ impl AppendLog {
         }
         let mut read = || {
             let file = File::open(&self.path)?;
-            let (mut held, mut buffer) = (0..0, Vec::new());
+            let mut held = 0..0;
+            let mut buffer = Vec::new();
             for span in spans {
                 if span.start < held.start || held.end < span.end {
                     let ahead = self.end.offset.min(span.start + BUFFER_BYTES as u64);
@@ -199,7 +200,8 @@ impl AppendLog {
 
     /// The records in the intact frames at the start of `frames`, and the length of these frames.
     pub fn records(frames: &[u8]) -> (Vec<&[u8]>, usize) {
-        let (mut records, mut rest) = (Vec::new(), frames);
+        let mut records = Vec::new();
+        let mut rest = frames;
         while let Some((record, after)) = first_record(rest) {
             records.push(record);
             rest = after;

@@ -19,7 +19,8 @@ const OLD: Progress = Progress { height: 7 };
 
 /// The log, its records, and whether it has reported a loss.
 fn open(path: &Path) -> (AppendLog, Vec<String>, bool) {
-    let (mut records, mut is_lost) = (Vec::new(), false);
+    let mut records = Vec::new();
+    let mut is_lost = false;
     let take = |record: &[u8]| records.push(String::from_utf8_lossy(record).into_owned());
     let log = AppendLog::open(path.to_owned(), take, || {
         is_lost = true;
@@ -74,7 +75,8 @@ fn text_and_binary_files_that_cannot_be_decoded_are_reported_too() {
 #[test]
 fn a_damaged_or_truncated_log_keeps_its_intact_records_and_stays_writable() {
     let folder = TempDir::new().unwrap();
-    let (path, all) = (folder.path().join("log"), ["one", "two", "six"]);
+    let path = folder.path().join("log");
+    let all = ["one", "two", "six"];
     open(&path).0.append(all).unwrap();
     let whole = fs::read(&path).unwrap();
     for at in 0..whole.len() {
@@ -135,10 +137,8 @@ fn system_a_full_or_read_only_disk_is_reported_and_loses_nothing() {
     let Some(disk) = Disk::mount(&folder.path().join("disk"), "64k") else {
         return;
     };
-    let (file, path) = (
-        StateFile::json(disk.at().join("progress")),
-        disk.at().join("log"),
-    );
+    let file = StateFile::json(disk.at().join("progress"));
+    let path = disk.at().join("log");
     let mut log = open(&path).0;
     file.write(&OLD).unwrap();
     log.append(["one"]).unwrap();

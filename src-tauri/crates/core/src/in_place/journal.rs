@@ -91,7 +91,9 @@ impl Record {
 
 /// Opens the log, and shortens it if most of it is outdated.
 pub(super) fn open(layout: &Layout) -> Result<(AppendLog, Table)> {
-    let (mut table, mut count, mut is_understood) = (Table::default(), 0, true);
+    let mut table = Table::default();
+    let mut count = 0;
+    let mut is_understood = true;
     let take = |record: &[u8]| match Record::decode(record) {
         Some(record) => {
             count += 1;

@@ -95,7 +95,8 @@ impl Search {
 
 impl Listing {
     fn of(all: &InPlace, area: Area) -> Self {
-        let (mut listing, mut taken) = (Self::default(), HashSet::new());
+        let mut listing = Self::default();
+        let mut taken = HashSet::new();
         for id in all.ids() {
             match all.entry(&id) {
                 Some(entry) if entry.is_here() => drop(taken.insert(entry.file.path)),

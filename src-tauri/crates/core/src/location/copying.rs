@@ -29,7 +29,8 @@ pub(super) fn copy(old: &Layout, new: &Layout, go_on: &dyn Fn(Progress) -> bool)
         }
         .into());
     }
-    let (mut done, mut folders) = (0, vec![new.root().to_owned()]);
+    let mut done = 0;
+    let mut folders = vec![new.root().to_owned()];
     for entry in entries(old) {
         let entry = entry.map_err(io::Error::from).doing("read", old.root())?;
         if !go_on(Progress { done, of }) {

@@ -10,7 +10,8 @@ use crate::founding::{Founding, found};
 /// A folder with the library `data`, which has a file in `blobs`, and with the empty folder `disk`.
 fn setup() -> (TempDir, PathBuf, PathBuf) {
     let dir = TempDir::new().unwrap();
-    let (data, disk) = (dir.path().join("data"), dir.path().join("disk"));
+    let data = dir.path().join("data");
+    let disk = dir.path().join("disk");
     found_in(&data);
     fs::write(data.join("blobs/photo"), "original").unwrap();
     fs::create_dir(&disk).unwrap();
@@ -18,7 +19,8 @@ fn setup() -> (TempDir, PathBuf, PathBuf) {
 }
 
 fn found_in(root: &Path) {
-    let (household, device) = ("Home".to_owned(), "Here".to_owned());
+    let household = "Home".to_owned();
+    let device = "Here".to_owned();
     found(root, &Founding { household, device }).unwrap();
 }
 

@@ -161,11 +161,13 @@ impl Worker for FromDevices {
     const COLLECT: Duration = Duration::from_secs(1);
 
     async fn round(&mut self, core: &Core) -> Result<Next> {
-        let (node, devices) = (core.node(), within_reach(core, None));
+        let node = core.node();
+        let devices = within_reach(core, None);
         if node.status().quorum || devices.is_empty() || !core.may_record() {
             return Ok(Next::Change);
         }
-        let (mut lists, mut updated) = (Vec::new(), BTreeSet::new());
+        let mut lists = Vec::new();
+        let mut updated = BTreeSet::new();
         for device in devices {
             if let Some((_, list)) = Device(node, device).list().await {
                 updated.insert(device);

@@ -18,7 +18,8 @@ use crate::part::Part;
 
 impl Export<'_> {
     pub(super) async fn write(&mut self, copy: &PhotoCopy, places: &[&Place]) -> Result<()> {
-        let (details, photo) = (self.details(copy).await?, &copy.photo);
+        let details = self.details(copy).await?;
+        let photo = &copy.photo;
         let embeds = self.request.embed && matches!(copy.content, Content::Original);
         for place in places {
             self.prepare(place, photo.size).await?;
@@ -45,7 +46,8 @@ impl Export<'_> {
                 self.file(copy, embedded, place).await?;
             }
             if self.request.file_times || is_written && copy.is_dated_by_file() {
-                let (path, time) = (place.path.clone(), copy.file_time(self.exporter));
+                let path = place.path.clone();
+                let time = copy.file_time(self.exporter);
                 if !self
                     .exporter
                     .blocking(move || Ok(set_time(&path, time)))
@@ -77,7 +79,8 @@ impl Export<'_> {
 
     /// What is written into a copy or beside it.
     async fn details(&self, copy: &PhotoCopy) -> Result<Option<Details>> {
-        let (photo, request) = (&copy.photo, &self.request);
+        let photo = &copy.photo;
+        let request = &self.request;
         // Sidecars and notes of other programs get no sidecar themselves.
         let is_notes = Role::of(&photo.name, photo.metadata.kind) == Role::Notes;
         match &copy.content {
@@ -94,7 +97,9 @@ impl Export<'_> {
     /// Creates the folder. Once the disk was full, files that are too large are skipped, while smaller ones may still
     /// fit.
     async fn prepare(&self, place: &Place, size: u64) -> Result<()> {
-        let (to, path, device) = (self.request.to.clone(), place.path.clone(), self.device);
+        let to = self.request.to.clone();
+        let path = place.path.clone();
+        let device = self.device;
         let measures = self.is_full && place.existing != Existing::Same;
         let prepare = move || {
             expect_disk(&to, device)?;

@@ -94,7 +94,8 @@ impl OwnFiles {
         former: &[DeviceId],
         belongs: &Belongs<'_>,
     ) -> Result<Self> {
-        let (list, mut records) = (list_in(root, device), Vec::<Record>::new());
+        let list = list_in(root, device);
+        let mut records = Vec::<Record>::new();
         let mut take = |record: &[u8]| records.extend(serde_json::from_slice::<Record>(record));
         let earlier = former.iter().map(|device| list_in(root, *device));
         let earlier = earlier.filter_map(|list| Some((size_and_time(&list)?.1, list)));

@@ -61,7 +61,8 @@ impl Tree {
         exporter: &Exporter,
         folder: &Folder,
     ) -> Result<Self> {
-        let (here, folder) = (exporter.clone(), folder.clone());
+        let here = exporter.clone();
+        let folder = folder.clone();
         let look = exporter.read(move |view| {
             let mut tree = match known.filter(|tree| tree.own.lock().expect_disk().is_ok()) {
                 Some(tree) => tree,
@@ -119,7 +120,8 @@ impl Tree {
     /// Updates all files of a photo together, so that they get the same number.
     async fn update(&mut self, exporter: &Exporter, id: PhotoId) -> Result<()> {
         self.outdated.remove(&id);
-        let (own, template) = (self.own.clone(), self.template.clone());
+        let own = self.own.clone();
+        let template = self.template.clone();
         let plan = exporter.read(move |view| {
             let mut files = view.photos(&view.item(&id)?)?;
             files.retain(|file| !file.trashed && !file.purged);
@@ -153,10 +155,8 @@ impl Tree {
         photo: Photo,
         paths: Vec<PathBuf>,
     ) -> Result<()> {
-        let (id, is_notes) = (
-            photo.id,
-            Role::of(&photo.name, photo.metadata.kind) == Role::Notes,
-        );
+        let id = photo.id;
+        let is_notes = Role::of(&photo.name, photo.metadata.kind) == Role::Notes;
         let sidecar = Details::read(exporter, &photo).await?.sidecar().text;
         let copy = copy::make(exporter, photo, Purpose::Originals).await?;
         for path in &paths {
@@ -178,10 +178,8 @@ impl Tree {
         }
         let mut hash = Hash::default();
         hash.update(sidecar.as_bytes());
-        let (content, sidecars) = (
-            hash.id(),
-            Vec::from_iter(paths.iter().filter(|_| !is_notes).map(|path| beside(path))),
-        );
+        let content = hash.id();
+        let sidecars = Vec::from_iter(paths.iter().filter(|_| !is_notes).map(|path| beside(path)));
         let is_current = move |path: &Path, old| {
             paths
                 .iter()
@@ -199,7 +197,8 @@ impl Tree {
                     .map_err(|error| write_error(&whole, error))?;
                 continue;
             }
-            let (own, whole) = (self.own.clone(), self.root.join(&path));
+            let own = self.own.clone();
+            let whole = self.root.join(&path);
             let is_current = move || Ok(own.lock().is_current(id, &path, content));
             if !exporter.blocking(is_current).await? {
                 self.outdated.insert(id, whole);
@@ -216,7 +215,9 @@ impl Tree {
         path: &Path,
         content: PhotoId,
     ) -> Result<Option<(Part, PathBuf)>> {
-        let (own, whole, path) = (self.own.clone(), self.root.join(path), path.to_owned());
+        let own = self.own.clone();
+        let whole = self.root.join(path);
+        let path = path.to_owned();
         if !exporter
             .blocking(move || own.lock().claim(photo, &path, content))
             .await?
@@ -241,13 +242,12 @@ impl Tree {
         photo: PhotoId,
         is_outdated: impl Fn(&Path, PhotoId) -> bool + Send + 'static,
     ) -> Result<()> {
-        let (own, all, root) = (
-            self.own.clone(),
-            exporter.showing_hidden(true),
-            self.root.clone(),
-        );
+        let own = self.own.clone();
+        let all = exporter.showing_hidden(true);
+        let root = self.root.clone();
         let release = move || {
-            let (mut own, view) = (own.lock(), all.view());
+            let mut own = own.lock();
+            let view = all.view();
             if view.photo(&photo)?.is_none() {
                 return Ok(());
             }
@@ -270,7 +270,8 @@ impl Tree {
 /// The devices that the household has had, and that keep no folder up to date for it now.
 fn former_devices(exporter: &Exporter, view: &View) -> Result<Vec<DeviceId>> {
     let node = exporter.node();
-    let (members, is_restored) = (node.status().members, node.is_restored());
+    let members = node.status().members;
+    let is_restored = node.is_restored();
     let is_former = |device: &DeviceId| {
         // A restored device takes the earlier members for lost.
         *device != exporter.device() && (is_restored || members.iter().all(|one| one.id != *device))

@@ -138,12 +138,11 @@ mod tests {
         for (name, value) in lines {
             headers.append(*name, value.parse().unwrap());
         }
-        let (address, is_tls) = (peer.parse().unwrap(), false);
+        let address = peer.parse().unwrap();
+        let is_tls = false;
         let client = Client::of(Some(&Peer { address, is_tls }), &headers, &proxies);
-        let (https, open) = (
-            if client.is_https { " s" } else { "" },
-            if client.is_secure { "" } else { " !" },
-        );
+        let https = if client.is_https { " s" } else { "" };
+        let open = if client.is_secure { "" } else { " !" };
         format!("{}{https}{open}", client.address)
     }
 

@@ -73,6 +73,7 @@ fn named<'a>(headers: &'a HeaderMap, wanted: &str) -> Option<&'a str> {
 pub(crate) fn write(library: &Library, client: &Client, session: Option<&str>) -> String {
     let seconds = session.map_or(0, |_| sessions::LIFETIME.as_secs());
     let secure = if client.is_https { "; Secure" } else { "" };
-    let (name, value) = (name(library, client), session.unwrap_or_default());
+    let name = name(library, client);
+    let value = session.unwrap_or_default();
     format!("{name}={value}; HttpOnly; SameSite=Strict; Path=/; Max-Age={seconds}{secure}")
 }

@@ -74,7 +74,8 @@ fn log(client: IpAddr, what: &str, mistakes: u32) {
 impl Throttle {
     /// Returns how long to delay the answer.
     pub(crate) fn token_refused(&self, client: IpAddr, what: &str) -> Duration {
-        let (mut tokens, now) = (self.tokens.lock(), Instant::now());
+        let mut tokens = self.tokens.lock();
+        let now = Instant::now();
         let mistakes = tokens.of(client, now);
         *mistakes = (mistakes.0.saturating_add(1), now);
         log(client, what, mistakes.0);
@@ -124,7 +125,8 @@ mod tests {
 
     #[test]
     fn a_client_can_try_about_a_hundred_passwords_a_day() {
-        let (throttle, start) = (Throttle::default(), Instant::now());
+        let throttle = Throttle::default();
+        let start = Instant::now();
         let tried = (0..86_400_u32).filter(|second| {
             let client = Ipv6Addr::from_bits(0x2001_0db8 << 96 | u128::from(*second));
             let now = start + Duration::from_secs((*second).into());
@@ -139,7 +141,8 @@ mod tests {
 
     #[test]
     fn the_number_of_clients_is_bounded() {
-        let (mut mistakes, now) = (Mistakes::default(), Instant::now());
+        let mut mistakes = Mistakes::default();
+        let now = Instant::now();
         for n in 0..CLIENTS_MAX as u32 + 5 {
             mistakes.of(IpAddr::V4(n.into()), now).0 += 1;
         }

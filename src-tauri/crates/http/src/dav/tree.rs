@@ -89,7 +89,8 @@ impl Tree {
     }
 
     async fn list(&self, parts: &[&str]) -> FsResult<Listing> {
-        let (uploads, reads) = (self.sender.may(Scope::Phone), self.sender.may(Scope::Read));
+        let uploads = self.sender.may(Scope::Phone);
+        let reads = self.sender.may(Scope::Read);
         match parts {
             [] => {
                 let names = TOPS
@@ -234,7 +235,8 @@ impl DavFileSystem for Tree {
 
     fn rename<'a>(&'a self, from: &'a DavPath, to: &'a DavPath) -> FsFuture<'a, ()> {
         async move {
-            let (from, to) = (self.writable(from)?, self.writable(to)?);
+            let from = self.writable(from)?;
+            let to = self.writable(to)?;
             self.inbox().rename(&from, &to).await.map_err(fs_error)?;
             let mut properties = self.properties.lock();
             let moved = properties.remove(&from);

@@ -51,7 +51,8 @@ fn fault(body: &[u8]) -> Option<&'static str> {
     if has_dtd(body) {
         return Some("has a DTD");
     }
-    let (mut depth, mut elements) = (0, 0);
+    let mut depth = 0;
+    let mut elements = 0;
     for event in EventReader::new(body) {
         match event {
             Ok(XmlEvent::StartElement { namespace, .. }) => {

@@ -99,7 +99,9 @@ impl Names {
 impl HistoryItem {
     /// Converts one edit and adds device names.
     pub(crate) fn new(entry: &HistoryEntry, names: &Names) -> Self {
-        let (mut change, mut unseen, mut undone) = (None, Vec::new(), None);
+        let mut change = None;
+        let mut unseen = Vec::new();
+        let mut undone = None;
         let mut label = None;
         let what = match &entry.what {
             HistoryEvent::Added => "added",

@@ -462,7 +462,8 @@ fn taken_source(source: TakenSource) -> &'static str {
 
 /// The whole manufacturer and the model. The first release returned it as `camera`.
 fn camera(make: &str, model: &str) -> Option<String> {
-    let (make, model) = (make.trim(), model.trim());
+    let make = make.trim();
+    let model = model.trim();
     let named_twice = model.to_lowercase().starts_with(&make.to_lowercase());
     match (make.is_empty(), model.is_empty()) {
         (true, true) => None,

@@ -69,7 +69,8 @@ pub struct Cards {
 
 impl From<(Folder, Option<Status>)> for WatchedFolder {
     fn from((Folder { path, tags, albums }, status): (Folder, Option<Status>)) -> Self {
-        let (active, status) = (status.is_some(), status.unwrap_or_default());
+        let active = status.is_some();
+        let status = status.unwrap_or_default();
         Self {
             path: path.display().to_string(),
             tags,

@@ -80,7 +80,8 @@ fn addresses(home: &Household, route: &str, operation: &Value) -> Vec<String> {
     let in_path = route.split(['{', '}']).skip(1).step_by(2);
     let mut all = vec![format!("{route}?")];
     for name in in_path.chain(in_query.filter_map(|one| one["name"].as_str())) {
-        let (mut values, place) = (values(home, route, name), format!("{{{name}}}"));
+        let mut values = values(home, route, name);
+        let place = format!("{{{name}}}");
         let required = declared
             .iter()
             .find(|one| one["name"] == name && one["required"] == true);
@@ -165,7 +166,8 @@ fn readable(answer: &Answer) -> Vec<u8> {
 
 /// The routes whose answers tell this caller something about the photo that was not in the request.
 async fn revealing(home: &Household, caller: &Sender, methods: &[&str]) -> BTreeSet<String> {
-    let (mut found, routes) = (BTreeSet::new(), routes(home));
+    let mut found = BTreeSet::new();
+    let routes = routes(home);
     for (method, route) in methods
         .iter()
         .flat_map(|method| routes.iter().map(move |route| (*method, route)))
@@ -190,7 +192,8 @@ async fn revealing(home: &Household, caller: &Sender, methods: &[&str]) -> BTree
         }
         for address in addresses {
             let answer = caller.ask(method, &address, body.clone()).await;
-            let (request, all) = (format!("{address}{body}"), readable(&answer));
+            let request = format!("{address}{body}");
+            let all = readable(&answer);
             let is_new = |(said, trace): &(String, Vec<u8>)| {
                 !request.contains(said) && all.windows(trace.len()).any(|part| part == trace)
             };
@@ -286,11 +289,9 @@ async fn no_route_tells_any_caller_of_a_hidden_photo() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_key_needs_the_password_and_works_only_for_its_caller_until_it_is_locked() {
     let home = Household::new().await;
-    let (editor, reader, phone) = (
-        home.caller("edit").await,
-        home.caller("read").await,
-        home.caller("family").await,
-    );
+    let editor = home.caller("edit").await;
+    let reader = home.caller("read").await;
+    let phone = home.caller("family").await;
     home.change(json!({ "hidden": true })).await;
     let right = json!({ "password": PASSWORD });
     for (caller, route, body, code) in [

@@ -25,7 +25,8 @@ async fn opened() -> (MediaAddress, String, String) {
     let router = Router::new().route(VIDEO, get(video)).fallback(secrets);
     let address = MediaAddress::open(router, VIDEO).await.unwrap();
     let (host, secret) = address.url()[7..].split_once('/').unwrap();
-    let (host, secret) = (host.to_owned(), secret.to_owned());
+    let host = host.to_owned();
+    let secret = secret.to_owned();
     (address, host, secret)
 }
 

@@ -47,10 +47,8 @@ pub(crate) async fn album_photos(
     Segment(name): Segment<String>,
     Query(params): Query<PageParams>,
 ) -> Result<Json<SearchResults>, Problem> {
-    let (begun, limit) = (
-        Instant::now(),
-        bounded(params.limit, LIMIT_DEFAULT, SEARCH_LIMIT_MAX)?,
-    );
+    let begun = Instant::now();
+    let limit = bounded(params.limit, LIMIT_DEFAULT, SEARCH_LIMIT_MAX)?;
     let found = albums::page(&library, &name, params.from as usize, limit).await?;
     Ok(Json(SearchResults::new(found, begun)))
 }

@@ -86,10 +86,8 @@ pub(crate) async fn prepare_download(
     Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<NewDownload>,
 ) -> Result<(StatusCode, Json<DownloadBody>), Problem> {
-    let (id, purpose) = (
-        ExportId(kinfolio_environment::random()),
-        body.files.try_into()?,
-    );
+    let id = ExportId(kinfolio_environment::random());
+    let purpose = body.files.try_into()?;
     let photos = selected(body.ids, body.query, body.except, body.group)?;
     export::check(library.exporter(), &photos).await?;
     let name = body

@@ -65,10 +65,13 @@ pub(crate) async fn stream(
     } else {
         app.library.clone()
     };
-    let (shown, is_local, is_admin) = (library.clone(), caller.is_local(), caller.is_admin());
+    let shown = library.clone();
+    let is_local = caller.is_local();
+    let is_admin = caller.is_admin();
     // Before the replay, so that nothing falls between the two.
     let events = BroadcastStream::new(library.events());
-    let (since, mut announced) = (last.or(params.since), library.height());
+    let since = last.or(params.since);
+    let mut announced = library.height();
     let first = since
         .is_none()
         .then(|| sse::Event::default().id(announced.to_string()));
@@ -93,7 +96,8 @@ pub(crate) async fn stream(
             }
             _ => encoded(&event, &shown, is_admin),
         });
-    let (library, watched) = (app.library.clone(), caller.clone());
+    let library = app.library.clone();
+    let watched = caller.clone();
     let ended = async move {
         while watched.is_valid(&library) && !library.closing().is_cancelled() {
             let _ = tokio::time::timeout(CHECK_INTERVAL, library.closing().cancelled_owned()).await;
@@ -109,7 +113,8 @@ pub(crate) async fn stream(
 fn replay(library: Library, since: Option<u64>) -> impl Stream<Item = sse::Event> {
     stream::unfold((library, since), async |(library, since)| {
         let Ok(page) = changes::since(&library, since?, PHOTOS_NAMED_MAX).await else {
-            let (height, ids) = (library.height(), None);
+            let height = library.height();
+            let ids = None;
             return Some((
                 encoded(
                     &Event::Core(CoreEvent::Photos { height, ids }),
@@ -119,7 +124,8 @@ fn replay(library: Library, since: Option<u64>) -> impl Stream<Item = sse::Event
                 (library, None),
             ));
         };
-        let (height, ids) = (page.height, Some(page.ids));
+        let height = page.height;
+        let ids = Some(page.ids);
         let event = encoded(
             &Event::Core(CoreEvent::Photos { height, ids }),
             &library,

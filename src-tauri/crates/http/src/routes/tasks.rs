@@ -26,7 +26,8 @@ pub(crate) async fn claimed(State(library): State<Library>) -> Result<Json<Tasks
             ..status.into()
         }
     };
-    let (view, tasks) = (library.view(), held.iter().map(TaskBody::new));
+    let view = library.view();
+    let tasks = held.iter().map(TaskBody::new);
     let is_shown = |one: &TaskBody| matches!(withheld::is_in_text(&view, &one.task), Ok(false));
     Ok(Json(Tasks {
         tasks: tasks.filter(is_shown).collect(),

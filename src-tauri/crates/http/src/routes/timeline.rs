@@ -52,10 +52,8 @@ pub(crate) async fn undated(
     State(library): State<Library>,
     Query(params): Query<MonthParams>,
 ) -> Result<Json<Month>, Problem> {
-    let (from, limit) = (
-        params.from.unwrap_or_default() as usize,
-        bounded(params.limit, u32::MAX, u32::MAX)?,
-    );
+    let from = params.from.unwrap_or_default() as usize;
+    let limit = bounded(params.limit, u32::MAX, u32::MAX)?;
     let at = browse::undated(&library, from, limit, params.group).await?;
     let rows = at.value.iter().map(|row| Row {
         undated: true,

@@ -92,12 +92,10 @@ pub(crate) async fn cards(
     Extension(caller): Extension<Caller>,
 ) -> Result<Json<Cards>, Problem> {
     caller.expect_local(ONLY_HERE)?;
-    let (folders, mut cards) = (
-        watched::list(library.ingest())?,
-        tokio::task::spawn_blocking(watched::cards)
-            .await
-            .unwrap_or_default(),
-    );
+    let folders = watched::list(library.ingest())?;
+    let mut cards = tokio::task::spawn_blocking(watched::cards)
+        .await
+        .unwrap_or_default();
     cards.retain(|card| {
         !folders
             .iter()

@@ -47,7 +47,8 @@ impl Connection {
         self: &Arc<Self>,
         stream: S,
     ) -> impl AsyncRead + AsyncWrite + use<S> {
-        let (reads, writes) = (Arc::clone(self), Arc::clone(self));
+        let reads = Arc::clone(self);
+        let writes = Arc::clone(self);
         let stream = InspectWriter::new(stream, move |_: &[u8]| writes.moved());
         InspectReader::new(stream, move |_: &[u8]| reads.moved())
     }

@@ -123,7 +123,8 @@ async fn a_rejected_request_that_never_ends_is_disconnected() {
 
 #[tokio::test(start_paused = true)]
 async fn the_answer_that_stops_the_server_says_that_its_connection_closes() {
-    let (mut client, mut answer) = (connected().await, String::new());
+    let mut client = connected().await;
+    let mut answer = String::new();
     client
         .write_all(b"GET /stop HTTP/1.1\r\nhost: here\r\n\r\n")
         .await

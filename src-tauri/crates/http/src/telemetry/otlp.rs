@@ -49,7 +49,8 @@ fn scope() -> Value {
 }
 
 pub(super) fn log(event: &Event<'_>, ids: Option<SpanIds>) -> Value {
-    let (mut fields, level) = (Fields::default(), *event.metadata().level());
+    let mut fields = Fields::default();
+    let level = *event.metadata().level();
     event.record(&mut fields);
     let severity = match level {
         Level::TRACE => 1,
@@ -58,7 +59,8 @@ pub(super) fn log(event: &Event<'_>, ids: Option<SpanIds>) -> Value {
         Level::WARN => 13,
         Level::ERROR => 17,
     };
-    let (now, message) = (nanos(kinfolio_environment::now()), fields.take("message"));
+    let now = nanos(kinfolio_environment::now());
+    let message = fields.take("message");
     json!({
         "timeUnixNano": now,
         "observedTimeUnixNano": now,
@@ -103,7 +105,8 @@ pub(super) fn spans(resource: &Value, spans: &[Value]) -> Value {
 }
 
 pub(super) fn metrics(resource: &Value, metrics: &[Metric], started: Timestamp) -> Value {
-    let (started, now) = (nanos(started), nanos(kinfolio_environment::now()));
+    let started = nanos(started);
+    let now = nanos(kinfolio_environment::now());
     let metric = |metric: &Metric| {
         let points = metric.values.iter().map(|(labels, value)| {
             let labels = attributes(labels.iter().map(|(name, text)| (*name, text.as_str().into())));

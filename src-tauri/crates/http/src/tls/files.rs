@@ -42,7 +42,8 @@ impl Files {
 
     /// The latest certificate that could be used.
     pub(super) fn config(&self) -> Arc<ServerConfig> {
-        let (mut loaded, modified) = (self.loaded.lock(), modified(&self.certificate, &self.key));
+        let mut loaded = self.loaded.lock();
+        let modified = modified(&self.certificate, &self.key);
         if loaded.modified != modified {
             loaded.modified = modified;
             match load(&self.certificate, &self.key) {

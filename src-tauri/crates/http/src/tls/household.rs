@@ -142,7 +142,8 @@ impl Root {
             return Ok(root);
         }
         let id = hex::encode(kinfolio_environment::random::<4>());
-        let (name, key) = (format!("Kinfolio household {id}"), KeyPair::generate()?);
+        let name = format!("Kinfolio household {id}");
+        let key = KeyPair::generate()?;
         let root = Self {
             certificate: sign_root(&name, &key)?,
             has_fixed_dates: true,

@@ -65,12 +65,10 @@ async fn system_every_ingest_path_applies_every_admission_rule() {
         fs::write(&path, small(&mut prng)).unwrap();
         path
     };
-    let (plain, described, late, last) = (
-        picture("plain.png"),
-        picture("described.png"),
-        picture("late.png"),
-        picture("last.png"),
-    );
+    let plain = picture("plain.png");
+    let described = picture("described.png");
+    let late = picture("late.png");
+    let last = picture("last.png");
     fs::write(sidecar(&described), SIDECAR).unwrap();
     let (still, video) = live_photo(files.path());
 
@@ -223,7 +221,8 @@ impl Way {
     /// Brings a file in, with its sidecar if the protocol has a place for one. An error is its code.
     async fn bring(self, ingest: &Ingest, path: &Path) -> Result<(), &'static str> {
         let content = Bytes::from(fs::read(path).unwrap());
-        let (length, bytes) = (content.len() as u64, stream::iter([Ok(content)]));
+        let length = content.len() as u64;
+        let bytes = stream::iter([Ok(content)]);
         let request = Request {
             paths: vec![path.to_owned()],
             ..Request::default()
@@ -333,7 +332,8 @@ impl Way {
 }
 
 async fn open(root: &Path) -> Ingest {
-    let (household, device) = ("Test".to_owned(), "Here".to_owned());
+    let household = "Test".to_owned();
+    let device = "Here".to_owned();
     found(root, &Founding { household, device }).unwrap();
     Ingest::start(Core::open(root).await.unwrap(), false, Arc::new(drop))
 }
@@ -349,7 +349,8 @@ fn sidecar(path: &Path) -> PathBuf {
 
 /// The two files of a Live Photo. The still picture has the tag "holiday".
 fn live_photo(folder: &Path) -> (PathBuf, PathBuf) {
-    let (still, video) = (folder.join("IMG_0001.JPG"), folder.join("IMG_0001.MOV"));
+    let still = folder.join("IMG_0001.JPG");
+    let video = folder.join("IMG_0001.MOV");
     // ffmpeg's test picture, with the tag and with the make, model and time of the video.
     fs::write(&still, include_bytes!("still.jpg")).unwrap();
     let options = "-nostdin -f lavfi -i testsrc=size=64x48:duration=1 -movflags use_metadata_tags

@@ -95,7 +95,8 @@ impl Admission {
         if self.in_place.is_empty() {
             return Ok(Vec::new());
         }
-        let (here, files) = (self.ingest.clone(), std::mem::take(&mut self.in_place));
+        let here = self.ingest.clone();
+        let files = std::mem::take(&mut self.in_place);
         let ids = Vec::from_iter(files.iter().map(|(id, _)| *id));
         self.ingest
             .blocking(move || here.in_place().add(files))
@@ -113,7 +114,8 @@ impl Admission {
         )
         .await?;
         while !self.merger.is_empty() {
-            let (waiting, context) = (self.merger.take(), self.context());
+            let waiting = self.merger.take();
+            let context = self.context();
             let merged = self
                 .ingest
                 .read(move |view| waiting.edits(view, context))

@@ -48,7 +48,8 @@ pub(super) async fn with_current(
         absent: RefCell::default(),
     };
     let work = threads::spawn_streaming(move || work(&copies));
-    let (mut is_connected, mut has_found_fault) = (true, false);
+    let mut is_connected = true;
+    let mut has_found_fault = false;
     while let Some((id, size, answer)) = asked.recv().await {
         let ask = async {
             // With this time, a cloud is only asked for the length, because it charges for downloads.

@@ -66,9 +66,12 @@ impl UploadedArchives {
         // Two can have the same name.
         let folder = self.folder.join(self.paths.len().to_string());
         fs::create_dir_all(&folder).await.doing("create", &folder)?;
-        let (path, max) = (folder.join(name), ingest.settings().limits.upload_bytes_max);
+        let path = folder.join(name);
+        let max = ingest.settings().limits.upload_bytes_max;
         let mut file = File::create(&path).await.doing("create", &path)?;
-        let (mut bytes, mut size, mut measured) = (pin!(bytes), 0, 0);
+        let mut bytes = pin!(bytes);
+        let mut size = 0;
+        let mut measured = 0;
         while let Some(piece) = bytes.next().await {
             let piece = piece.map_err(|error| LibraryError::UploadBroken {
                 detail: error.to_string(),

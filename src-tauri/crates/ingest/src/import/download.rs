@@ -33,7 +33,8 @@ pub struct Download {
 impl Download {
     /// Lists a new import. Only the PC's own user can begin one.
     pub fn begin(ingest: &Ingest) -> Self {
-        let (id, seen) = (ImportId(random()), SourceSnapshot::default());
+        let id = ImportId(random());
+        let seen = SourceSnapshot::default();
         let plan = Plan {
             id,
             paths: Vec::new(),
@@ -46,11 +47,9 @@ impl Download {
             seen,
             origin: Origin::Person,
         };
-        let ((job, watcher), cancel, begun) = (
-            watch::channel(Job::new(&plan)),
-            Cancel::new(),
-            Instant::now(),
-        );
+        let (job, watcher) = watch::channel(Job::new(&plan));
+        let cancel = Cancel::new();
+        let begun = Instant::now();
         ingest.state.imports.add(watcher, cancel.clone());
         Self {
             ingest: ingest.clone(),
@@ -107,7 +106,8 @@ impl Download {
         about: Upload,
         bytes: impl Stream<Item = io::Result<Bytes>> + Send,
     ) -> Result<()> {
-        let (name, import) = (about.name.clone(), Some(self.job.borrow().id));
+        let name = about.name.clone();
+        let import = Some(self.job.borrow().id);
         match upload::store(&self.ingest, Upload { import, ..about }, bytes).await {
             Ok(stored) => self.change(|job| {
                 job.added += u64::from(stored.new);
@@ -148,7 +148,8 @@ impl Download {
             job.seconds = self.begun.elapsed().as_secs_f64();
             change(job);
         });
-        let (job, mut told) = (self.job.borrow(), self.told.lock());
+        let job = self.job.borrow();
+        let mut told = self.told.lock();
         if job.state.is_over() || told.elapsed() >= TELL_EVERY {
             *told = Instant::now();
             self.ingest.tell(event(&job));

@@ -124,7 +124,8 @@ pub(super) fn event(job: &Job) -> Job {
 
 /// [`Job::parts`] and [`Job::other_files`].
 fn count_no_photos(view: &View, added: &[PhotoId]) -> Result<(u64, u64)> {
-    let (mut parts, mut others) = (0, 0);
+    let mut parts = 0;
+    let mut others = 0;
     for some in added.chunks(1_000) {
         for file in view.photos(some)? {
             if view.is_part(&file.id)? {
@@ -168,7 +169,8 @@ impl Import<'_> {
             .deferring(drawing::may_defer(self.ingest)?)
             .unpacking(self.plan.unpack)
             .leaving_in_place(self.plan.in_place);
-        let (mut paths, cancel) = (self.plan.paths.clone(), self.cancel.child());
+        let mut paths = self.plan.paths.clone();
+        let cancel = self.cancel.child();
         self.unread = self
             .plan
             .seen
@@ -239,7 +241,8 @@ impl Import<'_> {
                 in_place,
                 ..
             } => {
-                let (path, described) = (self.plan.shown(path), described.unwrap_or_default());
+                let path = self.plan.shown(path);
+                let described = described.unwrap_or_default();
                 self.warn(&path, &described.warnings);
                 self.change(|job| job.repaired += u64::from(repaired));
                 self.admit(
@@ -323,11 +326,9 @@ impl Import<'_> {
     /// Brings the job up to date with what is in the ledger.
     fn count_written(&mut self) {
         let written = &mut self.admission.written;
-        let (added, completed, differing) = (
-            written.added.len(),
-            take(&mut written.completed),
-            take(&mut written.differing),
-        );
+        let added = written.added.len();
+        let completed = take(&mut written.completed);
+        let differing = take(&mut written.differing);
         self.change(|job| {
             job.added = added as u64;
             job.completed += completed;

@@ -76,7 +76,8 @@ mod tests {
     #[test]
     fn results_survive_a_restart_and_those_without_checksums_are_read_again() {
         let folder = tempfile::tempdir().unwrap();
-        let (path, id) = (folder.path().join("reread"), PhotoId([1; 32]));
+        let path = folder.path().join("reread");
+        let id = PhotoId([1; 32]);
         let edit = LibraryEdit::Reread {
             revision: 1,
             photos: vec![id],

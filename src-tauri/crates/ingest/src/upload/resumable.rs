@@ -203,7 +203,8 @@ where
         let turn = Turn::take(&here, id).await;
         let mut progress = turn.load().await?;
         if progress.offset != offset {
-            let (stored, given) = (progress.offset, offset);
+            let stored = progress.offset;
+            let given = offset;
             return Err(ResumeError::OtherOffset { stored, given });
         }
         if progress.offset < progress.length {
@@ -282,7 +283,8 @@ impl Turn {
     }
 
     async fn save(&self, progress: &Progress) -> Result<()> {
-        let (file, progress) = (StateFile::json(self.path("json")), progress.clone());
+        let file = StateFile::json(self.path("json"));
+        let progress = progress.clone();
         self.ingest.blocking(move || file.write(&progress)).await
     }
 
@@ -317,7 +319,8 @@ impl Turn {
         self.check_length(&file, progress).await?;
         file.set_len(progress.offset).await.map_err(failed)?;
         let mut written = file.seek(SeekFrom::End(0)).await.map_err(failed)?;
-        let (mut asked, closing) = (self.turns.asked.subscribe(), self.ingest.closing());
+        let mut asked = self.turns.asked.subscribe();
+        let closing = self.ingest.closing();
         let broken = |detail: String| Err(LibraryError::UploadBroken { detail });
         let ended = loop {
             let piece = tokio::select! {

@@ -115,10 +115,8 @@ impl Scanner {
             ) = Default::default();
             return Vec::new();
         }
-        let (began, is_full) = (
-            Instant::now(),
-            self.next_full_look.is_none_or(|next| next <= now),
-        );
+        let began = Instant::now();
+        let is_full = self.next_full_look.is_none_or(|next| next <= now);
         let mut folders: Vec<_> = self.folders.keys().cloned().collect();
         folders.extend((!self.folders.contains_key(&self.root)).then(|| self.root.clone()));
         while let Some(folder) = folders.pop() {
@@ -218,10 +216,8 @@ impl Scanner {
     }
 
     fn why_not_entered(&mut self, folder: &Path) -> Option<Message> {
-        let (real, root) = (
-            fs::canonicalize(folder).ok()?,
-            fs::canonicalize(&self.root).ok()?,
-        );
+        let real = fs::canonicalize(folder).ok()?;
+        let root = fs::canonicalize(&self.root).ok()?;
         if real.starts_with(&self.library) {
             return Some(messages::OWN_COPY.into());
         }
@@ -242,7 +238,8 @@ impl Scanner {
     }
 
     fn ready(&mut self, now: Instant) -> Vec<PathBuf> {
-        let (mut ready, mut others) = (Vec::new(), Vec::new());
+        let mut ready = Vec::new();
+        let mut others = Vec::new();
         let lists = self
             .waiting
             .keys()
@@ -387,7 +384,8 @@ mod tests {
 
     #[test]
     fn files_are_ready_once_when_they_are_settled_and_complete() {
-        let (folder, state) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+        let folder = tempfile::tempdir().unwrap();
+        let state = tempfile::tempdir().unwrap();
         let at = |name: &str| folder.path().join(name);
         let new = || {
             Scanner::new(
@@ -396,7 +394,8 @@ mod tests {
                 state.path().join("seen"),
             )
         };
-        let (mut scanner, start) = (new(), Instant::now());
+        let mut scanner = new();
+        let start = Instant::now();
         let look = |scanner: &mut Scanner, seconds: u64| {
             let ready = scanner.look(start + Duration::from_secs(seconds));
             scanner.imported(&ready, &[], &[]);

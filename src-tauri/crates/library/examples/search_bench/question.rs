@@ -176,7 +176,8 @@ impl Asker {
             }
             Kind::Near(km) => {
                 let (_, at) = self.located();
-                let (lat, lon) = (rounded(at.lat), rounded(at.lon));
+                let lat = rounded(at.lat);
+                let lon = rounded(at.lon);
                 (
                     format!("near:{lat},{lon},{km}km"),
                     json!({ "near": [lat, lon, u64::from(km) * 1_000] }),
@@ -202,7 +203,8 @@ impl Asker {
                 )
             }
             Kind::Or => {
-                let ((one, first), (two, second)) = (self.tag(), self.tag());
+                let (one, first) = self.tag();
+                let (two, second) = self.tag();
                 (
                     format!("{one} OR {two}"),
                     json!({ "any_tag": [first, second] }),

@@ -43,7 +43,8 @@ pub(super) fn split(payloads: Vec<Bytes>) -> Vec<Vec<Bytes>> {
     if payloads.iter().map(size).sum::<usize>() <= WHOLE_BYTES_MAX {
         return vec![payloads];
     }
-    let (mut parts, mut room) = (Vec::<Vec<Bytes>>::new(), 0);
+    let mut parts = Vec::<Vec<Bytes>>::new();
+    let mut room = 0;
     for payload in payloads {
         match parts.last_mut() {
             Some(part) if size(&payload) <= room => {

@@ -19,7 +19,8 @@ pub(super) async fn among(
     search: &str,
     all: &[PhotoId],
 ) -> Result<HashSet<PhotoId>> {
-    let (name, mut waiting) = (album.to_owned(), HashSet::new());
+    let name = album.to_owned();
+    let mut waiting = HashSet::new();
     let consent = library
         .read(move |view| Ok(view.place_consent(&name)?))
         .await?;
@@ -33,7 +34,9 @@ pub(super) async fn among(
     };
     let excludes = parsed.excludes_by_name();
     for some in all.chunks(PHOTOS_PER_STEP) {
-        let (some, consent, name) = (some.to_vec(), consent.clone(), album.to_owned());
+        let some = some.to_vec();
+        let consent = consent.clone();
+        let name = album.to_owned();
         let doubtful = library.read(move |view| {
             let mut doubtful = BTreeMap::<_, Vec<_>>::new();
             for photo in view

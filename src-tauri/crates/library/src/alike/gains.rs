@@ -20,10 +20,8 @@ pub(crate) fn edits(
     others: &[Photo],
 ) -> Result<Vec<LibraryEdit>> {
     let photo = view.photo(&id)?.ok_or(LibraryError::PhotoUnknown { id })?;
-    let (level, mut change) = (
-        view.snapshot().levels()?.level(),
-        for_all_files(&photo, others),
-    );
+    let level = view.snapshot().levels()?.level();
+    let mut change = for_all_files(&photo, others);
     change.title.take_if(|_| level < FeatureLevel::TITLES);
     let mut edits = vec![LibraryEdit::Change {
         photos: files,

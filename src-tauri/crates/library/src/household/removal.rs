@@ -85,7 +85,8 @@ pub async fn remove_device(
     reason: Reason,
 ) -> Result<(CommitState, Revoked)> {
     let _removing = library.inner.removing.lock().await;
-    let (now, is_here) = (status(library), device == library.device());
+    let now = status(library);
+    let is_here = device == library.device();
     let mut removal = unfinished(library)?
         .remove(&device.to_string())
         .unwrap_or_default();
@@ -163,10 +164,12 @@ async fn finish(
 
 /// Revokes what was made on the device, and adds the names to `removal`.
 async fn revoke(library: &Library, device: DeviceId, removal: &mut Removal) -> Result<()> {
-    let (access, before) = (library.access(), removal.revoked.clone());
+    let access = library.access();
+    let before = removal.revoked.clone();
     let made = library.shown().view().tokens_made_on(device)?;
     let (names, hashes): (Vec<_>, Vec<_>) = made.into_iter().unzip();
-    let (mut links, mut hooks) = (Vec::new(), BTreeMap::new());
+    let mut links = Vec::new();
+    let mut hooks = BTreeMap::new();
     if removal.is_stolen {
         links = library.shown().view().links_made_on(device)?;
         hooks = webhooks::all(access);

@@ -135,7 +135,8 @@ pub(super) async fn replace_earlier_secrets(library: &Library) -> Result<()> {
 /// # Errors
 /// The library cannot be read.
 pub fn steps(library: &Library) -> Result<Steps> {
-    let (access, key) = (library.access(), library.node().public_recovery_key());
+    let access = library.access();
+    let key = library.node().public_recovery_key();
     let levels = library.catalog().snapshot()?.levels()?;
     let outdated = peers::others(library).filter(|one| {
         one.first_release || levels.announced_by(one.id) < Some(FeatureLevel::KEY_REPLACEMENT)

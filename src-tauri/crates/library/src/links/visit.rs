@@ -144,13 +144,11 @@ impl Visit {
     /// The index fails.
     pub async fn zip(self, library: &Library) -> Result<ByteStream, LinkError> {
         let photos = Selection::Ids(albums::shared(library, &self.listed.album).await?.to_vec());
-        let (purpose, download) = (
-            self.purpose(),
-            Download {
-                library: library.clone(),
-                visit: self,
-            },
-        );
+        let purpose = self.purpose();
+        let download = Download {
+            library: library.clone(),
+            visit: self,
+        };
         Ok(kinfolio_export::zip(
             library.exporter(),
             photos,

@@ -237,7 +237,8 @@ impl Inbox {
 
     /// Copies a file.
     pub async fn copy(&self, from: &str, to: &str) -> io::Result<()> {
-        let (entry, (_, draft)) = (self.entry(from).await?, self.draft(to).await?);
+        let entry = self.entry(from).await?;
+        let (_, draft) = self.draft(to).await?;
         match entry.content {
             Content::Folder => Err(ErrorKind::IsADirectory.into()),
             Content::File(file) => {
@@ -257,7 +258,8 @@ impl Inbox {
 
     /// Moves a file or a folder. A photo that loses its temporary name is imported.
     pub async fn rename(&self, from: &str, to: &str) -> io::Result<()> {
-        let (entry, local) = (self.entry(from).await?, self.prepared(to).await?);
+        let entry = self.entry(from).await?;
+        let local = self.prepared(to).await?;
         match entry.content {
             _ if from == to => Ok(()),
             Content::Photo(_) => {
@@ -411,7 +413,8 @@ impl Inbox {
         path: &str,
         work: impl FnOnce(&Self, &str, &View) -> io::Result<T> + Send + 'static,
     ) -> io::Result<T> {
-        let (inbox, path) = (self.clone(), path.to_owned());
+        let inbox = self.clone();
+        let path = path.to_owned();
         let done = self
             .library
             .blocking(move || Ok(work(&inbox, &path, &inbox.library.shown().view())));

@@ -223,7 +223,8 @@ pub async fn describe(
     ids: Vec<PhotoId>,
     change: Change,
 ) -> Result<BTreeSet<PhotoId>> {
-    let (change, origin) = (change.checked()?, Origin::from(sender));
+    let change = change.checked()?;
+    let origin = Origin::from(sender);
     let albums = change.add_albums.clone();
     let allowed = library.read(move |view| {
         let mut allowed = Vec::new();
@@ -249,7 +250,8 @@ pub async fn albums(library: &Library, sender: SenderId) -> Result<Vec<(String, 
     let read = move |view: &View| {
         let mut albums = Vec::new();
         for from in view.albums_of(sender)? {
-            let (list, mut count) = (LabelKind::Albums, 0);
+            let list = LabelKind::Albums;
+            let mut count = 0;
             let album = kinfolio_catalog::LabelRename {
                 list,
                 from,

@@ -38,7 +38,8 @@ pub(super) fn older_members(library: &Library) -> Result<Vec<DeviceId>> {
 /// Stores a request, and carries it out at once if that is possible.
 pub(super) async fn hold(library: &Library, files: Vec<PhotoId>) -> Result<Done> {
     let _alone = library.undoing().lock().await;
-    let (file, asked) = (file(library), files.clone());
+    let file = file(library);
+    let asked = files.clone();
     let store = library.read(move |view| {
         let mut requests = file.read()?.unwrap_or_default();
         for id in asked {
@@ -95,9 +96,11 @@ async fn release(library: &Library) -> Result<Next> {
         return Ok(Next::Within(PAUSE));
     }
     away.extend(purge_conflict::away(library));
-    let (older, count) = (older_members(library)?, requests.len());
+    let older = older_members(library)?;
+    let count = requests.len();
     let sort = library.read(move |view| {
-        let (mut settled, mut waiting) = (Vec::new(), Requests::new());
+        let mut settled = Vec::new();
+        let mut waiting = Requests::new();
         for (id, seen) in requests {
             if !view
                 .photo(&id)?

@@ -70,7 +70,8 @@ struct Entry {
 impl Archive {
     pub(super) fn open(path: &Path) -> Result<Self, ArchiveError> {
         let mut file = File::open(path)?;
-        let (size, mut header) = (file.metadata()?.len(), [0; HEADER_BYTES]);
+        let size = file.metadata()?.len();
+        let mut header = [0; HEADER_BYTES];
         if file.read_exact(&mut header).is_err() || !header.starts_with(b"PMTiles\x03") {
             return Err(ArchiveError::Format);
         }
@@ -138,7 +139,8 @@ impl Archive {
         if zoom > self.coverage.zooms.1 || x.max(y) >> zoom > 0 {
             return Ok(None);
         }
-        let (wanted, mut directory) = (tile_id(zoom, x, y), self.root.clone());
+        let wanted = tile_id(zoom, x, y);
+        let mut directory = self.root.clone();
         for _ in 0..DEPTH_MAX {
             let entries = self.directory(directory)?;
             match entries[..entries.partition_point(|entry| entry.tile <= wanted)].last() {
@@ -165,10 +167,8 @@ impl Archive {
 
     fn read(&mut self, at: Range<u64>, is_packed: bool) -> Result<Vec<u8>, ArchiveError> {
         self.file.seek(SeekFrom::Start(at.start))?;
-        let (stored, mut bytes) = (
-            (&self.file).take((at.end - at.start).min(PIECE_BYTES_MAX + 1)),
-            Vec::new(),
-        );
+        let stored = (&self.file).take((at.end - at.start).min(PIECE_BYTES_MAX + 1));
+        let mut bytes = Vec::new();
         let read = if is_packed {
             GzDecoder::new(stored)
                 .take(PIECE_BYTES_MAX + 1)
@@ -208,7 +208,8 @@ fn entries(bytes: &[u8]) -> Option<Vec<Entry>> {
         .ok()
         .filter(|count| (1..=bytes.len() / 4).contains(count))?;
     let mut entries = vec![Entry::default(); count];
-    let (mut tile, mut end) = (0_u64, None);
+    let mut tile = 0_u64;
+    let mut end = None;
     for entry in &mut entries {
         tile = tile.checked_add(next()?)?;
         entry.tile = tile;
@@ -231,7 +232,8 @@ fn entries(bytes: &[u8]) -> Option<Vec<Entry>> {
 fn tile_id(zoom: u8, mut x: u32, mut y: u32) -> u64 {
     let mut id = ((1_u64 << (2 * zoom)) - 1) / 3;
     for bit in (0..zoom).rev() {
-        let (right, down) = (x >> bit & 1, y >> bit & 1);
+        let right = x >> bit & 1;
+        let down = y >> bit & 1;
         id += u64::from((3 * right) ^ down) << (2 * bit);
         if down == 0 {
             (x, y) = if right == 1 { (!y, !x) } else { (y, x) };

@@ -50,10 +50,8 @@ async fn photos(library: &Library) -> Vec<PhotoId> {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_false_checkpoint_is_detected_and_removed_at_the_next_start() {
     let folder = tempfile::tempdir().unwrap();
-    let (here, other) = (
-        made(&folder, "here", &["one", "two"]).await,
-        made(&folder, "other", &["three"]).await,
-    );
+    let here = made(&folder, "here", &["one", "two"]).await;
+    let other = made(&folder, "other", &["three"]).await;
     let library = Library::open(&here).await.unwrap();
     let right = photos(&library).await;
     library.close().await;

@@ -185,7 +185,8 @@ async fn adoption_keeps_the_work_of_a_device_without_its_settings_removals_and_p
     // Otherwise the other device may be an older one, and the purge is held back.
     kinfolio_core::features::announce(&one).await.unwrap();
     carry(&one, &two, Intake::InOrder).await;
-    let (purged, again) = (add(&two, "purged").await, add(&two, "again").await);
+    let purged = add(&two, "purged").await;
+    let again = add(&two, "again").await;
     let ids = vec![purged, again];
     for &id in &ids {
         change(&two, id, |change| change.trash = Some(true)).await;

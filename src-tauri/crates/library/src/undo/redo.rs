@@ -58,7 +58,9 @@ impl Entry {
     /// The edits for the photos that nobody else has changed since, with the numbers of those and of the others.
     fn repeated(self, view: &View) -> Result<(Vec<LibraryEdit>, u64, u64)> {
         super::expect_shown(view, &self.edits)?;
-        let (mut edits, mut redone, mut skipped) = (Vec::new(), 0, 0);
+        let mut edits = Vec::new();
+        let mut redone = 0;
+        let mut skipped = 0;
         for mut edit in self.edits {
             let (LibraryEdit::Change { photos, .. } | LibraryEdit::Found { photos, .. }) =
                 &mut edit
@@ -103,7 +105,8 @@ pub async fn redo(library: &Library) -> Result<Option<Undone>> {
     let Some(entry) = stack.0.last().cloned() else {
         return Ok(None);
     };
-    let (device, action) = (library.device(), entry.action.clone());
+    let device = library.device();
+    let action = entry.action.clone();
     let repeated = library.read(move |view| {
         if view.to_undo(device)?.1 == entry.before {
             Ok(Some((

@@ -101,7 +101,8 @@ impl Converting {
 
 /// Whether this device has to convert a video.
 async fn is_wanted(library: &Library, photo: &Photo) -> Result<bool> {
-    let (id, mime) = (photo.id, photo.metadata.mime.clone());
+    let id = photo.id;
+    let mime = photo.metadata.mime.clone();
     if photo.added_by != library.device() || photo.purged || !library.originals().can_read(&id) {
         return Ok(false);
     }

@@ -19,7 +19,9 @@ impl Multicast {
     /// Announces that `device` listens at `local`.
     pub(super) fn announce(device: DeviceId, local: SocketAddr) -> Result<Self, mdns_sd::Error> {
         let daemon = ServiceDaemon::new()?;
-        let (name, ip, port) = (device.to_string(), local.ip(), local.port());
+        let name = device.to_string();
+        let ip = local.ip();
+        let port = local.port();
         let host = format!("kinfolio-{}.local.", &name[..8]);
         let all = ip.is_unspecified();
         let ips = if all { Vec::new() } else { vec![ip] };

@@ -21,11 +21,13 @@ impl EventLoop {
         let Some(engine) = &self.engine else {
             return;
         };
-        let (me, state) = (engine.me().device, engine.state());
+        let me = engine.me().device;
+        let state = engine.state();
         let restored = matches!(right, EpochReason::Restored(..));
         let refused = if restored && state.configuration().member(me).is_some() {
             // Another caller asked for it first.
-            let (epoch, height) = (state.branch().epoch, state.height());
+            let epoch = state.branch().epoch;
+            let height = state.height();
             Some(Ok(Recovered { epoch, height }))
         } else if engine.can_proceed() {
             Some(Err(SubmitError::HasQuorum))

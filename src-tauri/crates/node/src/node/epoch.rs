@@ -154,7 +154,8 @@ impl Node {
     }
 
     fn restored_epoch(&self, key: &RecoveryKey, member: &Member, nonce: [u8; 32]) -> NewEpoch {
-        let (tip, household) = (self.tip(), self.status().household_id);
+        let tip = self.tip();
+        let household = self.status().household_id;
         let epoch = Epoch::restored(key, household, tip.hash, nonce, member.clone());
         NewEpoch {
             household,

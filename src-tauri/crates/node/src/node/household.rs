@@ -145,9 +145,12 @@ impl Node {
 
     /// A reference to this node that does not keep it running.
     pub fn weak(&self) -> impl Fn() -> Option<Self> + Send + Sync + use<> {
-        let (root, is_restored) = (Arc::clone(&self.root), Arc::clone(&self.is_restored));
-        let (requests, words) = (self.requests.downgrade(), self.words.clone());
-        let (published, permission) = (Arc::clone(&self.published), Arc::clone(&self.permission));
+        let root = Arc::clone(&self.root);
+        let is_restored = Arc::clone(&self.is_restored);
+        let requests = self.requests.downgrade();
+        let words = self.words.clone();
+        let published = Arc::clone(&self.published);
+        let permission = Arc::clone(&self.permission);
         let invitations = Arc::downgrade(&self.invitations);
         let first_write = Arc::clone(&self.first_write);
         let entry_token = self.entry_token.clone();

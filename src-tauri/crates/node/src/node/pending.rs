@@ -75,7 +75,9 @@ impl Node {
             damage,
         } = &error
         {
-            let (path, offset, damage) = (path.clone(), *offset, damage.clone());
+            let path = path.clone();
+            let offset = *offset;
+            let damage = damage.clone();
             drop(
                 self.requests
                     .try_send(Request::RepairBlock(StoreError::Damaged {

@@ -94,7 +94,8 @@ impl Node {
     /// # Errors
     /// As [`Node::recovery_key`].
     pub fn take_key_replacement(&self, bytes: Bytes) -> Result<bool, NodeError> {
-        let (device, before) = (identity::load(&self.root)?, self.recovery_key()?);
+        let device = identity::load(&self.root)?;
+        let before = self.recovery_key()?;
         let record = self
             .written_by_member(bytes)
             .filter(|record| before.earlier(&record.new).is_none());

@@ -97,7 +97,8 @@ impl Newcomer {
     pub async fn join(&self) -> Result<Joined, NodeError> {
         let tls = Identity::new(&self.key)?;
         let welcome = loop {
-            let (inviter, addresses) = (self.invitation.inviter, &self.invitation.addresses);
+            let inviter = self.invitation.inviter;
+            let addresses = &self.invitation.addresses;
             match kinfolio_transport::join(&tls, inviter, addresses, self.request()).await {
                 // The inviting device waits before it gives this answer, and stops giving it once
                 // the invitation has expired.

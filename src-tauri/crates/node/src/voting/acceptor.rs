@@ -106,7 +106,8 @@ impl<R: Registers> Acceptor<R> {
             match self.registers.swap(&name(key), bytes, expected).await {
                 Ok(Some(version)) => {
                     self.known = Some((key, Some((register, version))));
-                    let (mut synod, mut answer) = (step.synod, Vec::new());
+                    let mut synod = step.synod;
+                    let mut answer = Vec::new();
                     synod.synced(number, &mut answer);
                     return Ok(first_said(answer));
                 }

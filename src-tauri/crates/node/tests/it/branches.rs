@@ -220,7 +220,8 @@ fn a_device_that_gives_up_its_vote_can_still_write() {
     }
     cluster.write(0);
     cluster.pass(SECONDS);
-    let (device, role) = (cluster.devices[0].id, Role::Observer);
+    let device = cluster.devices[0].id;
+    let role = Role::Observer;
     let change = Change::Role { device, role };
     cluster.take(0, Event::Change { ticket: 5, change });
     cluster.pass(SECONDS);

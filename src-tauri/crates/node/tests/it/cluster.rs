@@ -135,7 +135,8 @@ impl Cluster {
         let mut busy = false;
         for index in 0..self.devices.len() {
             let clock = self.clock();
-            let (from, engine) = (self.devices[index].id, &mut self.devices[index].engine);
+            let from = self.devices[index].id;
+            let engine = &mut self.devices[index].engine;
             let actions = engine.finish(clock).expect("it goes on");
             if engine.wants_sync() {
                 let mark = engine.begin_sync();
@@ -176,7 +177,9 @@ impl Cluster {
 
     /// A person has a device go on alone.
     pub(crate) fn recover(&mut self, index: usize) {
-        let (ticket, nonce, right) = (1, [index as u8; 32], EpochReason::Survivor);
+        let ticket = 1;
+        let nonce = [index as u8; 32];
+        let right = EpochReason::Survivor;
         self.take(
             index,
             Event::Recover {

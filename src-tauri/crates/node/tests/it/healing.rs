@@ -355,7 +355,8 @@ async fn a_ledger_that_is_opened_alone_is_not_rebuilt() {
 async fn a_household_of_one_continues_after_a_power_cut_that_left_a_hole() {
     let household = Household::found(1);
     write(&household, 20, 1).await;
-    let (node, root) = (household.node(0), &household.roots[0]);
+    let node = household.node(0);
+    let root = &household.roots[0];
     let whole = std::fs::read(segment(root)).expect("readable");
     let large = Bytes::from(vec![b'x'; 20_000]);
     node.submit(vec![large]).await.expect("acknowledged");

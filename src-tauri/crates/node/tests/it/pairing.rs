@@ -165,7 +165,8 @@ async fn three_devices_become_one_household_and_find_each_other_again() {
 #[tokio::test(flavor = "multi_thread")]
 async fn an_invitation_admits_one_device_before_it_expires_and_lets_that_device_retry() {
     let (_root, study) = founded();
-    let (first, second) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+    let first = tempfile::tempdir().unwrap();
+    let second = tempfile::tempdir().unwrap();
     let invitation = study
         .invite(Role::Observer, Admission::AtOnce, HOUR)
         .unwrap();
@@ -311,7 +312,8 @@ async fn offline_edits_keep_their_order_across_a_restart_and_a_pending_removal_a
     let (study_root, study) = founded();
     let (laptop_root, laptop, _) = joined(&study, "Laptop").await;
     let (_nas_root, nas, _) = joined(&study, "NAS").await;
-    let (device, renamed) = (nas.status().device.id, laptop.status().device.id);
+    let device = nas.status().device.id;
+    let renamed = laptop.status().device.id;
     let at = laptop.reachable_at().unwrap()[0].socket().unwrap();
     laptop.close().await.unwrap();
     nas.close().await.unwrap();

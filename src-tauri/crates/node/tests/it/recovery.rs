@@ -166,7 +166,8 @@ async fn an_intact_majority_stays_on_its_branch_until_a_user_switches_it() {
     commit(&household.node(2), "of two again").await;
     assert_eq!(texts(&household.node(0)), ["alone"]);
 
-    let (zero, one) = (household.devices[0], household.node(1));
+    let zero = household.devices[0];
+    let one = household.node(1);
     one.follow(zero).await.expect("follows");
     is_one_again(&household, &["alone", "of two", "of two again"]).await;
 }
@@ -185,7 +186,8 @@ async fn a_user_chooses_between_two_recoveries() {
     recover(&household.node(1)).await;
     write(&household.node(1), "on 1").await;
     household.start(0);
-    let (zero, one) = (household.node(0), household.node(1));
+    let zero = household.node(0);
+    let one = household.node(1);
     let troubled = |node: &Node, by: usize| {
         let members = node.status().members;
         let by = household.devices[by];

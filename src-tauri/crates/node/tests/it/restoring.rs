@@ -55,10 +55,13 @@ impl Registers for Votes {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_block_held_only_in_the_bucket_vote_is_restored() {
     let household = Household::found(1);
-    let (node, votes) = (household.node(0), Votes::default());
+    let node = household.node(0);
+    let votes = Votes::default();
     let member = Box::new(new_bucket("bucket"));
-    let (id, invitation) = (member.id, InvitationId([7; 16]));
-    let (voting, registers) = (household.node(0), votes.clone());
+    let id = member.id;
+    let invitation = InvitationId([7; 16]);
+    let voting = household.node(0);
+    let registers = votes.clone();
     tokio::spawn(async move { voting.vote_for(id, registers).await });
     let join = Change::Join { member, invitation };
     node.change_members(join).await.unwrap();
@@ -110,7 +113,8 @@ async fn concurrent_first_writes_after_a_restore_ask_for_permission_once() {
         restoring.take(&Arc::new(block)).unwrap();
     }
     restoring.finish("New").unwrap();
-    let (node, permission) = (Node::open(&root).unwrap(), Arc::new(Counted::default()));
+    let node = Node::open(&root).unwrap();
+    let permission = Arc::new(Counted::default());
     node.set_restore_permission(permission.clone());
 
     let write = || node.submit(vec![Bytes::from_static(b"first")]);

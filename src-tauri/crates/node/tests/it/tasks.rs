@@ -73,7 +73,8 @@ async fn three_devices_race_for_tasks_and_each_has_one_winner() {
     for (k, task) in tasks.iter().enumerate() {
         for n in 0..3 {
             // Not always the same device first.
-            let (n, task) = ((n + k) % 3, task.clone());
+            let n = (n + k) % 3;
+            let task = task.clone();
             let node = household.node(n);
             races.spawn(async move { (k, n, try_for(&node, &task, DAY).await) });
         }
@@ -159,7 +160,8 @@ async fn an_offline_device_loses_its_task_to_another_and_returns_too_late() {
 #[tokio::test(flavor = "multi_thread")]
 async fn claims_need_a_quorum_and_completions_are_committed_once_it_returns() {
     let mut household = Household::found(3);
-    let (held, wanted) = (name("held"), name("wanted"));
+    let held = name("held");
+    let wanted = name("wanted");
     let node = household.node(0);
     let token = try_for(&node, &held, DAY).await.expect("won");
     for n in [1, 2] {

@@ -45,7 +45,8 @@ impl Transcript {
         self.cluster.pass(time);
         for (at, from, to, message) in std::mem::take(&mut self.cluster.heard) {
             let what = self.message(&message);
-            let (from, to) = (letter(from), letter(to));
+            let from = letter(from);
+            let to = letter(to);
             let _ = writeln!(self.text, "{:>6}  {from} → {to}  {what}", at / MILLIS);
         }
     }
@@ -117,7 +118,8 @@ impl Transcript {
                 ballot,
                 block,
             } => {
-                let (ballot, block) = (self.ballot(ballot), self.block(block.hash()));
+                let ballot = self.ballot(ballot);
+                let block = self.block(block.hash());
                 format!("accept     {height} {block}, ballot {ballot}")
             }
             Message::Accepted {
@@ -125,7 +127,8 @@ impl Transcript {
                 ballot,
                 hash,
             } => {
-                let (ballot, block) = (self.ballot(ballot), self.block(*hash));
+                let ballot = self.ballot(ballot);
+                let block = self.block(*hash);
                 format!("accepted   {height} {block}, ballot {ballot}")
             }
             Message::Nack {
@@ -144,7 +147,8 @@ impl Transcript {
         self.text.push('\n');
         for index in 0..self.cluster.devices.len() {
             let state = self.cluster.devices[index].engine.state();
-            let (height, tip) = (state.height(), state.tip());
+            let height = state.height();
+            let tip = state.tip();
             let tip = self.block(tip);
             let _ = writeln!(self.text, "{} ends at {height} {tip}", letter(index));
         }

@@ -41,7 +41,8 @@ pub(crate) fn webp(bytes: &[u8]) -> impl Iterator<Item = ([u8; 4], &[u8])> {
 /// The text of an `iTXt` chunk with this keyword, decompressed up to `limit` bytes.
 pub(crate) fn international_text(chunk: &[u8], keyword: &[u8], limit: usize) -> Option<Vec<u8>> {
     let rest = chunk.strip_prefix(keyword)?.strip_prefix(b"\0")?;
-    let (packed, rest) = (*rest.first()? == 1, rest.get(2..)?);
+    let packed = *rest.first()? == 1;
+    let rest = rest.get(2..)?;
     // Skip the language and the translated keyword.
     let behind = |bytes: &'_ [u8]| bytes.iter().position(|byte| *byte == 0).map(|at| at + 1);
     let rest = rest.get(behind(rest)?..)?;

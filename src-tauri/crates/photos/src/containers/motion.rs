@@ -47,7 +47,8 @@ pub(crate) fn find(bytes: &[u8]) -> Result<Option<EmbeddedVideo>, Cut> {
     for start in starts.filter(|start| *start > 0).take(STARTS_MAX) {
         match video_length(&bytes[start..]) {
             Ok(Some(length)) => {
-                let (start, length) = (start as u64, length as u64);
+                let start = start as u64;
+                let length = length as u64;
                 return Ok(Some(EmbeddedVideo { start, length }));
             }
             Ok(None) => {}
@@ -60,7 +61,8 @@ pub(crate) fn find(bytes: &[u8]) -> Result<Option<EmbeddedVideo>, Cut> {
 /// The length of the video that begins here; `None` if none does.
 fn video_length(bytes: &[u8]) -> Result<Option<usize>, Cut> {
     let mut at = 0;
-    let (mut has_index, mut has_data) = (false, false);
+    let mut has_index = false;
+    let mut has_data = false;
     while let Some((_, size)) = header(&bytes[at..]) {
         let Some(name) = bytes.get(at + 4..at + 8) else {
             break;
@@ -112,7 +114,8 @@ mod tests {
         let samsung = b"\0\0\x30\x0a\x10\0\0\0MotionPhoto_Data";
         let trailer = b"\0\0\xa1\x0a\x08\0\0\0MCC_DataSEFH\x6b\0\0\0SEFT";
         let heic = boxed(b"ftyp", b"heic\0\0\0\0");
-        let (packed, cut) = (boxed(b"mpvd", &video), &video[..video.len() - 1]);
+        let packed = boxed(b"mpvd", &video);
+        let cut = &video[..video.len() - 1];
         check("Google", &[google, &video], Some(google.len()));
         check("older phones of Google", &[b"MicroVideo", &video], Some(10));
         check(

@@ -288,7 +288,8 @@ fn place(text: &str) -> Option<(Position, Option<f64>)> {
     let mut starts = numbers
         .char_indices()
         .filter(|(_, c)| matches!(c, '+' | '-'));
-    let (first, second) = (starts.next()?.0, starts.next()?.0);
+    let first = starts.next()?.0;
+    let second = starts.next()?.0;
     let third = starts.next().map_or(numbers.len(), |(at, _)| at);
     let lat = angle(numbers.get(first..second)?, 2)?;
     let lon = angle(numbers.get(second..third)?, 3)?;

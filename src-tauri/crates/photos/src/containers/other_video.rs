@@ -67,7 +67,8 @@ pub(crate) fn dv(head: &[u8]) -> Option<Evidence> {
                 .flat_map(|block| block[3..].as_chunks::<5>().0)
         };
         let of = |number: u8| entries().find(|entry| entry[0] == number);
-        let ([_, _, day, month, year], [_, _, second, minute, hour]) = (*of(0x62)?, *of(0x63)?);
+        let [_, _, day, month, year] = *of(0x62)?;
+        let [_, _, second, minute, hour] = *of(0x63)?;
         let century = if year >= 0x90 { 19 } else { 20 };
         let [month, day, hour, minute, second] = [
             month & 0x1F,
@@ -104,10 +105,8 @@ pub(crate) fn moi(bytes: &[u8]) -> Option<Evidence> {
     else {
         return None;
     };
-    let (year, second) = (
-        u16::from_be_bytes([high, low]),
-        u16::from_be_bytes([ms_high, ms_low]) / 1000,
-    );
+    let year = u16::from_be_bytes([high, low]);
+    let second = u16::from_be_bytes([ms_high, ms_low]) / 1000;
     exact(&format!(
         "{year:04}:{month:02}:{day:02} {hour:02}:{minute:02}:{second:02}"
     ))
@@ -148,7 +147,8 @@ fn avchd(head: &[u8]) -> Option<Evidence> {
     find_iter(head, b"MDPM").find_map(|at| {
         let (entries, _) = head.get(at + 5..)?.as_chunks::<5>();
         let of = |number: u8| entries.iter().take(64).find(|entry| entry[0] == number);
-        let (date, time) = (of(0x18)?, of(0x19)?);
+        let date = of(0x18)?;
+        let time = of(0x19)?;
         let [_, _, century, year, month] = *date;
         let [_, day, hour, minute, second] = *time;
         let text = format!(

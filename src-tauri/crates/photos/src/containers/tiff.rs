@@ -169,7 +169,9 @@ impl<'a> Data<'a> {
     }
 
     fn entry(&self, at: usize) -> Option<Entry> {
-        let (tag, kind, count) = (self.u16(at)?, self.u16(at + 2)?, self.u32(at + 4)? as usize);
+        let tag = self.u16(at)?;
+        let kind = self.u16(at + 2)?;
+        let count = self.u32(at + 4)? as usize;
         let inline = count.checked_mul(value_size(kind))? <= 4;
         let at = if inline {
             at + 8

@@ -117,7 +117,8 @@ async fn a_playlist_does_not_show_the_video_that_it_names() {
     let videos = ConvertedVideos::open(folder.path()).unwrap();
     let list = made(folder.path()).with_file_name("list");
     fs::write(&list, "ffconcat version 1.0\nfile video.avi\n").unwrap();
-    let (id, draft) = (PhotoId([7; 32]), videos.draft().unwrap());
+    let id = PhotoId([7; 32]);
+    let draft = videos.draft().unwrap();
     let converted = videos.convert(&id, (&list, None), &draft, false, |_| ());
     assert!(converted.await.is_err());
     assert_eq!(draft.open().unwrap().metadata().unwrap().len(), 0);

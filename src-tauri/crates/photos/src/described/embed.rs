@@ -201,7 +201,8 @@ impl Parts {
             Kind::Png => png_chunk(b"iTXt", &[PNG_XMP, packet].concat())?,
             Kind::Webp => return webp_with(file, packet),
         };
-        let (before, behind) = (&file[..self.around.start], &file[self.around.end..]);
+        let before = &file[..self.around.start];
+        let behind = &file[self.around.end..];
         Some([before, &segment, behind].concat())
     }
 }
@@ -316,7 +317,8 @@ fn webp_with(file: &[u8], packet: &[u8]) -> Option<Vec<u8>> {
             let (width, height, has_alpha) = webp_size(&first, file.get(range)?)?;
             let flags = HAS_XMP | if has_alpha { 0x10 } else { 0 };
             let size = |pixels: u32| pixels.checked_sub(1).map(u32::to_le_bytes);
-            let (width, height) = (size(width)?, size(height)?);
+            let width = size(width)?;
+            let height = size(height)?;
             [&[flags, 0, 0, 0], &width[..3], &height[..3]].concat()
         }
     };

@@ -179,7 +179,8 @@ fn extend(extension: &mut Vec<u8>, part: &[u8]) {
             .iter()
             .fold(0, |word, byte| word << 8 | usize::from(*byte))
     };
-    let (whole, begin) = (word(32), word(36));
+    let whole = word(32);
+    let begin = word(36);
     let end = begin + body.len();
     if end > whole || whole > SIDECAR_BYTES_MAX {
         return;

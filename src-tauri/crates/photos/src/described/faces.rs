@@ -78,7 +78,8 @@ fn next_item(reader: &mut Reader<&[u8]>) -> Result<Option<(usize, usize)>, Strin
 /// The name on a region, unless it marks something other than a face.
 fn name(region: &str) -> Result<Option<String>, String> {
     let mut reader = Reader::from_str(region);
-    let (mut name, mut kind) = (String::new(), String::new());
+    let mut name = String::new();
+    let mut kind = String::new();
     let mut element = String::new();
     loop {
         match reader.read_event().map_err(|error| error.to_string())? {

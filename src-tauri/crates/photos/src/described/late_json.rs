@@ -165,7 +165,8 @@ mod tests {
             "IMG_1.jpg.supplemental-metadata(2)",
             &["IMG_1(2).jpg"],
         );
-        let (long, cut) = ("a".repeat(60), "a".repeat(47));
+        let long = "a".repeat(60);
+        let cut = "a".repeat(47);
         let names = [format!("{long}.jpg"), format!("{cut}.jpg")];
         assert_eq!(names_of(&names[0], None), names);
     }

@@ -139,7 +139,8 @@ impl SidecarDetails {
         match bytes.as_deref().map(kept::pack) {
             Ok(Ok(packed)) => self.kept = Some(packed),
             Ok(Err(size)) => {
-                let (size, limit) = (size >> 10, kept::PACKED_MAX >> 10);
+                let size = size >> 10;
+                let limit = kept::PACKED_MAX >> 10;
                 let told = messages::SIDECAR_NOT_KEPT.with("name", name);
                 self.warnings
                     .push(told.with("size", size).with("limit", limit));

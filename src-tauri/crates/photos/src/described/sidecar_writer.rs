@@ -346,10 +346,8 @@ fn position(packet: &mut Packet, facts: &Described) {
     let Some(position) = facts.position else {
         return;
     };
-    let (latitude, longitude) = (
-        coordinate(position.lat, ['N', 'S']),
-        coordinate(position.lon, ['E', 'W']),
-    );
+    let latitude = coordinate(position.lat, ['N', 'S']);
+    let longitude = coordinate(position.lon, ['E', 'W']);
     simple(packet, "exif:GPSLatitude", &latitude);
     simple(packet, "exif:GPSLongitude", &longitude);
     simple(packet, "exif:GPSVersionID", "2.3.0.0");
@@ -428,8 +426,10 @@ fn coordinate(degrees: f64, [positive, negative]: [char; 2]) -> String {
     let letter = if degrees < 0.0 { negative } else { positive };
     // Round before splitting, to avoid 60 minutes.
     let units = (degrees.abs() * 60.0 * 1e8).round() as u64;
-    let (whole, rest) = (units / 6_000_000_000, units % 6_000_000_000);
-    let (minutes, fraction) = (rest / 100_000_000, rest % 100_000_000);
+    let whole = units / 6_000_000_000;
+    let rest = units % 6_000_000_000;
+    let minutes = rest / 100_000_000;
+    let fraction = rest % 100_000_000;
     format!("{whole},{minutes}.{fraction:08}{letter}")
 }
 

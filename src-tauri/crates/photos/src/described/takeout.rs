@@ -141,7 +141,8 @@ fn seconds(value: &Value) -> Option<i64> {
 /// The position and altitude of a photo.
 fn place(geo: &Value) -> Option<(Position, Option<f64>)> {
     let number = |key| crate::position::json_number(geo.get(key)?);
-    let (lat, lon) = (number("latitude")?, number("longitude")?);
+    let lat = number("latitude")?;
+    let lon = number("longitude")?;
     let altitude_m = number("altitude").filter(|metres| *metres != 0.0 && metres.abs() < 100_000.0);
     Some((measured(lat, lon)?, altitude_m))
 }

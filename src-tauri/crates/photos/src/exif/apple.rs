@@ -36,7 +36,8 @@ fn content_id(notes: &[u8]) -> Option<String> {
     let mut entries = entries.take(u16::from_be_bytes(*count).into());
     let entry = entries.find(|entry| entry.starts_with(&CONTENT_IDENTIFIER))?;
     let word = |at: usize| Some(u32::from_be_bytes(*entry.get(at..)?.first_chunk()?) as usize);
-    let (length, at) = (word(4)?, word(8)?);
+    let length = word(4)?;
+    let at = word(8)?;
     let text = notes.get(at..at.checked_add(length.min(LENGTH_MAX))?)?;
     let text = String::from_utf8_lossy(text);
     let text = text.trim_matches(['\0', ' ']);

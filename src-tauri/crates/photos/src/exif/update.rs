@@ -135,10 +135,8 @@ impl Block {
             5 | 10 | 12 => 8,
             _ => 1,
         };
-        let (length, at) = (
-            self.number(&entry[4..8]).checked_mul(unit)?,
-            self.number(&entry[8..]),
-        );
+        let length = self.number(&entry[4..8]).checked_mul(unit)?;
+        let at = self.number(&entry[8..]);
         Some(at..at.checked_add(length)?)
             .filter(|range| length > 4 && at >= 8 && range.end <= self.0.len())
     }
@@ -192,7 +190,8 @@ impl Block {
 
     /// The other two dates change too if they came from the same wrong clock.
     fn set_time(&mut self, first: &mut Directory, exif: &mut Directory, taken: WallTime) {
-        let (old, values) = (self.date(exif, Tag::DateTimeOriginal), time(taken));
+        let old = self.date(exif, Tag::DateTimeOriginal);
+        let values = time(taken);
         let new = values.first().map(|(_, value)| value);
         if !matches!(new, Some(Value::Ascii(lines)) if lines.first() == old.as_ref()) {
             for (directory, tag) in [(first, Tag::DateTime), (&mut *exif, Tag::DateTimeDigitized)] {

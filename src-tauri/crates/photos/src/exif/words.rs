@@ -58,7 +58,8 @@ pub(super) fn utf8(tags: &Tags, tag: Tag) -> Option<&str> {
     let Value::Unknown(UTF8, length, place) = exif.get_field(tag, In::PRIMARY)?.value else {
         return None;
     };
-    let (length, mut place) = (length as usize, place as usize);
+    let length = length as usize;
+    let mut place = place as usize;
     if length > 4 {
         let offset = exif.buf().get(place..)?.first_chunk::<4>()?;
         place = if exif.little_endian() {

@@ -66,7 +66,8 @@ pub fn with_exif(
             value,
         })
         .collect();
-    let (mut writer, mut tiff) = (Writer::new(), Cursor::new(Vec::new()));
+    let mut writer = Writer::new();
+    let mut tiff = Cursor::new(Vec::new());
     for field in &fields {
         writer.push_field(field);
     }

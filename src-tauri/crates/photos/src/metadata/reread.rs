@@ -66,7 +66,8 @@ pub fn read_again(
     read.details.sidecar = SidecarDetails::sent(recorded.name, sidecar.as_slice())
         .details
         .sidecar;
-    let (sniffed, duration_ms) = (read.sniffed, read.movie.duration_ms);
+    let sniffed = read.sniffed;
+    let duration_ms = read.movie.duration_ms;
     let mut now = combined(read, recorded, zone);
     let is_pictureless = known.thumbhash.is_empty() || known.width == 0;
     let was_drawn_wrong = known.revision == 0 && sniffed.format == Format::Avif

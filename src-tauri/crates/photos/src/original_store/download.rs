@@ -50,7 +50,8 @@ impl OriginalStore {
         offset: u64,
         rest: impl Stream<Item = io::Result<Bytes>> + Send,
     ) -> Result<Stored, OriginalError> {
-        let (store, (sender, pieces)) = (self.clone(), mpsc::channel(8));
+        let store = self.clone();
+        let (sender, pieces) = mpsc::channel(8);
         let feeding = async move {
             let mut rest = std::pin::pin!(rest);
             loop {
@@ -122,7 +123,8 @@ impl OriginalStore {
         }
         let mut file = File::options().read(true).write(true).open(&path)?;
         file.set_len(offset)?;
-        let (mut hash, mut chunk) = (Hash::default(), vec![0; offset.min(CHUNK as u64) as usize]);
+        let mut hash = Hash::default();
+        let mut chunk = vec![0; offset.min(CHUNK as u64) as usize];
         while let length @ 1.. = file.read(&mut chunk)? {
             hash.update(&chunk[..length]);
         }

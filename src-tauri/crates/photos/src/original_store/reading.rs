@@ -46,7 +46,8 @@ impl OriginalStore {
         id: &PhotoId,
         range: Option<Range<u64>>,
     ) -> Result<OriginalRange, OriginalError> {
-        let (store, id) = (self.clone(), *id);
+        let store = self.clone();
+        let id = *id;
         let opened = Arc::new(blocking(move || store.open_file(id)).await?);
         let size = opened.size;
         let Range { start, end } = range.unwrap_or(0..size);

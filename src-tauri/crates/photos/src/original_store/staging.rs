@@ -267,7 +267,8 @@ impl Intake {
             }
         }
         let after = source.metadata().map_err(|error| unreadable(path, error))?;
-        let (path, modified) = (escaped_path(path), before.modified().ok());
+        let path = escaped_path(path);
+        let modified = before.modified().ok();
         if self.size != before.len() || modified != after.modified().ok() {
             return Err(OriginalError::Changed { path });
         }

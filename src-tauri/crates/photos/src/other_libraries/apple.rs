@@ -78,7 +78,8 @@ pub(super) fn read(
     let of_face = |name: &str| {
         find("ZDETECTEDFACE", &format!("{name}FORFACE")).or_else(|_| find("ZDETECTEDFACE", name))
     };
-    let ((_, asset), (_, person)) = (of_face("ZASSET")?, of_face("ZPERSON")?);
+    let (_, asset) = of_face("ZASSET")?;
+    let (_, person) = of_face("ZPERSON")?;
     let people = format!(
         "SELECT f.{asset}, p.ZFULLNAME FROM ZDETECTEDFACE f JOIN ZPERSON p ON p.Z_PK = f.{person}"
     );

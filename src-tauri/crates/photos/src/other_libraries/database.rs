@@ -30,7 +30,8 @@ impl Database {
     #[expect(clippy::disallowed_methods, reason = "this limits real work")]
     pub(super) fn open(path: &Path, size: u64, time: Duration) -> Result<Self> {
         let connection = Connection::open(path)?;
-        let (interrupt, (open, closed)) = (connection.get_interrupt_handle(), channel());
+        let interrupt = connection.get_interrupt_handle();
+        let (open, closed) = channel();
         thread::spawn(move || {
             let mut wait = time;
             while closed.recv_timeout(wait) == Err(RecvTimeoutError::Timeout) {

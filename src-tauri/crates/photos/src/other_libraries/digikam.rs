@@ -145,10 +145,8 @@ fn add_tags(database: &Database, photos: &mut Photos) -> rusqlite::Result<()> {
         ))?;
         Ok(tags.into_iter().map(|(tag, _)| tag).collect())
     };
-    let (people, left_out) = (
-        with_property("'person'")?,
-        with_property("'unknownPerson', 'unconfirmedPerson', 'ignoredPerson'")?,
-    );
+    let people = with_property("'person'")?;
+    let left_out = with_property("'unknownPerson', 'unconfirmedPerson', 'ignoredPerson'")?;
     let tags = TagTree::read(database, "SELECT id, name, pid FROM Tags WHERE id > 0")?;
     for (photo, tag) in numbers("SELECT imageid, tagid FROM ImageTags")? {
         let mut parts = tags.parts(database, tag)?;

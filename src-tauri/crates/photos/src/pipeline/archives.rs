@@ -86,10 +86,8 @@ pub(super) fn is_takeout(path: &Path) -> bool {
 /// Visits everything but folders. Their paths cannot lead out of a folder.
 fn for_each_file(archive: &Path, visit: &mut Visit<'_>) -> io::Result<()> {
     let file = File::open(archive)?;
-    let (size, file) = (
-        file.metadata()?.len(),
-        BufReader::with_capacity(1 << 20, file),
-    );
+    let size = file.metadata()?.len();
+    let file = BufReader::with_capacity(1 << 20, file);
     if is_zip(archive) {
         reading::zip(file, size, visit)
     } else {
@@ -185,7 +183,9 @@ fn list<'a>(
     stop: &Cancel,
     pass_on: &PassOn<'_>,
 ) -> Option<Listed<'a>> {
-    let (version, mut renamed, mut number) = (version(archive), HashMap::new(), 0);
+    let version = version(archive);
+    let mut renamed = HashMap::new();
+    let mut number = 0;
     let mut damaged = Vec::new();
     let ended = for_each_file(archive, &mut |name, time, content| {
         number += 1;
@@ -301,7 +301,8 @@ pub(super) fn import(archives: &[PathBuf], folder: &Path, stop: &Cancel, pass_on
         ..
     } in all
     {
-        let (mut number, has_unclear_names) = (0, survey::has_unclear_names(archive));
+        let mut number = 0;
+        let has_unclear_names = survey::has_unclear_names(archive);
         let ended = for_each_file(archive, &mut |name, time, content| {
             number += 1;
             let path = renamed

@@ -100,7 +100,8 @@ fn content(path: &Path, left_out: Option<Message>) -> io::Result<Content> {
         _ if before.len() == 0 => return Ok(Content::Unknown(messages::EMPTY.into())),
         _ => {}
     }
-    let (id, after) = (original_check::hash(path)?, fs::metadata(path)?);
+    let id = original_check::hash(path)?;
+    let after = fs::metadata(path)?;
     Ok(
         if (before.len(), before.modified().ok()) != (after.len(), after.modified().ok()) {
             Content::Unknown(messages::CHANGED.into())

@@ -66,7 +66,8 @@ mod tests {
     #[test]
     fn archives_need_room_even_in_place_and_the_library_needs_none() {
         let folder = tempfile::tempdir().unwrap();
-        let (paths, library) = ([folder.path().to_owned()], folder.path().join("library"));
+        let paths = [folder.path().to_owned()];
+        let library = folder.path().join("library");
         fs::create_dir(&library).unwrap();
         for name in ["a.jpg", "takeout.zip", "library/b.jpg"] {
             let file = File::create(folder.path().join(name)).unwrap();
@@ -78,7 +79,8 @@ mod tests {
             bytes_in_place: 1_500_000,
             is_complete: true,
         };
-        let (now, hour) = (Instant::now(), Duration::from_secs(3600));
+        let now = Instant::now();
+        let hour = Duration::from_secs(3600);
         assert_eq!(needed(&paths, &library, now + hour), expected);
         let past = now.checked_sub(Duration::from_millis(1)).unwrap();
         assert!(!needed(&paths, &library, past).is_complete);

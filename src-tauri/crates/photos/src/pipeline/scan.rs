@@ -37,7 +37,8 @@ impl Scan<'_> {
             .filter_map(|dir| fs::canonicalize(dir).ok())
             .collect();
         let mut libraries = Libraries::read(&mut paths, self.scratch);
-        let (mut opened, mut folders) = (Vec::new(), Vec::new());
+        let mut opened = Vec::new();
+        let mut folders = Vec::new();
         for mut found in Walk::new(&paths, excluded).found() {
             if self.stop.is_cancelled() {
                 return Ok(());
@@ -145,7 +146,8 @@ mod tests {
         for (name, is_rejected) in [("b.jpg", true), ("Thumbs.db", false)] {
             let [source, library] = [(); 2].map(|()| tempfile::tempdir().unwrap());
             fs::write(source.path().join("a.jpg"), "a").unwrap();
-            let (blobs, was_rejected) = (library.path().join("blobs"), std::cell::Cell::new(false));
+            let blobs = library.path().join("blobs");
+            let was_rejected = std::cell::Cell::new(false);
             let pass_on = |found, _| {
                 fs::write(source.path().join(name), "b").unwrap();
                 was_rejected.set(found == rejected(source.path(), messages::FOLDER_CHANGED));

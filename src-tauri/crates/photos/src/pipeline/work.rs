@@ -100,7 +100,8 @@ pub(super) fn run(
     let (finished_in, finished_out) = sync_channel(GROUP_MAX.max(workers * 2));
     let found_out = Mutex::new(found_out);
     let ended = thread::scope(|scope| {
-        let (job, found_out) = (&job, &found_out);
+        let job = &job;
+        let found_out = &found_out;
         let mut threads =
             vec![scope.spawn(threads::inheriting(move || job.walk(paths, &found_in)))];
         for _ in 0..workers {
@@ -277,7 +278,9 @@ impl Job<'_> {
         }
         let stored = self.pipeline.originals.publish(files)?;
         for ((path, folder, fresh, described, in_place), stored) in about.into_iter().zip(stored) {
-            let (id, size, new) = (stored.id, stored.size, stored.new);
+            let id = stored.id;
+            let size = stored.size;
+            let new = stored.new;
             if let Some((name, metadata, advice)) = fresh {
                 self.ready(Prepared {
                     path,

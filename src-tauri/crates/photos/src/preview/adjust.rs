@@ -40,17 +40,17 @@ impl Pixels<'_> {
     /// Straightens and crops an image that had `size` before it was turned.
     fn sampled(self, adjustments: Adjustments, size: (u32, u32)) -> Self {
         let (width, height) = adjustments.size(size);
-        let (width, height) = (width.max(1), height.max(1));
-        let (frame, zoom) = (adjustments.frame(size), adjustments.zoom(size));
+        let width = width.max(1);
+        let height = height.max(1);
+        let frame = adjustments.frame(size);
+        let zoom = adjustments.zoom(size);
         let (sin, cos) = adjustments.angle().sin_cos();
         // The corner of the crop, from the centre. Without a tilt it is a whole pixel, so that nothing is blurred.
         let corner = |edge: u16, length: f64| {
             ((f64::from(edge) / f64::from(Crop::FULL) * length).round() - length / 2.0) / zoom
         };
-        let (left, top) = (
-            corner(adjustments.crop.left, frame.0),
-            corner(adjustments.crop.top, frame.1),
-        );
+        let left = corner(adjustments.crop.left, frame.0);
+        let top = corner(adjustments.crop.top, frame.1);
         let mut data = Vec::with_capacity(width as usize * height as usize * 3);
         for row in 0..height {
             let y = top + f64::from(row) + 0.5;
@@ -78,8 +78,8 @@ impl Pixels<'_> {
             let weight = ((position - first as f64) * 256.0) as u32;
             (first, (first + 1).min(length as usize - 1), weight)
         };
-        let ((left, right, across), (top, bottom, down)) =
-            (near(x, self.width), near(y, self.height));
+        let (left, right, across) = near(x, self.width);
+        let (top, bottom, down) = near(y, self.height);
         let pixels = self.data.as_chunks::<3>().0;
         let row = |y: usize| {
             (
@@ -87,7 +87,8 @@ impl Pixels<'_> {
                 pixels[y * self.width as usize + right],
             )
         };
-        let (upper, lower) = (row(top), row(bottom));
+        let upper = row(top);
+        let lower = row(bottom);
         [0, 1, 2].map(|channel| {
             let mixed = |(a, b): ([u8; 3], [u8; 3])| {
                 u32::from(a[channel]) * (256 - across) + u32::from(b[channel]) * across
@@ -99,10 +100,8 @@ impl Pixels<'_> {
     /// The tone that uses the whole range of values, and moves the median towards that of a well exposed photo.
     pub(super) fn improvement(&self) -> Tone {
         let percentile = percentiles(self.data.iter().copied());
-        let (black, white) = (
-            percentile(CLIPPED).min(BLACK_MAX),
-            percentile(1.0 - CLIPPED).max(WHITE_MIN),
-        );
+        let black = percentile(CLIPPED).min(BLACK_MAX);
+        let white = percentile(1.0 - CLIPPED).max(WHITE_MIN);
         let median = f64::from(percentile(0.5).saturating_sub(black)) / f64::from(white - black);
         // Half of the way: some photos are meant to be dark or bright.
         let gamma = (median.clamp(0.01, 0.99).ln() / MEDIAN.ln())
@@ -118,8 +117,10 @@ impl Pixels<'_> {
     /// The levels that restore a faded print. Its dyes fade unevenly, so each channel is stretched by itself, and their
     /// medians are brought half of the way together.
     pub(super) fn restoration(&self) -> [Tone; 3] {
-        let (width, height) = (self.width as usize, self.height as usize);
-        let (left, top) = (width / BORDER_PARTS, height / BORDER_PARTS);
+        let width = self.width as usize;
+        let height = self.height as usize;
+        let left = width / BORDER_PARTS;
+        let top = height / BORDER_PARTS;
         let stretched = [0, 1, 2].map(|channel| {
             let rows = self
                 .data
@@ -162,7 +163,8 @@ fn percentiles(values: impl Iterator<Item = u8>) -> impl Fn(f64) -> u8 {
     let mut counts = [0_usize; 256];
     values.for_each(|value| counts[usize::from(value)] += 1);
     move |share| {
-        let (mut sum, wanted) = (0, share * counts.iter().sum::<usize>() as f64);
+        let mut sum = 0;
+        let wanted = share * counts.iter().sum::<usize>() as f64;
         let reached = (0..=255_u8).find(|value| {
             sum += counts[usize::from(*value)];
             sum as f64 > wanted
@@ -188,7 +190,8 @@ fn curve(tone: Tone, colours: Colours, channel: usize) -> [u8; 256] {
             .channels
             .map_or(value, |all| levelled(value, all[channel]) * 255.0);
         let level = levelled(restored, tone).powf(lift);
-        let (light, dark) = (level.powf(steepness), (1.0 - level).powf(steepness));
+        let light = level.powf(steepness);
+        let dark = (1.0 - level).powf(steepness);
         (light / (light + dark) * 255.0).round() as u8
     })
 }
@@ -258,7 +261,8 @@ mod tests {
                 .unwrap()
                 .shares()
                 .map(f64::from);
-            let (x, y) = (left.midpoint(right), top.midpoint(bottom));
+            let x = left.midpoint(right);
+            let y = top.midpoint(bottom);
             assert_eq!(
                 drawn.at(x * f64::from(drawn.width), y * f64::from(drawn.height)),
                 [200; 3],
@@ -284,7 +288,8 @@ mod tests {
                 .parse()
                 .unwrap();
             let steps = || grey(4, 1, |x, _| x as u8 * 85);
-            let (before, after) = (steps().data, steps().adjusted(adjustments).data);
+            let before = steps().data;
+            let after = steps().adjusted(adjustments).data;
             assert_eq!(
                 [3, 5, 6, 8].map(|at| after[at].cmp(&before[at])),
                 expected,

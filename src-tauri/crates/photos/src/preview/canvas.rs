@@ -38,7 +38,8 @@ impl<'a> Canvas<'a> {
         budget: &'a Budget,
     ) -> Result<Self, Reason> {
         let scale = scale_for(full, tile, budget.kept_px().max(KEPT_PX));
-        let (width, height) = (full.0.div_ceil(scale), full.1.div_ceil(scale));
+        let width = full.0.div_ceil(scale);
+        let height = full.1.div_ceil(scale);
         let samples = u64::from(width) * u64::from(height) * channels as u64;
         let needed = (samples * SAMPLE_BYTES).saturating_add(decoder_bytes);
         check_size(full.0, full.1, needed)?;
@@ -74,7 +75,8 @@ impl<'a> Canvas<'a> {
     where
         S: Copy + Into<u32>,
     {
-        let (scale, channels) = (self.scale as usize, self.channels);
+        let scale = self.scale as usize;
+        let channels = self.channels;
         let visible = width.min(self.source.0.saturating_sub(at.0)) as usize;
         let visible_rows = self.source.1.saturating_sub(at.1) as usize;
         if visible == 0 {

@@ -176,10 +176,8 @@ fn compressed(light: f32) -> f32 {
     if light <= KNEE {
         return light;
     }
-    let (over, peak) = (
-        (light - KNEE) / (1.0 - KNEE),
-        (PEAK_NITS / WHITE_NITS - KNEE) / (1.0 - KNEE),
-    );
+    let over = (light - KNEE) / (1.0 - KNEE);
+    let peak = (PEAK_NITS / WHITE_NITS - KNEE) / (1.0 - KNEE);
     let bent = over * (1.0 + over / (peak * peak)) / (1.0 + over);
     (KNEE + (1.0 - KNEE) * bent).min(1.0)
 }
@@ -260,7 +258,8 @@ mod tests {
                 transfer,
             })
         };
-        let (p3, srgb) = (ColorProfile::new_display_p3, ColorProfile::new_srgb);
+        let p3 = ColorProfile::new_display_p3;
+        let srgb = ColorProfile::new_srgb;
         for (colours, expect) in [
             (named(p3(), "Display P3"), Some([0, 202, 12])),
             (

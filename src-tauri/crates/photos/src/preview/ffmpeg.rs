@@ -243,7 +243,8 @@ fn read_header(output: &mut impl BufRead) -> Option<((u32, u32), u16)> {
     }
     let size = line()?;
     let (width, height) = size.split_once(' ')?;
-    let (width, height) = (width.parse().ok()?, height.parse().ok()?);
+    let width = width.parse().ok()?;
+    let height = height.parse().ok()?;
     let max = line()?.parse().ok()?;
     (1..=WIDTH_MAX)
         .contains(&width)

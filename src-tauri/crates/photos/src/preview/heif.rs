@@ -159,7 +159,8 @@ impl<'a> Picture<'a> {
     /// The tiles with their positions.
     fn places(&self) -> impl Iterator<Item = (ItemId, (u32, u32))> {
         let place = move |n: u32| {
-            let (column, row) = (n % self.columns, n / self.columns);
+            let column = n % self.columns;
+            let row = n / self.columns;
             (
                 column.saturating_mul(self.tile.0),
                 row.saturating_mul(self.tile.1),
@@ -246,7 +247,8 @@ impl<'a> Picture<'a> {
             && config.is_some_and(|config| config.chroma_format == frames::YUV_420)
             && canvas.expect_halves(self.tile);
         let shift = u32::from(is_halved);
-        let (width, height) = (self.tile.0 >> shift, self.tile.1 >> shift);
+        let width = self.tile.0 >> shift;
+        let height = self.tile.1 >> shift;
         let options = DecodeOptions {
             skip_loop_filters: is_halved,
             max_pixels: DECODED_MAX / HEVC_BYTES,

@@ -80,7 +80,8 @@ fn scaled<'a>(
     } else {
         PixelFormat::RGB
     };
-    let (width, height) = (scale.scale(header.width), scale.scale(header.height));
+    let width = scale.scale(header.width);
+    let height = scale.scale(header.height);
     let size = width * height * format.size();
     let coefficients = if header.is_progressive {
         pixels * COEFFICIENT_BYTES
@@ -156,7 +157,8 @@ pub(super) fn encode(pixels: &Pixels<'_>) -> Result<Vec<u8>, Reason> {
 }
 
 pub(super) fn encode_with(pixels: &Pixels<'_>, quality: u8) -> Result<Vec<u8>, Reason> {
-    let (width, height) = (pixels.width as usize, pixels.height as usize);
+    let width = pixels.width as usize;
+    let height = pixels.height as usize;
     encode_rgb(&pixels.data, width, height, quality.into())
         .map_err(|error| messages::NOT_DRAWN.with("error", brief(error)))
 }

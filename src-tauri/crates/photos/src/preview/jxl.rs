@@ -63,7 +63,8 @@ pub(super) fn decode<'a>(bytes: &[u8], budget: &'a Budget) -> Result<Pixels<'a>,
             });
             let render = image.render_frame(0).map_err(damaged)?;
             let mut stream = render.stream();
-            let (width, height) = (stream.width(), stream.height());
+            let width = stream.width();
+            let height = stream.height();
             let mut samples = vec![0u8; width as usize * height as usize * channels];
             stream.write_to_buffer(&mut samples);
             canvas.put((left, top), &samples, width, channels);

@@ -31,7 +31,8 @@ pub(super) fn decode<'a>(bytes: &[u8], budget: &'a Budget) -> Result<Pixels<'a>,
         (CMYK, 8 | 16) => 4,
         _ => return Err(messages::UNKNOWN.into()),
     };
-    let (step, columns) = (usize::from(document.bits / 8), width as usize);
+    let step = usize::from(document.bits / 8);
+    let columns = width as usize;
     let (rows, is_packed) = rows(&document, planes, columns * step).ok_or_else(cut)?;
     let band_bytes = u64::from(width) * u64::from(SCALE_MAX) * 3;
     let mut canvas = Canvas::new(
@@ -79,10 +80,8 @@ fn rows<'a>(
     planes: usize,
     row_bytes: usize,
 ) -> Option<(Vec<&'a [u8]>, bool)> {
-    let (height, length_bytes) = (
-        document.size.1 as usize,
-        if document.is_large { 4 } else { 2 },
-    );
+    let height = document.size.1 as usize;
+    let length_bytes = if document.is_large { 4 } else { 2 };
     let (compression, mut rest) = document.picture.split_at_checked(2)?;
     let lengths: Vec<usize> = match compression {
         _ if document.channels < planes => return None,

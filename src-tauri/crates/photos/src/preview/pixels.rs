@@ -126,10 +126,8 @@ impl<'a> Pixels<'a> {
         let (top, height) = scaled(down, self.full.1, self.height);
         let rows = self.data.chunks_exact(self.width as usize * self.channels);
         let rows = rows.skip(top as usize).take(height as usize);
-        let (start, length) = (
-            left as usize * self.channels,
-            width as usize * self.channels,
-        );
+        let start = left as usize * self.channels;
+        let length = width as usize * self.channels;
         let data = rows
             .flat_map(|row| &row[start..start + length])
             .copied()
@@ -154,9 +152,11 @@ impl<'a> Pixels<'a> {
 
     /// Rotates the image upright according to its EXIF orientation.
     pub(super) fn turned(self, orientation: u8) -> Self {
-        let (w, h) = (self.width as usize, self.height as usize);
+        let w = self.width as usize;
+        let h = self.height as usize;
         // The first pixel of the upright image, and the steps to the right and down, in the stored one.
-        let (row, last) = (w as isize, w * h - 1);
+        let row = w as isize;
+        let last = w * h - 1;
         let (first, right, down) = match orientation {
             2 => (w - 1, -1, row),
             3 => (last, -1, -row),

@@ -24,7 +24,8 @@ pub(super) fn filled(size: (usize, usize), subsamp: Subsamp, value: u8) -> YuvIm
 
 /// Scales the planes to `size` and returns RGB. Colours get half the resolution, which is all that a preview stores.
 pub(super) fn to_rgb(image: &YuvImage<Vec<u8>>, size: (u32, u32)) -> Result<Vec<u8>, Reason> {
-    let (y_size, uv_size) = (image.y_size(), image.uv_size());
+    let y_size = image.y_size();
+    let uv_size = image.uv_size();
     let (brightness, colours) = image.pixels.split_at(y_size.0 * y_size.1);
     let (blue, red) = colours.split_at(uv_size.0 * uv_size.1);
     let resized = |data, stored: (usize, usize), step: (usize, usize), to| {
@@ -39,10 +40,8 @@ pub(super) fn to_rgb(image: &YuvImage<Vec<u8>>, size: (u32, u32)) -> Result<Vec<
         let resized = plane.resized(to, FILTER);
         resized.map_err(|error| messages::NOT_DRAWN.with("error", error))
     };
-    let (step, half) = (
-        image.subsamp.size(),
-        (size.0.div_ceil(2), size.1.div_ceil(2)),
-    );
+    let step = image.subsamp.size();
+    let half = (size.0.div_ceil(2), size.1.div_ceil(2));
     Ok(ycbcr_to_rgb(
         &resized(brightness, y_size, (1, 1), size)?,
         &resized(blue, uv_size, step, half)?,

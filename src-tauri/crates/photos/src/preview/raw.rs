@@ -83,7 +83,8 @@ fn minolta_preview(bytes: &[u8]) -> Option<Vec<u8>> {
 pub(crate) fn raf_jpeg(bytes: &[u8]) -> Option<&[u8]> {
     let word =
         |at: usize| Some(u32::from_be_bytes(bytes.get(at..at + 4)?.try_into().ok()?) as usize);
-    let (at, length) = (word(84)?, word(88)?);
+    let at = word(84)?;
+    let length = word(88)?;
     bytes.get(at..at.checked_add(length)?)
 }
 

@@ -60,7 +60,8 @@ pub(super) fn decode<'a>(bytes: &[u8], budget: &'a Budget) -> Result<Pixels<'a>,
 
 fn first_page<'a>(bytes: &[u8], budget: &'a Budget) -> Result<Pixels<'a>, Reason> {
     let tag = |tag: Tag| short(bytes, tag);
-    let (bits, samples) = (tag(Tag::BitsPerSample), tag(Tag::SamplesPerPixel));
+    let bits = tag(Tag::BitsPerSample);
+    let samples = tag(Tag::SamplesPerPixel);
     let colour = tag(Tag::PhotometricInterpretation).unwrap_or(BLACK_IS_ZERO);
     let is_grey = matches!(colour, WHITE_IS_ZERO | BLACK_IS_ZERO);
     match tag(Tag::Compression) {
@@ -113,7 +114,8 @@ impl Tiles {
 
     /// The position of each, row by row.
     fn places(&self) -> impl Iterator<Item = (u32, u32)> {
-        let (full, size) = (self.full, self.size);
+        let full = self.full;
+        let size = self.size;
         let tops = (0..full.1).step_by(size.1 as usize);
         tops.flat_map(move |top| {
             let lefts = (0..full.0).step_by(size.0 as usize);
@@ -158,7 +160,8 @@ fn indexed<'a>(bytes: &[u8], colour: u16, budget: &'a Budget) -> Result<Pixels<'
             return Err(unusual());
         };
         let colour = |row: &[u8], x: usize| {
-            let (byte, bit) = (x * bits / 8, x * bits % 8);
+            let byte = x * bits / 8;
+            let bit = x * bits % 8;
             table[usize::from(row[byte] >> (8 - bits - bit)) % table.len()]
         };
         let mut rgb = Vec::with_capacity(rows.len() * 3);

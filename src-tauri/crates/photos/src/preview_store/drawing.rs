@@ -74,7 +74,8 @@ impl PreviewStore {
         let length = originals
             .len(id)?
             .ok_or(OriginalError::NotFound { id: *id })?;
-        let (path, mut bytes) = (originals.path(id), None);
+        let path = originals.path(id);
+        let mut bytes = None;
         // The preview of a damaged original would remain after the original is repaired.
         if length <= HASHED_BYTES_MAX {
             let read = Hashed::read(&path, KEPT_BYTES_MAX, &Cancel::new()).ok();

@@ -101,7 +101,8 @@ fn content(file: &Truth, options: &SampleOptions) -> Result<Vec<u8>, Box<dyn Err
     story.orientation = 1;
     story.portrait |= file.kind == FileKind::Screenshot;
     let painted = scene::paint(&story, pixels)?;
-    let (width, height) = (painted.width as u32, painted.height as u32);
+    let width = painted.width as u32;
+    let height = painted.height as u32;
     let mut picture =
         RgbImage::from_raw(width, height, painted.data).ok_or("the picture has the wrong size")?;
     // A bird is all that tells the shots of a burst apart.
@@ -152,7 +153,8 @@ fn exif(file: &Truth, clock_ms: i64) -> Result<Vec<u8>, Box<dyn Error>> {
             field(Tag::GPSLongitude, degrees(lon)),
         ]);
     }
-    let (mut writer, mut out) = (Writer::new(), Cursor::new(Vec::new()));
+    let mut writer = Writer::new();
+    let mut out = Cursor::new(Vec::new());
     for field in &fields {
         writer.push_field(field);
     }

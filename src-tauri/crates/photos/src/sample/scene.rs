@@ -218,10 +218,8 @@ impl Scene {
             .map(|n| house(n, prng))
             .collect();
         let cloud = |prng: &mut Prng| {
-            let (x, y) = (
-                prng.unit() as f32,
-                prng.between(0.04, f64::from(horizon) * 0.7) as f32,
-            );
+            let x = prng.unit() as f32;
+            let y = prng.between(0.04, f64::from(horizon) * 0.7) as f32;
             (
                 x,
                 y,
@@ -249,13 +247,15 @@ impl Scene {
 
     fn sky(&self, x: f32, y: f32, aspect: f32) -> Rgb {
         let mut color = mix(self.colors.zenith, self.colors.horizon, (y * 1.5).min(1.0));
-        let (dx, dy) = ((x - self.sun.0) * aspect, y - self.sun.1);
+        let dx = (x - self.sun.0) * aspect;
+        let dy = y - self.sun.1;
         let distance = (dx * dx + dy * dy).sqrt();
         let disc = ((self.sun.2 - distance) * 300.0 + 0.5).clamp(0.0, 1.0);
         let glow = 0.6 / (1.0 + (distance / self.sun.2).powi(2) * 0.25);
         color = mix(color, self.colors.light, glow.max(disc));
         for (cx, cy, w, h) in &self.clouds {
-            let (u, v) = ((x - cx) / w, (y - cy) / h);
+            let u = (x - cx) / w;
+            let v = (y - cy) / h;
             let wobble = 1.0 + 0.35 * (u * 7.0 + cx * 40.0).sin() + 0.2 * (u * 17.0).cos();
             let inside = 1.0 - u * u - v * v / wobble.max(0.3);
             if inside > 0.0 {
@@ -367,18 +367,18 @@ impl Canvas {
 
     /// A house: a block with windows, some of them lit.
     fn build(&mut self, house: &House, colors: &Palette) {
-        let (w, h) = (self.width as f32, self.height as f32);
+        let w = self.width as f32;
+        let h = self.height as f32;
         let from = (house.x * w).max(0.0) as usize;
         let to = (((house.x + house.width) * w).max(0.0) as usize).min(self.width);
-        let (top, pitch) = (
-            (house.top * h) as usize,
-            (w.max(h) * 0.012).max(4.0) as usize,
-        );
+        let top = (house.top * h) as usize;
+        let pitch = (w.max(h) * 0.012).max(4.0) as usize;
         let wall =
             mix(colors.horizon, colors.ground, 1.0 - house.shade * 0.5).map(|c| c * house.shade);
         for y in top..self.height {
             for x in from..to {
-                let (column, row) = ((x - from) / pitch, (y - top) / pitch);
+                let column = (x - from) / pitch;
+                let row = (y - top) / pitch;
                 let inside = (x - from) % pitch * 2 > pitch && (y - top) % pitch * 2 > pitch;
                 let lit = Prng(house.lit ^ (column * 977 + row) as u64)
                     .next()
@@ -396,16 +396,15 @@ impl Canvas {
 
     /// A fir: a triangle with steps.
     fn plant(&mut self, tree: &Tree, color: Rgb) {
-        let (w, h) = (self.width as f32, self.height as f32);
+        let w = self.width as f32;
+        let h = self.height as f32;
         let top = ((tree.foot - tree.size) * h).max(0.0);
         let foot = (tree.foot * h).min(h - 1.0);
         for y in top as usize..=foot.max(0.0) as usize {
             let down = (y as f32 - top) / (tree.size * h);
             let half = (down * 0.22 + 0.07 * (down * 5.0).fract()) * tree.size * h;
-            let (from, to) = (
-                (tree.x * w - half).max(0.0) as usize,
-                ((tree.x * w + half).max(0.0) as usize).min(self.width),
-            );
+            let from = (tree.x * w - half).max(0.0) as usize;
+            let to = ((tree.x * w + half).max(0.0) as usize).min(self.width);
             for x in from..to {
                 let at = (y * self.width + x) * 3;
                 self.data[at..at + 3].copy_from_slice(&color.map(|c| c as u8));
@@ -415,7 +414,8 @@ impl Canvas {
 
     /// Rotates the pixels to how a camera with this orientation stores them.
     fn stored_as(self, orientation: u16) -> Self {
-        let (w, h) = (self.width, self.height);
+        let w = self.width;
+        let h = self.height;
         // The position in the upright image of the pixel stored at (x, y).
         let upright: fn(usize, usize, usize, usize) -> (usize, usize) = match orientation {
             2 => |x, y, w, _| (w - 1 - x, y),

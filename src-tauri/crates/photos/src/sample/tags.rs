@@ -218,7 +218,8 @@ impl Story {
 
     /// `2019/2019-07/IMG_0012.JPG` or `2019-07-21 Kyoto/IMG_0012.JPG`.
     pub(super) fn path(&self) -> PathBuf {
-        let (date, n) = (self.date, self.number);
+        let date = self.date;
+        let n = self.number;
         let folder = if self.by_event {
             format!("{} {}", date.strftime("%Y-%m-%d"), self.spot.name)
         } else {
@@ -292,10 +293,8 @@ impl Story {
             fields.push(field(Tag::SubSecTimeOriginal, text(&format!("{ms:03}"))));
         }
         if self.offset_known {
-            let (sign, minutes) = (
-                if self.spot.utc_minutes < 0 { '-' } else { '+' },
-                self.spot.utc_minutes.abs(),
-            );
+            let sign = if self.spot.utc_minutes < 0 { '-' } else { '+' };
+            let minutes = self.spot.utc_minutes.abs();
             let offset = format!("{sign}{:02}:{:02}", minutes / 60, minutes % 60);
             fields.push(field(Tag::OffsetTimeOriginal, text(&offset)));
         }
@@ -347,7 +346,8 @@ fn rational(value: f64, denom: u32) -> Rational {
 
 pub(super) fn degrees(value: f64) -> Value {
     let value = value.abs();
-    let (whole, minutes) = (value.floor(), value.fract() * 60.0);
+    let whole = value.floor();
+    let minutes = value.fract() * 60.0;
     Value::Rational(vec![
         rational(whole, 1),
         rational(minutes.floor(), 1),

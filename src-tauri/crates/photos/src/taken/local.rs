@@ -69,7 +69,8 @@ impl Surroundings<'_> {
             }
             // The name tells the day there, which depends on the time zone.
             Some(Evidence::Local(named)) if !named.possible_ms().contains(&at_home.wall_ms) => {
-                let (first, last) = (named.wall_ms, named.wall_ms + DAY_MS - 1);
+                let first = named.wall_ms;
+                let last = named.wall_ms + DAY_MS - 1;
                 let nearest = unix_ms.clamp(first, last);
                 let is_possible = OFFSETS.contains(&((nearest - unix_ms) / 60_000));
                 if is_possible { named } else { at_home }

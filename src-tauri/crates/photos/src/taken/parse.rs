@@ -133,7 +133,8 @@ pub(super) fn day((year, month, day): (&str, &str, &str)) -> Option<WallTime> {
         "" | "0" | "00" => Some(None),
         part => i8::try_from(number(part)?).ok().map(Some),
     };
-    let (month, day) = (known(month)?, known(day)?);
+    let month = known(month)?;
+    let day = known(day)?;
     let precision = match (month, day) {
         (None, _) => Precision::Year,
         (_, None) => Precision::Month,
@@ -152,7 +153,9 @@ pub(super) fn day((year, month, day): (&str, &str, &str)) -> Option<WallTime> {
 pub(super) fn clock_ms((hour, minute, second): (&str, &str, &str)) -> Option<i64> {
     let part = |text, limit| Some(i64::from(number(text)?)).filter(|part| *part < limit);
     // 60 is a leap second.
-    let (hour, minute, second) = (part(hour, 25)?, part(minute, 60)?, part(second, 61)?);
+    let hour = part(hour, 25)?;
+    let minute = part(minute, 60)?;
+    let second = part(second, 61)?;
     Some((hour % 24 * 3600 + minute * 60 + second.min(59)) * 1000)
 }
 
@@ -175,7 +178,8 @@ fn parse_offset(text: &str) -> Option<i16> {
         _ => return None,
     };
     let (hours, minutes) = text[1..].split_once(':')?;
-    let (hours, minutes) = (number(hours)?, number(minutes)?);
+    let hours = number(hours)?;
+    let minutes = number(minutes)?;
     // Offsets in use range from -12:00 to +14:00.
     (hours <= 14 && minutes < 60).then_some(sign * (hours * 60 + minutes))
 }

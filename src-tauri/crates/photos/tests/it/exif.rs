@@ -43,7 +43,8 @@ fn positions_follow_their_reference_letters() {
             other => assert_eq!(other.0, other.1),
         }
     }
-    let (lat, lon) = (|| rationals(&LAT), || rationals(&LON));
+    let lat = || rationals(&LAT);
+    let lon = || rationals(&LON);
     check(("N", lat()), ("E", lon()), Some((52.501, 13.4)));
     check(("S", lat()), ("W", lon()), Some((-52.501, -13.4)));
     check(("s", lat()), ("w", lon()), Some((-52.501, -13.4)));

@@ -84,7 +84,8 @@ impl House {
 
     pub fn try_import(&self, paths: &[PathBuf]) -> (Import, Result<Summary, ImportError>) {
         let (sink, mut outcomes) = mpsc::channel(4);
-        let (pipeline, paths) = (self.pipeline(), paths.to_vec());
+        let pipeline = self.pipeline();
+        let paths = paths.to_vec();
         let running = std::thread::spawn(move || pipeline.run(paths, sink, &Cancel::new()));
         let mut import = Import::default();
         while let Some(outcome) = outcomes.blocking_recv() {

@@ -96,7 +96,8 @@ fn full_box(name: &[u8; 4], body: &[u8]) -> Vec<u8> {
 /// The description of items, whose data begins at `at`. The properties belong to the first one.
 fn meta(items: &[(&[u8; 4], &[u8])], properties: &[Vec<u8>], mut at: u32) -> Vec<u8> {
     let count = (items.len() as u16).to_be_bytes();
-    let (mut iloc, mut iinf) = ([&[0x44, 0][..], &count].concat(), count.to_vec());
+    let mut iloc = [&[0x44, 0][..], &count].concat();
+    let mut iinf = count.to_vec();
     for (id, (kind, data)) in (1u16..).zip(items) {
         iloc.extend([&id.to_be_bytes()[..], &[0, 0, 0, 1], &at.to_be_bytes()].concat());
         iloc.extend((data.len() as u32).to_be_bytes());
@@ -191,7 +192,8 @@ fn the_meta_box_can_follow_the_image_data() {
 /// A grid of tiles, as phones write them. All tiles of a quarter have the same data.
 fn grid(size: (u32, u32)) -> Vec<u8> {
     const TILE: u32 = 512;
-    let (columns, rows) = (size.0.div_ceil(TILE), size.1.div_ceil(TILE));
+    let columns = size.0.div_ceil(TILE);
+    let rows = size.1.div_ceil(TILE);
     let coded = [[220, 20, 20], [20, 220, 20], [20, 20, 220], [240, 240, 240]].map(|colour| {
         let file = hevc((TILE, TILE), &colour.repeat((TILE * TILE) as usize));
         let parsed = HeifFile::parse(&file).unwrap();

@@ -244,7 +244,9 @@ fn a_cancelled_import_stops_soon_and_keeps_finished_files() {
         house.put(&format!("{n}.jpg"), &photo(n));
     }
     let (sink, mut outcomes) = mpsc::channel(1);
-    let (pipeline, inbox, cancel) = (house.pipeline(), house.inbox(), Cancel::new());
+    let pipeline = house.pipeline();
+    let inbox = house.inbox();
+    let cancel = Cancel::new();
     let flag = cancel.clone();
     let running = std::thread::spawn(move || pipeline.run(vec![inbox], sink, &flag));
     let mut ready = Vec::new();

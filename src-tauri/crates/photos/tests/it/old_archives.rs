@@ -12,7 +12,8 @@ use crate::fixtures::{
 
 /// What was found, as far as it is not the default.
 fn summary(photo: &Prepared) -> String {
-    let (metadata, described) = (&photo.metadata, &photo.described);
+    let metadata = &photo.metadata;
+    let described = &photo.described;
     let mut parts = vec![photo.name.clone()];
     parts.extend(
         (metadata.taken.source != TakenSource::FileTime)
@@ -47,7 +48,8 @@ fn summary(photo: &Prepared) -> String {
 fn imported(files: &[(&str, &str)]) -> (Vec<String>, Vec<(String, String)>) {
     let house = House::new();
     for (number, (name, content)) in files.iter().enumerate() {
-        let (width, is_database) = (16 + number, content.starts_with("CREATE"));
+        let width = 16 + number;
+        let is_database = content.starts_with("CREATE");
         let bytes = if content.is_empty() {
             jpeg(&quarters(width, 16), width, 16)
         } else {
@@ -454,7 +456,8 @@ fn with_zeros_in_scan_header(picture: &[u8]) -> Vec<u8> {
 
 #[test]
 fn unusual_pictures_are_shown_whole_and_without_a_warning() {
-    let (house, plain) = (House::new(), jpeg(&quarters(64, 48), 64, 48));
+    let house = House::new();
+    let plain = jpeg(&quarters(64, 48), 64, 48);
     for (name, bytes) in [
         ("plain.psd", photoshop(false)),
         ("packed.psd", photoshop(true)),

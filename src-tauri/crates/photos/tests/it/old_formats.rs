@@ -169,7 +169,8 @@ fn scans_with_few_shades_of_grey() {
 
 /// Splits a JPEG into its tables and the rest.
 fn without_tables(jpeg: &[u8]) -> (Vec<u8>, Vec<u8>) {
-    let (mut tables, mut rest) = (b"\xff\xd8".to_vec(), b"\xff\xd8".to_vec());
+    let mut tables = b"\xff\xd8".to_vec();
+    let mut rest = b"\xff\xd8".to_vec();
     let mut at = 2;
     while jpeg[at + 1] != 0xDA {
         let end = at + 2 + usize::from(u16::from_be_bytes([jpeg[at + 2], jpeg[at + 3]]));

@@ -38,10 +38,8 @@ fn ids_print_and_parse() {
 #[test]
 fn equal_bytes_are_stored_once_and_read_only() {
     let house = House::new();
-    let (first, second) = (
-        house.put("a.jpg", b"the same"),
-        house.put("b.jpg", b"the same"),
-    );
+    let first = house.put("a.jpg", b"the same");
+    let second = house.put("b.jpg", b"the same");
     let stored = house.originals.put_file(&first, &Cancel::new()).unwrap();
     assert_eq!(
         (stored.id, stored.size, stored.new),

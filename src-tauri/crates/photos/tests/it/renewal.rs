@@ -271,7 +271,8 @@ fn previews_are_drawn_again_if_this_version_draws_them_differently() {
     for (original, is_different) in [(plain, false), (named, true)] {
         let house = House::new();
         let prepared = house.import_one("a.jpg", &original);
-        let (id, metadata) = (prepared.id, prepared.metadata);
+        let id = prepared.id;
+        let metadata = prepared.metadata;
         let renew = || {
             let renewed = house.previews.renew(&id, &house.originals, &metadata);
             renewed.unwrap()
@@ -329,7 +330,8 @@ fn a_sidecar_turns_the_photo_and_its_later_previews() {
     house.put("a.jpg.xmp", xmp.as_bytes());
     let import = house.import(&[path]);
     let prepared = &import.ready[0];
-    let (width, height) = (prepared.metadata.width, prepared.metadata.height);
+    let width = prepared.metadata.width;
+    let height = prepared.metadata.height;
     assert_eq!((width, height, prepared.metadata.orientation), (48, 64, 6));
     let shown = corners(&house.preview(prepared, PreviewSize::Large));
     assert_eq!(shown, "brwg");

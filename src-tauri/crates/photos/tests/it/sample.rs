@@ -18,11 +18,9 @@ fn tiny(count: u64, seed: u64) -> SampleOptions {
 #[test]
 fn a_sample_set_is_reproducible_and_every_photo_is_unique() {
     let dir = tempfile::tempdir().unwrap();
-    let (a, b, c) = (
-        dir.path().join("a"),
-        dir.path().join("b"),
-        dir.path().join("c"),
-    );
+    let a = dir.path().join("a");
+    let b = dir.path().join("b");
+    let c = dir.path().join("c");
     generate(&a, &tiny(60, 1)).unwrap();
     generate(&b, &tiny(60, 1)).unwrap();
     generate(&c, &tiny(60, 2)).unwrap();

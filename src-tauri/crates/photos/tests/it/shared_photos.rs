@@ -39,7 +39,8 @@ fn dates_and_positions_agree_with_exiftool() {
         harness::skip::because("no exiftool here");
         return;
     };
-    let (mut dated, mut located) = (0, 0);
+    let mut dated = 0;
+    let mut located = 0;
     for prepared in &import.ready {
         let name = prepared.path.display().to_string();
         let Some([date, lat, lon]) = expected.get(&name) else {

@@ -86,7 +86,8 @@ impl Partial {
 
     /// Whether it has its hash. Otherwise it is deleted.
     pub(super) async fn is_intact(&self) -> Result<bool, DownloadProblem> {
-        let (file, path) = (self.file, self.path.clone());
+        let file = self.file;
+        let path = self.path.clone();
         let check =
             move || Ok(file.has_hash_of(&path)? || files::remove_file(&path).map(|()| false)?);
         let checked = tokio::task::spawn_blocking(check).await;

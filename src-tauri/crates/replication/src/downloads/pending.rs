@@ -20,11 +20,9 @@ impl Downloads {
         let before = self.missing.len();
         // Each round tries all missing files, so the next one waits until their number has doubled.
         while self.missing.len() < MISSING_MAX && self.missing.len() <= 2 * before {
-            let (seen, here, originals) = (
-                self.pending_seen,
-                replication.device(),
-                replication.originals().clone(),
-            );
+            let seen = self.pending_seen;
+            let here = replication.device();
+            let originals = replication.originals().clone();
             let look = replication.read(move |view| {
                 let (ids, upto) = view.pending_changes(seen, LOOK_MAX)?;
                 let copies = view.copy_locations(&ids, here)?.into_iter();

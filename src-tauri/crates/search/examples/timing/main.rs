@@ -45,7 +45,8 @@ const QUERIES: [&str; 16] = [
 fn main() -> Result<(), Box<dyn Error>> {
     let photos: u64 = std::env::args().nth(1).map_or(Ok(100_000), |n| n.parse())?;
     let dir = tempfile::tempdir()?;
-    let (catalog_dir, index_dir) = (dir.path().join("catalog"), dir.path().join("index"));
+    let catalog_dir = dir.path().join("catalog");
+    let index_dir = dir.path().join("index");
     let blocks = blocks(photos);
     let mut out = stdout().lock();
 
@@ -86,7 +87,8 @@ fn main() -> Result<(), Box<dyn Error>> {
             times.push(begun.elapsed());
         }
         times.sort_unstable();
-        let (p50, p95) = (times[ROUNDS / 2], times[ROUNDS * 95 / 100]);
+        let p50 = times[ROUNDS / 2];
+        let p95 = times[ROUNDS * 95 / 100];
         writeln!(
             out,
             "p50 {p50:>9.2?}  p95 {p95:>9.2?}  {total:>7} for `{text}`"

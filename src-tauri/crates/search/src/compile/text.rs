@@ -138,7 +138,8 @@ impl Compiler<'_> {
             return Vec::new();
         }
         let forms = &self.vocabulary.forms;
-        let (mut inflected, mut compounds) = (forms.inflected(word), forms.compounds(word));
+        let mut inflected = forms.inflected(word);
+        let mut compounds = forms.compounds(word);
         if let Some(known) = known.filter(|known| known.is_name && word.is_ascii()) {
             // A name is found in "Omas Torte" and "Italienurlaub", but not in Johanna.
             inflected.retain(|form| form.strip_suffix('s') == Some(word));

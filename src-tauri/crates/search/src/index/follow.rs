@@ -29,7 +29,8 @@ impl Index {
     /// All photos whose documents match.
     pub(super) fn all(&self, filter: &Filter) -> Result<Vec<PhotoId>, TantivyError> {
         let searcher = self.inner.reader.searcher();
-        let (mut found, mut after) = (Vec::new(), None);
+        let mut found = Vec::new();
+        let mut after = None;
         loop {
             let limit = page::PAGE_LIMIT_MAX;
             let page = page::find(
@@ -51,7 +52,8 @@ impl Index {
     /// The photos whose documents lack one of these places that they lie in, or have another one.
     fn misplaced(&self, places: &[OwnPlace]) -> Result<Vec<PhotoId>, TantivyError> {
         let fields = &self.inner.fields;
-        let (mut gone, mut wrong) = (BTreeSet::new(), Vec::new());
+        let mut gone = BTreeSet::new();
+        let mut wrong = Vec::new();
         for segment in self.inner.reader.searcher().segment_readers() {
             for_each_term(segment, fields.area, place_terms::OWN, |term| {
                 gone.extend([term.to_owned()]);
@@ -193,7 +195,8 @@ impl Index {
             self.add(writer, view, &ids)?;
             uncommitted += ids.len();
         }
-        let (mut done, all) = (0, view.count_changes(cursor)?);
+        let mut done = 0;
+        let all = view.count_changes(cursor)?;
         while cursor != view.cursor() {
             let (ids, upto) = view.changes(cursor, FOLLOW_PHOTOS)?;
             // The blocks bring every photo once, so an empty index has nothing to replace for them.

@@ -32,7 +32,8 @@ impl Index {
             let mut at = 0;
             while let Some(word) = row.get(at) {
                 let length = self.inner.vocabulary.lock().places.name_length(&row[at..]);
-                let (place, own) = (text_of(&row[at..at + length]), text_of(&row[at..=at]));
+                let place = text_of(&row[at..at + length]);
+                let own = text_of(&row[at..=at]);
                 let token = word.tokens.concat();
                 let is_located = at > 0 && row[at - 1].tokens == ["in"];
                 let follows_article = at > 0 && row[at - 1].tokens == ["a"];

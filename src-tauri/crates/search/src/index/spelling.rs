@@ -95,10 +95,8 @@ impl Index {
                     .into_iter()
                     .take(ALTERNATIVES_MAX - found.len())
                     .map(|word| {
-                        let (before, after) = (
-                            text.chars().take(typed.at.start),
-                            text.chars().skip(typed.at.end),
-                        );
+                        let before = text.chars().take(typed.at.start);
+                        let after = text.chars().skip(typed.at.end);
                         Alternative {
                             word: word.to_owned(),
                             query: before.chain(word.chars()).chain(after).collect(),

@@ -412,7 +412,8 @@ fn pagination_is_stable_while_photos_are_added() {
                 break;
             }
             // A new photo at the front does not move the following pages.
-            let (first, year) = (pages.len(), if sort == Sort::Oldest { 1900 } else { 2100 });
+            let first = pages.len();
+            let year = if sort == Sort::Oldest { 1900 } else { 2100 };
             let name = format!("{sort:?}{first}.jpg");
             library.edit([LibraryEdit::PhotoAdded(Box::new(photo(
                 &name,

@@ -42,7 +42,8 @@ impl Index {
         }
         let reader = writer.finalize()?.reader_builder();
         let reader: IndexReader = reader.reload_policy(ReloadPolicy::Manual).try_into()?;
-        let (searcher, briefs) = (reader.searcher(), SegmentRows::default());
+        let searcher = reader.searcher();
+        let briefs = SegmentRows::default();
         self.inner.vocabulary.lock().follow(&searcher, fields)?;
         let filter = self.compiled(&self.inner.reader.searcher(), view, query)?;
         Ok(page::find(

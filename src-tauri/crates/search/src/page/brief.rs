@@ -109,7 +109,8 @@ impl SegmentRow {
 
     /// Number of documents up to and including a key, ignoring its rank.
     pub(super) fn passed(&self, sort: Sort, key: Key) -> usize {
-        let (mut low, mut high) = (0, self.order.len());
+        let mut low = 0;
+        let mut high = self.order.len();
         while low < high {
             let middle = low.midpoint(high);
             if self.key(sort, key.rank, self.nth(sort, middle)) <= key {
@@ -136,7 +137,8 @@ impl SegmentRow {
         if wanted == 0 {
             return Vec::new();
         }
-        let (all, given) = (self.order.len(), documents.len());
+        let all = self.order.len();
+        let given = documents.len();
         if all / given.max(1) * wanted < given {
             let in_order = (from..all).map(|nth| self.nth(sort, nth));
             return in_order

@@ -145,12 +145,11 @@ impl Parser<'_, '_> {
 
     /// Reads [`Parser::one`] and the space and lone punctuation after it.
     fn term(&mut self) -> Result<Term, QueryError> {
-        let (start, phrases) = (self.at, self.query.phrases.len());
+        let start = self.at;
+        let phrases = self.query.phrases.len();
         let node = self.one()?;
-        let (at, text) = (
-            start..self.at,
-            String::from_iter(&self.chars[start..self.at]),
-        );
+        let at = start..self.at;
+        let text = String::from_iter(&self.chars[start..self.at]);
         let form = if text.starts_with(['-', '(']) || text.contains(|c| c == ':' || is_quote(c)) {
             Form::Other
         } else if self.query.phrases.len() > phrases {

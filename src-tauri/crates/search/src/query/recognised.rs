@@ -191,7 +191,8 @@ impl Node {
             filters,
             is_excluding,
         } = scope;
-        let (known, has_forms) = (&query.known, query.has_forms());
+        let known = &query.known;
+        let has_forms = query.has_forms();
         let describes = |node: &Node| node.any(&|node| matches!(node, Node::About(_)));
         let adds_forms = has_forms && !is_excluding;
         // Leaving a person out always leaves out their videos.

@@ -139,11 +139,13 @@ impl Reader<'_> {
     }
 
     fn units(&self, terms: &[Term], phrases: &[Phrase]) -> Vec<Unit> {
-        let (mut units, mut lead) = (Vec::<Unit>::new(), Vec::new());
+        let mut units = Vec::<Unit>::new();
+        let mut lead = Vec::new();
         for (at, term) in terms.iter().enumerate() {
             let next = terms.get(at + 1);
             let next_describes = next.is_some_and(|next| self.describes(next));
-            let (previous, is_code) = (terms[..at].last(), is_state_code(&terms[..=at]));
+            let previous = terms[..at].last();
+            let is_code = is_state_code(&terms[..=at]);
             // "Anna without Outside" ends with a tag.
             let is_label = next.is_none()
                 && term.text.len() > 3

@@ -97,7 +97,8 @@ fn fields_take_values() {
     let check = |text: &str, expect: Node| assert_eq!(tree(text), Some(expect), "{text}");
     check("tag:Holiday/Grèce", tag("holiday/grece"));
     check("TAG:x", tag("x"));
-    let (path, part) = ("a (b) \"c\" \\".to_owned(), Vec::new());
+    let path = "a (b) \"c\" \\".to_owned();
+    let part = Vec::new();
     check(
         "tag:\"a (b) \\\"c\\\" \\\\\"",
         Node::Tag(Label { path, part }),

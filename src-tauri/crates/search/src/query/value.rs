@@ -165,7 +165,8 @@ fn own(start: usize, name: &str, value: &Value) -> Result<Node, QueryError> {
 /// The range of numbers in a comparison.
 fn bounds(text: &str) -> Option<(Bound<f64>, Bound<f64>)> {
     if let Some((from, to)) = text.split_once("..") {
-        let (from, to) = (field::number(from)?, field::number(to)?);
+        let from = field::number(from)?;
+        let to = field::number(to)?;
         return (from <= to).then_some((Bound::Included(from), Bound::Included(to)));
     }
     let (compare, rest) = comparison(text);

@@ -207,7 +207,8 @@ impl Caller {
             MemberState::Removed => (RejectReason::Removed, REMOVED),
             MemberState::Stranger => (RejectReason::Stranger, &[][..]),
         };
-        let (code, text) = (Code::PermissionDenied, reason.to_string());
+        let code = Code::PermissionDenied;
+        let text = reason.to_string();
         self.reject(reason);
         Err(Status::with_details(code, text, details.into()))
     }

@@ -115,7 +115,9 @@ async fn only_members_can_fetch_files_and_from_any_offset() {
         Traffic::default(),
     );
     let a = Listening::with_files(1, &[1, 2], files).await;
-    let (member, stranger, at) = (identity(2), identity(3), [a.addr.into()]);
+    let member = identity(2);
+    let stranger = identity(3);
+    let at = [a.addr.into()];
     let client = FileClient::connect(&member, id(1), &at).await.unwrap();
     for offset in [0, 1, 2_999_999, 3_000_000] {
         let opened = client.fetch(STORED, offset).await.unwrap();

@@ -27,7 +27,8 @@ fn dial(seed: u8, expected: u8, addr: SocketAddr) -> (Dialer, mpsc::Receiver<Lin
 async fn two_devices_exchange_every_message() {
     let mut a = Listening::new(1, &[1, 2], 64, None).await;
     let (dialer, mut b) = dial(2, 1, a.addr);
-    let (to_b, to_a) = (up(&mut a.events).await, up(&mut b).await);
+    let to_b = up(&mut a.events).await;
+    let to_a = up(&mut b).await;
     assert_eq!((to_b.device(), to_a.device()), (id(2), id(1)));
     for message in every_message() {
         to_b.send(&message).unwrap();
@@ -187,7 +188,8 @@ async fn a_few_unreadable_messages_pass_and_many_end_the_link() {
 async fn a_peer_that_does_not_keep_up_loses_its_link() {
     let mut a = Listening::new(1, &[1, 2], 1, None).await;
     let (_dialer, mut b) = dial(2, 1, a.addr);
-    let (_to_b, to_a) = (up(&mut a.events).await, up(&mut b).await);
+    let _to_b = up(&mut a.events).await;
+    let to_a = up(&mut b).await;
     let large = PeerMessage::Edits(vec![batch(&[&vec![0; 15 << 10]])])
         .encode()
         .unwrap();
@@ -211,7 +213,8 @@ async fn a_device_is_dialled_again_when_it_is_back() {
     let mut a = Listening::new(1, &[1, 2], 64, None).await;
     let addr = a.addr;
     let (_dialer, mut b) = dial(2, 1, addr);
-    let (_to_b, _to_a) = (up(&mut a.events).await, up(&mut b).await);
+    let _to_b = up(&mut a.events).await;
+    let _to_a = up(&mut b).await;
     a.stop().await;
     let why = down(&mut b).await;
     assert!(
@@ -221,7 +224,8 @@ async fn a_device_is_dialled_again_when_it_is_back() {
     let (_, why) = rejected(&mut b).await;
     assert!(why.contains("cannot be reached"), "{why}");
     let mut a = Listening::at(addr, 1, &[1, 2], 64, None).await;
-    let (to_b, _to_a) = (up(&mut a.events).await, up(&mut b).await);
+    let to_b = up(&mut a.events).await;
+    let _to_a = up(&mut b).await;
     let message = PeerMessage::Fetch { from: 1, limit: 2 };
     to_b.send(&message).unwrap();
     assert_eq!(received(&mut b).await, message);
@@ -233,7 +237,8 @@ async fn a_cut_cable_is_noticed() {
     let mut a = Listening::new(1, &[1, 2], 64, None).await;
     let proxy = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let addr = proxy.local_addr().unwrap();
-    let (cut, far) = (CancellationToken::new(), a.addr);
+    let cut = CancellationToken::new();
+    let far = a.addr;
     let cable = cut.clone();
     tokio::spawn(async move {
         let (mut near, _) = proxy.accept().await.unwrap();
@@ -243,7 +248,8 @@ async fn a_cut_cable_is_noticed() {
         std::future::pending::<()>().await;
     });
     let (_dialer, mut b) = dial(2, 1, addr);
-    let (_to_b, _to_a) = (up(&mut a.events).await, up(&mut b).await);
+    let _to_b = up(&mut a.events).await;
+    let _to_a = up(&mut b).await;
     cut.cancel();
     for events in [&mut a.events, &mut b] {
         let why = down(events).await;

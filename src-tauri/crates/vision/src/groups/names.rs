@@ -76,7 +76,8 @@ impl Votes<'_> {
                 }
             }
         }
-        let (mut by_face, mut by_name) = (HashMap::new(), HashMap::new());
+        let mut by_face = HashMap::new();
+        let mut by_name = HashMap::new();
         for &(position, name, votes) in &pairs {
             // The most votes, and how many pairs have them.
             for best in [

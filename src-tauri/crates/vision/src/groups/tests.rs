@@ -169,11 +169,9 @@ fn each_face_is_always_in_one_group_and_the_last_decision_wins() {
         let people: Vec<_> = (0..8).map(|_| [random.u64(..3), random.u64(..3)]).collect();
         let mut album = Album::of(&people.iter().map(|one| &one[..]).collect::<Vec<_>>());
         for _ in 0..12 {
-            let (n, position, name) = (
-                random.usize(..8),
-                random.usize(..2),
-                ["A", "B"][random.usize(..2)],
-            );
+            let n = random.usize(..8);
+            let position = random.usize(..2);
+            let name = ["A", "B"][random.usize(..2)];
             let verdicts = [
                 is(name),
                 Verdict::IsNot(name.to_owned()),

@@ -152,15 +152,15 @@ impl FaceFinder {
         picture: &Picture,
     ) -> Result<Vec<Candidate>, VisionError> {
         let input = shown.tensor(BGR, 32);
-        let (rows_px, columns_px) = (input.shape[2], input.shape[3]);
+        let rows_px = input.shape[2];
+        let columns_px = input.shape[3];
         let outputs = self.detector.run(input, OUTPUTS)?;
-        let (width, height) = (picture.width as f32, picture.height as f32);
+        let width = picture.width as f32;
+        let height = picture.height as f32;
         let mut found = Vec::new();
         for (stride, outputs) in STRIDES.into_iter().zip(outputs.as_chunks::<4>().0) {
-            let (columns, cells) = (
-                columns_px / stride,
-                columns_px / stride * (rows_px / stride),
-            );
+            let columns = columns_px / stride;
+            let cells = columns_px / stride * (rows_px / stride);
             let mut expected = outputs.iter().zip([1, 1, 4, 10]);
             if let Some((output, _)) =
                 expected.find(|(output, each)| output.values.len() != cells * each)
@@ -175,7 +175,8 @@ impl FaceFinder {
                 if score < SCORE_MIN {
                     continue;
                 }
-                let (column, row) = ((cell % columns) as f32, (cell / columns) as f32);
+                let column = (cell % columns) as f32;
+                let row = (cell / columns) as f32;
                 let point = |offset: &[f32]| {
                     [
                         (column + offset[0]) * scale[0],
@@ -210,14 +211,14 @@ impl Candidate {
         let mean = |points: &[[f32; 2]; 5]| {
             [0, 1].map(|axis| points.iter().map(|point| point[axis]).sum::<f32>() / 5.0)
         };
-        let (from, to) = (mean(&self.points), mean(&ALIGNED_POINTS));
-        let (mut dot, mut cross) = (0.0, 0.0);
+        let from = mean(&self.points);
+        let to = mean(&ALIGNED_POINTS);
+        let mut dot = 0.0;
+        let mut cross = 0.0;
         let mut spread = 0.0;
         for (found, wanted) in self.points.iter().zip(ALIGNED_POINTS) {
-            let (found, wanted) = (
-                [found[0] - from[0], found[1] - from[1]],
-                [wanted[0] - to[0], wanted[1] - to[1]],
-            );
+            let found = [found[0] - from[0], found[1] - from[1]];
+            let wanted = [wanted[0] - to[0], wanted[1] - to[1]];
             dot += wanted[0] * found[0] + wanted[1] * found[1];
             cross += wanted[0] * found[1] - wanted[1] * found[0];
             spread += found[0] * found[0] + found[1] * found[1];

@@ -117,7 +117,8 @@ fn share(probabilities: &[f32], classes: &[RangeInclusive<usize>]) -> f32 {
 /// common says nothing about the picture, and is subtracted first.
 fn projected(features: &[f32]) -> Embedding {
     let mean = features.iter().sum::<f32>() / features.len() as f32;
-    let (mut sums, mut state) = ([0.0; EMBEDDING_LENGTH], 0);
+    let mut sums = [0.0; EMBEDDING_LENGTH];
+    let mut state = 0;
     for feature in features {
         for sums in sums.chunks_mut(64) {
             let signs = split_mix(&mut state);

@@ -96,7 +96,8 @@ impl Runtime {
 
 /// Whether a library ends too early. Linux maps such a file without an error, and then kills the process.
 fn is_cut_off(path: &Path) -> io::Result<bool> {
-    let (mut file, mut header) = (File::open(path)?, [0; 64]);
+    let mut file = File::open(path)?;
+    let mut header = [0; 64];
     let length = file.metadata()?.len();
     if length < header.len() as u64 {
         return Ok(true);

@@ -43,7 +43,8 @@ impl Picture {
         let mut decompressor = Decompressor::new().map_err(unreadable)?;
         decompressor.set_scan_limit(SCANS_MAX).map_err(unreadable)?;
         let header = decompressor.read_header(jpeg).map_err(unreadable)?;
-        let (width, height) = (header.width, header.height);
+        let width = header.width;
+        let height = header.height;
         if !(1..=PIXELS_MAX).contains(&width.saturating_mul(height)) {
             return Err(VisionError::Picture(format!(
                 "it has {width} × {height} pixels"
@@ -90,10 +91,8 @@ impl Picture {
         height: usize,
         filter: FilterType,
     ) -> Result<Picture, VisionError> {
-        let (from, to) = (
-            (self.width as u32, self.height as u32),
-            (width as u32, height as u32),
-        );
+        let from = (self.width as u32, self.height as u32);
+        let to = (width as u32, height as u32);
         let rgb = kinfolio_resize::resize(&self.rgb, 3, from, to, filter);
         Ok(Picture {
             width,
@@ -153,10 +152,8 @@ impl Picture {
 
     /// As `[1, 3, height, width]`, with zeros on the right and below until the sides are multiples of `multiple`.
     pub(super) fn tensor(&self, channels: Channels, multiple: usize) -> Tensor {
-        let (width, height) = (
-            self.width.next_multiple_of(multiple),
-            self.height.next_multiple_of(multiple),
-        );
+        let width = self.width.next_multiple_of(multiple);
+        let height = self.height.next_multiple_of(multiple);
         let mut values = vec![0.0; 3 * width * height];
         for (channel, plane) in values.chunks_mut(width * height).enumerate() {
             let source = if channels.is_bgr {

@@ -86,7 +86,8 @@ fn dequantised(
 ) -> Option<Constant> {
     let block = node.attribute.iter().find(|one| one.name == "block_size")?;
     let positive = |length: i64| usize::try_from(length).ok().filter(|length| *length > 0);
-    let (block, row) = (positive(block.integer?)?, positive(*values.dims.last()?)?);
+    let block = positive(block.integer?)?;
+    let row = positive(*values.dims.last()?)?;
     let quantised = numbers(values, i8::from_le_bytes).filter(|_| values.data_type == INT8)?;
     let blocks = quantised.chunks(row).flat_map(|row| row.chunks(block));
     let steps = numbers(scales, f32::from_le_bytes)?

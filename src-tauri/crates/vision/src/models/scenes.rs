@@ -149,7 +149,8 @@ pub(super) struct TextEncoder {
 
 impl TextEncoder {
     pub(super) fn load(runtime: &Runtime, folder: &Path) -> Result<TextEncoder, VisionError> {
-        let (settings, tokenizer_path) = (Settings::read(folder)?, folder.join(TOKENIZER));
+        let settings = Settings::read(folder)?;
+        let tokenizer_path = folder.join(TOKENIZER);
         let tokenizer = guarded(&tokenizer_path, || {
             let mut tokenizer = Box::new(Tokenizer::from_file(&tokenizer_path)?);
             let truncation = TruncationParams {

@@ -77,7 +77,8 @@ impl TextReader {
     pub(super) fn read(&mut self, picture: &Picture) -> Result<String, VisionError> {
         let mut lines = self.lines(picture)?;
         lines.sort_by(|a, b| (b.length * b.height).total_cmp(&(a.length * a.height)));
-        let (mut read, mut widths_px) = (Vec::new(), 0);
+        let mut read = Vec::new();
+        let mut widths_px = 0;
         for line in lines.into_iter().take(LINES_MAX) {
             // Text that runs up or down may begin at either end.
             let directions = if line.angle.abs() > FRAC_PI_4 { 2 } else { 1 };
@@ -109,7 +110,8 @@ impl TextReader {
 
     fn lines(&mut self, picture: &Picture) -> Result<Vec<Line>, VisionError> {
         let input = picture.tensor(BGR, 32);
-        let (height, width) = (input.shape[2], input.shape[3]);
+        let height = input.shape[2];
+        let width = input.shape[3];
         let name = self.detector.output(&[]);
         let [mut map] = self.detector.run(input, [&name])?;
         if map.shape != [1, 1, height, width] {
@@ -132,7 +134,10 @@ impl TextReader {
         if !matches!(output.shape[..], [1, _, classes] if classes == self.alphabet.len()) {
             return Err(self.recogniser.wrong_shape(&output));
         }
-        let (mut text, mut sum, mut count, mut previous) = (String::new(), 0.0, 0_u16, 0);
+        let mut text = String::new();
+        let mut sum = 0.0;
+        let mut count = 0_u16;
+        let mut previous = 0;
         for column in output.values.chunks(self.alphabet.len()) {
             let best = column
                 .iter()
@@ -153,11 +158,14 @@ impl TextReader {
 
 /// Clears the marked pixels that are connected with `start`. Returns their middles and their mean value.
 fn take_region(map: &mut [f32], width: usize, start: usize) -> (Vec<[f32; 2]>, f32) {
-    let (mut pixels, mut sum, mut open) = (Vec::new(), 0.0, vec![start]);
+    let mut pixels = Vec::new();
+    let mut sum = 0.0;
+    let mut open = vec![start];
     while let Some(at) = open.pop() {
         if map.get(at).is_some_and(|value| *value > PIXEL_MIN) {
             sum += std::mem::take(&mut map[at]);
-            let (x, y) = (at % width, at / width);
+            let x = at % width;
+            let y = at / width;
             pixels.push([x as f32 + 0.5, y as f32 + 0.5]);
             let left = (x > 0).then(|| at - 1);
             let right = (x + 1 < width).then_some(at + 1);
@@ -182,11 +190,10 @@ impl Line {
                 .sum::<f64>()
                 / pixels.len() as f64) as f32
         };
-        let (x, y) = (mean(&|pixel| pixel[0]), mean(&|pixel| pixel[1]));
-        let (xx, yy) = (
-            mean(&|pixel| (pixel[0] - x).powi(2)),
-            mean(&|pixel| (pixel[1] - y).powi(2)),
-        );
+        let x = mean(&|pixel| pixel[0]);
+        let y = mean(&|pixel| pixel[1]);
+        let xx = mean(&|pixel| (pixel[0] - x).powi(2));
+        let yy = mean(&|pixel| (pixel[1] - y).powi(2));
         let xy = mean(&|pixel| (pixel[0] - x) * (pixel[1] - y));
         // A short word has no clear direction.
         let is_long = (2.0 * xy).hypot(xx - yy) > 0.5 * (xx + yy);

@@ -40,7 +40,8 @@ impl Replay<'_> {
         metadata: Option<&Metadata>,
         raw: &[u8],
     ) -> Result<(), CatalogError> {
-        let (mut orphaned, mut is_effective) = (false, false);
+        let mut orphaned = false;
+        let mut is_effective = false;
         for id in photos.iter().collect::<BTreeSet<_>>() {
             let Some(working) = self.working(id)? else {
                 orphaned = true;

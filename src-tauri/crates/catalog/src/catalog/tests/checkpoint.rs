@@ -53,7 +53,8 @@ fn receive(dir: &tempfile::TempDir, bytes: &[u8], piece: usize) -> Result<u64, C
 
 #[test]
 fn a_catalogue_loaded_from_a_checkpoint_is_equal_and_accepts_more_blocks() {
-    let (here, there) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+    let here = tempfile::tempdir().unwrap();
+    let there = tempfile::tempdir().unwrap();
     let (catalog, chain) = some(&here);
     let bytes = given(&catalog);
     for piece in [1, 7, 100_000] {
@@ -91,7 +92,8 @@ fn writing_a_checkpoint_stops_when_the_consumer_declines_more() {
 
 #[test]
 fn a_corrupted_or_truncated_checkpoint_is_rejected() {
-    let (here, there) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+    let here = tempfile::tempdir().unwrap();
+    let there = tempfile::tempdir().unwrap();
     let (catalog, _) = some(&here);
     let bytes = given(&catalog);
     for at in (0..bytes.len()).step_by(211) {

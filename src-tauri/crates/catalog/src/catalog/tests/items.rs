@@ -298,7 +298,8 @@ proptest! {
         steps in prop::collection::vec((prop::collection::btree_set(1..6u8, 1..4), any::<[Option<bool>; 3]>()), 10),
     ) {
         let dir = tempfile::tempdir().unwrap();
-        let (catalog, mut chain) = (open(&dir), Chain::founded());
+        let catalog = open(&dir);
+        let mut chain = Chain::founded();
         let names = ["IMG_E1.JPG", "IMG_1.JPG", "IMG_1.DNG", "IMG_1.MOV", "IMG_1.AAE"];
         chain.block(1, 0, &Vec::from_iter(names.iter().zip(1..).map(|(name, n)| file(n, name, DAY))));
         for device in 1..=3 {
@@ -309,7 +310,8 @@ proptest! {
             let files = Vec::from_iter(files.into_iter().map(id));
             let trash = trash.or(separate.is_none().then_some(false));
             let edits = [change(&files, Change { trash, hidden, separate, ..Change::default() })];
-            let (before, next) = (catalog.view().unwrap(), chain.blocks().len());
+            let before = catalog.view().unwrap();
+            let next = chain.blocks().len();
             let of = |view: &View, id| match (view.is_part(&id).unwrap(), view.is_hidden(&id).unwrap()) {
                 (true, _) => Regrouped::Part,
                 (false, true) => Regrouped::Hidden,

@@ -139,7 +139,8 @@ impl Model {
             .into_iter()
             .partition(is_meant);
         self.acts = others;
-        let (mut met, mut undone) = (BTreeSet::new(), BTreeSet::new());
+        let mut met = BTreeSet::new();
+        let mut undone = BTreeSet::new();
         for act in meant.iter().rev() {
             for id in &act.photos {
                 met.insert(*id);

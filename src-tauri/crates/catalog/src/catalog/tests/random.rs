@@ -269,7 +269,8 @@ proptest! {
     #[test]
     fn the_state_does_not_depend_on_how_blocks_are_batched(steps in steps(), cuts in prop::collection::vec(1..5usize, 1..8)) {
         let chain = chain(&steps);
-        let (whole, parts) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+        let whole = tempfile::tempdir().unwrap();
+        let parts = tempfile::tempdir().unwrap();
         let whole = Catalog::open(whole.path()).unwrap();
         whole.apply(chain.blocks()).unwrap();
         let mut rest = chain.blocks();

@@ -185,7 +185,8 @@ proptest! {
             let (_dir, catalog) = applied(&chain);
             shown(&catalog, 1)
         };
-        let (without, with) = (with_reread(None), with_reread(Some(at.index(edits.len() + 1))));
+        let without = with_reread(None);
+        let with = with_reread(Some(at.index(edits.len() + 1)));
         prop_assert_eq!(&with.caption, &without.caption);
         prop_assert_eq!(with.taken_by_hand, without.taken_by_hand);
         let expected = if without.taken_by_hand { "1965-08" } else { "1998" };
@@ -197,7 +198,8 @@ proptest! {
 
 #[test]
 fn the_first_drawing_of_an_undrawn_photo_counts_and_is_no_work_on_it() {
-    let (mut chain, mut undrawn) = (household(), photo(3, "2019-07-16"));
+    let mut chain = household();
+    let mut undrawn = photo(3, "2019-07-16");
     if let LibraryEdit::PhotoAdded(photo) = &mut undrawn {
         photo.metadata.is_undrawn = true;
     }

@@ -23,7 +23,8 @@ fn set(hidden: Option<bool>, archived: Option<bool>) -> Change {
 #[test]
 fn a_file_that_joins_a_hidden_photo_is_hidden_until_the_undo() {
     let dir = tempfile::tempdir().unwrap();
-    let (catalog, mut chain) = (open(&dir), Chain::founded());
+    let catalog = open(&dir);
+    let mut chain = Chain::founded();
     chain.block(1, 0, &[file(2, "IMG_1.DNG", DAY)]);
     chain.acts(1, 1, &[(1, change(&[id(2)], set(Some(true), None)))]);
     chain.block(
@@ -45,7 +46,8 @@ fn a_file_that_joins_a_hidden_photo_is_hidden_until_the_undo() {
 fn hiding_keeps_a_photo_from_the_trash_only_if_all_devices_know_it() {
     for (level, is_trashed) in [(FeatureLevel(2), true), (FeatureLevel::HIDING, false)] {
         let dir = tempfile::tempdir().unwrap();
-        let (catalog, mut chain) = (open(&dir), Chain::founded());
+        let catalog = open(&dir);
+        let mut chain = Chain::founded();
         for device in 1..=3 {
             chain.block(device, 0, &[LibraryEdit::Supports(level)]);
         }
@@ -73,7 +75,8 @@ proptest! {
     #[test]
     fn counts_agree_with_the_records_after_every_block(steps in prop::collection::vec((1..4u8, 0..4u64, acts()), 6..12)) {
         let dirs = [(); 2].map(|()| tempfile::tempdir().unwrap());
-        let ([catalog, at_once], chain) = (dirs.each_ref().map(open), random::chain(&steps));
+        let [catalog, at_once] = dirs.each_ref().map(open);
+        let chain = random::chain(&steps);
         for block in chain.blocks() {
             catalog.apply(std::slice::from_ref(block)).unwrap();
             let view = catalog.view().unwrap().without_hidden();

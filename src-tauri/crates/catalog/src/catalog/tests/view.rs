@@ -181,7 +181,8 @@ proptest! {
     ) {
         let (_dir, catalog, mut chain) = updated_household(&steps);
         let base = catalog.height().unwrap();
-        let (mut batches, mut seen) = (Vec::<Batch>::new(), [None; 3]);
+        let mut batches = Vec::<Batch>::new();
+        let mut seen = [None; 3];
         for (device, reads_backup, acts) in turns {
             let last_of = |device| {
                 let ids = batches.iter().map(|batch| Summary::of(batch).range.last());

@@ -113,7 +113,8 @@ impl View {
         ids: &[PhotoId],
         shows_trash: bool,
     ) -> Result<Vec<PhotoId>, CatalogError> {
-        let (rows, mut found) = (self.rows()?, Vec::new());
+        let rows = self.rows()?;
+        let mut found = Vec::new();
         for id in ids {
             let is_shown = rows.get(id)?.is_some_and(|row| {
                 row.purged.is_none() && (shows_trash || !row.annotations.trashed())

@@ -116,7 +116,8 @@ impl View {
 
     /// The files that may have come to belong elsewhere when these changed.
     pub fn alike_files(&self, ids: &[PhotoId]) -> Result<BTreeSet<PhotoId>, CatalogError> {
-        let (rows, mut keys) = (self.rows()?, Vec::new());
+        let rows = self.rows()?;
+        let mut keys = Vec::new();
         for id in ids {
             for Keys { own, near } in rows.get(id)?.iter().flat_map(|row| row.clues().keys()) {
                 keys.extend(near.into_iter().flatten().chain([own]));
@@ -125,7 +126,8 @@ impl View {
         // In the order of the keys, each page of the table is read once.
         keys.sort_unstable();
         keys.dedup();
-        let (clues, mut alike) = (self.transaction.open_table(tables::CLUES)?, BTreeSet::new());
+        let clues = self.transaction.open_table(tables::CLUES)?;
+        let mut alike = BTreeSet::new();
         for key in keys {
             let files = found(&clues, key, ALIKE_MAX + 1)?;
             if files.len() <= ALIKE_MAX {

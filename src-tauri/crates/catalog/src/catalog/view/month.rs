@@ -71,7 +71,8 @@ impl View {
     ) -> Result<Vec<TimelineRow>, CatalogError> {
         let mut rows = Vec::new();
         for ((month, day), count) in self.days_apart(Apart::Undated, of_items)?.into_iter().rev() {
-            let (count, room) = (count as usize, limit - rows.len());
+            let count = count as usize;
+            let room = limit - rows.len();
             if from < count && room > 0 {
                 let start =
                     YearMonth::from_index(month).wall_ms_range().start + i64::from(day) * DAY_MS;
@@ -148,7 +149,8 @@ impl View {
                 break;
             }
             let (key, value) = row?;
-            let (wall_ms, id) = (key.value().0, PhotoId(*key.value().1));
+            let wall_ms = key.value().0;
+            let id = PhotoId(*key.value().1);
             if !is_shown(Apart::read(&unlisted, &id)?) || of_items && heads.get(&id.0)?.is_some() {
                 continue;
             }

@@ -25,7 +25,8 @@ impl View {
         &self,
         device: DeviceId,
     ) -> Result<(Vec<ActionName>, Option<ActionName>), CatalogError> {
-        let (mut idle, mut passed) = (Vec::new(), BTreeSet::new());
+        let mut idle = Vec::new();
+        let mut passed = BTreeSet::new();
         loop {
             match self.shown.last_action(device, &passed)? {
                 Some(name) if self.changed_nothing(name)? => {
@@ -64,7 +65,8 @@ impl View {
 
     /// The edits that repeat an action after it was undone. The photos of an import are restored from the trash.
     pub fn repetition(&self, name: ActionName) -> Result<Vec<LibraryEdit>, CatalogError> {
-        let (mut edits, mut photos) = (Vec::new(), Vec::new());
+        let mut edits = Vec::new();
+        let mut photos = Vec::new();
         for (at, added) in self.steps(name)? {
             match added {
                 Some(id) => photos.push(id),

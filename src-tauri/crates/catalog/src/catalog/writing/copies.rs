@@ -139,7 +139,8 @@ impl Tables<'_> {
         id: &PhotoId,
         photo: &PhotoRow,
     ) -> Result<Vec<[u8; 16]>, CatalogError> {
-        let (settings, mut without) = (read_settings(&self.settings)?, Vec::new());
+        let settings = read_settings(&self.settings)?;
+        let mut without = Vec::new();
         for device in read_members(&self.members)? {
             if settings.placement(device) != crate::Placement::All
                 || self.copies.on(device, id, photo)?.is_none()

@@ -17,7 +17,8 @@ pub(super) fn to_wire(notes: &[UploadNote]) -> proto::UploadNotes {
             wire(Some(sender), Some(*photo), Note::ReceivedMs(*at_ms))
         }
         UploadNote::Inbox(sender, path, file) => {
-            let (path, modified_ms) = (path.clone(), file.map_or(0, |file| file.modified_ms));
+            let path = path.clone();
+            let modified_ms = file.map_or(0, |file| file.modified_ms);
             wire(
                 Some(sender),
                 file.map(|file| file.photo),

@@ -47,7 +47,9 @@ impl Load {
         let (done, mut dones) = mpsc::unbounded_channel();
         let began = Instant::now();
         for client in 0..args.clients {
-            let (connections, left, done) = (connections.clone(), Arc::clone(&left), done.clone());
+            let connections = connections.clone();
+            let left = Arc::clone(&left);
+            let done = done.clone();
             let size = args.size as usize;
             tokio::spawn(async move {
                 let mut chance = Rng::with_seed(client.into());

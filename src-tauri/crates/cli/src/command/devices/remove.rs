@@ -65,7 +65,8 @@ pub(super) async fn plain(api: &Api, args: &RemoveArgs, output: &Output) -> Resu
 
 /// Does the steps that are left, so it can be repeated after any interruption.
 pub(super) async fn stolen(api: &Api, args: &RemoveArgs, output: &Output) -> Result<ExitCode> {
-    let (devices, given) = (counted_devices(api).await?, &args.device.id);
+    let devices = counted_devices(api).await?;
+    let given = &args.device.id;
     let mut steps: TheftSteps = api.get(THEFT).await?;
     let id = match named(&devices, given) {
         Ok(device) => {

@@ -126,7 +126,8 @@ fn invitation_in(path: &Path) -> Result<Option<Invitation>> {
 }
 
 fn cannot_join(path: &Path, source: LibraryError) -> Failure {
-    let (path, source) = (path.to_path_buf(), Box::new(source));
+    let path = path.to_path_buf();
+    let source = Box::new(source);
     Failure::CannotJoin { path, source }
 }
 

@@ -37,7 +37,8 @@ pub(super) async fn offer(root: &Path, args: &ApiArgs) -> Result<Option<TcpListe
         Err(LibraryError::NotALibrary { .. } | LibraryError::RestoreUnfinished { .. }) => {}
         other => return Ok(other.map(|()| None)?),
     }
-    let (tls, listener) = (args.own_tls()?, listen(args.api).await?);
+    let tls = args.own_tls()?;
+    let listener = listen(args.api).await?;
     let address = listener.local_addr().map_err(Failure::Runtime)?;
     let (listener, kept) = listener.duplicate().map_err(Failure::Runtime)?;
     let (code, told) = match &args.web_token_file {
@@ -63,7 +64,8 @@ pub(super) async fn offer(root: &Path, args: &ApiArgs) -> Result<Option<TcpListe
             .unwrap_or_else(|| layout.token()),
         made: CancellationToken::new(),
     };
-    let (made, proxies) = (server.made.clone(), args.trusted_proxy.clone());
+    let made = server.made.clone();
+    let proxies = args.trusted_proxy.clone();
     let router = Welcome::new(root.to_owned()).for_browser(Arc::new(server), code, proxies);
     serve::on_network(listener, tls, router, made).await;
     Ok(Some(kept))

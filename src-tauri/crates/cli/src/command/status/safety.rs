@@ -62,7 +62,8 @@ pub(super) fn describe(status: &LedgerStatus) -> String {
 
 /// Says when a device or backup was last seen, and asks for it if that is too long ago.
 pub(crate) fn last_seen(absent: &AbsentBody) -> String {
-    let (name, id) = (safe(&absent.name), absent.id.as_deref().unwrap_or_default());
+    let name = safe(&absent.name);
+    let id = absent.id.as_deref().unwrap_or_default();
     let (what, advice) = match absent.kind {
         PlaceKind::Device => (
             format!("the device {name}"),

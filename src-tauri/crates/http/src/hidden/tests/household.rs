@@ -117,11 +117,9 @@ fn text(value: &Value) -> String {
 impl Household {
     pub(super) async fn new() -> Self {
         let folder = tempfile::tempdir().unwrap();
-        let (root, household, device) = (
-            folder.path().join("library"),
-            "Test".to_owned(),
-            "PC".to_owned(),
-        );
+        let root = folder.path().join("library");
+        let household = "Test".to_owned();
+        let device = "PC".to_owned();
         founding::found(&root, &Founding { household, device }).unwrap();
         let library = Library::open(&root).await.unwrap();
         let mut home = Self {

@@ -98,7 +98,8 @@ impl FormFiles {
                     stored,
                 ));
             }
-            let (name, unparsed) = (name.to_owned(), Arc::clone(&self.unparsed));
+            let name = name.to_owned();
+            let unparsed = Arc::clone(&self.unparsed);
             let bytes = field
                 .map_err(io::Error::other)
                 .inspect_ok(move |_| unparsed.store(0, Ordering::Relaxed));
@@ -115,7 +116,8 @@ pub(super) async fn store(
     body: Body,
     boundary: String,
 ) -> Result<Vec<Uploaded>, Problem> {
-    let (mut form, mut stored) = (FormFiles::new(body, boundary), Vec::new());
+    let mut form = FormFiles::new(body, boundary);
+    let mut stored = Vec::new();
     about
         .import
         .get_or_insert_with(|| ImportId(kinfolio_environment::random()));
@@ -127,7 +129,8 @@ pub(super) async fn store(
         };
         let done = upload::store(library.ingest(), about, bytes).await.map_err(|error| {
             let mut problem = Problem::from(error);
-            let (before, detail) = (stored.len(), &problem.detail);
+            let before = stored.len();
+            let detail = &problem.detail;
             problem.detail = format!(
                 "{name:?} and the files after it were not stored, {before} before it were: {detail}"
             );

@@ -17,13 +17,16 @@ impl Import<'_> {
         if self.undrawn.is_empty() {
             return Ok(summary);
         }
-        let (ingest, paths, cancel) = (self.ingest, take(&mut self.undrawn), self.cancel.clone());
+        let ingest = self.ingest;
+        let paths = take(&mut self.undrawn);
+        let cancel = self.cancel.clone();
         let mut photos = Vec::from_iter(paths.keys().copied());
         let sorted = ingest.read(move |view| {
             photos.sort_by_cached_key(|id| Some(Reverse(view.photo(id).ok()??.taken_at.wall_ms)));
             Ok(photos)
         });
-        let (photos, of) = (sorted.await?, paths.len() as u64);
+        let photos = sorted.await?;
+        let of = paths.len() as u64;
         let mut left: HashSet<_> = paths.keys().copied().collect();
         let counted = drawing::after_those_looked_at(ingest, photos.into_iter()).map_while(|id| {
             let done = of - left.len() as u64;

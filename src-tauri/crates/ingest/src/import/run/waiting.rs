@@ -55,7 +55,8 @@ impl Import<'_> {
             return gone;
         }
         let roots: Vec<_> = gone.iter().map(|one| escaped_path(&one.path)).collect();
-        let (mut others, scratch) = (FileList::default(), self.ingest.layout().scratch());
+        let mut others = FileList::default();
+        let scratch = self.ingest.layout().scratch();
         let sorted = block_in_place(|| {
             rejected.all()?.try_for_each(|file| {
                 file.map(
@@ -74,7 +75,8 @@ impl Import<'_> {
     }
 
     pub(super) async fn look(&self) -> Vec<Gone> {
-        let (seen, paths) = (self.plan.seen.clone(), self.plan.paths.clone());
+        let seen = self.plan.seen.clone();
+        let paths = self.plan.paths.clone();
         let look = self.ingest.blocking(move || Ok(seen.gone(&paths)));
         // This fails only while the library closes.
         look.await.unwrap_or_default()

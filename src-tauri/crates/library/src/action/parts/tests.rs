@@ -21,7 +21,9 @@ fn five_stars() -> Change {
 
 /// Adds three photos, and returns them with the parts of one action that rates them.
 async fn prepare(library: &Library) -> (Vec<PhotoId>, Vec<Vec<Bytes>>) {
-    let (mut photos, mut parts, context) = (Vec::new(), Vec::new(), undoable_context());
+    let mut photos = Vec::new();
+    let mut parts = Vec::new();
+    let context = undoable_context();
     for name in ["one", "two", "three"] {
         let id = add(library, name).await;
         photos.push(id);

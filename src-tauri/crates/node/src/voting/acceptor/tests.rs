@@ -273,7 +273,8 @@ fn meet(seed: u64, swaps: bool) -> [Vec<BlockHash>; 2] {
     let both = RefCell::new(<[Vec<BlockHash>; 2]>::default());
     let shared = Shared::new(seed, swaps);
     runtime.block_on(async {
-        let (one, other) = (decides(1, shared.clone()), decides(2, shared.clone()));
+        let one = decides(1, shared.clone());
+        let other = decides(2, shared.clone());
         let (one, other) = join(one, other).await;
         *both.borrow_mut() = [one, other];
     });
@@ -282,8 +283,10 @@ fn meet(seed: u64, swaps: bool) -> [Vec<BlockHash>; 2] {
 
 /// Runs both in turns.
 async fn join<A, B>(one: impl Future<Output = A>, other: impl Future<Output = B>) -> (A, B) {
-    let (mut one, mut other) = (std::pin::pin!(one), std::pin::pin!(other));
-    let (mut first, mut second) = (None, None);
+    let mut one = std::pin::pin!(one);
+    let mut other = std::pin::pin!(other);
+    let mut first = None;
+    let mut second = None;
     std::future::poll_fn(|context| {
         if first.is_none()
             && let std::task::Poll::Ready(done) = one.as_mut().poll(context)

@@ -91,7 +91,8 @@ async fn unreadable_messages_are_refused_one_by_one_until_the_link_ends() {
 async fn invalid_or_oversized_frames_close_the_link_with_a_reason() {
     let (household, key) = Household::found_with_silent_member(3);
     let node = household.node(0);
-    let (mut edits, mut refused) = (0, 0);
+    let mut edits = 0;
+    let mut refused = 0;
     let large = u32::try_from(MESSAGE_BYTES_MAX + (1 << 10) + 1).expect("short");
     let claims = |len: u32| [&[0][..], &len.to_be_bytes(), b"and so on"].concat();
     let too_large = [claims(large).as_slice(), &noise(large as usize)].concat();

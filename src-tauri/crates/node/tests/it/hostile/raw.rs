@@ -202,7 +202,8 @@ fn messages(unread: &mut BytesMut) -> Vec<PeerMessage> {
         // Field 3 confirms messages, in a frame of its own.
         while frame.has_remaining() && frame[0] != 0x18 {
             assert_eq!(frame.get_u8(), 0x0a, "the field of a message");
-            let (mut len, mut shift) = (0, 0);
+            let mut len = 0;
+            let mut shift = 0;
             loop {
                 let byte = frame.get_u8();
                 len |= usize::from(byte & 0x7f) << shift;

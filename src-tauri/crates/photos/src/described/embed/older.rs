@@ -17,7 +17,8 @@ const PICTURES_MAX: usize = 16;
 
 /// The corrected file, and whether the names of places in it are outdated. `None` if an old value could stay.
 pub(super) fn updated(file: &[u8], now: &CurrentDetails) -> Option<(Vec<u8>, bool)> {
-    let (format, facts) = (sniff(file).format, &now.facts);
+    let format = sniff(file).format;
+    let facts = &now.facts;
     let exif = crate::exif::read(file, format);
     let (said, _) = embedded::read(file, format, exif.words);
     let corrections = Corrections {
@@ -42,8 +43,12 @@ pub(super) fn updated(file: &[u8], now: &CurrentDetails) -> Option<(Vec<u8>, boo
 
 fn of_jpeg(file: &[u8], corrections: Corrections<'_>, has_moved: bool) -> Option<Vec<u8>> {
     let file = jpeg::without_stray_bytes(file);
-    let (mut head, mut others, mut photoshop) = (vec![0xFF, 0xD8], Vec::new(), Vec::new());
-    let (mut exif, mut is_fixed, mut end) = (None, false, 2);
+    let mut head = vec![0xFF, 0xD8];
+    let mut others = Vec::new();
+    let mut photoshop = Vec::new();
+    let mut exif = None;
+    let mut is_fixed = false;
+    let mut end = 2;
     for (marker, body) in jpeg::segments(&file) {
         end += 4 + body.len();
         // The positions of further pictures count from this segment.
@@ -127,7 +132,8 @@ fn of_photoshop(bytes: &[u8], corrections: Corrections<'_>) -> Vec<u8> {
 fn of_png(file: &[u8], corrections: Corrections<'_>) -> Option<Vec<u8>> {
     let old = chunks::png(file).find(|(name, _)| name == b"eXIf");
     let exif = of_chunk(old.map_or(EMPTY, |(_, body)| body), corrections)?;
-    let (mut new, mut end) = (PNG_HEAD.to_vec(), PNG_HEAD.len());
+    let mut new = PNG_HEAD.to_vec();
+    let mut end = PNG_HEAD.len();
     for (name, body) in chunks::png(file) {
         end += 12 + body.len();
         // ImageMagick keeps EXIF and IPTC in texts.

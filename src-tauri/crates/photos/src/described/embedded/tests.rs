@@ -28,7 +28,8 @@ fn png(name: &[u8], body: &[u8]) -> Vec<u8> {
 fn profile(kind: &str, content: &[u8]) -> Vec<u8> {
     let digits = |line: &[u8]| line.iter().map(|byte| format!("{byte:02x}")).collect();
     let lines: Vec<String> = content.chunks(36).map(digits).collect();
-    let (length, lines) = (content.len(), lines.join("\n"));
+    let length = content.len();
+    let lines = lines.join("\n");
     format!("Raw profile type {kind}\0\n{kind}\n{length:8}\n{lines}\n").into_bytes()
 }
 

@@ -63,7 +63,8 @@ impl<'a> Folders<'a> {
     }
 
     pub(crate) fn json(&self, path: &Path) -> Option<PathBuf> {
-        let (photo, folder) = (Photo::at(path)?, folder_of(path));
+        let photo = Photo::at(path)?;
+        let folder = folder_of(path);
         self.by_path.get(folder)?.files.json_of(&photo).or_else(|| {
             let json = self.part(folder)?.files.json_of(&photo)?;
             // Two people can have photos of the same name. Then each JSON belongs to the photo beside it.

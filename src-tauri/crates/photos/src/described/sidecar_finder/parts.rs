@@ -54,7 +54,8 @@ impl TakeoutParts {
 
     fn pair(&mut self, folders: &[PathBuf]) {
         let mut all = Files::default();
-        let (mut alone, mut named) = (Vec::new(), HashSet::new());
+        let mut alone = Vec::new();
+        let mut named = HashSet::new();
         let mut albums = Vec::new();
         for folder in folders {
             let files = Files::in_folder(folder);

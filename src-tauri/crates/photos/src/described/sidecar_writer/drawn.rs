@@ -18,7 +18,8 @@ const ABOUT_PIXELS: [&str; 7] = [
 
 /// A packet with the titles, authors and other texts of an original and of its sidecar.
 pub fn for_drawn_copy(original: &[u8], sidecar: Option<&[u8]>) -> Vec<u8> {
-    let (mut all, own) = (Packet::default(), embedded::xmp_packets(original));
+    let mut all = Packet::default();
+    let own = embedded::xmp_packets(original);
     for bytes in own.iter().rev().map(AsRef::as_ref).chain(sidecar) {
         all.overlay(
             xmp::text(bytes)

@@ -73,12 +73,10 @@ impl FaceRegions {
 /// It declares its own prefixes, because the packet may use others.
 fn item((name, area): &(String, Area)) -> String {
     let [left, top, right, bottom] = area.shares();
-    let (x, y, width, height) = (
-        left.midpoint(right),
-        top.midpoint(bottom),
-        right - left,
-        bottom - top,
-    );
+    let x = left.midpoint(right);
+    let y = top.midpoint(bottom);
+    let width = right - left;
+    let height = bottom - top;
     format!(
         "\n     <rdf:li xmlns:rdf=\"{RDF}\" xmlns:mwg-rs=\"{REGIONS}\" xmlns:stArea=\"{AREA}\" \
         rdf:parseType=\"Resource\">\n      <mwg-rs:Name>{}</mwg-rs:Name><mwg-rs:Type>Face</mwg-rs:Type>\n      \

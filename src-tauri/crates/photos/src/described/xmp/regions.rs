@@ -38,12 +38,10 @@ fn standard(region: &Node) -> Option<(String, Area)> {
             .parse::<f32>()
             .ok()
     };
-    let (x, y, half_width, half_height) = (
-        number("x")?,
-        number("y")?,
-        number("w")? / 2.0,
-        number("h")? / 2.0,
-    );
+    let x = number("x")?;
+    let y = number("y")?;
+    let half_width = number("w")? / 2.0;
+    let half_height = number("h")? / 2.0;
     let area = Area::from_shares([
         x - half_width,
         y - half_height,

@@ -50,7 +50,8 @@ fn long_name() -> io::Error {
 
 /// Visits everything but folders in a ZIP of `size` bytes.
 pub(crate) fn zip(file: impl Read + Seek, size: u64, visit: &mut Visit<'_>) -> io::Result<()> {
-    let (mut zip, mut budget) = (ZipArchive::new(file)?, Unpacking::of(size));
+    let mut zip = ZipArchive::new(file)?;
+    let mut budget = Unpacking::of(size);
     for index in 0..zip.len() {
         let file = zip.by_index(index).map_err(|error| match error {
             ZipError::UnsupportedArchive(ZipError::PASSWORD_REQUIRED) => {
@@ -71,7 +72,8 @@ pub(crate) fn zip(file: impl Read + Seek, size: u64, visit: &mut Visit<'_>) -> i
         let time = file
             .last_modified()
             .and_then(|time| format!("{time}Z").parse::<jiff::Timestamp>().ok());
-        let (is_file, left) = (file.is_file(), Cell::new(file.size()));
+        let is_file = file.is_file();
+        let left = Cell::new(file.size());
         let mut content = Limited {
             from: file,
             left: &left,
@@ -85,10 +87,8 @@ pub(crate) fn zip(file: impl Read + Seek, size: u64, visit: &mut Visit<'_>) -> i
 /// The same for a tar with gzip.
 pub(crate) fn tgz(file: impl Read, size: u64, visit: &mut Visit<'_>) -> io::Result<()> {
     let mut budget = Unpacking::of(size);
-    let (left, header_left) = (
-        Cell::new(unpacked_max(size)),
-        Cell::new(ARCHIVE_HEADER_BYTES_MAX),
-    );
+    let left = Cell::new(unpacked_max(size));
+    let header_left = Cell::new(ARCHIVE_HEADER_BYTES_MAX);
     let unpacked = Limited {
         from: MultiGzDecoder::new(file),
         left: &left,
@@ -188,7 +188,8 @@ mod tests {
 
     #[test]
     fn a_takeout_of_50_gb_fits_until_it_has_too_many_files() {
-        let (mut budget, name) = (Unpacking::of(50_000_000_000), Path::new("a"));
+        let mut budget = Unpacking::of(50_000_000_000);
+        let name = Path::new("a");
         for _ in 0..ARCHIVE_FILES_MAX {
             budget.admit(name, 60_000).unwrap();
         }

@@ -99,8 +99,10 @@ pub(super) fn hides_files(archive: &Path) -> io::Result<bool> {
     if zip.offset() > 0 {
         return Ok(true);
     }
-    let (shown, start, mut records, mut head) =
-        (zip.len(), zip.central_directory_start(), 0, [0; 46]);
+    let shown = zip.len();
+    let start = zip.central_directory_start();
+    let mut records = 0;
+    let mut head = [0; 46];
     let mut file = zip.into_inner();
     file.seek(io::SeekFrom::Start(start))?;
     while file.read_exact(&mut head).is_ok() && head.starts_with(b"PK\x01\x02") {

@@ -88,10 +88,8 @@ fn photos_find_their_json_in_other_parts_of_a_takeout() {
         ("x/2012/e.jpg", ""),
         ("y/2012/e.jpg.json", JSON),
     ];
-    let (first, second) = (
-        "001/Takeout/Google Photos/2012",
-        "002/Takeout/Google Photos/2012",
-    );
+    let first = "001/Takeout/Google Photos/2012";
+    let second = "002/Takeout/Google Photos/2012";
     let third = "003/Takeout 2/Google Photos/2012";
     let expect = [
         format!("{first}/a.jpg <- {second}/a.jpg.supplemental-metadata.json, album Summer"),

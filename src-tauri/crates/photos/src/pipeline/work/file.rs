@@ -64,7 +64,8 @@ impl Job<'_> {
         in_place: bool,
         publisher: &SyncSender<Finished>,
     ) -> Result<(), ImportError> {
-        let (source, path) = (file.source, &file.path);
+        let source = file.source;
+        let path = &file.path;
         self.current.lock().clone_from(&file.name);
         let mut photos = self
             .pipeline
@@ -104,12 +105,15 @@ impl Job<'_> {
         in_place: Option<Hashed>,
         publisher: &SyncSender<Finished>,
     ) -> Result<(), ImportError> {
-        let (originals, keep_max) = (&self.pipeline.originals, self.pipeline.options.keep_max);
+        let originals = &self.pipeline.originals;
+        let keep_max = self.pipeline.options.keep_max;
         let mut staged = match originals.stage_file(file.source, keep_max, &self.stop) {
             Ok(staged) => staged,
             Err(error) => return self.not_read(&file.path, error),
         };
-        let (id, size, modified) = (staged.id, staged.size, staged.modified);
+        let id = staged.id;
+        let size = staged.size;
+        let modified = staged.modified;
         if !self.takes(&file, id, size) {
             return Ok(());
         }
@@ -150,7 +154,9 @@ impl Job<'_> {
     }
 
     fn leave_in_place(&self, file: Wanted<'_>, hashed: Hashed) -> Result<(), ImportError> {
-        let (id, size, modified) = (hashed.id, hashed.file.state.size, hashed.modified);
+        let id = hashed.id;
+        let size = hashed.file.state.size;
+        let modified = hashed.modified;
         if !self.takes(&file, id, size) {
             return Ok(());
         }

@@ -8,7 +8,8 @@ const YUV_444: u8 = 3;
 
 /// The picture at the size of its colour planes; `None` unless it is [`YUV_420`].
 pub(super) fn halved(mut frame: Frame) -> Option<Frame> {
-    let (width, height) = (frame.widths[1], frame.heights[1]);
+    let width = frame.widths[1];
+    let height = frame.heights[1];
     if width == 0 || (frame.widths[0], frame.heights[0]) != (width * 2, height * 2) {
         return None;
     }
@@ -33,13 +34,15 @@ pub(super) fn strip(frame: &Frame, top: u32, rows: u32) -> Frame {
     let end = top + rows;
     let mut heights = [rows; 3];
     let planes = [0, 1, 2].map(|n| {
-        let (width, height) = (frame.widths[n] as usize, frame.heights[n]);
+        let width = frame.widths[n] as usize;
+        let height = frame.heights[n];
         let step = if height > 0 {
             frame.heights[0].div_ceil(height)
         } else {
             1
         };
-        let (first, last) = ((top / step).min(height), end.div_ceil(step).min(height));
+        let first = (top / step).min(height);
+        let last = end.div_ceil(step).min(height);
         heights[n] = last - first;
         frame.planes[n][first as usize * width..last as usize * width].to_vec()
     });

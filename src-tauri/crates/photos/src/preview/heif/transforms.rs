@@ -29,7 +29,8 @@ impl Picture<'_> {
     }
 
     fn transforms(&self, full: (u32, u32)) -> Result<([Extent; 2], Turns), Reason> {
-        let (mut kept, mut turns) = ([(0, full.0), (0, full.1)], Turns::default());
+        let mut kept = [(0, full.0), (0, full.1)];
+        let mut turns = Turns::default();
         for property in self.file.item_properties(self.id).map_err(damaged)? {
             match property {
                 Property::CleanAperture {

@@ -53,10 +53,8 @@ struct Family {
 
 pub(super) fn invent(count: usize, seed: u64) -> Vec<Truth> {
     let mut prng = Prng(seed);
-    let (years, first) = (
-        (count / FILES_PER_YEAR).clamp(1, YEARS.len()),
-        prng.below(HOMES.len()),
-    );
+    let years = (count / FILES_PER_YEAR).clamp(1, YEARS.len());
+    let first = prng.below(HOMES.len());
     let mut family = Family {
         homes: [
             HOMES[first],
@@ -144,10 +142,8 @@ impl Family {
         }
         let least = self.files.len() + 30 * self.scale;
         while self.files.len() < total.max(least) {
-            let (day, phone) = (
-                start(year, 1) + self.below(355) * DAY_MS,
-                self.prng.below(2),
-            );
+            let day = start(year, 1) + self.below(355) * DAY_MS;
+            let phone = self.prng.below(2);
             if !trips
                 .iter()
                 .any(|(span, phones)| span.contains(&day) && phone < *phones)
@@ -160,10 +156,8 @@ impl Family {
 
     /// Returns its time, and how many phones came along.
     fn trip(&mut self, year: i16, month: u8, days: Range<i64>) -> (Range<i64>, usize) {
-        let (first, days) = (
-            start(year, month) + self.below(30) * DAY_MS,
-            days.start + self.below(days.end - days.start),
-        );
+        let first = start(year, month) + self.below(30) * DAY_MS;
+        let days = days.start + self.below(days.end - days.start);
         let is_long = days > 5;
         let (name, hours, stops) = *self.prng.pick(if is_long {
             &DESTINATIONS[..7]
@@ -238,10 +232,8 @@ impl Family {
             .album
             .as_ref()
             .map_or(folder.to_owned(), |album| format!("Pictures/{album}"));
-        let (path, has_gps) = (
-            format!("{folder}/{prefix}#.JPG"),
-            camera != CAMERA && self.prng.chance(0.95),
-        );
+        let path = format!("{folder}/{prefix}#.JPG");
+        let has_gps = camera != CAMERA && self.prng.chance(0.95);
         for _ in 0..self.scale * (1 + self.prng.below(2)) {
             let taken_ms = moment.taken_ms + self.below(240) * 1000;
             // Some editors drop all metadata.

@@ -24,7 +24,8 @@ fn found(library: &Library, query: &str) -> Vec<String> {
 
 #[test]
 fn a_file_is_found_with_the_photo_to_which_it_belongs() {
-    let (raw, jpeg) = ("IMG_1.DNG", "IMG_1.JPG");
+    let raw = "IMG_1.DNG";
+    let jpeg = "IMG_1.JPG";
     let mut library = Library::of([file(raw, Kind::Raw)]);
     assert_eq!(found(&library, ""), [raw]);
     library.edit([LibraryEdit::PhotoAdded(Box::new(file(jpeg, Kind::Photo)))]);

@@ -174,7 +174,8 @@ impl Library {
 
     /// The matches of a query in the default order, as file names without extensions.
     pub(super) fn find(&self, query: &str) -> Vec<String> {
-        let (parsed, view) = (self.query(query), self.catalog.view().unwrap());
+        let parsed = self.query(query);
+        let view = self.catalog.view().unwrap();
         let page = self
             .index
             .search(&view, &parsed, parsed.default_sort(), None, 10_000)

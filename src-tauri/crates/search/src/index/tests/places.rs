@@ -146,7 +146,8 @@ fn typed_places_find_their_photo_and_hardly_any_other() {
         rows.iter()
             .map(|(line, row)| taken(line, row[3].parse().unwrap(), row[4].parse().unwrap())),
     );
-    let (mut missed, mut wrong) = (Vec::new(), Vec::new());
+    let mut missed = Vec::new();
+    let mut wrong = Vec::new();
     for (line, row) in &rows {
         let mut found = library.find(&format!("match:forms {}", row[2]));
         missed.extend((!found.contains(line)).then_some(row[2]));

@@ -127,7 +127,8 @@ impl Ask {
                     .any(|text| text.windows(2).any(|pair| pair == wanted))
             }
             Ask::Tag(tag) => photo.tags.iter().any(|own| {
-                let (own, tag) = (plain(own), plain(tag));
+                let own = plain(own);
+                let tag = plain(tag);
                 own == tag || own.starts_with(&format!("{tag}/"))
             }),
             Ask::Camera(camera) => {
@@ -196,7 +197,8 @@ impl Ask {
                 own.into_iter().any(|word| word.starts_with(&plain(person)))
             }
             Ask::Own(name, wanted) => value(photo, name).is_some_and(|own| {
-                let (own, wanted) = (words(own), words(wanted));
+                let own = words(own);
+                let wanted = words(wanted);
                 let unfinished = wanted.last().is_some_and(|last| {
                     let others = &wanted[..wanted.len() - 1];
                     let rest = others.is_empty() || own.windows(others.len()).any(|w| w == others);
@@ -292,7 +294,8 @@ fn texts(photo: &Photo) -> Vec<Vec<String>> {
 
 /// The camera's common name: the manufacturer and the model, which may already start with the manufacturer.
 fn camera(photo: &Photo) -> String {
-    let (make, model) = (&photo.metadata.camera_make, &photo.metadata.camera_model);
+    let make = &photo.metadata.camera_make;
+    let model = &photo.metadata.camera_model;
     match words(make).first() {
         Some(brand) if !plain(model).starts_with(brand) => format!("{make} {model}"),
         _ => model.to_owned(),
@@ -348,10 +351,12 @@ fn day_part(photo: &Photo, period: &str) -> String {
 /// The angle between two positions as seen from the centre of the Earth, computed with vectors.
 fn angle(a: (f64, f64), b: (f64, f64)) -> f64 {
     let vector = |(lat, lon): (f64, f64)| {
-        let (lat, lon) = (lat.to_radians(), lon.to_radians());
+        let lat = lat.to_radians();
+        let lon = lon.to_radians();
         [lat.cos() * lon.cos(), lat.cos() * lon.sin(), lat.sin()]
     };
-    let (a, b) = (vector(a), vector(b));
+    let a = vector(a);
+    let b = vector(b);
     let cross = [
         a[1] * b[2] - a[2] * b[1],
         a[2] * b[0] - a[0] * b[2],
@@ -548,7 +553,8 @@ fn score(filter: &Filter, segment: &SegmentReader, only: &DocSet) -> Option<f32>
 
 /// The order by relevance, with a score computed for each photo by itself.
 fn scored(library: &Library, text: &str, newest_first: &[PhotoId]) -> Vec<PhotoId> {
-    let (index, view) = (&library.index, library.catalog.view().unwrap());
+    let index = &library.index;
+    let view = library.catalog.view().unwrap();
     let searcher = index.inner.reader.searcher();
     let filter = index
         .compiled(&searcher, &view, &Query::parse(text).unwrap())
@@ -603,7 +609,8 @@ proptest! {
             prop_assert_eq!(&oldest, &expect, "{}", text);
             let sort = Query::parse(&text).unwrap().default_sort();
             let whole = library.page(&text, sort, None, 1000).ids;
-            let (mut paged, mut cursor) = (Vec::new(), None);
+            let mut paged = Vec::new();
+            let mut cursor = None;
             loop {
                 let next = library.page(&text, sort, cursor.as_deref(), page);
                 paged.extend(next.ids);

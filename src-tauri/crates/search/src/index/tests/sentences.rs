@@ -6,8 +6,11 @@ use super::library::{Library, at, photo, tags};
 use crate::query::{Asked, Meaning, Query, Sort};
 
 fn photos() -> Vec<PhotoAdded> {
-    let (hamburg, berlin, munich) = (at(53.551, 9.994), at(52.52, 13.405), at(48.137, 11.575));
-    let (new_york, essen) = (at(40.714, -74.006), at(51.457, 7.012));
+    let hamburg = at(53.551, 9.994);
+    let berlin = at(52.52, 13.405);
+    let munich = at(48.137, 11.575);
+    let new_york = at(40.714, -74.006);
+    let essen = at(51.457, 7.012);
     let rows = [
         (
             "a",
@@ -77,10 +80,8 @@ fn guesses(query: &Query, text: &str, fitting: &[PhotoId], exact: Vec<PhotoId>) 
 
 #[test]
 fn sentences_find_what_they_say_and_describe_the_rest() {
-    let (library, all) = (
-        Library::of(photos()),
-        Vec::from_iter(photos().iter().map(|one| one.id)),
-    );
+    let library = Library::of(photos());
+    let all = Vec::from_iter(photos().iter().map(|one| one.id));
     let table = include_str!("typed-sentences.tsv").lines();
     let table: Vec<_> = table
         .filter(|row| !row.is_empty() && !row.starts_with('#'))
@@ -135,10 +136,8 @@ fn names_and_dates_get_their_terms() {
 
 #[test]
 fn guesses_keep_the_order_of_the_model_and_leave_out_the_matches() {
-    let (library, ids) = (
-        Library::of(photos()),
-        Vec::from_iter(photos().iter().map(|one| one.id)),
-    );
+    let library = Library::of(photos());
+    let ids = Vec::from_iter(photos().iter().map(|one| one.id));
     let text = "Anna on the beach";
     let fitting = [ids[2], ids[6], ids[0], ids[1]];
     let query = guesses(&library.sentence(text), text, &fitting, vec![ids[0]]).unwrap();
@@ -198,10 +197,8 @@ fn the_place_and_the_people_of_a_hidden_photo_are_no_names() {
         ..Change::default()
     };
     library.change(&[photos()[4].id, photos()[5].id], hidden);
-    let (text, view) = (
-        "Oma in Munich",
-        library.catalog.view().unwrap().without_hidden(),
-    );
+    let text = "Oma in Munich";
+    let view = library.catalog.view().unwrap().without_hidden();
     let query = Query::parse(text).unwrap().with_forms();
     let query = library
         .index

@@ -178,14 +178,16 @@ fn relative(rest: &mut Rest<'_>, today: Date) -> Option<Period> {
         let day = today.nth_weekday(-1, weekday).ok()?;
         return Some(Period::Once(day, day));
     }
-    let (count, unit) = (rest.count()?, rest.choose(&UNITS)?);
+    let count = rest.count()?;
+    let unit = rest.choose(&UNITS)?;
     Some(Period::Once(back(today, count, unit)?, today))
 }
 
 /// `3 years ago`, `vor zwei Wochen`.
 fn ago(rest: &mut Rest<'_>, today: Date) -> Option<Period> {
     let is_german = rest.take("vor");
-    let (count, unit) = (rest.count()?, rest.choose(&UNITS)?);
+    let count = rest.count()?;
+    let unit = rest.choose(&UNITS)?;
     (is_german || rest.take("ago")).then(|| earlier(today, count, unit))?
 }
 
@@ -306,7 +308,8 @@ fn in_digits(word: &str, today: Date) -> Option<Period> {
     match word.split(['-', '–', '.', '/']).collect::<Vec<_>>()[..] {
         [one] => Period::years(year(one)?, year(one)?),
         [a, b] => month(b, a).or_else(|| month(a, b)).or_else(|| {
-            let (first, last) = (year(a)?, year(b)?);
+            let first = year(a)?;
+            let last = year(b)?;
             Period::years(first, last).filter(|_| first <= last)
         }),
         [a, b, ""] if word.ends_with('.') => day(a, b),

@@ -128,7 +128,8 @@ pub(super) fn whole_description(units: &[Unit]) -> Option<(Range<usize>, Range<u
     let run = units
         .split(|unit| !unit.describes())
         .find(|run| !run.is_empty())?;
-    let (first, last) = (run.first()?.terms.first()?, run.last()?.terms.last()?);
+    let first = run.first()?.terms.first()?;
+    let last = run.last()?.terms.last()?;
     let start = run[0]
         .lead
         .first()

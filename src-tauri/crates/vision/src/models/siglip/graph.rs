@@ -40,7 +40,8 @@ pub(super) struct Builder {
 impl Builder {
     /// Reads the header of the weights.
     pub(super) fn open(weights: &Path) -> io::Result<Builder> {
-        let (mut file, mut length) = (File::open(weights)?, [0; 8]);
+        let mut file = File::open(weights)?;
+        let mut length = [0; 8];
         file.read_exact(&mut length)?;
         let length = u64::from_le_bytes(length).min(HEADER_BYTES_MAX);
         Ok(Builder {

@@ -42,7 +42,9 @@ pub(super) struct Vocabulary {
 
 impl Vocabulary {
     pub(super) fn decode(mut bytes: &[u8]) -> Option<Vocabulary> {
-        let (mut texts, mut pieces, mut first_byte) = (String::new(), Vec::new(), None);
+        let mut texts = String::new();
+        let mut pieces = Vec::new();
+        let mut first_byte = None;
         let mut token = 0_u32;
         while *bytes.split_off_first()? == PIECE_KEY {
             let piece = Piece::decode_length_delimited(&mut bytes).ok()?;
