@@ -62,6 +62,6 @@ for (const { name, version, license, folder } of [...crates(), ...npmPackages()]
     users.set(text, [...(users.get(text) ?? []), `${name} ${version} (${license ?? "see its source"})`]);
   }
 }
-users.set(readFileSync(join(root, "src-tauri/crates/places/data/LICENSE.keshvar"), "utf8"), ["Names of countries and regions, from keshvar"]);
+users.set(readFileSync(join(root, "src-tauri/crates/media/places/data/LICENSE.keshvar"), "utf8"), ["Names of countries and regions, from keshvar"]);
 const parts = [...users].map(([text, names]) => `${"=".repeat(80)}\n${names.join("\n")}\n${"-".repeat(80)}\n${text}\n`);
 process.stdout.write([HEAD, ...parts].join("\n"));

@@ -13,7 +13,7 @@ from PIL import Image
 from transformers import AutoModel, AutoProcessor
 
 MODEL = "google/siglip2-base-patch16-224"
-VISION = Path(__file__).parent.parent / "src-tauri/crates/vision"
+VISION = Path(__file__).parent.parent / "src-tauri/crates/media/vision"
 TOKENS = 64
 # The tables have whole numbers, in this many steps of 1.
 STEPS = 10_000

@@ -13,7 +13,7 @@ import tempfile
 from collections import Counter, defaultdict
 from pathlib import Path
 
-TABLE = Path(__file__).resolve().parent.parent / "src-tauri/crates/search/src/index/tests/typed-places.tsv"
+TABLE = Path(__file__).resolve().parent.parent / "src-tauri/crates/state/search/src/index/tests/typed-places.tsv"
 SIDECAR = """<x:xmpmeta xmlns:x="adobe:ns:meta/"><rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">
 <rdf:Description xmlns:exif="http://ns.adobe.com/exif/1.0/" exif:GPSLatitude="{}" exif:GPSLongitude="{}"/>
 </rdf:RDF></x:xmpmeta>"""

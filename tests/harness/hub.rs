@@ -85,7 +85,8 @@ impl Hub {
 
 /// The file that is published under a path, and its name in a folder of models.
 fn published(path: &str) -> Option<(String, PathBuf)> {
-    let table = fs::read_to_string(project("src-tauri/crates/vision/src/published.tsv")).ok()?;
+    let table =
+        fs::read_to_string(project("src-tauri/crates/media/vision/src/published.tsv")).ok()?;
     let name = table
         .lines()
         .find(|row| row.ends_with(path))?

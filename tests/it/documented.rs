@@ -66,19 +66,20 @@ fn links_in_the_docs_resolve() {
     assert!(links > 30, "{links} links");
 }
 
-/// Paths are relative to the project or to `src-tauri/crates/`, there also without `src/`.
+/// A path is relative to the project or to `src-tauri`, or starts with the name of a crate.
 #[test]
 fn code_mentioned_in_the_docs_exists() {
+    let crates = crate::structure::crates();
     let mut files = 0;
     for (page, text) in pages() {
         let quoted = text.split('`').skip(1).step_by(2);
         for path in quoted.filter(|text| text.contains('/') && text.ends_with(".rs")) {
             files += 1;
             let (first, rest) = path.split_once('/').expect("a folder");
-            let crates = root().join("src-tauri/crates");
-            let short = crates.join(first).join("src").join(rest);
-            let whole = root().join("src-tauri").join(path);
-            let places = [root().join(path), whole, crates.join(path), short];
+            let mut places = vec![root().join(path), root().join("src-tauri").join(path)];
+            if let Some(folder) = crates.get(first) {
+                places.extend([folder.join(rest), folder.join("src").join(rest)]);
+            }
             let exists = places.iter().any(|place| place.exists());
             assert!(exists, "{}: {path}", page.display());
         }

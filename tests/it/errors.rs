@@ -13,7 +13,7 @@ use harness::three::Three;
 use insta::assert_snapshot;
 use serde_json::{Value, json};
 
-use crate::tidy::sources;
+use crate::structure::sources;
 
 /// Codes without a German text, by the reason.
 const NEVER_SHOWN: [(&str, &[&str]); 6] = [
@@ -147,8 +147,8 @@ fn every_error_that_people_see_has_a_german_text() {
     for path in sources() {
         let path = path.to_string_lossy().into_owned();
         if !path.contains("src-tauri")
-            || path.contains("crates/cli")
-            || path.contains("crates/immich")
+            || path.contains("crates/interfaces/cli")
+            || path.contains("crates/interfaces/immich")
             || path.contains("tests")
         {
             continue;

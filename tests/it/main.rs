@@ -85,7 +85,7 @@ mod stolen;
 mod stories;
 mod storm;
 mod streets;
-mod tidy;
+mod structure;
 mod tidy_up;
 mod titles;
 mod together;

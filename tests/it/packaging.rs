@@ -6,7 +6,7 @@ use std::process::Command;
 
 use harness::library::{kinfolio, ran};
 
-use crate::tidy::sources;
+use crate::structure::sources;
 
 fn read(path: &str) -> String {
     fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(path)).unwrap()

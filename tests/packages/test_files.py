@@ -51,7 +51,7 @@ class Files(Case):
     def test_a_clone_gets_its_web_ui_from_the_build_script(self):
         clone, script = self.folder / "clone", self.folder / "build"
         run("git", "clone", "--quiet", "--depth=1", PROJECT.as_uri(), clone)
-        crate = clone / "src-tauri/crates/http"
+        crate = clone / "src-tauri/crates/interfaces/http"
         run("rustc", "--edition=2024", "-o", script, crate / "build.rs")
         without_npm = attempt(script, cwd=crate, env={"PATH": str(self.folder)})
         self.assertEqual(without_npm.returncode, 1)
@@ -59,7 +59,7 @@ class Files(Case):
         run(script, cwd=crate, env={"PATH": str(self.folder), "KINFOLIO_WEB_UI": "off"})
         self.assertFalse((clone / "ui/dist").exists())
 
-        self.assertIn("rerun-if-changed=../../../ui/dist", run(script, cwd=crate))
+        self.assertIn("rerun-if-changed=../../../../ui/dist", run(script, cwd=crate))
         assets = re.findall(r'"/(assets/[^"]+)"', (clone / "ui/dist/index.html").read_text())
         self.assertTrue(assets and all((clone / "ui/dist" / asset).exists() for asset in assets), assets)
         self.assertFalse((clone / "ui/node_modules").exists())

@@ -100,7 +100,10 @@ fn every_kind_of_edit_and_every_way_in_has_a_step() {
             )
         })
         .concat();
-    let origins = lines("src-tauri/crates/ingest/src/origin.rs", "enum Origin {");
+    let origins = lines(
+        "src-tauri/crates/features/ingest/src/origin.rs",
+        "enum Origin {",
+    );
     let calls = r"upload::(store|record)\(|import::(start|automatically)\(|resumable::create|Download::begin|UploadedArchives::new";
     let callers = ran(Command::new("grep")
         .args([

@@ -398,7 +398,7 @@ fn a_video_may_be_larger_than_the_memory() {
 
 #[test]
 fn the_text_in_each_backup_is_ascii_with_80_columns() {
-    let path = project("src-tauri/crates/backup/src/rehearsal/README.txt");
+    let path = project("src-tauri/crates/features/backup/src/rehearsal/README.txt");
     for line in fs::read_to_string(path).unwrap().lines() {
         assert!(line.is_ascii() && line.len() <= 80, "{line}");
     }

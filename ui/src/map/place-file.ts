@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { inflateRawSync } from 'node:zlib';
 
 /** Relative to the folder `ui`, in which the build and the tests run. */
-const PATH = '../src-tauri/crates/places/data/places.bin';
+const PATH = '../src-tauri/crates/media/places/data/places.bin';
 const LISTS = 3;
 const IDS_PER_BLOCK = 2 ** 16;
 

@@ -6,9 +6,9 @@
 #![allow(clippy::disallowed_methods, reason = "it runs on the real system")]
 #![allow(clippy::print_stdout, reason = "it is run to be read")]
 
-#[path = "../../search/examples/timing/photo.rs"]
+#[path = "../../state/search/examples/timing/photo.rs"]
 mod photo;
-#[path = "../../search/examples/timing/prng.rs"]
+#[path = "../../state/search/examples/timing/prng.rs"]
 mod prng;
 
 use std::error::Error;

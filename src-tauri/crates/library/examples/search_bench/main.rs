@@ -10,7 +10,7 @@
 
 mod ask;
 mod make;
-#[path = "../../../search/examples/timing/prng.rs"]
+#[path = "../../../state/search/examples/timing/prng.rs"]
 mod prng;
 mod question;
 mod record;

@@ -1,0 +1,232 @@
+//! Reads the ledger's segments in the bucket: for a device that is about to write the next one, and
+//! for one that is restored from them.
+
+use bytes::Bytes;
+use kinfolio_backup_store::{Bucket, LedgerFile};
+use kinfolio_core::error::{Code, FeatureError, LibraryError, Result};
+use kinfolio_node::{Block, Excerpt, ExcerptError, Height, HouseholdId};
+
+use crate::{Part, bucket_error};
+
+/// How far behind a missing segment others are looked for: enough to tell a gap from the end.
+const LOOK_BEHIND: [u64; 8] = [1, 2, 3, 4, 16, 64, 256, 1024];
+
+/// Why the ledger in a bucket cannot be used.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum SegmentError {
+    /// The object is not a valid segment, or it is damaged.
+    #[error(
+        "segment {number} of the ledger in the backup {bucket} is damaged: a device that has its blocks writes it again while Kinfolio runs there"
+    )]
+    Unreadable {
+        /// The bucket.
+        bucket: String,
+        /// The segment's number.
+        number: u64,
+    },
+    /// A newer version of Kinfolio wrote it.
+    #[error(
+        "the ledger in the backup {bucket} needs a newer version of Kinfolio (segment {number}: {reason}): update Kinfolio on this device; nothing was changed"
+    )]
+    Newer {
+        /// The bucket.
+        bucket: String,
+        /// The segment's number.
+        number: u64,
+        /// What this version does not know.
+        reason: ExcerptError,
+    },
+    /// Segments that existed before are missing.
+    #[error(
+        "a part of the household's ledger is missing in the backup {bucket}: it was reset to an older state, or something in it was deleted. This device writes the missing part again. Make sure that no person and no lifecycle rule deletes anything there"
+    )]
+    Lost {
+        /// The bucket.
+        bucket: String,
+        /// The branch.
+        line: String,
+        /// The number of the first missing segment.
+        number: u64,
+        /// The height after the last block that was there.
+        blocks: Height,
+    },
+    /// The segment belongs to another household.
+    #[error(
+        "the backup {bucket} holds the ledger of another household (segment {number}): use another address, or an empty folder in this one"
+    )]
+    OtherHousehold {
+        /// The bucket.
+        bucket: String,
+        /// The segment's number.
+        number: u64,
+    },
+    /// A block in the segment does not continue the local chain.
+    #[error(
+        "segment {number} of the ledger in the backup {bucket} was rejected: {reason}; either it was modified or there are two histories: keep the backup and this device's folder as they are, and compare with the household's other devices (`kinfolio verify`, `kinfolio devices`)"
+    )]
+    Unfit {
+        /// The bucket.
+        bucket: String,
+        /// The segment's number.
+        number: u64,
+        /// The block, and what is wrong with it.
+        reason: String,
+    },
+    /// The segment does not start where the previous one ends.
+    #[error(
+        "a part of the ledger in the backup {bucket} is missing or was replaced (segment {number} begins at block {found}, not {expected}): if the backup keeps older versions of its files, restore them"
+    )]
+    Gap {
+        /// The bucket.
+        bucket: String,
+        /// The segment's number.
+        number: u64,
+        /// The expected first block.
+        expected: Height,
+        /// The actual first block.
+        found: Height,
+    },
+}
+
+impl FeatureError for SegmentError {
+    fn code(&self) -> Code {
+        Code::Unreachable("bucket")
+    }
+}
+
+/// The segment of a branch with this number. `None` if the bucket has none.
+///
+/// If devices have written several, this is the one that reaches furthest. The next number continues
+/// one of them, so it cannot leave a gap after that one.
+pub async fn read(bucket: &Bucket, part: &Part, number: u64) -> Result<Option<Excerpt>> {
+    let Some(mut all) = intact(bucket, part, number, false).await? else {
+        return Ok(None);
+    };
+    let bucket = bucket.to_string();
+    let damaged = SegmentError::Unreadable { bucket, number };
+    Ok(Some(all.pop().ok_or(damaged)?))
+}
+
+/// The intact copies of a segment, the one that reaches furthest last. `None` if it is missing. The spare stands in
+/// for a damaged copy, and with `is_thorough` also for a missing one.
+pub async fn intact(
+    bucket: &Bucket,
+    part: &Part,
+    number: u64,
+    is_thorough: bool,
+) -> Result<Option<Vec<Excerpt>>> {
+    let folder = part.folder();
+    let file = LedgerFile::Segment(folder.as_deref(), number);
+    let copies = bucket.first_copies(file).await.map_err(bucket_error)?;
+    let mut all = Vec::new();
+    for bytes in copies.iter().filter_map(|copy| copy.bytes.clone()) {
+        all.extend(decode(bucket, number, bytes)?);
+    }
+    if all.len() < copies.len() || copies.is_empty() && is_thorough {
+        all.extend(spare(bucket, part, number).await?);
+    }
+    all.sort_by_key(Excerpt::end);
+    Ok((!copies.is_empty() || !all.is_empty()).then_some(all))
+}
+
+/// The spare of a segment, if it is intact.
+pub async fn spare(bucket: &Bucket, part: &Part, number: u64) -> Result<Option<Excerpt>> {
+    let folder = part.folder();
+    let spare = bucket.spare_copy(LedgerFile::Segment(folder.as_deref(), number));
+    match spare
+        .await
+        .map_err(bucket_error)?
+        .and_then(|copy| copy.bytes)
+    {
+        Some(bytes) => Ok(decode(bucket, number, bytes)?),
+        None => Ok(None),
+    }
+}
+
+/// `None` if the bytes are damaged.
+pub fn decode(bucket: &Bucket, number: u64, bytes: Bytes) -> Result<Option<Excerpt>, SegmentError> {
+    match Excerpt::decode(bytes) {
+        Err(reason) if reason.is_newer() => Err(SegmentError::Newer {
+            bucket: bucket.to_string(),
+            number,
+            reason,
+        }),
+        decoded => Ok(decoded.ok()),
+    }
+}
+
+/// The number of the first segment after this one, also behind missing ones.
+pub async fn following(bucket: &Bucket, part: &Part, number: u64) -> Result<Option<u64>> {
+    let mut missing = number;
+    for distance in LOOK_BEHIND {
+        let later = number.saturating_add(distance);
+        if has(bucket, part, later).await? {
+            for between in missing + 1..later {
+                if has(bucket, part, between).await? {
+                    return Ok(Some(between));
+                }
+            }
+            return Ok(Some(later));
+        }
+        missing = later;
+    }
+    Ok(None)
+}
+
+/// The number of the last segment whose first block `is_below` accepts. It must accept no later one after it has
+/// refused one. Missing and damaged segments count as refused, so the result may be lower.
+pub async fn last_where(
+    bucket: &Bucket,
+    part: &Part,
+    is_below: impl Fn(&Block) -> bool,
+) -> Result<u64> {
+    let accepts = async |number| {
+        let all = intact(bucket, part, number, false)
+            .await?
+            .unwrap_or_default();
+        let mut first = all.iter().filter_map(|one| one.blocks().first());
+        Ok::<_, LibraryError>(first.any(|first| is_below(first)))
+    };
+    let mut below = 0;
+    let mut stride = 1;
+    while accepts(below + stride).await? {
+        below += stride;
+        stride *= 2;
+    }
+    while stride > 1 {
+        stride /= 2;
+        if accepts(below + stride).await? {
+            below += stride;
+        }
+    }
+    Ok(below)
+}
+
+/// Whether a branch has a segment with this number.
+pub async fn has(bucket: &Bucket, part: &Part, number: u64) -> Result<bool> {
+    let has = bucket.has_segment(part.folder().as_deref(), number).await;
+    has.map_err(bucket_error)
+}
+
+/// Checks that a segment belongs to this household and continues at block `next`.
+pub fn check(
+    bucket: &Bucket,
+    number: u64,
+    excerpt: &Excerpt,
+    household: HouseholdId,
+    next: Height,
+) -> Result<(), SegmentError> {
+    let bucket = bucket.to_string();
+    if excerpt.household() != household {
+        return Err(SegmentError::OtherHousehold { bucket, number });
+    }
+    match excerpt.blocks().first() {
+        Some(first) if first.height() > next => Err(SegmentError::Gap {
+            bucket,
+            number,
+            expected: next,
+            found: first.height(),
+        }),
+        _ => Ok(()),
+    }
+}

@@ -1,0 +1,383 @@
+//! Pending edits in the backup: stores those that this device has, takes those that it lacks, and deletes bundles
+//! whose edits the ledger there has.
+//!
+//! Every device does this for all authors, and relies only on bundles that it has read itself. So a damaged, forged or
+//! deleted one is replaced by any device that has its edits.
+
+mod gone;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use bytes::Bytes;
+use kinfolio_backup_branches::bucket_error;
+use kinfolio_backup_branches::joining::read_bundle;
+use kinfolio_backup_store::{Bucket, BundleFile};
+use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_core::error::Result;
+use kinfolio_core::pending::{self, Finding, Listing, Source};
+use kinfolio_core::{peers, shown};
+use kinfolio_node::{BundleError, DeviceId, EditRange, Holding, Intake, Owner, Role};
+use tokio::time::Instant;
+
+use crate::work::Work;
+use crate::{Backup, ledger, new_blocks, pace};
+pub(crate) use gone::{left_out_of_restore, of_other_branches, take_for_restore};
+
+pub use gone::take_before_removal;
+
+/// The shortest time between two listings. It doubles while nothing new is found.
+const LIST_PAUSE_MIN: Duration = Duration::from_secs(2);
+
+/// After this time all bundles are read again.
+const READ_AGAIN_AFTER: Duration = Duration::from_hours(24);
+
+/// The bundles of the open bucket. Locked by the task that works with them.
+#[derive(Default)]
+pub(crate) struct Bundles {
+    /// The opening of the bucket, and when it was first listed.
+    of: Option<(u64, Instant)>,
+    /// The members and the number of branches by which the bundles were judged.
+    household: (Vec<DeviceId>, usize),
+    listing: Listing<BundleFile>,
+}
+
+/// The bundles in a bucket.
+struct InBucket<'a>(&'a Bucket);
+
+impl Source for InBucket<'_> {
+    type Name = BundleFile;
+
+    async fn read(&self, _: EditRange, file: &BundleFile) -> Result<Option<Bytes>> {
+        read_bundle(self.0, file).await
+    }
+}
+
+async fn list(bucket: &Bucket) -> Result<Listing<BundleFile>> {
+    let files = bucket.bundles().await.map_err(bucket_error)?.into_iter();
+    Ok(files
+        .filter_map(|file| Some(((EditRange::from_bytes(&file.label)?, file), Finding::Open)))
+        .collect())
+}
+
+impl Bundles {
+    fn knows(&self, bucket: &Bucket) -> bool {
+        self.of.is_some_and(|(opening, since)| {
+            opening == bucket.opening() && since.elapsed() < READ_AGAIN_AFTER
+        })
+    }
+
+    /// Lists the bundles, reads the unknown ones and shows their edits. Returns whether any edits were new.
+    async fn fetch(&mut self, backup: &Backup, bucket: &Bucket) -> Result<bool> {
+        let node = backup.node();
+        let before_strangers = gone::strangers(&self.listing);
+        if !self.knows(bucket) {
+            backup.link().note(|status| status.backed_up = None);
+            bucket.reach().await.map_err(bucket_error)?;
+            self.listing.clear();
+        }
+        let household = (
+            node.status().members.iter().map(|one| one.id).collect(),
+            node.branches().len(),
+        );
+        if self.household != household {
+            self.household = household;
+            self.listing.retain(|_, finding| *finding == Finding::Good);
+        }
+        let mut listing = list(bucket).await?;
+        for (key, finding) in &mut listing {
+            *finding = self.listing.get(key).copied().unwrap_or(Finding::Open);
+        }
+        let before = std::mem::replace(&mut self.listing, listing);
+        let gone = before
+            .into_iter()
+            .filter(|(key, finding)| *finding == Finding::Good && !self.listing.contains_key(key));
+        let holdings = node
+            .holding(gone.map(|((range, _), _)| range).collect())
+            .await;
+        if holdings
+            .map_err(|error| backup.submit_error(error))?
+            .contains(&Holding::Pending)
+        {
+            // The backup may have been put back to an earlier state, so originals may be gone too.
+            backup.link().notify_disk_change();
+        }
+        if !self.knows(bucket) {
+            self.of = Some((bucket.opening(), Instant::now()));
+        }
+        let authors: BTreeSet<_> = self
+            .listing
+            .keys()
+            .map(|(range, _)| range.author.device)
+            .collect();
+        let outdated = pending::outdated_voter(backup, &authors)?;
+        let here = backup.device();
+        let is_wanted = |range: &EditRange, holding| {
+            outdated.is_none() || range.author.device == here || holding != Holding::Missing
+        };
+        let source = &InBucket(bucket);
+        let mut is_new =
+            pending::take(node, source, &mut self.listing, Intake::InOrder, is_wanted).await?;
+        // The rest may build on blocks that are only in the bucket. Other work reports what is wrong with those.
+        if self.with(Finding::Open).next().is_some()
+            && new_blocks::fetch(backup).await.is_ok_and(|is_new| is_new)
+        {
+            is_new |=
+                pending::take(node, source, &mut self.listing, Intake::InOrder, is_wanted).await?;
+        }
+        let strangers = gone::strangers(&self.listing);
+        if !strangers.is_empty() && strangers != before_strangers {
+            backup.link().knowledge.other_work.send_replace(());
+        }
+        if is_new {
+            pace::note_news(backup);
+            shown::update(backup).await?;
+        }
+        Ok(is_new)
+    }
+
+    /// Stores the pending edits that no good bundle has.
+    async fn store(&mut self, backup: &Backup, bucket: &Bucket) -> Result<()> {
+        let node = backup.node();
+        let state = (node.tip().height, *node.watch_pending().borrow());
+        let covered = self.covered();
+        let plans = node.bundles(|range| !covered.has(range)).await;
+        for plan in plans.map_err(|error| backup.submit_error(error))? {
+            let range = plan.range;
+            let file = bucket
+                .put_bundle(range.to_bytes(), pending::encode(node, plan).await?)
+                .await;
+            let file = file.inspect_err(|_| backup.link().note(|status| status.backed_up = None));
+            self.listing
+                .insert((range, file.map_err(bucket_error)?), Finding::Good);
+        }
+        backup.link().note(|status| status.backed_up = Some(state));
+        Ok(())
+    }
+
+    /// Deletes the bundles whose edits are in the bucket's ledger, and bad ones that were replaced.
+    async fn tidy(&mut self, backup: &Backup, bucket: &Bucket) -> Result<()> {
+        let ranges = self.listing.keys().map(|(range, _)| *range).collect();
+        let holdings = backup
+            .node()
+            .holding(ranges)
+            .await
+            .map_err(|error| backup.submit_error(error))?;
+        let covered = self.covered();
+        // The devices of another branch would store theirs again.
+        let keeps_others = backup.link().has_trouble(Work::Diverged);
+        let is_spare = |range: &EditRange, finding, holding| match finding {
+            _ if keeps_others && !self.household.0.contains(&range.author.device) => false,
+            Finding::Open | Finding::Refused(BundleError::Newer) => false,
+            Finding::Refused(_) if covered.has(range) => true,
+            _ => holding == Holding::Decided,
+        };
+        let spare = self
+            .listing
+            .iter()
+            .zip(holdings)
+            .filter(|((key, finding), holding)| is_spare(&key.0, **finding, *holding));
+        let spare: Vec<_> = spare.map(|((key, _), _)| key.clone()).collect();
+        if spare.is_empty() || backup.link().has_trouble(Work::Delete) {
+            return Ok(());
+        }
+        ledger::reach(backup, bucket, backup.node().tip().height).await?;
+        for key in spare {
+            bucket.delete_bundle(&key.1).await.map_err(bucket_error)?;
+            self.listing.remove(&key);
+        }
+        Ok(())
+    }
+
+    fn with(&self, wanted: Finding) -> impl Iterator<Item = EditRange> {
+        self.listing
+            .iter()
+            .filter(move |(_, finding)| **finding == wanted)
+            .map(|((range, _), _)| *range)
+    }
+
+    fn covered(&self) -> Covered {
+        let mut ends = BTreeMap::<(Owner, u64), u64>::new();
+        for range in self.with(Finding::Good) {
+            match ends.iter_mut().next_back() {
+                Some(((author, _), end)) if *author == range.author && *end >= range.start => {
+                    *end = range.end.max(*end);
+                }
+                _ => _ = ends.insert((range.author, range.start), range.end),
+            }
+        }
+        Covered(ends)
+    }
+
+    /// Says which changes in the backup are not shown here, and why.
+    fn report(&self, backup: &Backup, bucket: &Bucket) -> Result<()> {
+        let names = BTreeMap::from_iter(backup.shown().view().devices()?);
+        let name = |range: &EditRange| {
+            names
+                .get(&range.author.device)
+                .map_or("an unknown device", String::as_str)
+        };
+        let authors = self
+            .listing
+            .keys()
+            .map(|(range, _)| range.author.device)
+            .collect();
+        let outdated = pending::outdated_voter(backup, &authors)?;
+        let covered = self.covered();
+        let unused = self
+            .listing
+            .iter()
+            .filter(|((range, _), finding)| **finding != Finding::Late && !covered.has(range));
+        // A refused bundle is the reason why others wait.
+        let trouble = unused.min_by_key(|(_, finding)| **finding == Finding::Open).and_then(|((range, _), finding)| {
+            let is_gone = !self.household.0.contains(&range.author.device) && names.contains_key(&range.author.device);
+            let name = name(range);
+            let why = why_unused(*finding, outdated.as_deref(), is_gone)?;
+            Some(format!(
+                "a file with changes from {name} in the backup {bucket} is not used, because {why}"
+            ))
+        });
+        match trouble {
+            Some(trouble) => backup.link().report_problem(Work::UnusedBundles, &trouble),
+            None => backup.link().clear_problem(Work::UnusedBundles),
+        }
+        Ok(())
+    }
+}
+
+/// Why a bundle is not used, and the remedy.
+fn why_unused(finding: Finding, outdated: Option<&str>, is_gone: bool) -> Option<String> {
+    Some(match finding {
+        Finding::Refused(error @ BundleError::Newer) => {
+            format!("{error}: update Kinfolio on this device")
+        }
+        Finding::Refused(error) if is_gone => format!(
+            "{error}: that device is removed, so import its last photos again from where they came"
+        ),
+        Finding::Refused(error) => format!(
+            "{error}: switch that device on with the backup connected, so that it stores them again"
+        ),
+        Finding::Open if outdated.is_none() => {
+            "earlier changes are missing there: switch that device on with the backup connected"
+                .to_owned()
+        }
+        Finding::Open => format!(
+            "{} runs an older version of Kinfolio: update it there",
+            outdated?
+        ),
+        Finding::Good | Finding::Late => return None,
+    })
+}
+
+/// The edits in good bundles: the end of each run of them, by its author and start.
+struct Covered(BTreeMap<(Owner, u64), u64>);
+
+impl Covered {
+    fn has(&self, range: &EditRange) -> bool {
+        let run = self
+            .0
+            .range((range.author, 0)..=(range.author, range.start))
+            .next_back();
+        run.is_some_and(|(_, end)| *end >= range.end)
+    }
+}
+
+/// Returns once a restore from this bucket would bring back every edit that this device has now.
+pub(crate) async fn flush(backup: &Backup, bucket: &Bucket) -> Result<()> {
+    if *backup.node().watch_pending().borrow() > 0 {
+        let mut bundles = backup.state.bundles.lock().await;
+        if !bundles.knows(bucket) {
+            bundles.fetch(backup, bucket).await?;
+        }
+        bundles.store(backup, bucket).await?;
+    }
+    // Afterwards, because some of the edits may have been decided in the meantime.
+    ledger::reach(backup, bucket, backup.node().tip().height).await
+}
+
+/// Reads all bundles again, so that damaged ones are replaced.
+pub(crate) async fn read_again(backup: &Backup, bucket: &Bucket) -> Result<()> {
+    let mut bundles = backup.state.bundles.lock().await;
+    bundles.of = None;
+    bundles.fetch(backup, bucket).await?;
+    bundles.store(backup, bucket).await
+}
+
+/// Shows the pending edits that are in the bucket now. Returns false if some of them have to wait.
+pub(crate) async fn fetch_all(backup: &Backup, bucket: &Bucket) -> Result<bool> {
+    let mut bundles = backup.state.bundles.lock().await;
+    bundles.fetch(backup, bucket).await?;
+    Ok(bundles
+        .with(Finding::Open)
+        .chain(bundles.with(Finding::Refused(BundleError::Newer)))
+        .next()
+        .is_none())
+}
+
+/// Keeps the pending edits of this device and of the bucket the same.
+#[derive(Default)]
+pub(crate) struct Carrying {
+    listed: Option<Instant>,
+    pause: Duration,
+}
+
+impl Worker<Backup> for Carrying {
+    const ERRORS: Errors<Backup> =
+        Errors::Shown(|backup, error| backup.link().report(Work::Bundles, error));
+    const CHANGES: &'static [Change] = &[
+        Change::Pending,
+        Change::Ledger,
+        Change::Household,
+        Change::BackupDisk,
+    ];
+    const COLLECT: Duration = Duration::from_millis(300);
+
+    async fn round(&mut self, backup: &Backup) -> Result<Next> {
+        let Some(bucket) = backup
+            .link()
+            .open()
+            .await
+            .filter(|_| !peers::is_removed(backup))
+        else {
+            return Ok(Next::Change);
+        };
+        let bucket = bucket?;
+        let mut members = backup.node().status().members.into_iter();
+        let look = if members.any(|one| !one.reachable && one.role != Role::Bucket) {
+            pace::BUNDLES
+        } else {
+            pace::LATE_BUNDLES
+        };
+        let longest = pace::pause(backup, &bucket, &look);
+        self.pause = self.pause.min(longest);
+        let mut bundles = backup.state.bundles.lock().await;
+        if !bundles.knows(&bucket)
+            || self
+                .listed
+                .is_none_or(|listed| listed.elapsed() >= self.pause)
+        {
+            let is_new = bundles.fetch(backup, &bucket).await?;
+            self.pause = if is_new {
+                LIST_PAUSE_MIN
+            } else {
+                (self.pause * 2).clamp(LIST_PAUSE_MIN, longest)
+            };
+            self.listed = Some(Instant::now());
+        }
+        let stored = bundles.store(backup, &bucket).await;
+        // A restored device deletes nothing by itself.
+        let tidied = if backup.belongs() {
+            bundles.tidy(backup, &bucket).await
+        } else {
+            Ok(())
+        };
+        bundles.report(backup, &bucket)?;
+        stored.and(tidied)?;
+        Ok(Next::Within(
+            self.pause.saturating_sub(
+                self.listed
+                    .map_or(Duration::ZERO, |listed| listed.elapsed()),
+            ),
+        ))
+    }
+}

@@ -1,0 +1,314 @@
+//! Checks all originals that a backup should hold. Missing and damaged ones are removed from the records in the ledger,
+//! so that they are stored again.
+//!
+//! Whenever the backup is opened, one listing gives the length of every original: the same address may lead to an older
+//! copy, another disk or another provider by now. A scrub, or a reason for doubt such as a missing marker, also hashes
+//! a random sample. Its progress is saved for each backup, so it continues after a restart or a swap of disks.
+//!
+//! Each check also finds out what a cloud does: which originals it has archived, and what becomes of deleted files.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use futures_util::{StreamExt, stream};
+use kinfolio_backup_branches::{as_bucket_error, bucket_error};
+use kinfolio_backup_store::{Bucket, BucketError, Inventory, OriginalId, RemarkKind};
+use kinfolio_catalog::{BackupFolder, Cursor, FeatureLevel, LibraryEdit, PhotoId};
+use kinfolio_common::files;
+use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_core::backup_name::address_of;
+use kinfolio_core::error::{IoContext, Result};
+use kinfolio_core::files::StateFile;
+use kinfolio_core::services::BackupPlace;
+use kinfolio_core::shown;
+use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
+use kinfolio_environment::now_ms;
+use tokio::time::Instant;
+
+use crate::error::BackupError;
+use crate::original_check::original_id;
+use crate::work::Work;
+use crate::{Backup, check_request, new_blocks};
+
+/// Photos looked up in one step.
+const LOOK_MAX: usize = 1024;
+
+/// Originals checked in parallel.
+const AT_ONCE: usize = 8;
+
+/// About this many bytes are hashed in one check of a folder, and of a cloud, which charges for downloads.
+const FOLDER_SAMPLE_BYTES: u64 = 8 << 30;
+const CLOUD_SAMPLE_BYTES: u64 = 256 << 20;
+
+/// Pause while the backup cannot be checked yet.
+const LATER: Duration = Duration::from_secs(10);
+
+/// So often archived originals are looked at again, and the end of the credentials is compared with the date.
+const DAY: Duration = Duration::from_hours(24);
+
+/// So long before their end, credentials count as a problem.
+const EXPIRY_WARNING_MS: i64 = 30 * 86_400_000;
+
+/// Checks the connected backup if it is marked.
+#[derive(Default)]
+pub(crate) struct Checking {
+    /// The number of disk changes when the store was last examined, and the time of that.
+    examined: Option<(u64, Instant)>,
+}
+
+impl Worker<Backup> for Checking {
+    const IS_BULK: bool = true;
+    const ERRORS: Errors<Backup> =
+        Errors::Shown(|backup, error| backup.link().report(Work::Check, error));
+    const CHANGES: &'static [Change] = &[Change::BackupDisk, Change::Household];
+
+    async fn round(&mut self, backup: &Backup) -> Result<Next> {
+        let link = backup.link();
+        let opened = link.open().await.transpose();
+        if let Err(Some(BucketError::Archived { bucket, .. })) =
+            opened.as_ref().map_err(as_bucket_error)
+            && link.archived.set(bucket, None)
+        {
+            link.notify_disk_change();
+        }
+        let Some(bucket) = opened? else {
+            return Ok(Next::Change);
+        };
+        if link.has_trouble(Work::Archived)
+            && self.examined.is_some_and(|(_, at)| at.elapsed() >= DAY)
+        {
+            self.examined = None;
+            link.notify_disk_change();
+        }
+        let occasion = *link.disk_changes().borrow();
+        if link
+            .status()
+            .is_none_or(|status| status.checked != Some(occasion))
+        {
+            if !bucket.is_marked() || !backup.may_record() {
+                return Ok(Next::Within(LATER));
+            }
+            record_disk(backup, &bucket.to_string()).await?;
+            check(backup, &bucket, false).await?;
+            link.note(|status| status.checked = Some(occasion));
+        }
+        // This writes, so it can fail while the originals are in order.
+        if self.examined.is_none_or(|(before, _)| before != occasion) {
+            examine(backup, &bucket).await?;
+            self.examined = Some((occasion, Instant::now()));
+        }
+        warn_of_expiry(backup);
+        Ok(Next::Within(DAY))
+    }
+}
+
+/// Checks the originals with a sample, and finds out what the store does. Returns the number of originals that were
+/// missing or damaged. A device that may not record changes only reads.
+///
+/// # Errors
+/// [`BackupError::Archived`], or the bucket fails.
+pub(crate) async fn check_now(backup: &Backup, bucket: &Bucket) -> Result<usize> {
+    let (lost, archived) = check(backup, bucket, true).await?;
+    if backup.may_record() {
+        examine(backup, bucket).await?;
+        warn_of_expiry(backup);
+    }
+    archived.map_or(Ok(lost), |error| Err(error.into()))
+}
+
+/// Shows what the cloud does.
+async fn examine(backup: &Backup, bucket: &Bucket) -> Result<()> {
+    let mut remarks = bucket.examine().await.map_err(bucket_error)?;
+    for refusal in remarks.extract_if(.., |one| one.kind == RemarkKind::RefusesDeletion) {
+        backup.link().report_problem(Work::Delete, &refusal.text);
+    }
+    backup.link().note(|status| status.remarks = remarks);
+    Ok(())
+}
+
+fn warn_of_expiry(backup: &Backup) {
+    let soon = now_ms() + EXPIRY_WARNING_MS;
+    let mut remarks = backup
+        .link()
+        .status()
+        .into_iter()
+        .flat_map(|status| status.remarks);
+    match remarks.find(|one| matches!(one.kind, RemarkKind::TokenExpires { at_ms } if at_ms < soon))
+    {
+        Some(remark) => backup.link().report_problem(Work::Expiry, &remark.text),
+        None => backup.link().clear_problem(Work::Expiry),
+    }
+}
+
+/// Returns the number of originals that were missing or damaged, and the error about archived ones. It takes a sample
+/// if `wants_sample`, or as far as a requested one is still due.
+async fn check(
+    backup: &Backup,
+    bucket: &Bucket,
+    wants_sample: bool,
+) -> Result<(usize, Option<BackupError>)> {
+    let _turn = backup.state.checking.lock().await;
+    // Originals that were purged while this device was off must not be stored again. Other work reports any error.
+    if new_blocks::fetch(backup).await.is_ok_and(|is_new| is_new) {
+        shown::update(backup).await?;
+    }
+    let name = bucket.to_string();
+    let path = check_request::path(backup.layout(), &name);
+    let progress = StateFile::json(path.clone());
+    let sampled_to = path.exists().then(|| progress.read_cache());
+    let inventory = bucket.inventory().await.map_err(bucket_error)?;
+    let mut seen = Cursor::default();
+    let mut lost = 0;
+    let mut archived = BTreeSet::new();
+    loop {
+        let (stored, upto) = stored(backup, &name, seen).await?;
+        let is_due = sampled_to.is_some_and(|height| upto.height >= height);
+        let budget = match is_due || wants_sample {
+            true if bucket.is_folder() => FOLDER_SAMPLE_BYTES,
+            true => CLOUD_SAMPLE_BYTES,
+            false => 0,
+        };
+        let faults = faults(backup, &name, &inventory, stored, budget).await?;
+        if !bucket.is_in_place() {
+            return Err(bucket_error(BucketError::Replaced { bucket: name }));
+        }
+        lost += faults.missing.len();
+        archived.extend(faults.archived);
+        if backup.may_record() {
+            take_back(backup, &name, &faults.missing).await?;
+        }
+        if std::mem::replace(&mut seen, upto) == upto {
+            break;
+        }
+        if let Some(height) = seen.height.filter(|_| is_due) {
+            progress.write_cache(&height);
+        }
+    }
+    if sampled_to.is_some() {
+        files::remove_file(&path).doing("remove", &path)?;
+    }
+    match lost {
+        0 => tracing::info!(bucket = name, "checked the backup: nothing is missing"),
+        lost => tracing::warn!(
+            bucket = name,
+            lost,
+            "checked the backup: originals were missing and will be stored again"
+        ),
+    }
+    Ok((lost, show_archived(backup, name, archived)))
+}
+
+/// Notes which originals are archived now. Returns the error about them, if there are any.
+fn show_archived(
+    backup: &Backup,
+    bucket: String,
+    originals: BTreeSet<PhotoId>,
+) -> Option<BackupError> {
+    let link = backup.link();
+    let count = originals.len();
+    link.note(|status| status.archived = count as u64);
+    if link.archived.set(&bucket, Some(originals)) {
+        // The safe photos are counted again.
+        link.notify_disk_change();
+    }
+    let error = (count > 0).then_some(BackupError::Archived { bucket, count });
+    match &error {
+        Some(error) => link.report_problem(Work::Archived, &error.to_string()),
+        None => link.clear_problem(Work::Archived),
+    }
+    error
+}
+
+/// Tells the other devices whether the backup's folder is on this device's disk. They cannot see that.
+async fn record_disk(backup: &Backup, name: &str) -> Result<()> {
+    let address = address_of(name).to_owned();
+    let Some(is_on_own_disk) = backup.link().is_on_own_disk(&address) else {
+        return Ok(());
+    };
+    let found = BackupFolder {
+        address,
+        is_on_own_disk,
+    };
+    record_folder(backup, found).await
+}
+
+/// Records this device's backup folder, unless the ledger has it already.
+pub(crate) async fn record_folder(backup: &Backup, found: BackupFolder) -> Result<()> {
+    let view = backup.shown().view();
+    let is_news = view.levels()?.level() >= FeatureLevel::BACKUP_FOLDERS
+        && view.backup_folders()?.get(&backup.device().0) != Some(&found);
+    drop(view);
+    if is_news {
+        send(backup, vec![LibraryEdit::BackupFound(found).encode()]).await?;
+    }
+    Ok(())
+}
+
+/// An original, its name in the bucket, and its length in bytes.
+type Stored = (PhotoId, OriginalId, u64);
+
+/// A batch of originals that the ledger lists in this bucket, from photos that changed after a
+/// cursor, and the cursor that the batch reaches.
+async fn stored(backup: &Backup, name: &str, seen: Cursor) -> Result<(Vec<Stored>, Cursor)> {
+    let name = name.to_owned();
+    let look = backup.read(move |catalog| {
+        let (ids, upto) = catalog.changes(seen, LOOK_MAX)?;
+        let mut stored = Vec::new();
+        for id in ids {
+            let is_stored = catalog.stored(&id)?.iter().any(|(one, _)| *one == name);
+            if is_stored && let Some(photo) = catalog.photo(&id)? {
+                stored.push((id, original_id(id, catalog.generation(&id)?), photo.size));
+            }
+        }
+        Ok((stored, upto))
+    });
+    look.await
+}
+
+/// The originals of a batch that a restore could not read.
+#[derive(Default)]
+struct Faults {
+    /// They are missing, have the wrong length, or are damaged and were in the sample.
+    missing: Vec<PhotoId>,
+    archived: Vec<PhotoId>,
+}
+
+/// Checks a batch. The sample of all batches together has about `budget` bytes.
+async fn faults(
+    backup: &Backup,
+    name: &str,
+    inventory: &Inventory,
+    stored: Vec<Stored>,
+    budget: u64,
+) -> Result<Faults> {
+    let looks = stored.into_iter().map(|(id, object, size)| async move {
+        // Listings do not show every kind of archive.
+        let is_doubted = backup.link().archived.has(name, &id);
+        (id, inventory.check(object, size, budget, is_doubted).await)
+    });
+    let mut looks = stream::iter(looks).buffer_unordered(AT_ONCE);
+    let mut faults = Faults::default();
+    while let Some((id, found)) = looks.next().await {
+        match found {
+            Ok(()) => {}
+            Err(BucketError::Archived { .. }) => faults.archived.push(id),
+            Err(BucketError::Missing { .. } | BucketError::Damaged { .. }) => {
+                faults.missing.push(id);
+            }
+            Err(error) => return Err(bucket_error(error)),
+        }
+    }
+    Ok(faults)
+}
+
+/// Records in the ledger that the bucket does not hold these originals.
+pub(crate) async fn take_back(backup: &Backup, name: &str, missing: &[PhotoId]) -> Result<()> {
+    for part in missing.chunks(PHOTOS_PER_PAYLOAD) {
+        let edit = LibraryEdit::Lost {
+            originals: part.to_vec(),
+            bucket: Some(name.to_owned()),
+        };
+        send(backup, vec![edit.encode()]).await?;
+    }
+    Ok(())
+}

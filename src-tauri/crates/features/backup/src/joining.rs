@@ -1,0 +1,330 @@
+//! Looks for work on other branches of the ledger while the library is open, and asks people about what waits.
+//!
+//! The regular look also shows when the bucket cannot be reached while there is nothing to store.
+
+use std::collections::BTreeMap;
+
+use kinfolio_backup_branches::joining::{
+    Adopter, Line, Others, Own, WaitReason, Waiting, held, news,
+};
+use kinfolio_backup_branches::{self as branches, Part, as_bucket_error, bucket_error, segments};
+use kinfolio_backup_store::{Bucket, BucketError};
+use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::shown;
+use kinfolio_environment::now_ms;
+use kinfolio_node::DeviceId;
+use kinfolio_node::engine::VotingStatus;
+use tokio::sync::watch;
+
+use crate::error::BackupError;
+use crate::keys::fingerprint;
+use crate::link::LateChanges;
+use crate::segment_position::own_parts;
+use crate::work::Work;
+use crate::{Backup, bundles, pace};
+
+/// People are told about another branch until it has had no new work for this long.
+const NEWS_MS: i64 = 7 * 86_400 * 1000;
+
+const LEFT_OUT: &str = "a restore from this backup would leave out this device's photos and changes, because another \
+    PC has replaced the recovery key or removed this device. So the backup is no copy of them. Join that PC again, or \
+    choose another backup here";
+
+/// Looks for work on other branches regularly.
+pub(crate) struct Joining;
+
+impl Worker<Backup> for Joining {
+    const ERRORS: Errors<Backup> =
+        Errors::Shown(|backup, error| backup.link().report(Work::Reach, error));
+    const CHANGES: &'static [Change] = &[Change::BackupDisk];
+    const NEEDS_PROOF: bool = false;
+
+    fn own_changes(backup: &Backup) -> Option<watch::Receiver<()>> {
+        Some(backup.link().knowledge.other_work.subscribe())
+    }
+
+    async fn round(&mut self, backup: &Backup) -> Result<Next> {
+        backup.after_first_photos().await;
+        let Some(bucket) = backup.link().open().await.transpose()? else {
+            return Ok(Next::Change);
+        };
+        let mut others = backup.state.others.lock().await;
+        look(backup, &bucket, &mut others, None).await?;
+        Ok(Next::Within(pace::look_pause(backup, &bucket)))
+    }
+}
+
+/// Adopts what is new now. Returns false if some of it waits for a person.
+pub(crate) async fn join_now(backup: &Backup, bucket: &Bucket) -> Result<bool> {
+    let mut others = backup.state.others.lock().await;
+    look(backup, bucket, &mut others, None).await?;
+    let status = backup.link().status();
+    Ok(status.is_none_or(|status| status.late.is_empty()))
+}
+
+/// Adopts what is new, and says what waits. With `accepted`, the work of that device does not wait.
+async fn look(
+    backup: &Backup,
+    bucket: &Bucket,
+    others: &mut Others,
+    accepted: Option<DeviceId>,
+) -> Result<()> {
+    let joined = join(backup, bucket, others, accepted).await;
+    if let Err(error) = &joined {
+        // Copies may have been dropped before they were stored.
+        others.begin_again();
+        if let Some(BucketError::WrongKey { .. }) = as_bucket_error(error) {
+            note_left_out(backup, bucket, true)?;
+        }
+    }
+    joined.and(report(backup, bucket, others))
+}
+
+async fn join(
+    backup: &Backup,
+    bucket: &Bucket,
+    others: &mut Others,
+    accepted: Option<DeviceId>,
+) -> Result<()> {
+    let name = bucket.to_string();
+    let knowledge = &backup.link().knowledge;
+    let parts = own_parts(backup, bucket);
+    let names = Vec::from_iter(parts.iter().map(Part::name));
+    let of = format!("{name} {} {}", names.join(" "), fingerprint(bucket));
+    let is_first = others.of != of;
+    if is_first {
+        *others = Others::default();
+    }
+    let counts = |others: &Others| (others.entries.next, others.entries.next_fork);
+    let before = counts(others);
+    others.entries.read_on(bucket, is_first).await?;
+    let is_changed = is_first || counts(others) != before;
+    if is_changed || accepted.is_some() {
+        others.begin_again();
+    }
+    let standing = backup.node().status().standing;
+    if !matches!(standing, VotingStatus::Good | VotingStatus::Healing) {
+        return Ok(());
+    }
+    let state = format!("{} {:?}", names.join(" "), counts(others));
+    others.of = of;
+
+    let lines = to_adopt(backup, others.lines(backup.node(), &parts));
+    let mut strangers = bundles::of_other_branches(backup).await?;
+    strangers.retain(|(range, _)| !others.examined.contains(range));
+    let known = knowledge.of(&name);
+    let adopted = if known.adopted_for == state && others.ends().next().is_none() {
+        known.adopted
+    } else {
+        progress(others)
+    };
+    let mut is_new = accepted.is_some() || !strangers.is_empty();
+    for line in &lines {
+        is_new = match adopted.get(&line.part.name()) {
+            Some(&next) => is_new || segments::has(bucket, &line.part, next).await?,
+            None => true,
+        };
+    }
+    if is_new {
+        let root = backup.layout().root();
+        let view = backup.shown().view();
+        let mut adopter = Adopter::new(backup.node(), root, view)?;
+        adopter.accepted = accepted;
+        for device in knowledge.removed() {
+            others.findings.signers.remove(device);
+        }
+        let parts = &parts[..];
+        let restored = None;
+        let own = Own { parts, restored };
+        others.join(&mut adopter, bucket, &own, &lines).await?;
+        others
+            .join_bundles(&mut adopter, bucket, &own, &strangers)
+            .await?;
+        if adopter.adopted > 0 {
+            let batches = adopter.adopted;
+            tracing::info!(batches, "adopted changes from another branch of the ledger");
+            drop(adopter);
+            shown::update(backup).await?;
+            bundles::of_other_branches(backup).await?;
+        }
+        let forgery = news::of_forgery(others).map(|text| (now_ms(), text));
+        let news = news::of_use(others, backup.node(), parts, &lines)?.or(forgery);
+        knowledge.change(&name, |known| {
+            // What waits is found again after each start.
+            let is_done = others.findings.waiting.is_empty();
+            known.adopted_for = if is_done { state } else { String::new() };
+            known.adopted = progress(others);
+            if news.as_ref().map(|news| &news.1) != known.news.as_ref().map(|news| &news.1) {
+                known.news = news;
+            }
+        })?;
+    } else if lines.is_empty() {
+        knowledge.change(&name, |known| known.news = None)?;
+    }
+    held::forget_accepted(backup.layout().root(), backup.node()).await?;
+    if is_new || is_changed {
+        let is_left_out = is_left_out(backup, bucket, others, &parts).await?;
+        note_left_out(backup, bucket, is_left_out)?;
+    }
+    Ok(())
+}
+
+/// The branches with blocks that this device lacks, and that it will not get as blocks.
+fn to_adopt(backup: &Backup, mut lines: Vec<Line>) -> Vec<Line> {
+    let status = backup.node().status();
+    let tip = status.tip.height;
+    let mut later = Vec::new();
+    let own = lines.iter().find(|one| one.first_other.is_none());
+    let own = own.map(|own| own.part.line);
+    lines.retain(|line| {
+        // The blocks below it come first. Without a majority, this device then follows a surviving one.
+        let is_ahead = line.part.from > tip + 1
+            || line.part.from > tip && !line.is_restored() && !status.quorum;
+        let waits = line.part.line.is_some()
+            && (Some(line.before) == own && is_ahead || later.contains(&line.before));
+        later.extend(waits.then_some(line.part.line));
+        line.first_other.is_some() && !waits
+    });
+    lines
+}
+
+/// The first unread segment of each branch.
+fn progress(others: &Others) -> BTreeMap<String, u64> {
+    let name = |line| {
+        Part {
+            line,
+            ..Part::FIRST
+        }
+        .name()
+    };
+    let ends = others.ends();
+    ends.map(|(line, number, _)| (name(line), number)).collect()
+}
+
+/// Whether a restore would follow another branch, and would not adopt this device's work without a person.
+async fn is_left_out(
+    backup: &Backup,
+    bucket: &Bucket,
+    others: &Others,
+    own: &[Part],
+) -> Result<bool> {
+    if !backup.belongs() {
+        return Ok(false);
+    }
+    // Otherwise nobody can have left this device's branch.
+    let has_epochs = !others.entries.all.is_empty();
+    if has_epochs && bucket.key_notice().await.map_err(bucket_error)?.is_some() {
+        return Ok(true);
+    }
+    if !others.findings.signers.is_removed(backup.device()) {
+        return Ok(false);
+    }
+    let household = Some(backup.node().status().household_id);
+    let newest = branches::newest(bucket, &others.entries.all, household).await?;
+    Ok(newest.parts.last().map(|part| part.line) != own.last().map(|part| part.line))
+}
+
+fn note_left_out(backup: &Backup, bucket: &Bucket, is_left_out: bool) -> Result<()> {
+    let link = backup.link();
+    let name = bucket.to_string();
+    if link.knowledge.leaves_out_history(&name) != is_left_out {
+        let change =
+            |known: &mut crate::knowledge::OfBackup| known.leaves_out_history = is_left_out;
+        link.knowledge.change(&name, change)?;
+        // The copies are counted again.
+        link.notify_disk_change();
+    }
+    Ok(())
+}
+
+fn report(backup: &Backup, bucket: &Bucket, others: &Others) -> Result<()> {
+    let link = backup.link();
+    let known = link.knowledge.of(&bucket.to_string());
+    match known
+        .news
+        .filter(|(time_ms, _)| now_ms() - time_ms < NEWS_MS)
+    {
+        Some((_, text)) => link.report_problem(Work::Diverged, &text),
+        None => link.clear_problem(Work::Diverged),
+    }
+    if known.leaves_out_history {
+        link.report_problem(Work::LeftOut, LEFT_OUT);
+    } else {
+        link.clear_problem(Work::LeftOut);
+    }
+    let dismissed = link.local().get().dismissed;
+    let mut late = BTreeMap::new();
+    for held in held::read(backup.layout().root())? {
+        if held.is_asked {
+            late.insert(held.device, (held.name, WaitReason::ShowsMore));
+        }
+    }
+    for (device, waiting) in &others.findings.waiting {
+        if !waiting.dismissal().all(|key| dismissed.contains(&key)) {
+            late.insert(*device, (waiting.name.clone(), waiting.reason));
+        }
+    }
+    let late = late
+        .into_iter()
+        .map(|(device, (name, reason))| LateChanges {
+            device,
+            name,
+            reason,
+        });
+    link.note(|status| status.late = late.collect());
+    Ok(())
+}
+
+/// Takes the changes of a device that wait for a person, or stops asking about them on this device. Dismissed ones
+/// can still be accepted. Returns whether there were any.
+///
+/// # Errors
+/// There is no backup, it cannot be read, or the ledger cannot write.
+pub async fn settle_late_changes(backup: &Backup, device: DeviceId, accepts: bool) -> Result<bool> {
+    let bucket = backup.link().open().await.ok_or(BackupError::NoBucket)??;
+    bundles::fetch_all(backup, &bucket).await?;
+    let mut others = backup.state.others.lock().await;
+    look(backup, &bucket, &mut others, None).await?;
+    let root = backup.layout().root();
+    let waiting = others.findings.waiting.get(&device);
+    let mut all_held = held::read(root)?;
+    let is_held = all_held
+        .iter()
+        .any(|one| one.device == device && !one.is_retraction);
+    match (waiting, accepts) {
+        (None, _) if !is_held => return Ok(false),
+        (Some(_), true) => {
+            look(backup, &bucket, &mut others, Some(device)).await?;
+            // Its later work waits again.
+            others.begin_again();
+        }
+        (None, true) => {
+            let own = all_held.extract_if(.., |one| one.device == device || one.is_retraction);
+            let copies = own.filter_map(held::Held::into_copy).collect();
+            let adopted = backup.node().adopt(copies).await;
+            adopted.map_err(LibraryError::Submit)?;
+            held::write(root, &all_held)?;
+            shown::update(backup).await?;
+        }
+        (waiting, false) => {
+            let keys = waiting.into_iter().flat_map(Waiting::dismissal);
+            let local = backup.link().local();
+            local.change(|local| local.dismissed.extend(keys))?;
+            for held in all_held.iter_mut().filter(|one| one.device == device) {
+                held.is_asked = false;
+            }
+            held::write(root, &all_held)?;
+        }
+    }
+    report(backup, &bucket, &others)?;
+    Ok(true)
+}
+
+/// Notes that a person removes this device, so that its later work in the backup waits for a person too.
+///
+/// # Errors
+/// That cannot be saved.
+pub fn note_removal(backup: &Backup, device: DeviceId) -> Result<()> {
+    backup.link().knowledge.note_removed(device)
+}

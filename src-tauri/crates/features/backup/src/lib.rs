@@ -1,0 +1,154 @@
+//! The household's bucket. Each original is stored there once, by the device that wins the claim to
+//! it, and devices that lack it download it from there. The bucket also stores the ledger, so that
+//! a new device can be restored from the bucket and the recovery key alone, and checkpoints, which
+//! make that faster. Purged originals are deleted there.
+//!
+//! The household's settings name the bucket, unless this device's environment names another one
+//! (`KINFOLIO_BUCKET_URL`). Each device has its own [`credentials`] for the cloud.
+//! Problems with the bucket are reported and the work is tried again. Everything else continues.
+
+mod archived;
+mod bundles;
+mod check_request;
+mod checking;
+mod checkpoint_manifest;
+mod checkpoints;
+pub mod choice;
+mod claim;
+mod copies;
+pub mod credentials;
+mod disks;
+mod error;
+mod joining;
+mod keys;
+mod knowledge;
+mod ledger;
+mod link;
+mod local;
+mod marker;
+mod moving;
+mod new_blocks;
+mod numbered;
+mod origin;
+mod original_check;
+mod pace;
+mod previews;
+mod purging;
+pub mod rehearsal;
+pub mod restore;
+mod segment_position;
+pub mod setup;
+mod spool;
+mod status;
+mod storing;
+mod upload_queue;
+mod voting;
+mod watching;
+mod work;
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use kinfolio_core::services::{BackupPlace, PhotoFiles};
+use kinfolio_core::{Core, background};
+use tokio::sync::Mutex;
+
+pub use bundles::take_before_removal;
+pub use disks::{add_disk, replace_disk};
+pub use joining::{note_removal, settle_late_changes};
+pub use kinfolio_backup_branches::joining::WaitReason;
+pub use kinfolio_backup_branches::segments::SegmentError;
+pub use kinfolio_backup_store::{Remark, RemarkKind};
+pub use link::{Disk, LateChanges, Link, Status};
+pub use marker::{DiskError, Refused};
+pub use new_blocks::fetch as fetch_new_blocks;
+pub use pace::note_use;
+pub use status::status;
+pub use voting::prepare as prepare_to_vote;
+
+/// How long closing waits for the bucket.
+const FINISH_TIME_MAX: Duration = Duration::from_secs(3);
+
+/// The backup of an open library; clones share it.
+#[derive(Clone, derive_more::Deref)]
+pub struct Backup {
+    #[deref]
+    core: Core,
+    link: Arc<Link>,
+    state: Arc<State>,
+}
+
+#[derive(Default)]
+struct State {
+    /// How much of the ledger the bucket is known to hold.
+    kept: Mutex<ledger::Kept>,
+    bundles: Mutex<bundles::Bundles>,
+    /// What was read of the other branches.
+    others: Mutex<kinfolio_backup_branches::joining::Others>,
+    /// Held during a rehearsal.
+    rehearsing: Mutex<()>,
+    /// Held while the originals are checked.
+    checking: Mutex<()>,
+    pace: parking_lot::Mutex<pace::Pace>,
+    /// Held while the setting is written, so that a restore does not overwrite what a person has just chosen.
+    choosing: Mutex<()>,
+}
+
+impl Backup {
+    /// The backup at `link`. Nothing is stored until [`start`].
+    pub fn new(core: Core, link: Arc<Link>) -> Self {
+        Self {
+            core,
+            link,
+            state: Arc::default(),
+        }
+    }
+
+    fn link(&self) -> &Link {
+        &self.link
+    }
+}
+
+/// Starts to store originals, ledger and checkpoints in the bucket, whenever one is set. Also
+/// downloads new blocks of the ledger from there while no quorum is reachable. Runs in the
+/// background until the library closes. A long-running process needs this, a short command does
+/// not.
+pub fn start(backup: &Backup, files: Arc<dyn PhotoFiles>) {
+    background::start(backup, storing::Storing::new(files));
+    background::start(backup, bundles::Carrying::default());
+    background::start(backup, moving::Moving::default());
+    background::start(backup, purging::Purging::default());
+    background::start(backup, checking::Checking::default());
+    background::start(backup, watching::Watching);
+    background::start(backup, ledger::Ledger::default());
+    background::start(backup, checkpoints::Checkpoints::default());
+    background::start(backup, voting::Voting);
+    background::start(backup, restore::RecordingBackupChoice);
+    background::start(backup, new_blocks::NewBlocks::default());
+    background::start(backup, joining::Joining);
+    background::start(backup, rehearsal::Rehearsing);
+    background::start(backup, restore::RepeatingPurges);
+}
+
+/// Stores the last changes while the library closes. The PC may stay off for weeks.
+pub async fn finish(backup: &Backup) {
+    let is_behind = status(backup).is_some_and(|status| status.blocks_behind > Some(0));
+    if is_behind && backup.may_record() && backup.link().connected_name().is_some() {
+        let flush = async {
+            bundles::flush(backup, &*backup.link().open().await?.ok()?)
+                .await
+                .ok()
+        };
+        if !matches!(
+            tokio::time::timeout(FINISH_TIME_MAX, flush).await,
+            Ok(Some(()))
+        ) {
+            tracing::warn!(
+                "the last changes are not in the backup; they are stored after the next start"
+            );
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,222 @@
+//! What only this device knows about the backup, in `backup.json`. Above all that is where its folder is: a disk that
+//! is carried over, or a share, has another path or drive letter on each PC.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Component, Path, PathBuf};
+use std::time::Duration;
+
+use kinfolio_backup_store::{Address, Bucket};
+use kinfolio_common::platform::{self, is_same_file_system};
+use kinfolio_core::backup_name::address_of;
+use kinfolio_core::error::Result;
+use kinfolio_core::files::StateFile;
+use kinfolio_environment::PerProcess;
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+
+/// The folder that a new backup gets, so that its files do not lie among others.
+pub(crate) const FOLDER_NAME: &str = "Kinfolio Backup";
+
+/// How long a search of the connected disks is waited for. A share whose server is off does not answer.
+const SEARCH_TIME_MAX: Duration = Duration::from_secs(3);
+
+/// The file and its contents.
+pub(crate) struct LocalFile {
+    file: StateFile<Local>,
+    local: Mutex<Local>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Local {
+    pub(crate) folder: Option<FoundFolder>,
+    /// The addresses at which this device has left a marker or a placeholder.
+    pub(crate) claimed: BTreeSet<String>,
+    /// The late bundles about which nobody wants to be asked again.
+    pub(crate) dismissed: BTreeSet<String>,
+    /// The address and encryption of the backup that this device was restored from, while the settings lack them.
+    pub(crate) restored_from: Option<(String, bool)>,
+    /// When the backup or each of its disks was last seen here, by name, in Unix milliseconds.
+    pub(crate) seen: BTreeMap<String, i64>,
+}
+
+/// The folder in which this device has last found the backup.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct FoundFolder {
+    /// The address that was set then.
+    pub(crate) setting: String,
+    /// Its address on this device.
+    pub(crate) address: String,
+    /// Whether it is on the file system of the originals.
+    pub(crate) is_on_own_disk: bool,
+    /// The library's folder at that time, and where the backup's disk was mounted. Both are only compared.
+    library: Option<String>,
+    mount_point: Option<String>,
+}
+
+impl FoundFolder {
+    /// `None` for a cloud. `root` is the library's folder.
+    pub(crate) fn new(setting: &str, bucket: &Bucket, root: &Path) -> Option<Self> {
+        let folder = bucket.folder()?;
+        Some(Self {
+            setting: setting.to_owned(),
+            address: address_of(&bucket.to_string()).to_owned(),
+            is_on_own_disk: is_with_originals(folder, root),
+            library: real_path(root),
+            mount_point: mount_point(folder),
+        })
+    }
+
+    /// Looks again whether the folder is on the library's disk, if the library was moved. An empty folder may be a
+    /// mount point, and then says nothing.
+    fn follow_library(&mut self, root: &Path) {
+        let library = real_path(root);
+        let has_files =
+            |folder: &PathBuf| folder.read_dir().is_ok_and(|mut all| all.next().is_some());
+        if self.library != library
+            && let Some(folder) = folder_of(&self.address).filter(has_files)
+        {
+            (self.is_on_own_disk, self.library) = (is_with_originals(&folder, root), library);
+        }
+    }
+}
+
+/// The folder at an address. `None` for a cloud.
+pub(crate) fn folder_of(url: &str) -> Option<PathBuf> {
+    Some(url.parse::<Address>().ok()?.folder()?.to_owned())
+}
+
+fn is_with_originals(folder: &Path, root: &Path) -> bool {
+    is_same_file_system(folder, &root.join("blobs")).unwrap_or(true)
+}
+
+fn real_path(path: &Path) -> Option<String> {
+    Some(path.canonicalize().ok()?.to_string_lossy().into_owned())
+}
+
+fn mount_point(folder: &Path) -> Option<String> {
+    if platform::is_mounted(&folder.canonicalize().ok()?) {
+        return real_path(folder);
+    }
+    real_path(&platform::mount_point(folder).ok()?)
+}
+
+impl LocalFile {
+    /// A file that cannot be read counts as empty: all of it can be found out or asked again.
+    pub(crate) fn read(root: &Path) -> Self {
+        let file = StateFile::json(root.join("backup.json"));
+        let mut local: Local = file.read_cache().unwrap_or_default();
+        if let Some(found) = &mut local.folder {
+            found.follow_library(root);
+        }
+        Self {
+            file,
+            local: Mutex::new(local),
+        }
+    }
+
+    /// Whether a disk is connected where the backup's folder belongs, with or without that folder. An empty mount point
+    /// belongs to the disk above it, so the disk must be mounted where the backup's was. It blocks.
+    pub(crate) fn is_on_connected_disk(&self, address: &str, root: &Path) -> bool {
+        let Some(folder) = folder_of(address) else {
+            return false;
+        };
+        let Some(nearest) = folder.ancestors().find(|above| above.is_dir()) else {
+            return false;
+        };
+        // If more is missing, that may be the folder at which the disk is mounted.
+        let is_near = nearest == folder
+            || folder.ends_with(FOLDER_NAME) && folder.parent() == Some(nearest)
+            || platform::is_mounted(nearest);
+        let before = self.get().folder.filter(|found| found.address == address);
+        let is_disk = match before.and_then(|found| found.mount_point) {
+            Some(before) => mount_point(nearest) == Some(before),
+            None => {
+                let is_above = |disk: &PathBuf| disk != Path::new("/") && nearest.starts_with(disk);
+                mounted_disks().iter().any(is_above)
+            }
+        };
+        is_near && is_disk && !is_with_originals(nearest, root)
+    }
+
+    pub(crate) fn get(&self) -> Local {
+        self.local.lock().clone()
+    }
+
+    pub(crate) fn change(&self, change: impl FnOnce(&mut Local)) -> Result<()> {
+        let mut local = self.local.lock();
+        let before = local.clone();
+        change(&mut local);
+        if *local == before {
+            return Ok(());
+        }
+        self.file.write(&local)
+    }
+}
+
+/// The existing folders that may be `folder` on a disk which is connected at another place.
+pub(crate) async fn same_folder_elsewhere(folder: PathBuf) -> Vec<PathBuf> {
+    static SEARCHING: PerProcess<tokio::sync::Mutex<()>> =
+        PerProcess::new(|| tokio::sync::Mutex::new(()));
+    let search = async {
+        // A search that hangs keeps the lock, so that it stays the only one.
+        let alone = SEARCHING.lock().await;
+        let look = move || {
+            let _alone = alone;
+            candidates(&folder, &mounted_disks())
+                .filter(|path| path.is_dir())
+                .collect()
+        };
+        tokio::task::spawn_blocking(look).await.unwrap_or_default()
+    };
+    tokio::time::timeout(SEARCH_TIME_MAX, search)
+        .await
+        .unwrap_or_default()
+}
+
+/// Each end of the path on each disk, the longest first.
+fn candidates(folder: &Path, disks: &[PathBuf]) -> impl Iterator<Item = PathBuf> {
+    let names: Vec<_> = folder
+        .components()
+        .filter(|name| matches!(name, Component::Normal(_)))
+        .collect();
+    // The disk's own name is left out. On Windows that is the drive, which is not among the names.
+    let ends = (usize::from(cfg!(unix))..=names.len())
+        .map(move |skipped| PathBuf::from_iter(&names[skipped..]));
+    ends.flat_map(move |end| {
+        disks
+            .iter()
+            .map(move |disk| disk.join(&end).components().collect())
+    })
+}
+
+/// The connected disks, or the entries of the folder that `KINFOLIO_MOUNTS` names.
+pub(crate) fn mounted_disks() -> Vec<PathBuf> {
+    let named = kinfolio_environment::variable("KINFOLIO_MOUNTS").map(PathBuf::from);
+    platform::mounted_disks(named.as_deref())
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::PathBuf;
+
+    #[test]
+    fn a_folder_of_another_drive_letter_is_looked_for_on_each_disk() {
+        let disks = ["/media/usb".into()];
+        let folder = if cfg!(windows) {
+            r"E:\Backups\Kinfolio"
+        } else {
+            "/E:/Backups/Kinfolio"
+        };
+        let found: Vec<_> = super::candidates(folder.as_ref(), &disks).collect();
+        assert_eq!(
+            found,
+            [
+                "/media/usb/Backups/Kinfolio",
+                "/media/usb/Kinfolio",
+                "/media/usb"
+            ]
+            .map(PathBuf::from)
+        );
+    }
+}

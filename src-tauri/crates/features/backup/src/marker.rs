@@ -1,0 +1,311 @@
+//! Recognises the household's backup in a folder by its marker.
+
+use std::fs;
+use std::path::PathBuf;
+use std::time::Duration;
+
+use kinfolio_backup_branches::segments::{SegmentError, check, read};
+use kinfolio_backup_branches::{AWAY_PAUSE_MAX, Part, bucket_error};
+use kinfolio_backup_store::{Bucket, BucketError};
+use kinfolio_catalog::Catalog;
+use kinfolio_core::error::{Code, FeatureError, Result};
+use kinfolio_core::layout::Layout;
+use kinfolio_environment::threads::block_in_place;
+use kinfolio_environment::{now_ms, random};
+use kinfolio_node::{HouseholdId, Node};
+use serde::{Deserialize, Serialize};
+
+use crate::segment_position;
+
+/// Explains the marker file to someone who opens it. Only in backups that are not encrypted.
+const ABOUT: &str = "This folder is a backup of Kinfolio. Leave this file as it is, and do not copy it to other backups.";
+
+/// The name of an empty file that identifies a chosen folder until it has a marker. The marker cannot be written when
+/// the folder is chosen, because it decides whether the backup is encrypted, which can be set later.
+const PLACEHOLDER: &str = ".kinfolio-chosen";
+
+/// Entries that a new file system has by itself.
+const NOBODYS: [&str; 8] = [
+    "lost+found",
+    ".Trash-1000",
+    "System Volume Information",
+    "$RECYCLE.BIN",
+    ".DS_Store",
+    ".fseventsd",
+    ".Spotlight-V100",
+    ".Trashes",
+];
+
+/// Length of a disk's id in bytes.
+const ID_BYTES: usize = 4;
+
+/// Why nothing is stored in the folder at the bucket's address.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum DiskError {
+    /// The folder is empty, but the backup was not.
+    #[error(
+        "the backup folder {bucket} is empty, so nothing is stored there: its disk may not be connected. Connect the disk, or start a new backup in this folder with `kinfolio household --add-disk`"
+    )]
+    Empty {
+        /// The bucket's address.
+        bucket: String,
+    },
+    /// A disk is connected, and has nothing in the backup's place.
+    #[error(
+        "the disk that is connected has no backup at {bucket}, so nothing is stored there. If it replaces the old disk, or the backup was erased, run `kinfolio household --replace-disk`. If the disks take turns, run `kinfolio household --add-disk`"
+    )]
+    NewDisk {
+        /// The bucket's address.
+        bucket: String,
+    },
+    /// A disk is to be replaced, and it is not clear which.
+    #[error(
+        "name the disk that is replaced, as `kinfolio status` lists it. It cannot be the connected one. The others are: {known}"
+    )]
+    WhichDisk {
+        /// The ids of the disks that can be replaced.
+        known: String,
+    },
+    /// The folder holds other files.
+    #[error(
+        "the folder {bucket} does not hold this household's backup, so nothing is stored there. Connect the backup disk, or start a new backup in this folder with `kinfolio household --add-disk`"
+    )]
+    Foreign {
+        /// The bucket's address.
+        bucket: String,
+    },
+    /// The folder holds another household's backup.
+    #[error(
+        "the folder {bucket} holds another household's backup, so nothing is stored there: connect this household's disk, or use another folder"
+    )]
+    OtherHousehold {
+        /// The bucket's address.
+        bucket: String,
+    },
+    /// Disks can only alternate in a folder.
+    #[error(
+        "the backup {bucket} is not in a folder, so it cannot have several disks: use the folder where the disks are mounted"
+    )]
+    NoFolder {
+        /// The bucket's address.
+        bucket: String,
+    },
+    /// The disk that this device was restored from is not connected.
+    #[error(
+        "the disk at {bucket} is not the one that this device was restored from: connect that one"
+    )]
+    OtherOrigin {
+        /// The bucket's address.
+        bucket: String,
+    },
+}
+
+impl FeatureError for DiskError {
+    fn code(&self) -> Code {
+        match self {
+            Self::WhichDisk { .. } => Code::BadInput("bad_setting"),
+            _ => Code::Unreachable("backup_disk"),
+        }
+    }
+
+    fn longest_pause(&self) -> Duration {
+        AWAY_PAUSE_MAX
+    }
+}
+
+impl DiskError {
+    /// What the refused folder holds, if this error is about a folder's contents.
+    pub(crate) fn refused(&self) -> Option<Refused> {
+        match self {
+            Self::Empty { .. } | Self::NewDisk { .. } => Some(Refused::Empty),
+            Self::Foreign { .. } => Some(Refused::Foreign),
+            Self::OtherHousehold { .. } => Some(Refused::OtherHousehold),
+            Self::NoFolder { .. } | Self::OtherOrigin { .. } | Self::WhichDisk { .. } => None,
+        }
+    }
+}
+
+/// What is at the bucket's address instead of a usable backup.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Refused {
+    /// Nothing, perhaps an empty mount point.
+    Empty,
+    /// Other files.
+    Foreign,
+    /// Another household's backup.
+    OtherHousehold,
+}
+
+/// A backup's marker file, as JSON.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Mark {
+    #[serde(default)]
+    about: String,
+    household: String,
+    /// The backup's id.
+    disk: String,
+    /// In Unix milliseconds.
+    made_ms: i64,
+    /// Whether its name is the address alone.
+    first: bool,
+}
+
+impl Mark {
+    pub(crate) fn new(household: HouseholdId, first: bool) -> Self {
+        Self {
+            about: ABOUT.to_owned(),
+            household: household.to_string(),
+            disk: hex::encode(random::<ID_BYTES>()),
+            made_ms: now_ms(),
+            first,
+        }
+    }
+
+    /// The marker of a disk that the household knows by this id.
+    pub(crate) fn again(household: HouseholdId, disk: &str) -> Self {
+        Self {
+            disk: disk.to_owned(),
+            ..Self::new(household, false)
+        }
+    }
+
+    fn has_id(&self) -> bool {
+        hex::decode(&self.disk).is_ok_and(|id| id.len() == ID_BYTES)
+    }
+
+    /// The household's name for the backup at this address.
+    pub(crate) fn name(&self, address: &str) -> String {
+        if self.first {
+            address.to_owned()
+        } else {
+            format!("{address}#{}", self.disk)
+        }
+    }
+}
+
+/// The bucket's marker. `None` if it has none that can be read.
+pub(crate) async fn mark_of(bucket: &Bucket) -> Result<Option<Mark>> {
+    match bucket.mark().await {
+        Ok(mark) => Ok(mark
+            .and_then(|mark| serde_json::from_slice(&mark).ok())
+            .filter(Mark::has_id)),
+        Err(BucketError::Damaged { .. }) => Ok(None),
+        Err(error) => Err(bucket_error(error)),
+    }
+}
+
+/// As [`mark_of`]. A marker that names another household beside the ledger of this one is damaged too.
+pub(crate) async fn intact_mark(bucket: &Bucket, household: HouseholdId) -> Result<Option<Mark>> {
+    let mark = mark_of(bucket).await?;
+    let is_damaged = mark
+        .as_ref()
+        .is_some_and(|mark| mark.household != household.to_string())
+        && matches!(
+            read(bucket, &Part::FIRST, 0).await,
+            Ok(Some(segment)) if check(bucket, 0, &segment, household, 0).is_ok()
+        );
+    Ok(mark.filter(|_| !is_damaged))
+}
+
+/// What a device knows about its household without a request to the bucket.
+pub(crate) struct KnownHousehold {
+    pub(crate) layout: Layout,
+    pub(crate) catalog: Catalog,
+    pub(crate) node: Node,
+}
+
+impl KnownHousehold {
+    /// The bucket in this folder, with the household's name for it, and bound to the disk that is
+    /// connected now. `is_claimed`: whether this device has left a marker or a placeholder at its address.
+    ///
+    /// # Errors
+    /// [`DiskError`] if the folder holds something else.
+    pub(crate) async fn recognise(&self, bucket: Bucket, is_claimed: bool) -> Result<Bucket> {
+        let address = bucket.to_string();
+        let household = self.node.status().household_id;
+        // Before the marker is read, so that one that is written from now on counts as new.
+        let unmarked = bucket.clone().guarded(&address, false);
+        let mut mark = intact_mark(&bucket, household).await?;
+        let mut is_taken = false;
+        if mark.is_none() {
+            is_taken = self.is_taken(&bucket, is_claimed).await?;
+            // Other work may have begun the backup and recorded that meanwhile, so the folder is read last.
+            mark = intact_mark(&bucket, household).await?;
+        }
+        if let Some(mark) = mark {
+            return if mark.household == household.to_string() {
+                Ok(bucket.guarded(&mark.name(&address), true))
+            } else {
+                Err(DiskError::OtherHousehold { bucket: address }.into())
+            };
+        }
+        if holds_ledger(&bucket, household).await? || !is_taken {
+            return Ok(unmarked);
+        }
+        Err(if is_empty(&bucket) {
+            DiskError::Empty { bucket: address }.into()
+        } else {
+            DiskError::Foreign { bucket: address }.into()
+        })
+    }
+
+    /// Whether the records expect a backup at the address of this folder, so that it must not become a new one.
+    async fn is_taken(&self, bucket: &Bucket, is_claimed: bool) -> Result<bool> {
+        let address = bucket.to_string();
+        let is_claimed = is_claimed || self.is_found(&address)?;
+        // It is written before those records, and removed once there is a marker.
+        let has_placeholder =
+            placeholder(bucket).is_some_and(|file| block_in_place(|| file.exists()));
+        Ok(is_claimed && !has_placeholder || self.is_used(&address).await?)
+    }
+
+    /// Whether a device has recorded a backup folder at this address.
+    fn is_found(&self, address: &str) -> Result<bool> {
+        let folders = self.catalog.view()?.backup_folders()?;
+        Ok(folders.values().any(|folder| folder.address == address))
+    }
+
+    /// Whether the household already has a backup at this address.
+    async fn is_used(&self, address: &str) -> Result<bool> {
+        if segment_position::is_noted(&self.layout, address) {
+            return Ok(true);
+        }
+        let catalog = self.catalog.clone();
+        let address = address.to_owned();
+        let look = move || Ok(!catalog.view()?.stored_at(&address)?.is_empty());
+        tokio::task::spawn_blocking(look).await?
+    }
+}
+
+/// Whether the bucket holds this household's ledger.
+pub(crate) async fn holds_ledger(bucket: &Bucket, household: HouseholdId) -> Result<bool> {
+    match read(bucket, &Part::FIRST, 0).await {
+        Ok(Some(segment)) => match check(bucket, 0, &segment, household, 0) {
+            Err(SegmentError::OtherHousehold { bucket, .. }) => {
+                Err(DiskError::OtherHousehold { bucket }.into())
+            }
+            Ok(()) | Err(_) => Ok(true),
+        },
+        Ok(None) => Ok(false),
+        // The task that stores the ledger reports this error.
+        Err(error) if error.of_feature::<SegmentError>().is_some() => Ok(true),
+        Err(error) => Err(error),
+    }
+}
+
+/// The path of a folder's placeholder. `None` for a cloud.
+pub(crate) fn placeholder(bucket: &Bucket) -> Option<PathBuf> {
+    Some(bucket.folder()?.join(PLACEHOLDER))
+}
+
+/// Whether its folder is empty, apart from a placeholder and entries of the file system.
+pub(crate) fn is_empty(bucket: &Bucket) -> bool {
+    let entries = bucket.folder().and_then(|folder| fs::read_dir(folder).ok());
+    let mut names = entries.into_iter().flatten().flatten();
+    names.all(|entry| {
+        NOBODYS
+            .iter()
+            .chain([&PLACEHOLDER])
+            .any(|name| entry.file_name() == *name)
+    })
+}

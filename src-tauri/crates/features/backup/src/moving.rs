@@ -1,0 +1,264 @@
+//! Originals that are not on this device, and that the backup lacks or has under another name. They are copied from an
+//! earlier backup or an earlier generation. If another PC has stored them in this folder under another path, they are
+//! only checked. So are those that were missing once, because the right disk may be back.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io;
+use std::time::Duration;
+
+use futures_util::{StreamExt, TryStreamExt};
+use kinfolio_backup_branches::bucket_error;
+use kinfolio_backup_store::{Bucket, BucketError};
+use kinfolio_catalog::{Cursor, Height, PhotoId};
+use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_core::backup_name::address_of;
+use kinfolio_core::error::Result;
+use kinfolio_core::safety::Places;
+use kinfolio_core::services::ByteStream;
+use tokio::time::{Instant, sleep};
+
+use crate::original_check::{open_at, original_id};
+use crate::work::Work;
+use crate::{Backup, origin, storing};
+
+/// Photos looked up in one step.
+const LOOK_MAX: usize = 256;
+
+/// The pause after a look at the awaited originals is this many times as long as the look took.
+const REST_PER_LOOK: u32 = 20;
+const REST_MAX: Duration = Duration::from_secs(30);
+
+/// Originals that are neither here nor in the bucket, each with the number of other addresses that had it. Another
+/// PC may still store one under its own path, and the catalogue does not list that as a change.
+type Awaited = BTreeMap<PhotoId, usize>;
+
+#[derive(Default)]
+pub(crate) struct Moving {
+    /// The opening of the bucket.
+    opening: Option<u64>,
+    seen: Cursor,
+    awaited: Awaited,
+    /// Originals that no device has and that could not be copied, and the backups that have them.
+    stranded: (BTreeSet<PhotoId>, BTreeSet<String>),
+}
+
+/// An original that may be in a backup.
+struct Candidate {
+    id: PhotoId,
+    size: u64,
+    generation: Height,
+    /// The other addresses at which it was stored.
+    addresses: Vec<String>,
+    is_on_a_device: bool,
+}
+
+impl Worker<Backup> for Moving {
+    const IS_BULK: bool = true;
+    const ERRORS: Errors<Backup> = Errors::Log("cannot copy originals from an earlier backup");
+    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::BackupDisk];
+    const COLLECT: Duration = Duration::from_secs(2);
+    const PAUSES: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(30));
+
+    async fn round(&mut self, backup: &Backup) -> Result<Next> {
+        // Other work reports what is wrong with the bucket.
+        let bucket = backup.link().open().await.and_then(Result::ok);
+        let Some(bucket) = bucket.filter(|bucket| bucket.is_marked() && backup.may_record()) else {
+            return Ok(Next::Change);
+        };
+        if self.opening != Some(bucket.opening()) {
+            *self = Self {
+                opening: Some(bucket.opening()),
+                ..Self::default()
+            };
+        }
+        // One of them shows whether it is worth trying all again.
+        let count = self.stranded.0.len();
+        self.copy(
+            backup,
+            &bucket,
+            self.stranded.0.first().copied().into_iter().collect(),
+        )
+        .await?;
+        if self.stranded.0.len() < count {
+            (self.seen, self.stranded) = Default::default();
+        }
+        loop {
+            let seen = self.seen;
+            let (ids, upto) = backup
+                .read(move |view| Ok(view.changes(seen, LOOK_MAX)?))
+                .await?;
+            self.copy(backup, &bucket, ids).await?;
+            if std::mem::replace(&mut self.seen, upto) == upto {
+                break;
+            }
+        }
+        for ids in self
+            .changed_records(backup, &bucket)
+            .await?
+            .chunks(LOOK_MAX)
+        {
+            self.copy(backup, &bucket, ids.to_vec()).await?;
+        }
+        let (count @ 1.., Some(earlier)) = (self.stranded.0.len(), self.stranded.1.first()) else {
+            backup.link().clear_problem(Work::Moving);
+            return Ok(Next::Change);
+        };
+        let trouble = format!(
+            "the earlier backup {earlier} has the only copy of {count} of your originals, and they cannot be read there: connect it, so that they are copied to {bucket}"
+        );
+        backup.link().report_problem(Work::Moving, &trouble);
+        Ok(Next::Retry)
+    }
+}
+
+impl Moving {
+    /// The awaited originals whose records have changed.
+    async fn changed_records(&self, backup: &Backup, bucket: &Bucket) -> Result<Vec<PhotoId>> {
+        if self.awaited.is_empty() {
+            return Ok(Vec::new());
+        }
+        let awaited = self.awaited.clone();
+        let name = bucket.to_string();
+        let look = backup.read(move |view| {
+            let began = Instant::now();
+            let mut changed = Vec::new();
+            for (id, addresses) in awaited {
+                let stored = view.stored(&id)?;
+                if stored.iter().any(|(one, _)| *one == name)
+                    || other_addresses(stored, &name).len() != addresses
+                {
+                    changed.push(id);
+                }
+            }
+            Ok((changed, began.elapsed()))
+        });
+        let (changed, took) = look.await?;
+        sleep(REST_MAX.min(took * REST_PER_LOOK)).await;
+        Ok(changed)
+    }
+
+    async fn copy(&mut self, backup: &Backup, bucket: &Bucket, ids: Vec<PhotoId>) -> Result<()> {
+        let mut stored = Vec::new();
+        let mut stranded = Vec::new();
+        let (candidates, awaited) = absent(backup, bucket.to_string(), ids.clone()).await?;
+        for one in candidates {
+            let object = original_id(one.id, one.generation);
+            let mut is_there = (bucket.is_folder() || !one.is_on_a_device)
+                && bucket.verify_original(object, one.size).await.is_ok();
+            if !is_there
+                && let Some(bytes) = fetch_elsewhere(backup, bucket, one.id, one.size, 0).await?
+            {
+                match bucket.put_original(object, one.size, bytes).await {
+                    Err(error) if error.is_about_all() => return Err(bucket_error(error)),
+                    put => is_there = put.is_ok(),
+                }
+            }
+            if is_there {
+                stored.push((one.generation, one.id));
+            } else if !one.is_on_a_device && !one.addresses.is_empty() {
+                stranded.push(one.id);
+                self.stranded.1.extend(one.addresses);
+            }
+        }
+        storing::record_stored(backup, bucket, stored).await?;
+        for id in &ids {
+            self.stranded.0.remove(id);
+            self.awaited.remove(id);
+        }
+        self.awaited.extend(awaited);
+        self.stranded.0.extend(stranded);
+        Ok(())
+    }
+}
+
+/// Of the originals that are neither here nor in the bucket, those that a backup may have, and all of them.
+async fn absent(
+    backup: &Backup,
+    name: String,
+    ids: Vec<PhotoId>,
+) -> Result<(Vec<Candidate>, Awaited)> {
+    let here = backup.clone();
+    let places = Places::of(backup);
+    let look = backup.read(move |view| {
+        let mut found = Vec::new();
+        let mut awaited = Awaited::new();
+        for (id, generation) in view.not_stored(&name, &ids)? {
+            if here.originals().can_read(&id) {
+                continue;
+            }
+            let addresses = other_addresses(view.stored(&id)?, &name);
+            awaited.insert(id, addresses.len());
+            if (generation > 0 || !addresses.is_empty() || view.times_lost(&name, &id)? > 0)
+                && let Some(photo) = view.photo(&id)?
+            {
+                let is_on_a_device = !places.copies(view, &id)?.devices.is_empty();
+                found.push(Candidate {
+                    id,
+                    size: photo.size,
+                    generation,
+                    addresses,
+                    is_on_a_device,
+                });
+            }
+        }
+        Ok((found, awaited))
+    });
+    look.await
+}
+
+fn other_addresses(stored: Vec<(String, i64)>, name: &str) -> Vec<String> {
+    let addresses = stored
+        .into_iter()
+        .map(|(other, _)| address_of(&other).to_owned());
+    addresses
+        .filter(|address| address != address_of(name))
+        .collect()
+}
+
+/// Reads an original that `bucket` does not have under its name. A device that imported it again without knowing of a
+/// purge has stored it as an earlier generation. Or it is in an earlier backup.
+pub(crate) async fn fetch_elsewhere(
+    backup: &Backup,
+    bucket: &Bucket,
+    id: PhotoId,
+    size: u64,
+    offset: u64,
+) -> Result<Option<ByteStream>> {
+    let look = backup.read(move |view| {
+        // A pending edit of another device must not make this one contact a new server.
+        let mut stored = view.stored(&id)?;
+        let agreed = view.snapshot().settings()?.bucket;
+        let decided = view.snapshot().stored(&id)?;
+        stored.retain(|(name, _)| {
+            name.starts_with("file:")
+                || agreed.as_ref() == Some(name)
+                || decided.iter().any(|(one, _)| one == name)
+        });
+        Ok((
+            view.generation(&id)?,
+            view.earlier_generations(&id)?,
+            stored,
+        ))
+    });
+    let (generation, earlier, stored) = look.await?;
+    let mut places: Vec<_> = earlier
+        .into_iter()
+        .map(|earlier| (bucket.clone(), earlier))
+        .collect();
+    for address in other_addresses(stored, &bucket.to_string()) {
+        let opened =
+            origin::open_existing(backup.layout().root(), &address, backup.link().keys.seal())
+                .await;
+        places.extend(opened.ok().map(|other| (other, generation)));
+    }
+    for (bucket, generation) in places {
+        match open_at(&bucket, original_id(id, generation), size, offset).await {
+            Ok(bytes) => return Ok(Some(bytes.map_err(io::Error::other).boxed())),
+            Err(BucketError::Missing { .. }) => {}
+            Err(error) => {
+                tracing::debug!(%id, %error, "an earlier copy of an original cannot be read");
+            }
+        }
+    }
+    Ok(None)
+}

@@ -1,0 +1,154 @@
+//! The bucket that this device was restored from. Originals are also downloaded from there,
+//! whichever bucket the household uses: it may be a second copy, or this device may not have the
+//! credentials for the household's bucket.
+
+use std::io;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use kinfolio_backup_branches::bucket_error;
+use kinfolio_backup_store::{Bucket, BucketError, Contents, Seal};
+use kinfolio_core::error::{LibraryError, Result, node_error};
+use kinfolio_core::files::StateFile;
+use kinfolio_core::layout::Layout;
+use kinfolio_node::{Height, recovery_key};
+use tokio::sync::OnceCell;
+
+use crate::credentials::connect;
+use crate::keys::{Keys, seal_of};
+use crate::marker::mark_of;
+
+const READ_ONLY: &str = "read-only";
+
+/// The saved data about that bucket.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Noted {
+    /// Its address.
+    pub(crate) bucket: String,
+    /// How many epochs it listed.
+    pub(crate) told: u64,
+    /// The last block that it held. The largest number if the restore founded a new household.
+    pub(crate) height: Height,
+    /// The household's name for it, if that differs from the address because disks alternate there.
+    pub(crate) name: Option<String>,
+    /// Whether this device must never write to it.
+    pub(crate) is_read_only: bool,
+}
+
+impl Noted {
+    pub(crate) fn write(&self, layout: &Layout) -> Result<()> {
+        let name = self.name.as_deref().unwrap_or_default();
+        let mode = if self.is_read_only { READ_ONLY } else { "" };
+        let bucket = &self.bucket;
+        let told = self.told;
+        let height = self.height;
+        let text = format!("{bucket}\n{told}\n{height}\n{name}\n{mode}\n");
+        StateFile::text(layout.restored_from()).write(&text)
+    }
+
+    /// The data saved in the library at `layout`. `None` if it was not restored.
+    pub(crate) fn read(layout: &Layout) -> Result<Option<Self>> {
+        let path = layout.restored_from();
+        let Some(text) = StateFile::text(path.clone()).read()? else {
+            return Ok(None);
+        };
+        let mut lines = text.lines();
+        let mut noted = || {
+            Some(Self {
+                bucket: lines.next()?.to_owned(),
+                told: lines.next()?.parse().ok()?,
+                height: lines.next()?.parse().ok()?,
+                name: lines
+                    .next()
+                    .filter(|name| !name.is_empty())
+                    .map(str::to_owned),
+                is_read_only: lines.next() == Some(READ_ONLY),
+            })
+        };
+        let noted = noted();
+        let bad = || LibraryError::io("use", &path, io::ErrorKind::InvalidData.into());
+        noted.map(Some).ok_or_else(bad)
+    }
+
+    /// Opens that bucket for the library in `root`.
+    pub(crate) async fn open(&self, root: &Path) -> Result<Bucket> {
+        let key = recovery_key(root).map_err(|error| node_error(root, error));
+        open_existing(root, &self.bucket, key.map(|key| seal_of(&key))).await
+    }
+}
+
+/// Opens a backup of the library in `root` that is only read. Only an encrypted one needs `seal`.
+pub(crate) async fn open_existing(
+    root: &Path,
+    address: &str,
+    seal: Result<Arc<Seal>>,
+) -> Result<Bucket> {
+    let bucket = connect(root, address)?;
+    let contents = bucket.contents().await.map_err(bucket_error)?;
+    match contents {
+        Contents::Encrypted => Ok(bucket.with_keys(seal?, true)),
+        Contents::Plain => Ok(bucket),
+        // For example a folder with another disk mounted. Nothing would be found there.
+        Contents::Nothing => Err(bucket_error(BucketError::Missing {
+            bucket: bucket.to_string(),
+            object: "the household's ledger".to_owned(),
+        })),
+    }
+}
+
+/// The household's name for a bucket, if it has a marker.
+pub(crate) async fn name(bucket: &Bucket) -> Result<Option<String>> {
+    if bucket.is_folder() {
+        let mark = mark_of(bucket).await?;
+        Ok(mark.map(|mark| mark.name(&bucket.to_string())))
+    } else {
+        Ok(None)
+    }
+}
+
+/// The bucket that a library was restored from, opened when it is first needed.
+pub(crate) struct SourceBucket {
+    root: PathBuf,
+    noted: Option<Noted>,
+    opened: OnceCell<Bucket>,
+}
+
+impl SourceBucket {
+    /// The origin of the library in `root`.
+    ///
+    /// # Errors
+    /// The saved data cannot be read.
+    pub(crate) fn of(root: &Path) -> Result<Self> {
+        Ok(Self {
+            root: root.to_path_buf(),
+            noted: Noted::read(&Layout::new(root))?,
+            opened: OnceCell::new(),
+        })
+    }
+
+    /// Its address. `None` if the library was not restored.
+    pub(crate) fn address(&self) -> Option<&str> {
+        self.noted.as_ref().map(|noted| noted.bucket.as_str())
+    }
+
+    /// Whether the library was restored only to look at it.
+    pub(crate) fn is_read_only(&self) -> bool {
+        self.noted.as_ref().is_some_and(|noted| noted.is_read_only)
+    }
+
+    /// The household's name for it.
+    pub(crate) fn name(&self) -> Option<&str> {
+        let noted = self.noted.as_ref()?;
+        Some(noted.name.as_deref().unwrap_or(&noted.bucket))
+    }
+
+    /// The bucket itself.
+    ///
+    /// # Errors
+    /// It cannot be used.
+    pub(crate) async fn open(&self, keys: &Keys) -> Option<Result<&Bucket>> {
+        let noted = self.noted.as_ref()?;
+        let open = || open_existing(&self.root, &noted.bucket, keys.seal());
+        Some(self.opened.get_or_try_init(open).await)
+    }
+}

@@ -1,0 +1,217 @@
+//! Rehearses a restore: reads all that one needs, with a sample of the originals, and writes again what is damaged or
+//! missing. Each scrub does that, and people can ask for it. A new backup, and one that an older version wrote, gets
+//! its spare files in the same way.
+
+mod repair;
+
+use std::time::Duration;
+
+use kinfolio_backup_branches::bucket_error;
+use kinfolio_backup_store::Bucket;
+use kinfolio_catalog::Cursor;
+use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_core::error::{Code, FeatureError, LibraryError, Result};
+use kinfolio_environment::now_ms;
+use tokio::sync::watch;
+
+use crate::error::BackupError;
+use crate::restore::{self, RestoreError};
+use crate::work::Work;
+use crate::{Backup, bundles, check_request, checking, ledger};
+
+/// What each backup has for people who have no Kinfolio.
+const TEXTS: [(&str, &str); 2] = [
+    ("README.txt", include_str!("rehearsal/README.txt")),
+    (
+        "rescue-originals.py",
+        include_str!("../../../../../scripts/rescue-originals.py"),
+    ),
+];
+
+/// Pause after originals were missing, in which they are stored again.
+const AFTER_LOSS: Duration = Duration::from_secs(3600);
+
+/// A scrub reads about this many files of the ledger in a cloud each day, to stay within a free account's caps.
+const CLOUD_FILES_A_DAY: u64 = 300;
+const DAY: Duration = Duration::from_hours(24);
+
+/// The result of a rehearsal.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Rehearsed {
+    /// The files of the ledger that were read.
+    pub files: u64,
+    /// The files that were missing or damaged, and were written again.
+    pub repaired: u64,
+    /// The originals that were missing or damaged. They are stored again while a device runs that has them.
+    pub lost_originals: u64,
+    /// The other originals that are not in the backup yet.
+    pub waiting_originals: u64,
+}
+
+/// Why a restore would not bring back everything.
+#[derive(Debug, thiserror::Error)]
+pub enum RehearsalError {
+    /// This device does not write to the backup.
+    #[error(
+        "this device is no member of the household, so it cannot test the backup: test it on another device, or make \
+        a first change here"
+    )]
+    NoMember,
+    /// Another branch goes on without this device.
+    #[error(
+        "a restore from the backup {0} would leave out this device's photos and changes: `kinfolio status` says what \
+        to do"
+    )]
+    LeftOut(String),
+    /// No copy of this file can be read, and this device cannot write it again.
+    #[error(
+        "the file {0} in the backup cannot be read: test the backup again, and replace the disk if this happens again"
+    )]
+    Unreadable(String),
+}
+
+impl FeatureError for RehearsalError {
+    fn code(&self) -> Code {
+        Code::Conflict("not_restorable")
+    }
+}
+
+/// Has the backup with this name rehearsed when it is next connected.
+pub(crate) fn request(backup: &Backup, name: &str) {
+    let knowledge = &backup.link().knowledge;
+    if let Err(error) = knowledge.change(name, |known| known.is_due = true) {
+        tracing::warn!(%error, "cannot save that a backup must be tested");
+    }
+    knowledge.rehearsals.send_replace(());
+}
+
+/// Rehearses a restore from the connected backup now.
+///
+/// # Errors
+/// There is no backup, it cannot be read or repaired, or a restore would leave out this device's history.
+pub async fn run(backup: &Backup) -> Result<Rehearsed> {
+    if restore::is_read_only(backup) {
+        return Err(RestoreError::ReadOnly.into());
+    }
+    let bucket = backup.link().open().await.ok_or(BackupError::NoBucket)??;
+    if !backup.may_record() {
+        return Err(RehearsalError::NoMember.into());
+    }
+    let name = bucket.to_string();
+    let _alone = backup.state.rehearsing.lock().await;
+    let knowledge = &backup.link().knowledge;
+    knowledge.change(&name, |known| known.rehearsed_to = None)?;
+    let mut rehearsed = Rehearsed::default();
+    read_files(backup, &bucket, u64::MAX, &mut rehearsed).await?;
+    rehearsed.lost_originals = check_originals(backup, &bucket).await?;
+    let absent = count_absent(backup, name.clone()).await?;
+    rehearsed.waiting_originals = absent.saturating_sub(rehearsed.lost_originals);
+    if knowledge.leaves_out_history(&name) {
+        Err(RehearsalError::LeftOut(name).into())
+    } else {
+        Ok(rehearsed)
+    }
+}
+
+/// The number of originals that the backup with this name is not known to have.
+async fn count_absent(backup: &Backup, name: String) -> Result<u64> {
+    let count = backup.read(move |view| {
+        let (ids, _) = view.changes(Cursor::default(), usize::MAX)?;
+        Ok(view.not_stored(&name, &ids)?.len() as u64)
+    });
+    count.await
+}
+
+/// Ends a rehearsal. Returns the number of originals that were missing or damaged.
+async fn check_originals(backup: &Backup, bucket: &Bucket) -> Result<u64> {
+    let name = bucket.to_string();
+    let knowledge = &backup.link().knowledge;
+    let checked = checking::check_now(backup, bucket).await;
+    if matches!(&checked, Err(LibraryError::Feature(error)) if error.is_charged()) {
+        // A cloud would charge for reading the ledger again, so only the check of the originals is repeated.
+        knowledge.change(&name, |known| known.is_due = false)?;
+        check_request::request_check(backup, &name);
+    }
+    let lost = checked? as u64;
+    knowledge.change(&name, |known| {
+        known.is_due = lost > 0;
+        if !known.is_due && !known.leaves_out_history {
+            known.rehearsed_ms = Some(now_ms());
+        }
+    })?;
+    Ok(lost)
+}
+
+/// Reads and repairs everything but the originals, and stores what the backup lacks of the ledger. Returns false if it
+/// has stopped after about `files_max` files.
+async fn read_files(
+    backup: &Backup,
+    bucket: &Bucket,
+    files_max: u64,
+    rehearsed: &mut Rehearsed,
+) -> Result<bool> {
+    bucket.reach().await.map_err(bucket_error)?;
+    repair::entries(bucket, rehearsed).await?;
+    let is_whole = repair::segments(backup, bucket, files_max, rehearsed).await?;
+    if rehearsed.repaired > 0 {
+        let files = rehearsed.repaired;
+        tracing::warn!(%bucket, files, "files of the ledger in the backup were missing or damaged, and were written again");
+        ledger::forget(backup).await;
+    }
+    if !is_whole {
+        return Ok(false);
+    }
+    bundles::read_again(backup, bucket).await?;
+    bundles::flush(backup, bucket).await?;
+    for (name, text) in TEXTS {
+        bucket.keep_text(name, text).await.map_err(bucket_error)?;
+    }
+    let knowledge = &backup.link().knowledge;
+    knowledge.change(&bucket.to_string(), |known| {
+        (known.is_read, known.rehearsed_to) = (true, None);
+    })?;
+    Ok(true)
+}
+
+/// Does the rehearsals that are due.
+pub(crate) struct Rehearsing;
+
+impl Worker<Backup> for Rehearsing {
+    const IS_BULK: bool = true;
+    const ERRORS: Errors<Backup> =
+        Errors::Shown(|backup, error| backup.link().report(Work::Rehearsal, error));
+    const CHANGES: &'static [Change] = &[Change::BackupDisk, Change::Household];
+    const PAUSES: (Duration, Duration) = (Duration::from_secs(2), AFTER_LOSS);
+
+    fn own_changes(backup: &Backup) -> Option<watch::Receiver<()>> {
+        Some(backup.link().knowledge.rehearsals.subscribe())
+    }
+
+    async fn round(&mut self, backup: &Backup) -> Result<Next> {
+        // Other work reports why the backup cannot be opened.
+        let Some(Ok(bucket)) = backup.link().open().await else {
+            return Ok(Next::Change);
+        };
+        if !bucket.is_marked() || !backup.may_record() {
+            return Ok(Next::Change);
+        }
+        let _alone = backup.state.rehearsing.lock().await;
+        let known = backup.link().knowledge.of(&bucket.to_string());
+        if known.is_read && !known.is_due {
+            return Ok(Next::Change);
+        }
+        // A repair must not wait.
+        let files_max = if bucket.is_folder() || !known.is_read {
+            u64::MAX
+        } else {
+            CLOUD_FILES_A_DAY
+        };
+        if !read_files(backup, &bucket, files_max, &mut Rehearsed::default()).await? {
+            return Ok(Next::After(DAY));
+        }
+        if known.is_due && check_originals(backup, &bucket).await? > 0 {
+            return Ok(Next::After(AFTER_LOSS));
+        }
+        Ok(Next::Change)
+    }
+}

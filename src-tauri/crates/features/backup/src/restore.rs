@@ -1,0 +1,352 @@
+//! Restores a whole library from only the household's bucket and its recovery key. It downloads the
+//! ledger and checks each block, and takes everything else that is there (`rest`). The catalogue comes
+//! from the latest checkpoint in the bucket, or else it is built from the ledger.
+//!
+//! The folder becomes a library when both are complete. Until then the restore can be repeated. The
+//! originals are downloaded after the library is opened, as on every device that lacks some. The
+//! bucket that the library was restored from is one of their sources ([`SourceBucket`]). Originals that
+//! somebody opens come first.
+
+mod backup_choice;
+mod catalog;
+mod continuation;
+mod gap;
+mod ledger;
+mod rest;
+mod unrecorded;
+
+use std::path::Path;
+
+use kinfolio_backup_branches::joining::Own;
+use kinfolio_backup_branches::segments::intact;
+use kinfolio_backup_branches::{Entries, Part, bucket_error, newest as newest_branch, with_forks};
+use kinfolio_backup_store::{Bucket, Contents};
+use kinfolio_catalog::{Cursor, PhotoId};
+use kinfolio_core::checkpoint::{CheckpointVerification, mark_unproven};
+use kinfolio_core::device_settings::DeviceSettings;
+use kinfolio_core::error::{Code, FeatureError, LibraryError, Result, node_error};
+use kinfolio_core::files::write_durably;
+use kinfolio_core::founding::{
+    check_name, create_folders, make_library, prepare, reset_unfinished,
+};
+use kinfolio_core::layout::Layout;
+use kinfolio_node::{Height, IDENTITY_FOLDER, Node, NodeError, RecoveryKey, Restoring};
+use tokio::sync::watch;
+
+use crate::Backup;
+use crate::credentials::{self, Credentials, connect_with};
+use crate::keys::seal_of;
+use crate::local::{FoundFolder, LocalFile};
+use crate::origin::{self, Noted};
+pub(crate) use backup_choice::RecordingBackupChoice;
+
+pub(crate) use gap::RepeatingPurges;
+
+pub use continuation::ContinuationCheck;
+pub use gap::{is_access_paused, resume_access};
+
+/// What no backup holds, so that people have to set it up again after a restore.
+pub const NOT_RESTORED: [&str; 4] = ["password", "certificate", "webhooks", "watched_folders"];
+
+/// The result of a restore.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Restored {
+    /// The household's name.
+    pub household: String,
+    /// Whether its catalogue comes from a checkpoint, which is verified after the library is
+    /// opened.
+    pub from_checkpoint: bool,
+    /// The time of the newest ledger entry in the bucket, in Unix milliseconds.
+    pub as_of_ms: Option<i64>,
+    /// Descriptions of the other branches of the household's history in the bucket.
+    pub others: Vec<String>,
+    /// What is missing in the bucket, and what waits for a person.
+    pub left_out: Vec<String>,
+}
+
+/// The download progress of a restored library's originals.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Originals {
+    /// Number of originals here.
+    pub here: u64,
+    /// Originals that are not available at the moment, and why.
+    pub missing: Vec<(PhotoId, String)>,
+    /// Why the rest was not downloaded. `None` if each one was tried.
+    pub trouble: Option<String>,
+}
+
+/// Why the restore failed.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum RestoreError {
+    /// The bucket holds no Kinfolio data.
+    #[error("there is no Kinfolio backup at {bucket}: check the address")]
+    NoLedger {
+        /// The bucket.
+        bucket: String,
+    },
+    /// A part of the ledger cannot be read yet.
+    #[error(
+        "{reason}; only what comes before that is valid ({blocks} blocks), so no library was created: fix the problem, then run this command again"
+    )]
+    Broken {
+        /// Number of valid blocks.
+        blocks: u64,
+        /// What is wrong after them.
+        reason: String,
+    },
+    /// The library only shows a backup.
+    #[error(
+        "nothing can be changed here, because this library was restored only to look at the backup. To go on with this PC, restore again into an empty folder, without `--read-only`"
+    )]
+    ReadOnly,
+}
+
+impl FeatureError for RestoreError {
+    fn code(&self) -> Code {
+        match self {
+            Self::NoLedger { .. } => Code::NotFound("no_ledger"),
+            Self::Broken { .. } => Code::Unreachable("bucket"),
+            Self::ReadOnly => Code::Conflict("read_only"),
+        }
+    }
+}
+
+/// The recovery key of the household that the library in `root` belongs to. This also works while a
+/// node is running.
+///
+/// # Errors
+/// There is no library, or its copy of the key cannot be used.
+pub fn recovery_key(root: &Path) -> Result<RecoveryKey> {
+    Layout::new(root).expect_library()?;
+    kinfolio_node::recovery_key(root).map_err(|error| node_error(root, error))
+}
+
+/// Writes a recovery key to a file that only the current user can read.
+/// Replaces an existing file.
+///
+/// # Errors
+/// The file cannot be written.
+pub fn save_recovery_key(key: &RecoveryKey, file: &Path) -> Result<()> {
+    write_durably(file, format!("{}\n", key.to_text()).as_bytes())
+}
+
+/// Whether the library in `root` was restored from the bucket at `url` with this key, so that its
+/// originals come from there.
+///
+/// # Errors
+/// The address is not valid, or the saved origin cannot be read.
+pub fn is_made_from(root: &Path, url: &str, key: &RecoveryKey) -> Result<bool> {
+    let layout = Layout::new(root);
+    if !layout.settings().exists() {
+        return Ok(false);
+    }
+    let noted = Noted::read(&layout)?;
+    let same = noted.is_some_and(|noted| noted.bucket == url);
+    Ok(same && recovery_key(root)?.to_text() == key.to_text())
+}
+
+/// Whether the library was restored only to look at the backup.
+pub fn is_read_only(backup: &Backup) -> bool {
+    backup.link().origin.is_read_only()
+}
+
+/// The device that a restore makes.
+#[derive(Clone, Copy, Debug)]
+pub struct NewDevice<'a> {
+    /// Its name.
+    pub name: &'a str,
+    /// Whether it only shows the backup: it never writes there, and refuses changes.
+    pub is_read_only: bool,
+}
+
+/// Restores the library of the household with this recovery key from the bucket at `url`, as a new
+/// device. The folder `root` must be empty or new. Credentials that were `entered`
+/// are saved. If an earlier restore was interrupted, this starts again. Calls `progress`
+/// with the number of ledger blocks that are here.
+///
+/// # Errors
+/// The folder is not empty; the bucket cannot be used, holds no household or another one.
+pub async fn restore(
+    root: &Path,
+    url: &str,
+    entered: Option<Credentials>,
+    key: &RecoveryKey,
+    device: NewDevice<'_>,
+    progress: &(dyn Fn(u64) + Sync),
+) -> Result<Restored> {
+    check_name("a device", device.name)?;
+    // Check the address before anything is created, because most mistakes are there.
+    let address = url.parse().map_err(bucket_error)?;
+    let entered = entered.or(credentials::saved(root, &address)?);
+    let bucket = open(connect_with(&address, entered.as_ref())?, key).await?;
+    let layout = Layout::new(root);
+    let mark = layout.restoring();
+    let _lock = if layout.is_half_restored() {
+        reset_unfinished(&layout, &[mark.clone(), root.join(IDENTITY_FOLDER)])?
+    } else {
+        prepare(&layout, &[])?
+    };
+    write_durably(&mark, b"")?;
+    create_folders(&layout)?;
+    if let Some(entered) = entered {
+        credentials::save(root, &address, entered)?;
+    }
+    let mut entries = Entries::default();
+    entries.read_on(&bucket, true).await?;
+    let newest = newest_branch(&bucket, &entries.all, None).await?;
+    let parts = with_forks(&newest.parts, &entries.forks, |fork, next| {
+        next.is_some() && fork.next == next
+    });
+    let failed = |error| node_error(root, error);
+    let restoring = Restoring::begin(root, key.clone()).map_err(failed)?;
+    let taken = restoring.taken();
+    let (coming, come) = watch::channel(None);
+    let ((restoring, chain), made) = tokio::try_join!(
+        ledger::restore(root, (&bucket, &parts), restoring, coming, progress),
+        catalog::make(&layout, &bucket, &taken, come),
+    )?;
+    let last = restoring.next().saturating_sub(1);
+    let last = taken.blocks(last, 1).map_err(LibraryError::Node)?;
+    let last = last.first().filter(|_| !chain.parts.is_empty());
+    let as_of_ms = last.map(|last| last.header().timestamp_ms);
+    // Its open files would keep Windows from renaming the ledger.
+    drop(taken);
+    let ledger = restoring.finish(device.name).map_err(failed)?;
+    let told = entries.next;
+    let node = open_node(root, &bucket).await?;
+    let source = rest::Source {
+        root,
+        node: &node,
+        catalog: &made.catalog,
+        bucket: &bucket,
+        own: Own {
+            parts: &chain.parts,
+            restored: Some(&parts),
+        },
+    };
+    let rest = source.take_rest(entries, chain.stop).await;
+    node.close().await.map_err(failed)?;
+    let rest = rest?;
+    let noted = Noted {
+        bucket: bucket.to_string(),
+        told,
+        height: if chain.parts.is_empty() {
+            Height::MAX
+        } else {
+            ledger.tip.height.max(rest.end.saturating_sub(1))
+        },
+        name: origin::name(&bucket).await?,
+        is_read_only: device.is_read_only,
+    };
+    noted.write(&layout)?;
+    made.catalog.sync()?;
+    if made.is_given {
+        mark_unproven(&layout, ledger.tip.height)?;
+    }
+    let text = DeviceSettings::template(&ledger.household, device.name);
+    write_durably(&mark, text.as_bytes())?;
+    make_library(&layout, &mark)?;
+    Ok(Restored {
+        household: ledger.household,
+        from_checkpoint: made.is_given,
+        as_of_ms,
+        others: [chain.notes, newest.others].concat(),
+        left_out: rest.left_out,
+    })
+}
+
+/// Opens the new ledger, so that pending edits can be added. They are adopted with this device's first change.
+async fn open_node(root: &Path, bucket: &Bucket) -> Result<Node> {
+    // The household may know the folder by the path that it had on another PC.
+    if let Some(mut found) = FoundFolder::new("", bucket, root) {
+        // The first opening finds that out.
+        found.is_on_own_disk = true;
+        LocalFile::read(root).change(|local| local.folder = Some(found))?;
+    }
+    let path = root.to_owned();
+    let node = tokio::task::spawn_blocking(move || Node::open(&path)).await?;
+    node.map_err(|error| node_error(root, error))
+}
+
+/// The time of the newest entry in the local ledger, pending or decided, in Unix milliseconds.
+///
+/// # Errors
+/// The ledger cannot be read.
+pub fn as_of_ms(backup: &Backup) -> Result<Option<i64>> {
+    let tip = backup.node().tip().height;
+    let last = backup.node().block(tip).map_err(LibraryError::Node)?;
+    let mut newest = last.map(|last| last.header().timestamp_ms);
+    let view = backup.shown().view();
+    if let Some(id) = view
+        .pending_changes(Cursor::default(), usize::MAX)?
+        .0
+        .last()
+    {
+        newest = newest.max(
+            view.history(id)?
+                .iter()
+                .filter_map(|entry| entry.written_ms)
+                .max(),
+        );
+    }
+    Ok(newest)
+}
+
+/// Waits until the download of each original of a restored library was tried, or until something
+/// prevents it. Calls `progress` with the number of originals here and the total.
+///
+/// # Errors
+/// [`LibraryError::FalseCheckpoint`] if the library must be opened again; or the catalogue cannot
+/// be read, or the library closes.
+pub async fn originals(backup: &Backup, progress: impl Fn(u64, u64)) -> Result<Originals> {
+    let counted = backup.read(|view| Ok(view.count()? + view.count_trashed()?));
+    let all = counted.await?;
+    let mut coming = backup.download_progress().subscribe();
+    let mut proving = backup.proving().subscribe();
+    let closing = backup.closing();
+    loop {
+        let now = coming.borrow_and_update().clone();
+        if now.settled || now.trouble.is_some() {
+            let purged = gap::purges(backup.layout().root());
+            let failed = now.failed.iter().filter(|(id, _)| !purged.contains(id));
+            return Ok(Originals {
+                here: all.saturating_sub(now.missing.unwrap_or(all)),
+                missing: failed.map(|(&id, why)| (id, why.to_string())).collect(),
+                trouble: now.trouble,
+            });
+        }
+        if let Some(CheckpointVerification {
+            of, is_false: true, ..
+        }) = *proving.borrow_and_update()
+        {
+            return Err(LibraryError::FalseCheckpoint { height: of });
+        }
+        progress(now.here.min(all), all);
+        tokio::select! {
+            () = closing.cancelled() => return Err(LibraryError::Closing),
+            changed = coming.changed() => changed.map_err(|_| LibraryError::Closing)?,
+            changed = proving.changed() => changed.map_err(|_| LibraryError::Closing)?,
+        }
+    }
+}
+
+/// The bucket with its key, if it holds anything and the key is right.
+async fn open(bucket: Bucket, key: &RecoveryKey) -> Result<Bucket> {
+    let contents = bucket.contents().await.map_err(bucket_error)?;
+    let bucket = bucket.with_keys(seal_of(key), contents == Contents::Encrypted);
+    bucket.reach_to_read().await.map_err(bucket_error)?;
+    // Damage is reported later, where the data is needed.
+    let first = intact(&bucket, &Part::FIRST, 0, true).await;
+    let has_nothing =
+        matches!(first, Ok(None)) && !bucket.has_data().await.map_err(bucket_error)?;
+    if has_nothing {
+        let bucket = bucket.to_string();
+        return Err(LibraryError::from(RestoreError::NoLedger { bucket }));
+    }
+    let first = first.ok().flatten().unwrap_or_default().pop();
+    let founding = first.and_then(|first| first.blocks().first().cloned());
+    match founding.map(|block| Restoring::check_key(key, &block)) {
+        Some(Err(error @ NodeError::OtherRecoveryKey { .. })) => Err(LibraryError::Node(error)),
+        Some(_) | None => Ok(bucket),
+    }
+}

@@ -1,0 +1,65 @@
+//! A restore leaves out pending settings. If one of them chose the backup, the household would go back to an earlier
+//! one, perhaps unencrypted, or to none. So the backup that it was restored from stays in use.
+
+use std::path::Path;
+
+use kinfolio_backup_store::Bucket;
+use kinfolio_catalog::{LibraryEdit, SettingsChange, library_edits};
+use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::submit::send;
+use kinfolio_node::{Node, Positions};
+
+use crate::Backup;
+use crate::local::LocalFile;
+
+/// Saves this bucket as the backup of the library in `root`, if a pending edit has chosen a backup. So may an edit
+/// that is missing.
+pub(super) async fn keep(root: &Path, node: &Node, bucket: &Bucket, has_gap: bool) -> Result<()> {
+    let chooses = |edit| matches!(edit, LibraryEdit::Settings(change) if change.bucket.is_some());
+    let mut is_chosen = has_gap;
+    for stored in node
+        .waiting(Positions::new())
+        .await
+        .map_err(LibraryError::Submit)?
+        .batches
+    {
+        let batch = stored
+            .read()
+            .map_err(|error| LibraryError::Node(node.unreadable_batch(error)))?;
+        is_chosen |= library_edits(&batch).any(chooses);
+    }
+    let choice = is_chosen.then(|| (bucket.to_string(), bucket.is_encrypted()));
+    LocalFile::read(root).change(|local| local.restored_from = choice)
+}
+
+/// Makes that backup the household's, once this device has made its first change.
+pub(crate) struct RecordingBackupChoice;
+
+impl Worker<Backup> for RecordingBackupChoice {
+    const ERRORS: Errors<Backup> = Errors::Log("cannot make the restored backup the household's");
+    const CHANGES: &'static [Change] = &[Change::Household];
+
+    async fn round(&mut self, backup: &Backup) -> Result<Next> {
+        let _alone = backup.state.choosing.lock().await;
+        if let Some((address, is_encrypted)) = backup.link().local().get().restored_from
+            && backup.may_record()
+        {
+            let change = SettingsChange {
+                bucket: Some(Some(address)),
+                bucket_encrypted: Some(is_encrypted),
+                ..SettingsChange::default()
+            };
+            send(
+                backup,
+                vec![LibraryEdit::Settings(change.checked()?).encode()],
+            )
+            .await?;
+            backup
+                .link()
+                .local()
+                .change(|local| local.restored_from = None)?;
+        }
+        Ok(Next::Change)
+    }
+}

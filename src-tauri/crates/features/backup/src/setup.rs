@@ -1,0 +1,259 @@
+//! Helps to choose a place for the backup, or to find it for a restore. Changes no setting of the household. `root` is
+//! the library's folder, which does not exist yet before a restore.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use futures_util::future::join_all;
+use kinfolio_backup_branches::bucket_error;
+use kinfolio_backup_store::{Bucket, BucketError, Contents};
+use kinfolio_common::platform::{is_same_file_system, sync_folder};
+use kinfolio_core::backup_name::disk_of;
+use kinfolio_core::error::Result;
+use kinfolio_core::services::BackupPlace;
+use kinfolio_environment::threads::block_in_place;
+use tokio::runtime::Handle;
+use tokio::task::spawn_blocking;
+use tokio::time::timeout;
+
+use crate::Backup;
+use crate::credentials::{self, Credentials, connect_with};
+use crate::local::{FOLDER_NAME, LocalFile};
+
+pub use kinfolio_backup_store::Address;
+pub use kinfolio_core::backup_name::address_of;
+
+/// What people call the disk that has no id in its name.
+pub(crate) const FIRST: &str = "first";
+
+/// Enough for a disk to spin up. A NAS that is off may never answer.
+const DISK_TIME: Duration = Duration::from_secs(10);
+
+/// Time limit for all requests of a test.
+const TEST_TIME: Duration = Duration::from_secs(30);
+
+/// Most folders that are listed inside another.
+const FOLDERS_MAX: usize = 1000;
+
+/// A disk or folder that could take a backup.
+#[derive(Clone, Debug)]
+pub struct Folder {
+    /// Its path.
+    pub path: PathBuf,
+    /// Where a backup in it is, or should go.
+    pub backup: PathBuf,
+    /// Whether one is there, of any household.
+    pub has_backup: bool,
+    /// The free space.
+    pub free_bytes: u64,
+    /// Whether the library is on the same disk.
+    pub is_on_library_disk: bool,
+    /// The folders in it, without hidden ones.
+    pub folders: Vec<PathBuf>,
+}
+
+/// What a test has found.
+#[derive(Clone, Debug)]
+pub struct Tested {
+    /// Whether a backup is there, of any household.
+    pub has_backup: bool,
+    /// Whether the store was found able to vote.
+    pub can_vote: bool,
+    /// What the cloud does that people should know.
+    pub remarks: Vec<crate::Remark>,
+}
+
+/// The address that somebody means in a terminal, where a path can be relative. A single word is a path only if that
+/// folder exists, so that `off` does not become the backup.
+///
+/// # Errors
+/// It is no address.
+pub fn typed_address(text: &str) -> Result<Address> {
+    let path = Path::new(text);
+    let is_path = path.is_dir() || path.components().count() > 1 && !text.contains(':');
+    let whole = std::path::absolute(path).ok().filter(|_| is_path);
+    let whole = whole.as_deref().and_then(Path::to_str);
+    whole.unwrap_or(text).parse().map_err(bucket_error)
+}
+
+/// What people call the disk with this name in the ledger.
+pub fn disk_id(name: &str) -> &str {
+    disk_of(name).unwrap_or(FIRST)
+}
+
+/// Whether a folder is on the library's disk, or would be if it were created. It blocks.
+pub fn is_on_library_disk(root: &Path, folder: &Path) -> bool {
+    is_same_file_system(nearest(root), nearest(folder)).unwrap_or(false)
+}
+
+/// Whether the backup of the library in `root` was last found on the disk that the library is on now. It blocks.
+pub fn shares_disk_with_backup(root: &Path) -> bool {
+    let found = LocalFile::read(root).get().folder;
+    found.is_some_and(|found| found.is_on_own_disk)
+}
+
+/// This folder, or the nearest one above it that exists.
+fn nearest(path: &Path) -> &Path {
+    let found = path.ancestors().find(|folder| folder.is_dir());
+    found.unwrap_or(Path::new("."))
+}
+
+/// The connected disks that answer, the library's own last.
+pub async fn disks(root: &Path) -> Vec<Folder> {
+    let mounts = spawn_blocking(crate::local::mounted_disks)
+        .await
+        .unwrap_or_default();
+    let found = join_all(mounts.iter().map(|mount| folder(root, mount))).await;
+    let mut disks: Vec<_> = found.into_iter().flatten().collect();
+    // Containers also mount single files.
+    disks.retain(|disk| mounts.contains(&disk.path));
+    disks.sort_by_key(|disk| (disk.is_on_library_disk, disk.path.clone()));
+    disks.dedup_by(|a, b| a.path == b.path);
+    disks
+}
+
+/// Describes a folder, or the nearest one above it that exists. `None` if its disk does not answer.
+pub async fn folder(root: &Path, path: &Path) -> Option<Folder> {
+    let root = root.to_owned();
+    let path = path.to_owned();
+    let looking = spawn_blocking(move || describe(&root, nearest(&path)));
+    timeout(DISK_TIME, looking).await.ok()?.ok()?
+}
+
+/// The backup that the app has made on the disk or in the folder at this address. Otherwise the address itself.
+pub async fn existing_backup(root: &Path, address: Address) -> Address {
+    let inside = async {
+        let path = address.folder()?;
+        let found = folder(root, path)
+            .await
+            .filter(|found| found.has_backup && found.backup.parent() == Some(path))?;
+        found.backup.to_str()?.parse().ok()
+    };
+    inside.await.unwrap_or(address)
+}
+
+fn describe(root: &Path, path: &Path) -> Option<Folder> {
+    let backup = if path.ends_with(FOLDER_NAME) || has_backup(path) {
+        path.to_owned()
+    } else {
+        path.join(FOLDER_NAME)
+    };
+    let entries = fs::read_dir(path).into_iter().flatten().flatten();
+    let mut folders: Vec<_> = entries
+        .filter(|entry| entry.file_type().is_ok_and(|kind| kind.is_dir()))
+        .filter(|entry| {
+            entry
+                .file_name()
+                .to_str()
+                .is_some_and(|name| !name.starts_with('.'))
+        })
+        .map(|entry| entry.path())
+        .collect();
+    folders.sort();
+    folders.truncate(FOLDERS_MAX);
+    Some(Folder {
+        path: path.to_owned(),
+        has_backup: has_backup(&backup),
+        backup,
+        free_bytes: fs4::available_space(path).ok()?,
+        is_on_library_disk: is_on_library_disk(root, path),
+        folders,
+    })
+}
+
+fn has_backup(folder: &Path) -> bool {
+    let bucket = folder
+        .to_string_lossy()
+        .parse()
+        .and_then(|address| Bucket::open(&address, []));
+    let contents = bucket.and_then(|bucket| Handle::current().block_on(bucket.contents()));
+    contents.is_ok_and(|contents| contents != Contents::Nothing)
+}
+
+/// Checks that this device can read at `url`, with these credentials or else its own. If it `writes`, it also stores a
+/// few small files there and deletes them.
+///
+/// # Errors
+/// What is wrong with the address, the credentials or the store.
+pub async fn test(
+    root: &Path,
+    url: &str,
+    entered: Option<Credentials>,
+    writes: bool,
+) -> Result<Tested> {
+    let address = url.parse().map_err(bucket_error)?;
+    let bucket = connect_with(
+        &address,
+        entered.or(credentials::saved(root, &address)?).as_ref(),
+    )?;
+    let requests = async {
+        let has_backup = bucket.contents().await? != Contents::Nothing;
+        let may_vote = writes && bucket.is_conditional().await? && !bucket.is_folder();
+        let can_vote = may_vote && bucket.probe_swap().await.is_ok();
+        let remarks = if writes {
+            bucket.examine().await?
+        } else {
+            Vec::new()
+        };
+        Ok(Tested {
+            has_backup,
+            can_vote,
+            remarks,
+        })
+    };
+    let tested = timeout(TEST_TIME, requests).await.unwrap_or_else(|_| {
+        Err(BucketError::Unreachable {
+            bucket: bucket.to_string(),
+            detail: format!("not within {} s", TEST_TIME.as_secs()),
+        })
+    });
+    tested.map_err(bucket_error)
+}
+
+/// Prepares this device for a backup at `url`: creates the folder of [`Folder::backup`], tests the place, and saves the
+/// credentials if they work. They take effect at once.
+///
+/// # Errors
+/// Same as [`test`], or the credentials cannot be saved.
+pub async fn prepare(backup: &Backup, url: &str, entered: Option<Credentials>) -> Result<Tested> {
+    let root = backup.layout().root();
+    let address: Address = url.parse().map_err(bucket_error)?;
+    let bucket = address.to_string();
+    // If the folder of the current backup is missing, its disk may be.
+    let is_disk_missing = || {
+        let link = backup.link();
+        link.address().as_ref() == Some(&bucket)
+            && !block_in_place(|| link.local().is_on_connected_disk(&bucket, root))
+    };
+    if let Some(folder) = address.folder()
+        && folder.ends_with(FOLDER_NAME)
+        && folder.parent().is_some_and(Path::is_dir)
+        && !is_disk_missing()
+    {
+        create_folder(folder, &bucket)?;
+    }
+    let tested = test(root, url, entered.clone(), true).await?;
+    if let Some(entered) = entered.filter(|_| address.folder().is_none()) {
+        credentials::save(root, &address, entered)?;
+        backup.link().reconnect();
+    }
+    Ok(tested)
+}
+
+/// Creates the folder of the backup at the address `bucket`, and those above it that are missing.
+pub(crate) fn create_folder(folder: &Path, bucket: &str) -> Result<()> {
+    let Some(parent) = folder.parent().filter(|_| !folder.is_dir()) else {
+        return Ok(());
+    };
+    create_folder(parent, bucket)?;
+    let created = fs::create_dir(folder).and_then(|()| sync_folder(parent));
+    // The disk may have no access rights.
+    let _ = kinfolio_common::platform::inherit_access(folder, parent);
+    created.map_err(|error| {
+        bucket_error(BucketError::Denied {
+            bucket: bucket.to_owned(),
+            detail: error.to_string(),
+        })
+    })
+}

@@ -1,0 +1,356 @@
+//! Stores originals in the bucket, each once per household.
+//!
+//! A device claims an original through the ledger, uploads it, reads it back, and records it
+//! together with others. Then the task is done. If the process dies in between, its claim expires,
+//! or the device finds the claim again as its own. A repeated upload finds the original already
+//! there. So a crash costs at most one upload, and storing an original twice does no harm. Without a
+//! majority nothing can be claimed, and each device stores what it has. After a failure nothing is
+//! claimed either until an upload succeeds, so a failure that repeats adds no blocks.
+
+mod claims;
+
+use std::io;
+use std::panic::resume_unwind;
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures_util::future::join_all;
+use futures_util::{StreamExt, TryStreamExt, stream};
+use kinfolio_backup_branches::bucket_error;
+use kinfolio_backup_store::{Bucket, BucketError, Put};
+use kinfolio_catalog::{LibraryEdit, PhotoId};
+use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::services::{BackupPlace, PhotoFiles};
+use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
+use kinfolio_environment::now_ms;
+use kinfolio_node::Height;
+use tokio::time::Instant;
+use tokio_util::task::AbortOnDropHandle;
+
+use crate::claim::{self, RENEW_EVERY};
+use crate::disks::{Marked, marked};
+use crate::original_check::original_id;
+use crate::upload_queue::UploadQueue;
+use crate::work::Work;
+use crate::{Backup, bundles, previews};
+pub(crate) use claims::task;
+use claims::{Claimed, claim, free, renew};
+
+/// Originals claimed together. While the bucket has a problem, only one is tried.
+const CLAIMED_AT_ONCE: usize = 64;
+
+/// Parallel uploads. Each uses at most 24 MiB of memory.
+const UPLOADS_AT_ONCE: usize = 3;
+
+/// How long a stored original may wait to be recorded together with others.
+const RECORD_EVERY: Duration = Duration::from_secs(2);
+
+/// Pause before postponed originals are looked at again.
+const POSTPONED_PAUSE: Duration = Duration::from_secs(5);
+
+/// Stores missing originals in the bucket.
+pub(crate) struct Storing {
+    files: Arc<dyn PhotoFiles>,
+    waiting: UploadQueue,
+    /// How many originals had been downloaded or had come back at the last look.
+    downloaded: u64,
+    /// How many had been repaired.
+    repaired: u64,
+}
+
+impl Storing {
+    pub(crate) fn new(files: Arc<dyn PhotoFiles>) -> Self {
+        Self {
+            files,
+            waiting: UploadQueue::default(),
+            downloaded: 0,
+            repaired: 0,
+        }
+    }
+}
+
+impl Worker<Backup> for Storing {
+    const IS_BULK: bool = true;
+    const ERRORS: Errors<Backup> =
+        Errors::Shown(|backup, error| backup.link().report(Work::Originals, error));
+    const CHANGES: &'static [Change] = &[
+        Change::Catalogue,
+        Change::BackupDisk,
+        Change::Household,
+        Change::InPlace,
+        Change::Repair,
+    ];
+
+    async fn round(&mut self, backup: &Backup) -> Result<Next> {
+        let link = backup.link();
+        let is_new = self.waiting.switch_to(link.name().as_deref());
+        let downloaded = link.status().map_or(0, |status| status.arrived)
+            + backup.download_progress().borrow().here
+            + *backup.in_place().arrivals().borrow();
+        if self.waiting.len() == 0
+            && std::mem::replace(&mut self.downloaded, downloaded) != downloaded
+        {
+            self.waiting.look_again();
+        }
+        let repaired = *backup.suspect_copies().repairs().borrow();
+        if std::mem::replace(&mut self.repaired, repaired) != repaired {
+            self.waiting.retry_failed();
+        }
+        // At first it is unknown whether the bucket is there.
+        let after_trouble = is_new || link.has_trouble(Work::Originals);
+        let is_more = round(backup, &self.files, &mut self.waiting, after_trouble).await?;
+        Ok(match is_more {
+            true => Next::Now,
+            // Postponed originals are tried again.
+            false
+                if self.waiting.len() > 0
+                    || self.downloaded != downloaded
+                    || link.is_unmarked() =>
+            {
+                Next::Within(POSTPONED_PAUSE)
+            }
+            false => Next::Change,
+        })
+    }
+}
+
+/// Claims, uploads and records some originals, or only one after an error. Returns false if there
+/// is nothing to do.
+async fn round(
+    backup: &Backup,
+    files: &Arc<dyn PhotoFiles>,
+    waiting: &mut UploadQueue,
+    after_trouble: bool,
+) -> Result<bool> {
+    let link = backup.link();
+    let Some(bucket) = link.open().await.transpose()? else {
+        return Ok(false);
+    };
+    let address = bucket.to_string();
+    look(backup, waiting, &address).await?;
+    match marked(backup, &bucket).await? {
+        Marked::Before => {}
+        Marked::Now => return Ok(true),
+        Marked::NotYet => return Ok(false),
+    }
+    if !bucket.is_folder() && backup.node().traffic().state().paused {
+        return Ok(false);
+    }
+    let limit = if after_trouble { 1 } else { CLAIMED_AT_ONCE };
+    let ready = waiting.ready(limit, Instant::now());
+    let free = free(backup, waiting, &address, ready).await?;
+    if free.is_empty() && !after_trouble {
+        return Ok(false);
+    }
+    // Do not claim work that cannot be done.
+    bucket.reach().await.map_err(bucket_error)?;
+    if !backup.may_record() {
+        return Ok(false);
+    }
+    let mut claimed = claim(backup, waiting, free).await?;
+    if let Some(token) = claimed.iter().filter_map(|one| one.token).max() {
+        // Originals that were purged before the claim are not uploaded: see `purging`.
+        backup.wait_until_shown(token).await?;
+        look(backup, waiting, &address).await?;
+        claimed.retain(|one| waiting.holds(one.id, one.generation));
+    }
+    if claimed.is_empty() {
+        return Ok(false);
+    }
+    let stored = store(backup, files, waiting, &bucket, claimed).await;
+    waiting.is_failing = stored.is_err();
+    link.note(|status| status.waiting = Some(waiting.len()));
+    stored.map(|()| true)
+}
+
+async fn look(backup: &Backup, waiting: &mut UploadQueue, address: &str) -> Result<()> {
+    let originals = backup.originals().clone();
+    let address = address.to_owned();
+    let mut looking = std::mem::take(waiting);
+    let looked = backup.read(move |catalog| {
+        looking.look(catalog, &originals, &address)?;
+        Ok(looking)
+    });
+    *waiting = looked.await?;
+    backup.link().note(|status| {
+        (status.waiting, status.mean_bytes) = (Some(waiting.len()), waiting.mean_bytes());
+    });
+    Ok(())
+}
+
+/// Uploads the claimed originals, several at a time, and records each as soon as it is stored.
+async fn store(
+    backup: &Backup,
+    files: &Arc<dyn PhotoFiles>,
+    waiting: &mut UploadQueue,
+    bucket: &Bucket,
+    claimed: Vec<Claimed>,
+) -> Result<()> {
+    let mut held = claimed.clone();
+    let mut stored = Vec::new();
+    let mut recorded = Instant::now();
+    let mut renewal = tokio::time::interval_at(recorded + RENEW_EVERY, RENEW_EVERY);
+    let mut uploads = stream::iter(claimed)
+        .map(|one| {
+            // Each is a task, so that all cores hash and encrypt, and go on while others are recorded.
+            let here = backup.clone();
+            let files = files.clone();
+            let bucket = bucket.clone();
+            let upload = async move { upload(&here, &*files, &bucket, one).await };
+            AbortOnDropHandle::new(backup.tasks().spawn(upload))
+        })
+        .buffer_unordered(UPLOADS_AT_ONCE);
+    let ended = loop {
+        let (one, put) = tokio::select! {
+            _ = renewal.tick(), if !waiting.is_failing => {
+                renew(backup, &held).await?;
+                continue;
+            }
+            () = backup.node().traffic().paused(), if !bucket.is_folder() => break Ok(()),
+            uploaded = uploads.next() => match uploaded {
+                Some(Ok(uploaded)) => uploaded,
+                Some(Err(ended)) if ended.is_panic() => resume_unwind(ended.into_panic()),
+                Some(Err(_)) => break Err(LibraryError::Closing),
+                None => break Ok(()),
+            },
+        };
+        match put {
+            Ok(()) => stored.push(one),
+            Err(error) if error.is_about_all() => break Err(bucket_error(error)),
+            Err(_) if is_file_away(backup, &one.id) => {
+                waiting.skip(one.id);
+                held.retain(|other| other.id != one.id);
+            }
+            Err(error) => {
+                tracing::error!(%error, "an original was not stored in the bucket; it is tried again after a repair or a restart");
+                backup.link().note(|status| status.failed += 1);
+                waiting.fail(one.id);
+                held.retain(|other| other.id != one.id);
+            }
+        }
+        if recorded.elapsed() >= RECORD_EVERY {
+            record(backup, waiting, bucket, &mut held, &mut stored).await?;
+            recorded = Instant::now();
+        }
+    };
+    drop(uploads);
+    record(backup, waiting, bucket, &mut held, &mut stored).await?;
+    ended
+}
+
+/// Whether an original was left in place, and cannot be read there now. It may come back by itself.
+fn is_file_away(backup: &Backup, id: &PhotoId) -> bool {
+    backup.in_place().contains(id) && !backup.originals().can_read(id)
+}
+
+/// Uploads an original. If the local file is damaged, it is downloaded again first.
+async fn upload(
+    backup: &Backup,
+    files: &dyn PhotoFiles,
+    bucket: &Bucket,
+    one: Claimed,
+) -> (Claimed, Result<(), BucketError>) {
+    let put = put(backup, bucket, &one).await;
+    match put {
+        Err(error) if !error.is_about_all() => {
+            match files.repair_if_damaged(one.id).await {
+                Ok(true) => {
+                    let again = self::put(backup, bucket, &one).await;
+                    (one, again)
+                }
+                // The function that found the error has reported it.
+                Ok(false) | Err(_) => (one, Err(error)),
+            }
+        }
+        put => (one, put),
+    }
+}
+
+async fn put(backup: &Backup, bucket: &Bucket, one: &Claimed) -> Result<(), BucketError> {
+    let id = original_id(one.id, one.generation);
+    let opened = backup.originals().open_range(&one.id, None).await;
+    let put = match opened {
+        Ok(original) => {
+            let mut bytes = original.stream.map_err(io::Error::other).boxed();
+            if !bucket.is_folder() {
+                bytes = backup.node().traffic().upload(bytes);
+            }
+            bucket.put_original(id, one.size, bytes).await
+        }
+        Err(error) => {
+            let bytes = stream::iter([Err(io::Error::other(error))]);
+            bucket.put_original(id, one.size, bytes).await
+        }
+    };
+    if put? == Put::New
+        && let Err(error) = previews::store(backup, bucket, one.id, id).await
+    {
+        // They can be made from the original.
+        tracing::debug!(%error, "previews were not stored in the bucket");
+    }
+    Ok(())
+}
+
+/// Records stored originals together in the ledger, and marks their tasks as done.
+async fn record(
+    backup: &Backup,
+    waiting: &mut UploadQueue,
+    bucket: &Bucket,
+    held: &mut Vec<Claimed>,
+    stored: &mut Vec<Claimed>,
+) -> Result<()> {
+    if stored.is_empty() {
+        return Ok(());
+    }
+    record_stored(
+        backup,
+        bucket,
+        stored.iter().map(|one| (one.generation, one.id)).collect(),
+    )
+    .await?;
+    let done = std::mem::take(stored);
+    held.retain(|one| !done.iter().any(|other| other.id == one.id));
+    let count = done.len() as u64;
+    backup.link().note(|status| status.stored += count);
+    let finished = done.into_iter().map(async |one| {
+        if let Some(token) = one.token {
+            claim::finish(backup, one.task, token).await?;
+        }
+        Ok::<_, LibraryError>(one.id)
+    });
+    for id in join_all(finished).await {
+        waiting.forget(id?);
+    }
+    backup
+        .link()
+        .note(|status| status.waiting = Some(waiting.len()));
+    Ok(())
+}
+
+/// Records that originals of these generations were verified in the bucket.
+pub(crate) async fn record_stored(
+    backup: &Backup,
+    bucket: &Bucket,
+    mut stored: Vec<(Height, PhotoId)>,
+) -> Result<()> {
+    if stored.is_empty() {
+        return Ok(());
+    }
+    // A restore brings back only the originals whose records it finds.
+    bundles::flush(backup, bucket).await?;
+    stored.sort_unstable();
+    for lot in stored
+        .chunk_by(|one, other| one.0 == other.0)
+        .flat_map(|lot| lot.chunks(PHOTOS_PER_PAYLOAD))
+    {
+        let edit = LibraryEdit::Stored {
+            bucket: bucket.to_string(),
+            originals: lot.iter().map(|(_, id)| *id).collect(),
+            generation: lot[0].0,
+            verified_ms: now_ms(),
+        };
+        send(backup, vec![edit.encode()]).await?;
+    }
+    Ok(())
+}

@@ -1,0 +1,147 @@
+//! The bucket's vote: passes this device's requests on to the registers in the bucket, which are
+//! stored beside the ledger's segments. The voting protocol is in the `node` crate.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use bytes::Bytes;
+use kinfolio_backup_branches::bucket_error;
+use kinfolio_backup_store::{Bucket, BucketError, Version};
+use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_environment::activity;
+use kinfolio_node::{DeviceId, Height, Member, Registers, VoteError};
+
+use crate::error::BackupError;
+use crate::work::Work;
+use crate::{Backup, ledger};
+
+/// Timeout for one request. A later answer would not help a device that waits for a vote.
+const REQUEST: Duration = Duration::from_secs(10);
+
+/// Pause before the next connection after one has ended.
+const PAUSE: Duration = Duration::from_secs(1);
+
+/// The registers of one voter.
+struct Votes<'a> {
+    backup: &'a Backup,
+    bucket: Arc<Bucket>,
+    voter: String,
+}
+
+impl Votes<'_> {
+    /// The result of a request, or a timeout error.
+    async fn timely<T>(&self, request: impl Future<Output = Result<T>> + Send) -> Result<T> {
+        let answer = tokio::time::timeout(REQUEST, request).await;
+        answer.unwrap_or_else(|_| {
+            Err(bucket_error(BucketError::Unreachable {
+                bucket: self.bucket.to_string(),
+                detail: format!("not within {} s", REQUEST.as_secs()),
+            }))
+        })
+    }
+}
+
+impl Registers for Votes<'_> {
+    type Version = Version;
+    type Error = LibraryError;
+
+    async fn read(&self, name: &str) -> Result<Option<(Bytes, Version)>> {
+        self.timely(async {
+            let read = self.bucket.register(&self.voter, name).await;
+            read.map_err(bucket_error)
+        })
+        .await
+    }
+
+    async fn swap(
+        &self,
+        name: &str,
+        bytes: Bytes,
+        expected: Option<Version>,
+    ) -> Result<Option<Version>> {
+        self.timely(async {
+            let swapped = self.bucket.swap(&self.voter, name, bytes, expected).await;
+            swapped.map_err(bucket_error)
+        })
+        .await
+    }
+
+    /// Has no timeout, because there may be much to store at first.
+    async fn keep(&self, height: Height) -> Result<()> {
+        ledger::reach(self.backup, &self.bucket, height).await
+    }
+
+    async fn end(&self) -> Result<Height> {
+        self.timely(ledger::end(self.backup, &self.bucket)).await
+    }
+}
+
+/// Passes this device's requests on to the bucket while it has a vote.
+pub(crate) struct Voting;
+
+impl Worker<Backup> for Voting {
+    const ERRORS: Errors<Backup> =
+        Errors::Shown(|backup, error| backup.link().report(Work::Vote, error));
+    const CHANGES: &'static [Change] = &[Change::Household];
+
+    async fn round(&mut self, backup: &Backup) -> Result<Next> {
+        let node = backup.node();
+        let Some(voter) = node.bucket_voter() else {
+            return Ok(Next::Change);
+        };
+        let mut changes = node.watch_household();
+        tokio::select! {
+            // This lasts as long as the bucket votes.
+            served = activity::idle(serve(backup, voter)) => {
+                served.inspect_err(|error| node.bucket_is_away(voter, error.to_string()))?;
+                Ok(Next::After(PAUSE))
+            }
+            _ = changes.wait_for(|_| node.bucket_voter() != Some(voter)) => Ok(Next::Now),
+        }
+    }
+}
+
+async fn serve(backup: &Backup, voter: DeviceId) -> Result<()> {
+    let bucket = backup.link().open().await;
+    let bucket = bucket.unwrap_or(Err(BackupError::NoBucket.into()))?;
+    let voter_name = voter.to_string();
+    let is_voter = bucket.is_voter(&voter_name).await;
+    if !is_voter.map_err(bucket_error)? {
+        let bucket = bucket.to_string();
+        return Err(BackupError::OtherBucketVotes { bucket }.into());
+    }
+    backup.link().clear_problem(Work::Vote);
+    let votes = Votes {
+        backup,
+        bucket: Arc::clone(&bucket),
+        voter: voter_name,
+    };
+    let served = backup.node().vote_for(voter, votes).await;
+    served.map_err(|error| match error {
+        VoteError::Store(error) => error,
+        other => BackupError::Vote {
+            bucket: bucket.to_string(),
+            reason: other.to_string(),
+        }
+        .into(),
+    })
+}
+
+/// Prepares the bucket for voting. Its compare-and-swap must work, and it must hold the ledger up
+/// to the local tip. Returns the bucket as a new member with its own id.
+///
+/// # Errors
+/// No bucket is set, it cannot vote, or it fails.
+pub async fn prepare(backup: &Backup) -> Result<Member> {
+    let bucket = backup.link().open().await;
+    let bucket = bucket.unwrap_or(Err(BackupError::NoBucket.into()))?;
+    bucket.reach().await.map_err(bucket_error)?;
+    bucket.probe_swap().await.map_err(bucket_error)?;
+    ledger::reach(backup, &bucket, backup.node().tip().height).await?;
+    let member = kinfolio_node::new_bucket(&bucket.to_string());
+    let voter = member.id.to_string();
+    let made = bucket.be_voter(&voter, member.key.to_bytes()).await;
+    made.map_err(bucket_error)?;
+    Ok(member)
+}

@@ -1,0 +1,508 @@
+//! The rules for the code that a machine can check: which crate may use which, how long files and lines may be,
+//! and that no module is forgotten.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use harness::library::ran;
+use serde_json::Value;
+
+/// The crates that each of our crates may use.
+#[rustfmt::skip]
+const DEPENDENCIES: [(&str, &str); 30] = [
+    ("common", ""),
+    ("environment", "common"),
+    ("consensus", ""),
+    ("chain", "common"),
+    ("proof", ""),
+    ("places", ""),
+    ("messages", ""),
+    ("resize", ""),
+    ("metadata", "common messages"),
+    ("photos", "common environment places messages metadata resize"),
+    ("vision", "common metadata resize"),
+    ("backup-store", "common environment"),
+    ("catalog", "common chain messages metadata"),
+    ("search", "common catalog places messages"),
+    ("transport", "environment consensus chain"),
+    ("node", "common environment transport consensus chain"),
+    ("core", "catalog common environment messages node photos places search"),
+    ("backup-branches", "backup-store catalog core environment node"),
+    ("backup", "backup-branches backup-store catalog common environment core node photos search"),
+    ("replication", "catalog common environment core node photos"),
+    ("ingest", "catalog common environment core messages node photos search"),
+    ("access", "catalog common environment core node"),
+    ("recognition", "catalog common environment core node photos search vision"),
+    ("export", "catalog common environment core photos vision"),
+    ("tidy", "catalog common environment core photos places search"),
+    ("library", "access backup catalog common environment core export ingest messages node photos places recognition replication search tidy vision"),
+    ("immich", "common environment library"),
+    ("http", "common environment immich library"),
+    ("cli", "common environment http library"),
+    ("desktop", "common environment http library"),
+];
+
+/// The folders of `src-tauri/crates`, from the bottom up.
+const LAYERS: [&str; 7] = [
+    "base",
+    "ledger",
+    "media",
+    "state",
+    "features",
+    "library",
+    "interfaces",
+];
+
+/// The features of a library. None of them may use another one, whatever the list above says.
+const FEATURES: [&str; 7] = [
+    "access",
+    "backup",
+    "export",
+    "ingest",
+    "recognition",
+    "replication",
+    "tidy",
+];
+
+/// Lines of a feature, of `core` and of `library`, without their tests.
+const CRATE_LINES_MAX: usize = 10_000;
+
+/// Packages under `tests/`, which may use all crates.
+const TESTS: [&str; 4] = [
+    "kinfolio-tests",
+    "kinfolio-sim",
+    "kinfolio-peers",
+    "kinfolio-fuzz",
+];
+
+/// Calls of `eventually` in the whole project.
+const EVENTUALLY_MAX: usize = 100;
+
+/// Lines of a source file.
+const FILE_LINES_MAX: usize = 500;
+
+/// Lines of a file of tests.
+const TEST_FILE_LINES_MAX: usize = 1000;
+
+/// Characters of a line of code.
+const LINE_CHARS_MAX: usize = 120;
+
+/// Characters of a line in a test, where a line may be a row of a table.
+const TEST_LINE_CHARS_MAX: usize = 160;
+
+fn root() -> PathBuf {
+    let tests = Path::new(env!("CARGO_MANIFEST_DIR"));
+    // Without a `tests/..`, which would make every file one of a test.
+    tests.parent().unwrap().to_path_buf()
+}
+
+/// The folder of each crate in `src-tauri/crates`, by its name.
+pub(crate) fn crates() -> BTreeMap<String, PathBuf> {
+    let mut crates = BTreeMap::new();
+    let mut paths = vec![root().join("src-tauri/crates")];
+    while let Some(path) = paths.pop() {
+        if path.join("Cargo.toml").exists() {
+            let name = path.file_name().unwrap().to_string_lossy().into_owned();
+            crates.insert(name, path);
+        } else if path.is_dir() {
+            paths.extend(path.read_dir().unwrap().map(|entry| entry.unwrap().path()));
+        }
+    }
+    crates
+}
+
+#[test]
+fn a_crate_uses_only_its_own_layer_and_those_below() {
+    let crates = crates();
+    let layer = |name: &str| {
+        let folder = crates.get(name)?;
+        let is_in = |layer: &&str| folder.starts_with(root().join("src-tauri/crates").join(layer));
+        Some(LAYERS.iter().position(is_in).expect("a known layer"))
+    };
+    for (name, used) in DEPENDENCIES {
+        let own = layer(name).unwrap_or(LAYERS.len());
+        for other in used.split_whitespace() {
+            assert!(layer(other).unwrap() <= own, "{name} uses {other}");
+        }
+    }
+}
+
+#[test]
+fn dependencies_point_one_way() {
+    let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
+    let output = Command::new(cargo)
+        .args([
+            "metadata",
+            "--format-version",
+            "1",
+            "--no-deps",
+            "--offline",
+        ])
+        .current_dir(root())
+        .output()
+        .unwrap();
+    let metadata: Value = serde_json::from_slice(&output.stdout).unwrap();
+    let packages = metadata["packages"].as_array().unwrap();
+    let mut met = BTreeSet::new();
+    for package in packages {
+        let name = package["name"].as_str().unwrap();
+        if TESTS.contains(&name) {
+            continue;
+        }
+        let name = name.trim_start_matches("kinfolio-");
+        let listed = DEPENDENCIES.iter().find(|(listed, _)| *listed == name);
+        let (_, allowed) = listed.unwrap_or_else(|| panic!("{name} is not in the list"));
+        met.insert(name);
+        for dependency in package["dependencies"].as_array().unwrap() {
+            let used = dependency["name"].as_str().unwrap();
+            let in_test = dependency["kind"] == "dev";
+            if let Some(ours) = used.strip_prefix("kinfolio-") {
+                assert!(
+                    in_test || allowed.split(' ').any(|one| one == ours),
+                    "{name} may not use {ours}"
+                );
+                assert!(
+                    !FEATURES.contains(&name) || !FEATURES.contains(&ours),
+                    "{name} uses the feature {ours}: declare what it needs in core/services.rs"
+                );
+            }
+            let shell = used == "tauri" || used.starts_with("tauri-");
+            assert!(!shell || name == "desktop", "{name} knows {used}");
+        }
+    }
+    assert_eq!(met.len(), DEPENDENCIES.len(), "a crate is gone: {met:?}");
+}
+
+/// Holding workers, the simulated clock and seeded random numbers are all behind that feature.
+#[test]
+fn the_programs_in_packages_lack_the_feature_for_tests() {
+    let features = |packages: &[&str]| {
+        let mut tree = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+        tree.args([
+            "tree",
+            "--offline",
+            "--edges",
+            "normal,build",
+            "--depth",
+            "0",
+        ]);
+        tree.args(["--invert", "kinfolio-environment", "--format", "{f}"]);
+        for package in packages {
+            tree.args(["--package", package]);
+        }
+        ran(tree.current_dir(root())).succeeded().stdout
+    };
+    assert_eq!(features(&["kinfolio-cli", "kinfolio-desktop"]).trim(), "");
+    assert_eq!(features(&["kinfolio-tests"]).trim(), "testing");
+}
+
+#[test]
+fn the_crates_of_a_library_are_small_and_have_no_cycles() {
+    for name in FEATURES
+        .into_iter()
+        .chain(["backup-branches", "core", "library"])
+    {
+        let modules = modules(&crates()[name].join("src"));
+        let lines: usize = modules.values().map(|code| code.lines().count()).sum();
+        assert!(
+            (500..=CRATE_LINES_MAX).contains(&lines),
+            "{name} has {lines} lines"
+        );
+        assert_eq!(
+            in_cycles(&modules),
+            [""; 0],
+            "these modules of {name} use each other"
+        );
+    }
+}
+
+#[test]
+fn a_cycle_is_found_however_the_import_is_written() {
+    let cycle = |of_b: &str| {
+        let modules = [
+            ("a", "use crate::b::B;"),
+            ("b", of_b),
+            ("c", "use crate::a::A;"),
+        ];
+        in_cycles(
+            &modules
+                .into_iter()
+                .map(|(name, code)| (name.to_owned(), code.to_owned()))
+                .collect(),
+        )
+    };
+    for code in [
+        "use crate::a::A;",
+        "use crate::{Handle,\n a};",
+        "fn f() { crate::a::g() }",
+    ] {
+        assert_eq!(cycle(code), ["a", "b"], "{code}");
+    }
+    assert_eq!(cycle("use crate::Handle;\n/// See crate::a."), [""; 0]);
+}
+
+/// The code of each top-level module in `folder`, without tests.
+fn modules(folder: &Path) -> BTreeMap<String, String> {
+    let mut modules = BTreeMap::<_, String>::new();
+    for path in sources() {
+        let Ok(inside) = path
+            .strip_prefix(folder)
+            .map(|inside| inside.with_extension(""))
+        else {
+            continue;
+        };
+        if inside.iter().any(|name| name == "tests") {
+            continue;
+        }
+        let text = fs::read_to_string(&path).unwrap();
+        let code = text.split("#[cfg(test)]\nmod tests").next().unwrap();
+        let to_root = "super::".repeat(inside.iter().count());
+        let top = inside.iter().next().unwrap().to_string_lossy().into_owned();
+        *modules.entry(top).or_default() += &code.replace(&to_root, "crate::");
+    }
+    modules
+}
+
+/// The modules that are part of a cycle. The crate's root puts their state together, so it does not count.
+fn in_cycles(modules: &BTreeMap<String, String>) -> Vec<String> {
+    let used_by = |code: &str| -> BTreeSet<String> {
+        let code: String = code
+            .lines()
+            .filter(|line| !line.trim_start().starts_with("//"))
+            .collect();
+        let paths = code
+            .split("crate::")
+            .skip(1)
+            .flat_map(|after| match after.strip_prefix('{') {
+                Some(list) => list.split(';').next().unwrap().split(',').collect(),
+                None => vec![after],
+            });
+        paths
+            .map(|path| {
+                path.trim()
+                    .chars()
+                    .take_while(|one| one.is_alphanumeric() || *one == '_')
+                    .collect()
+            })
+            .collect()
+    };
+    let mut uses: BTreeMap<_, _> = modules
+        .iter()
+        .map(|(name, code)| (name.clone(), &used_by(code) - &[name.clone()].into()))
+        .collect();
+    loop {
+        let before = uses.clone();
+        uses.retain(|name, used| {
+            used.iter().any(|one| before.contains_key(one))
+                && before.values().any(|used| used.contains(name))
+        });
+        if uses == before {
+            return uses.into_keys().collect();
+        }
+    }
+}
+
+#[test]
+fn files_and_lines_are_not_too_long() {
+    let mut faults = Vec::new();
+    for path in sources() {
+        let text = fs::read_to_string(&path).unwrap();
+        let lines = text.lines().count();
+        let is_test = path.components().any(|part| {
+            matches!(
+                part.as_os_str().to_str(),
+                Some("tests" | "examples" | "tests.rs")
+            )
+        });
+        let (lines_max, chars_max) = if is_test {
+            (TEST_FILE_LINES_MAX, TEST_LINE_CHARS_MAX)
+        } else {
+            (FILE_LINES_MAX, LINE_CHARS_MAX)
+        };
+        if lines > lines_max {
+            faults.push(format!(
+                "{}: {lines} lines, {lines_max} at most",
+                path.display()
+            ));
+        }
+        for (number, line) in text.lines().enumerate() {
+            let chars = line.chars().count();
+            // What is one literal or one address cannot be broken.
+            let breakable = !line.contains("://") && line.matches('"').count() < 2;
+            if chars > chars_max && breakable {
+                faults.push(format!(
+                    "{}:{}: {chars} characters",
+                    path.display(),
+                    number + 1
+                ));
+            }
+        }
+        if !text.starts_with("//!") && !text.starts_with("#!") {
+            faults.push(format!("{}: does not say what it is (//!)", path.display()));
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+/// Only there is the question asked whether a link would show more.
+#[test]
+fn the_library_writes_the_actions_of_people_in_one_place() {
+    let mut files = Vec::new();
+    collect(&root().join("src-tauri/crates/library/src"), &mut files);
+    files.retain(|path| {
+        let text = fs::read_to_string(path).unwrap_or_default();
+        let code = text.split("#[cfg(test)]").next().unwrap_or_default();
+        !path.ends_with("tests.rs") && code.contains("undoable_context")
+    });
+    assert_eq!(
+        files,
+        [root().join("src-tauri/crates/library/src/action.rs")]
+    );
+}
+
+/// A story cannot poll at all. This keeps the system tests from growing a habit of it.
+#[test]
+fn few_tests_wait_for_a_condition() {
+    let texts = sources()
+        .into_iter()
+        .map(|path| fs::read_to_string(path).unwrap());
+    let call = ["eventually", "("].concat();
+    let calls: usize = texts.map(|text| text.matches(&call).count()).sum();
+    assert!(calls <= EVENTUALLY_MAX, "{calls} calls: use house::settle");
+}
+
+/// Clippy forbids the system's clock in the product's crates. This covers tokio's clock, and the stories.
+#[test]
+fn only_system_tests_wait_on_the_real_clock() {
+    let mut faults = Vec::new();
+    for path in sources().iter().filter(|path| !has_only_system_tests(path)) {
+        let text = fs::read_to_string(path).unwrap();
+        for (head, body) in tests_in(&text) {
+            let is_exempt = [
+                "fn system_",
+                "fn smoke_",
+                "fn soak",
+                "start_paused",
+                "#[ignore",
+            ];
+            let waits = ["sleep", "timeout", "timeout_at"].map(|name| format!("{name}("));
+            if waits.iter().any(|call| body.contains(call))
+                && !is_exempt.iter().any(|mark| head.contains(mark))
+            {
+                faults.push(format!("{}: {head}", path.display()));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+/// The groups that `SYSTEM_TESTS` in `scripts/env` names.
+fn has_only_system_tests(path: &Path) -> bool {
+    let groups = [
+        "tests/desktop",
+        "tests/journeys",
+        "src-tauri/crates/ledger/node/tests",
+        "src-tauri/crates/ledger/transport/src/tests",
+        "src-tauri/crates/features/backup-store/tests/it/clouds",
+        "src-tauri/crates/media/vision/tests",
+    ];
+    let module = path.with_extension("");
+    groups
+        .iter()
+        .any(|group| module.starts_with(root().join(group)))
+}
+
+/// The attributes and signature of each test in a formatted file, and its body.
+fn tests_in(text: &str) -> impl Iterator<Item = (&str, &str)> {
+    let starts = text
+        .match_indices("#[test]\n")
+        .chain(text.match_indices("#[tokio::test"));
+    starts.filter_map(|(start, _)| {
+        let indent = &text[text[..start].rfind('\n')? + 1..start];
+        let (head, rest) = text[start..].split_once("{\n")?;
+        Some((head, rest.split_once(&format!("\n{indent}}}\n"))?.0))
+    })
+}
+
+/// On Windows and macOS, the import of `grid.svelte` would find `Grid.svelte` before `grid.svelte.ts`.
+#[test]
+fn no_names_in_the_ui_differ_only_in_case() {
+    let mut paths = vec![root().join("ui/src")];
+    let mut seen = std::collections::HashSet::new();
+    while let Some(path) = paths.pop() {
+        if path.is_dir() {
+            paths.extend(path.read_dir().unwrap().map(|entry| entry.unwrap().path()));
+        } else {
+            assert!(
+                seen.insert(
+                    path.to_string_lossy()
+                        .trim_end_matches(".ts")
+                        .to_lowercase()
+                ),
+                "{path:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn no_module_is_forgotten() {
+    let sources = sources();
+    for path in &sources {
+        let name = path.file_stem().unwrap().to_str().unwrap();
+        let folder = path.parent().unwrap();
+        let is_root = matches!(name, "main" | "lib" | "build" | "mod")
+            || folder.ends_with("examples")
+            || folder.ends_with("benches")
+            || (folder.ends_with("tests") && folder.parent().unwrap().join("Cargo.toml").exists());
+        if is_root {
+            continue;
+        }
+        let beside = folder.with_extension("rs");
+        let parents = [
+            folder.join("main.rs"),
+            folder.join("lib.rs"),
+            folder.join("mod.rs"),
+            beside,
+        ];
+        let named = parents.iter().any(|parent| {
+            let text = fs::read_to_string(parent).unwrap_or_default();
+            text.lines().any(|line| {
+                let line = line.trim().trim_end_matches([';', '{', ' ']);
+                line.strip_suffix(name).is_some_and(|before| {
+                    before == "mod " || (before.starts_with("pub") && before.ends_with(" mod "))
+                })
+            })
+        });
+        assert!(named, "{} belongs to no module", path.display());
+    }
+    assert!(
+        sources.len() > 50,
+        "the walk found only {} files",
+        sources.len()
+    );
+}
+
+/// Every Rust source of the project.
+pub(crate) fn sources() -> Vec<PathBuf> {
+    let mut found = Vec::new();
+    for folder in ["src-tauri", "tests"] {
+        collect(&root().join(folder), &mut found);
+    }
+    found.sort();
+    found
+}
+
+fn collect(folder: &Path, found: &mut Vec<PathBuf>) {
+    for entry in fs::read_dir(folder).unwrap() {
+        let path = entry.unwrap().path();
+        let name = path.file_name().unwrap().to_string_lossy().into_owned();
+        if path.is_dir() && !matches!(name.as_str(), "gen" | "target" | "node_modules") {
+            collect(&path, found);
+        } else if path.extension().is_some_and(|extension| extension == "rs") {
+            found.push(path);
+        }
+    }
+}
