@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use axum::extract::State;
 use axum::routing::{get, post};
 use axum::{Json, Router};
-use kinfolio_http::Problem;
+use kinfolio_api_types::Problem;
 use serde::{Deserialize, Serialize};
 use tokio::task::spawn_blocking;
 

@@ -40,7 +40,7 @@ pub async fn forward(app: AppHandle, library: Library) {
 }
 
 fn typed(event: &Event, library: &Library) -> serde_json::Value {
-    let (name, mut body) = kinfolio_http::event::named(event, &library.without_hidden(), true);
+    let (name, mut body) = kinfolio_api_types::event::named(event, &library.without_hidden(), true);
     if let Some(fields) = body.as_object_mut() {
         fields.insert("type".to_owned(), name.into());
     }

@@ -7,7 +7,7 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use axum::routing::{get, post};
 use axum::{Json, Router};
-use kinfolio_http::Problem;
+use kinfolio_api_types::Problem;
 use kinfolio_library::location;
 use serde::{Deserialize, Serialize};
 

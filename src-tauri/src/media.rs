@@ -7,7 +7,7 @@ use axum::extract::{Path, State};
 use axum::http::StatusCode;
 use axum::routing::{delete, post};
 use axum::{Json, Router};
-use kinfolio_http::Problem;
+use kinfolio_api_types::Problem;
 use kinfolio_http::media::MediaAddress;
 use kinfolio_library::catalog::PhotoId;
 use parking_lot::Mutex;

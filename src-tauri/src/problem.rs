@@ -1,7 +1,7 @@
 //! The errors that the window's own routes have in common.
 
 use axum::http::StatusCode;
-use kinfolio_http::Problem;
+use kinfolio_api_types::Problem;
 
 pub(crate) fn failed(error: impl std::fmt::Display) -> Problem {
     Problem::new(

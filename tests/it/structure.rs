@@ -11,7 +11,7 @@ use serde_json::Value;
 
 /// The crates that each of our crates may use.
 #[rustfmt::skip]
-const DEPENDENCIES: [(&str, &str); 30] = [
+const DEPENDENCIES: [(&str, &str); 31] = [
     ("common", ""),
     ("environment", "common"),
     ("consensus", ""),
@@ -39,9 +39,10 @@ const DEPENDENCIES: [(&str, &str); 30] = [
     ("tidy", "catalog common environment core photos places search"),
     ("library", "access backup catalog common environment core export ingest messages node photos places recognition replication search tidy vision"),
     ("immich", "common environment library"),
-    ("http", "common environment immich library"),
-    ("cli", "common environment http library"),
-    ("desktop", "common environment http library"),
+    ("api-types", "common environment library"),
+    ("http", "api-types common environment immich library"),
+    ("cli", "api-types common environment http library"),
+    ("desktop", "api-types common environment http library"),
 ];
 
 /// The folders of `src-tauri/crates`, from the bottom up.

@@ -4,7 +4,7 @@ use std::io;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use kinfolio_http::Problem;
+use kinfolio_api_types::Problem;
 use kinfolio_library::LibraryError;
 use kinfolio_library::node::{KeyError, NodeError};
 use kinfolio_library::sample::SampleError;

@@ -3,8 +3,8 @@
 use std::fs::File;
 use std::io::{self, BufReader, BufWriter, Seek, Write};
 
-use kinfolio_http::dto::check::{FileListBody, ListName};
-use kinfolio_http::dto::import::Rejected;
+use kinfolio_api_types::check::{FileListBody, ListName};
+use kinfolio_api_types::import::Rejected;
 use serde::ser::{Error, SerializeSeq};
 use serde::{Serialize, Serializer};
 

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use kinfolio_http::dto::check::CheckJob;
-use kinfolio_http::dto::export::{ExportJob, ExportState};
-use kinfolio_http::dto::import::ImportJob;
+use kinfolio_api_types::check::CheckJob;
+use kinfolio_api_types::export::{ExportJob, ExportState};
+use kinfolio_api_types::import::ImportJob;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 

@@ -4,7 +4,7 @@ use std::io::{IsTerminal, stderr};
 use std::time::Duration;
 
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
-use kinfolio_http::dto::ledger::LedgerStatus;
+use kinfolio_api_types::ledger::LedgerStatus;
 use kinfolio_library::rebuilding::{Rebuilding, Reporter};
 use tokio::time::sleep;
 

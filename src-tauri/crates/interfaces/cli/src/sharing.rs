@@ -1,8 +1,8 @@
 //! Warns before a change shows more photos to the visitors of a link.
 
 use hyper::Method;
-use kinfolio_http::dto::change::EditsDone;
-use kinfolio_http::dto::links::Links;
+use kinfolio_api_types::change::EditsDone;
+use kinfolio_api_types::links::Links;
 use kinfolio_library::messages::Message;
 use serde::Serialize;
 

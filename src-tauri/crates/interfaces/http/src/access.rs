@@ -16,9 +16,9 @@ use kinfolio_library::access::{self, AccessError, Credential, Grant, Scope, sess
 use kinfolio_library::{Library, phones};
 
 use crate::App;
-use crate::dto::access::ScopeBody;
-use crate::problem::Problem;
 use client::{Client, TrustedProxy};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::access::ScopeBody;
 
 /// How a router is reached, which determines the required credentials.
 #[derive(Clone, Debug)]
@@ -178,7 +178,7 @@ async fn check_network(
         }
         (Caller::Session(session.into(), grant), grant)
     } else {
-        return Err(unauthorized(
+        return Err(Problem::unauthorized(
             "this needs a token: send `Authorization: Bearer TOKEN` with the token in the library's file api-token, \
             or sign in",
         ));
@@ -259,10 +259,6 @@ fn foreign(origin: &str) -> Problem {
         "the page at {origin} is not allowed to use this library: open Kinfolio at its own address"
     );
     Problem::new(StatusCode::FORBIDDEN, "foreign_origin", detail)
-}
-
-pub(crate) fn unauthorized(detail: &str) -> Problem {
-    Problem::new(StatusCode::UNAUTHORIZED, "unauthorized", detail)
 }
 
 #[cfg(test)]

@@ -7,11 +7,11 @@ use axum::extract::{Request, State};
 use axum::http::Method;
 use axum::middleware::Next;
 use axum::response::Response;
+use kinfolio_api_types::Problem;
 use kinfolio_library::ledger;
 
 use crate::App;
 use crate::parameter::take_parameter;
-use crate::problem::Problem;
 
 /// How long to wait for a majority of the voters.
 const TIMEOUT: Duration = Duration::from_secs(5);

@@ -20,6 +20,7 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use dav_server::DavHandler;
 use dav_server::davpath::DavPath;
 use dav_server::memls::MemLs;
+use kinfolio_api_types::Problem;
 use kinfolio_library::access::Scope;
 use kinfolio_library::catalog::SenderId;
 use kinfolio_library::folder_view::FolderView;
@@ -29,8 +30,7 @@ use parking_lot::Mutex;
 
 use crate::App;
 use crate::access::client::Client;
-use crate::access::{Access, bearer, unauthorized};
-use crate::problem::Problem;
+use crate::access::{Access, bearer};
 use tree::{Properties, Tree};
 
 const PREFIX: &str = "/dav";
@@ -86,7 +86,7 @@ async fn handle(app: App, client: &Client, request: Request) -> Result<Response,
         client.expect_secure()?;
     }
     let token = token.ok_or_else(|| {
-        unauthorized("this needs a token: give it as the password, with any user name")
+        Problem::unauthorized("this needs a token: give it as the password, with any user name")
     })?;
     let sender = crate::phones::sender(&app, client, &token).await?;
     if !sender.may(Scope::Phone) {

@@ -4,11 +4,11 @@
 mod examples;
 
 use axum::http::{Method, StatusCode};
+use kinfolio_api_types::access::ScopeBody;
 use kinfolio_library::access::Scope;
 use serde_json::{Value, json};
 
 use crate::access::policy;
-use crate::dto::access::ScopeBody;
 
 /// The complete description, from the one that the handlers declare.
 pub(crate) fn complete(declared: &utoipa::openapi::OpenApi) -> Value {

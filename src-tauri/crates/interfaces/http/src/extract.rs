@@ -9,6 +9,7 @@ use axum::extract::rejection::JsonRejection;
 use axum::extract::{DefaultBodyLimit, FromRequest, FromRequestParts, Request};
 use axum::http::StatusCode;
 use axum::http::request::Parts;
+use kinfolio_api_types::Problem;
 use kinfolio_common::limits::{BODY_TIME_MAX, SIGN_IN_BYTES_MAX};
 use kinfolio_environment::PerProcess;
 use kinfolio_library::catalog::PhotoId;
@@ -19,7 +20,6 @@ use tokio::sync::Semaphore;
 use tokio::time::timeout;
 
 use crate::access::Caller;
-use crate::problem::Problem;
 
 /// Bodies above the limit for strangers are read a few at a time, so that many connections do not take much memory.
 static LARGE_BODIES: PerProcess<Semaphore> = PerProcess::new(|| Semaphore::new(4));

@@ -9,6 +9,7 @@ use axum::extract::{Request, State};
 use axum::http::{HeaderValue, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::Response;
+use kinfolio_api_types::Problem;
 use kinfolio_library::Library;
 use kinfolio_library::access::{Grant, Scope, password};
 use parking_lot::Mutex;
@@ -18,7 +19,6 @@ use tokio::time::Instant;
 use crate::App;
 use crate::access::Caller;
 use crate::parameter::take_parameter;
-use crate::problem::Problem;
 
 /// The key is in the address, because pictures and videos cannot send headers.
 const PARAMETER: &str = "hidden";

@@ -1,4 +1,4 @@
-//! The API of a library: routes, JSON types, OpenAPI, events, and the files of the web UI.
+//! The API of a library: routes, access, OpenAPI, and the files of the web UI.
 //!
 //! The same router serves the desktop window (in this process), the command line (over the library's own socket, or
 //! in its process) and the network (over HTTP). It contains no logic about photos: every handler parses the request,
@@ -8,8 +8,6 @@ mod access;
 mod consistent;
 mod dav;
 mod description;
-pub mod dto;
-pub mod event;
 mod extract;
 mod hidden;
 mod in_use;
@@ -20,7 +18,6 @@ mod observe;
 mod outgoing;
 mod parameter;
 pub mod phones;
-pub mod problem;
 mod range;
 mod routes;
 pub mod serve;
@@ -39,6 +36,7 @@ use axum::http::{HeaderName, HeaderValue, StatusCode, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
 use axum::{Json, Router};
+use kinfolio_api_types::{Problem, event};
 use kinfolio_common::limits::JSON_BYTES_MAX;
 use kinfolio_library::Library;
 use tower_http::catch_panic::CatchPanicLayer;
@@ -47,7 +45,6 @@ use utoipa_swagger_ui::{Config, SwaggerUi};
 
 pub use access::Access;
 pub use access::client::TrustedProxy;
-pub use problem::Problem;
 
 /// State shared by all handlers. Most of them take only its [`Library`].
 #[derive(Clone, derive_more::Deref)]

@@ -1,8 +1,7 @@
 //! Parameters that any route takes. A layer handles each of them, so the routes never see them.
 
 use axum::http::Uri;
-
-use crate::problem::Problem;
+use kinfolio_api_types::Problem;
 
 /// Removes a parameter from an address, and returns its last value.
 pub(crate) fn take_parameter(uri: &mut Uri, name: &str) -> Result<Option<String>, Problem> {

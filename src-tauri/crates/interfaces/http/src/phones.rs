@@ -13,6 +13,7 @@ use axum::middleware::{self, Next};
 use axum::response::Response;
 use axum::{Extension, Router};
 use futures_util::FutureExt;
+use kinfolio_api_types::Problem;
 use kinfolio_environment::net::TcpListener;
 use kinfolio_immich::{Gate, Refusal};
 use kinfolio_library::Library;
@@ -23,7 +24,6 @@ use tokio_util::sync::CancellationToken;
 
 use crate::access::client::Client;
 use crate::access::{Access, check_token};
-use crate::problem::Problem;
 use crate::tls::{LocalName, Tls};
 use crate::{App, serve};
 

@@ -5,8 +5,7 @@ use std::ops::Range;
 use axum::body::Body;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
-
-use crate::problem::Problem;
+use kinfolio_api_types::Problem;
 
 /// The part of a body that a `Range` header requests.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -2,9 +2,8 @@
 
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
+use kinfolio_api_types::Problem;
 use rust_embed::RustEmbed;
-
-use crate::problem::Problem;
 
 /// The build output of the UI; empty if the UI was not built.
 #[derive(RustEmbed)]

@@ -10,6 +10,9 @@ use std::time::Duration;
 use axum::http::{StatusCode, header};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use hmac::{Hmac, Mac};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::access::{NewWebhook, WebhookBody, WebhookCreated};
+use kinfolio_api_types::event::ChangesBody;
 use kinfolio_environment::PerProcess;
 use kinfolio_environment::random;
 use kinfolio_library::access::webhooks::{self, Webhook};
@@ -20,10 +23,7 @@ use sha2::Sha256;
 use tokio::time::Instant;
 use url::{Host, Url};
 
-use crate::dto::access::{NewWebhook, WebhookBody, WebhookCreated};
-use crate::event::ChangesBody;
 use crate::outgoing;
-use crate::problem::Problem;
 
 const WEBHOOKS_MAX: usize = 20;
 const NAME_CHARS_MAX: usize = 60;

@@ -11,6 +11,9 @@ use axum::http::StatusCode;
 use axum::routing::{any, post};
 use axum::{Json, Router, middleware};
 use futures_util::future::BoxFuture;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::backup::CloudCredentials;
+use kinfolio_api_types::household::JoinedBody;
 use kinfolio_library::founding::{self, Joining};
 use kinfolio_library::layout::Layout;
 use kinfolio_library::node::KeyError;
@@ -20,10 +23,8 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::{Mutex, Notify, watch};
 use tokio::task::spawn_blocking;
 
-use crate::dto::backup::CloudCredentials;
-use crate::dto::household::JoinedBody;
 use crate::routes::backup::{Root, finding};
-use crate::{Problem, TrustedProxy, access, add_headers, extract};
+use crate::{TrustedProxy, access, add_headers, extract};
 
 /// The first start in one data folder.
 pub struct Welcome {

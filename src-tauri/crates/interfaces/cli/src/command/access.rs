@@ -6,8 +6,8 @@ use std::process::ExitCode;
 
 use clap::{Args, Subcommand};
 use hyper::Method;
+use kinfolio_api_types::access::{NewPassword, NewSignInCode, SignInCode};
 use kinfolio_environment::stdin;
-use kinfolio_http::dto::access::{NewPassword, NewSignInCode, SignInCode};
 use qrcode::QrCode;
 use qrcode::render::unicode::Dense1x2;
 use serde_json::json;

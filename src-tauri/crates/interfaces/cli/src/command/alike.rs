@@ -1,7 +1,7 @@
 //! `kinfolio alike`: lists photos that look alike, and keeps the best of a group.
 
 use clap::Args;
-use kinfolio_http::dto::alike::{AlikeBody, KeepBody};
+use kinfolio_api_types::alike::{AlikeBody, KeepBody};
 use kinfolio_library::catalog::PhotoId;
 
 use crate::api::Api;

@@ -1,7 +1,7 @@
 //! `kinfolio blocks`: lists the blocks of the chain.
 
 use clap::Args;
-use kinfolio_http::dto::blocks::BlockBody;
+use kinfolio_api_types::blocks::BlockBody;
 
 use crate::api::{Api, with_parameters};
 use crate::failure::Result;

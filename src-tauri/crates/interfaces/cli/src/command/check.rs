@@ -5,10 +5,10 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Args;
+use kinfolio_api_types::check::{CheckBody, CheckJob, ListName};
+use kinfolio_api_types::import::ImportState;
+use kinfolio_api_types::safety::AbsentBody;
 use kinfolio_environment::stdout;
-use kinfolio_http::dto::check::{CheckBody, CheckJob, ListName};
-use kinfolio_http::dto::import::ImportState;
-use kinfolio_http::dto::safety::AbsentBody;
 use kinfolio_library::import::path_text;
 use serde::Serialize;
 

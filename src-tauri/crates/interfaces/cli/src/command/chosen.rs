@@ -8,9 +8,9 @@ use std::fs::File;
 use std::io;
 use std::path::Path;
 
-use kinfolio_http::dto::names::{NameFound, NamedPhoto, NamesBody, NamesFound};
-use kinfolio_http::dto::photo::PhotoRecord;
-use kinfolio_http::dto::search::SearchResults;
+use kinfolio_api_types::names::{NameFound, NamedPhoto, NamesBody, NamesFound};
+use kinfolio_api_types::photo::PhotoRecord;
+use kinfolio_api_types::search::SearchResults;
 use kinfolio_library::catalog::PhotoId;
 use sha2::{Digest, Sha256};
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use kinfolio_http::dto::ledger::{LedgerStatus, MemberBody};
+use kinfolio_api_types::ledger::{LedgerStatus, MemberBody};
 use kinfolio_library::backup;
 use tokio::time::Instant;
 

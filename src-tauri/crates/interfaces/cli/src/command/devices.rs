@@ -6,11 +6,11 @@ mod remove;
 use std::path::Path;
 use std::process::ExitCode;
 
-use kinfolio_http::dto::household::{
+use kinfolio_api_types::household::{
     DeviceChange, HouseholdChanged, InvitationListed, InvitationState, RecoverBody, RecoveredBody,
 };
-use kinfolio_http::dto::ledger::{LedgerStatus, MemberBody};
-use kinfolio_http::dto::safety::LateChangesAnswer;
+use kinfolio_api_types::ledger::{LedgerStatus, MemberBody};
+use kinfolio_api_types::safety::LateChangesAnswer;
 use serde::Serialize;
 
 use super::status::remarks;

@@ -1,9 +1,9 @@
 //! `kinfolio edit`: applies one change to all selected photos.
 
 use clap::Args;
-use kinfolio_http::dto::State;
-use kinfolio_http::dto::change::{ChangeBody, EditsBody, EditsDone};
-use kinfolio_http::dto::ledger::LedgerStatus;
+use kinfolio_api_types::State;
+use kinfolio_api_types::change::{ChangeBody, EditsBody, EditsDone};
+use kinfolio_api_types::ledger::LedgerStatus;
 
 use super::chosen::{NameMatch, PhotoSelection, chosen};
 use super::search::with_query;

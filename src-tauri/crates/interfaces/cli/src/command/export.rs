@@ -5,7 +5,7 @@ mod updated;
 use std::path::Path;
 use std::process::ExitCode;
 
-use kinfolio_http::dto::export::{
+use kinfolio_api_types::export::{
     ExportBody, ExportJob, ExportState, FormatBody, FormatName, NotExported,
 };
 use kinfolio_library::import::path_text;

@@ -1,8 +1,8 @@
 //! `kinfolio fields`: lists the household's custom fields, and defines or removes one.
 
 use clap::{Args, Subcommand};
-use kinfolio_http::dto::State;
-use kinfolio_http::dto::labels::{Defined, FieldBody, FieldKind, Fields};
+use kinfolio_api_types::State;
+use kinfolio_api_types::labels::{Defined, FieldBody, FieldKind, Fields};
 
 use crate::api::{Api, encoded};
 use crate::failure::Result;

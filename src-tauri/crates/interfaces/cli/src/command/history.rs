@@ -2,9 +2,9 @@
 
 use std::fmt::Write;
 
-use kinfolio_http::dto::change::{ChangeBody, MovedBody};
-use kinfolio_http::dto::faces::{FaceMarkBody, FaceVerdict};
-use kinfolio_http::dto::history::{ConflictBody, History, HistoryItem, WrittenBody};
+use kinfolio_api_types::change::{ChangeBody, MovedBody};
+use kinfolio_api_types::faces::{FaceMarkBody, FaceVerdict};
+use kinfolio_api_types::history::{ConflictBody, History, HistoryItem, WrittenBody};
 use serde_json::Value;
 
 use crate::api::Api;
@@ -169,7 +169,7 @@ pub(super) fn changed(change: &ChangeBody) -> Vec<String> {
     parts
 }
 
-fn adjusted(how: kinfolio_http::dto::adjustments::AdjustmentsBody) -> String {
+fn adjusted(how: kinfolio_api_types::adjustments::AdjustmentsBody) -> String {
     let parts = [
         (how.rotate != 0).then(|| format!("rotated by {}°", how.rotate)),
         (how.straighten.abs() > 0.0).then(|| format!("straightened by {}°", how.straighten)),

@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use clap::Args;
-use kinfolio_http::dto::State;
-use kinfolio_http::dto::household::{
+use kinfolio_api_types::State;
+use kinfolio_api_types::household::{
     HouseholdBody, HouseholdChange, HouseholdChanged, SettingConflictBody, SettingValue,
 };
-use kinfolio_http::dto::ledger::{LedgerStatus, MemberBody};
+use kinfolio_api_types::ledger::{LedgerStatus, MemberBody};
 use kinfolio_library::backup::setup::{Address, is_on_library_disk, typed_address};
 
 use super::copies::{before_placing, counted_devices};

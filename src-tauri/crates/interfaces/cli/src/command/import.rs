@@ -4,11 +4,11 @@ use std::io::{self};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use kinfolio_environment::{stderr, stdin};
-use kinfolio_http::dto::check::{CheckBody, ListName};
-use kinfolio_http::dto::import::{
+use kinfolio_api_types::check::{CheckBody, ListName};
+use kinfolio_api_types::import::{
     ImmichSource, ImportBody, ImportJob, ImportRoom, ImportState, Imports, Rejected,
 };
+use kinfolio_environment::{stderr, stdin};
 use kinfolio_library::import::path_text;
 use serde::Serialize;
 

@@ -1,10 +1,10 @@
 //! `kinfolio invite`: prints an invitation as one line, and at a terminal also as a QR code.
 
 use clap::Args;
-use kinfolio_environment::stdout;
-use kinfolio_http::dto::household::{
+use kinfolio_api_types::household::{
     InvitationBody, InvitationListed, InvitationMade, InvitationState, LetIn,
 };
+use kinfolio_environment::stdout;
 use kinfolio_library::LibraryError;
 use kinfolio_library::node::{Invitation, InvitationId};
 use qrcode::render::unicode::Dense1x2;

@@ -4,8 +4,8 @@ use std::io::{self, Read};
 use std::path::Path;
 use std::process::ExitCode;
 
+use kinfolio_api_types::household::JoinedBody;
 use kinfolio_environment::stdin;
-use kinfolio_http::dto::household::JoinedBody;
 use kinfolio_library::founding::Joining;
 use kinfolio_library::node::{Invitation, Joined};
 use kinfolio_library::{Code, LibraryError, device_name};

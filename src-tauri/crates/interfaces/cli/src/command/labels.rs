@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use clap::{Args, Subcommand};
-use kinfolio_http::dto::State;
-use kinfolio_http::dto::change::EditsDone;
-use kinfolio_http::dto::labels::{Counted, LabelChange, NewLabel};
+use kinfolio_api_types::State;
+use kinfolio_api_types::change::EditsDone;
+use kinfolio_api_types::labels::{Counted, LabelChange, NewLabel};
 
 use crate::api::{Api, encoded};
 use crate::failure::Result;

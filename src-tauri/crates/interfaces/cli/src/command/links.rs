@@ -1,9 +1,9 @@
 //! `kinfolio links`: lists the links to albums, and adds or revokes one.
 
 use clap::{Args, Subcommand};
-use kinfolio_http::dto::State;
-use kinfolio_http::dto::labels::Defined;
-use kinfolio_http::dto::links::{LinkCreated, Links, NewLinkBody};
+use kinfolio_api_types::State;
+use kinfolio_api_types::labels::Defined;
+use kinfolio_api_types::links::{LinkCreated, Links, NewLinkBody};
 use kinfolio_library::catalog::Span;
 
 use crate::api::{Api, encoded};

@@ -1,9 +1,9 @@
 //! `kinfolio phones`: lists the household's phones, allows or refuses them, and adds or revokes one.
 
 use clap::{Args, Subcommand};
+use kinfolio_api_types::labels::Defined;
+use kinfolio_api_types::phones::{NewPhone, PhoneConnected, Phones, PhonesChange};
 use kinfolio_environment::stderr;
-use kinfolio_http::dto::labels::Defined;
-use kinfolio_http::dto::phones::{NewPhone, PhoneConnected, Phones, PhonesChange};
 use qrcode::render::unicode::Dense1x2;
 use qrcode::{EcLevel, QrCode};
 

@@ -1,9 +1,9 @@
 //! `kinfolio purge`: permanently deletes the originals of photos in the trash, on all devices and in the bucket.
 
 use clap::Args;
-use kinfolio_http::dto::State;
-use kinfolio_http::dto::change::{EditsDone, PurgeBody};
-use kinfolio_http::dto::foreseen::PurgeForeseen;
+use kinfolio_api_types::State;
+use kinfolio_api_types::change::{EditsDone, PurgeBody};
+use kinfolio_api_types::foreseen::PurgeForeseen;
 use kinfolio_library::catalog::PhotoId;
 
 use super::chosen::{NameMatch, PhotoSelection, chosen};

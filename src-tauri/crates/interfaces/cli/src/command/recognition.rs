@@ -4,8 +4,8 @@
 use std::time::Duration;
 
 use clap::Args;
-use kinfolio_http::dto::labels::Defined;
-use kinfolio_http::dto::recognition::{
+use kinfolio_api_types::labels::Defined;
+use kinfolio_api_types::recognition::{
     JobName, ModelDownload, RecognitionChange, RecognitionStatus, WaitingFor,
 };
 

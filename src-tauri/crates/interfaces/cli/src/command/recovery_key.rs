@@ -6,10 +6,10 @@ use std::process::ExitCode;
 
 use clap::Args;
 use hyper::Method;
+use kinfolio_api_types::State;
+use kinfolio_api_types::household::{HouseholdChanged, RecoveryKeyBody};
+use kinfolio_api_types::theft::SavedKey;
 use kinfolio_environment::{stderr, stdout};
-use kinfolio_http::dto::State;
-use kinfolio_http::dto::household::{HouseholdChanged, RecoveryKeyBody};
-use kinfolio_http::dto::theft::SavedKey;
 use kinfolio_library::restore::recovery_key;
 use serde::Serialize;
 

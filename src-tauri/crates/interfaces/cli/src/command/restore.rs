@@ -5,10 +5,10 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Args;
+use kinfolio_api_types::moment;
+use kinfolio_api_types::rehearsal::AccessResumed;
 use kinfolio_common::text;
 use kinfolio_environment::stdin;
-use kinfolio_http::dto::moment;
-use kinfolio_http::dto::rehearsal::AccessResumed;
 use kinfolio_library::backup::setup::{existing_backup, typed_address};
 use kinfolio_library::node::RecoveryKey;
 use kinfolio_library::restore::{self, Restored};

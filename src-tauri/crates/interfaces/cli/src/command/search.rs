@@ -3,10 +3,10 @@
 use std::io::{self};
 
 use clap::Args;
+use kinfolio_api_types::export::ListBody;
+use kinfolio_api_types::ledger::LedgerStatus;
+use kinfolio_api_types::search::SearchResults;
 use kinfolio_environment::stdout;
-use kinfolio_http::dto::export::ListBody;
-use kinfolio_http::dto::ledger::LedgerStatus;
-use kinfolio_http::dto::search::SearchResults;
 
 use crate::api::{Api, with_parameters};
 use crate::failure::{Failure, Result};

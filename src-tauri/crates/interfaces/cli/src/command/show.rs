@@ -1,9 +1,9 @@
 //! `kinfolio show`: prints the details of one photo.
 
 use clap::Args;
-use kinfolio_http::dto::State;
-use kinfolio_http::dto::photo::{PhotoRecord, TakenPrecision};
-use kinfolio_http::dto::tidy::GuessedFrom;
+use kinfolio_api_types::State;
+use kinfolio_api_types::photo::{PhotoRecord, TakenPrecision};
+use kinfolio_api_types::tidy::GuessedFrom;
 
 use super::history;
 use crate::api::{Api, encoded};

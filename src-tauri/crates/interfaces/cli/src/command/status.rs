@@ -2,11 +2,11 @@
 
 pub(super) mod safety;
 
-use kinfolio_http::dto::import::Imports;
-use kinfolio_http::dto::ledger::{LedgerStatus, MemberBody};
-use kinfolio_http::dto::safety::WaitReasonBody;
-use kinfolio_http::dto::tasks::BucketBody;
-use kinfolio_http::dto::transfers::BehindBody;
+use kinfolio_api_types::import::Imports;
+use kinfolio_api_types::ledger::{LedgerStatus, MemberBody};
+use kinfolio_api_types::safety::WaitReasonBody;
+use kinfolio_api_types::tasks::BucketBody;
+use kinfolio_api_types::transfers::BehindBody;
 
 use crate::api::Api;
 use crate::failure::Result;

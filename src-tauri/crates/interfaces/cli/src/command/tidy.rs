@@ -1,7 +1,7 @@
 //! `kinfolio tidy`: lists proposals for sorting the library, and accepts or dismisses them.
 
 use clap::Args;
-use kinfolio_http::dto::tidy::{
+use kinfolio_api_types::tidy::{
     CardName, ProposalBody, ProposalId, ProposalReason, TidyAnswer, TidyBody, TidyCards,
 };
 

@@ -1,11 +1,11 @@
 //! `kinfolio tokens`: lists the household's named tokens, adds or revokes one, and renews the admin token.
 
 use clap::{Args, Subcommand};
-use kinfolio_http::dto::State;
-use kinfolio_http::dto::access::{
+use kinfolio_api_types::State;
+use kinfolio_api_types::access::{
     AdminToken, NewToken, ScopeBody, TokenBody, TokenCreated, Tokens,
 };
-use kinfolio_http::dto::labels::Defined;
+use kinfolio_api_types::labels::Defined;
 use kinfolio_library::catalog::Span;
 
 use crate::api::{Api, encoded};

@@ -1,8 +1,8 @@
 //! `kinfolio transfers`: shows, pauses or limits the copying of photos.
 
 use clap::Args;
-use kinfolio_http::dto::ledger::LedgerStatus;
-use kinfolio_http::dto::transfers::{TransfersBody, TransfersChange};
+use kinfolio_api_types::ledger::LedgerStatus;
+use kinfolio_api_types::transfers::{TransfersBody, TransfersChange};
 
 use crate::api::Api;
 use crate::failure::Result;

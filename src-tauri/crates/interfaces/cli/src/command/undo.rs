@@ -1,9 +1,9 @@
 //! `kinfolio undo`: undoes this device's last change in the whole household.
 
 use clap::Args;
-use kinfolio_http::dto::State;
-use kinfolio_http::dto::change::{UndoDone, UndoneWhat};
-use kinfolio_http::dto::foreseen::UndoForeseen;
+use kinfolio_api_types::State;
+use kinfolio_api_types::change::{UndoDone, UndoneWhat};
+use kinfolio_api_types::foreseen::UndoForeseen;
 
 use super::history::{changed, relabelled};
 use crate::api::Api;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::ExitCode;
 
-use kinfolio_http::dto::rehearsal::RehearsalBody;
+use kinfolio_api_types::rehearsal::RehearsalBody;
 use kinfolio_library::verify::{Report, verify};
 use serde::Serialize;
 use tokio::time::Instant;

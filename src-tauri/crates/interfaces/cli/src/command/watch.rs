@@ -6,10 +6,10 @@ use std::path::Path;
 use std::process::ExitCode;
 use std::time::Duration;
 
+use kinfolio_api_types::watched::{NewWatched, WatchedFolder, WatchedFolders};
 use kinfolio_common::files;
 use kinfolio_environment::StopSignals;
 use kinfolio_environment::net::socket;
-use kinfolio_http::dto::watched::{NewWatched, WatchedFolder, WatchedFolders};
 use kinfolio_http::{Access, router, serve};
 use kinfolio_library::import::path_text;
 use kinfolio_library::{Library, watched};

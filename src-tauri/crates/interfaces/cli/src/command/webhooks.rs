@@ -1,7 +1,7 @@
 //! `kinfolio webhooks`: lists the household's webhooks, and adds or removes one.
 
 use clap::{Args, Subcommand};
-use kinfolio_http::dto::access::{NewWebhook, WebhookCreated, Webhooks};
+use kinfolio_api_types::access::{NewWebhook, WebhookCreated, Webhooks};
 use serde_json::json;
 
 use crate::api::{Api, encoded};

@@ -5,8 +5,7 @@ use std::str::FromStr;
 
 use axum::http::{HeaderMap, StatusCode, header};
 use ipnet::IpNet;
-
-use crate::problem::Problem;
+use kinfolio_api_types::Problem;
 
 /// The other end of a TCP connection.
 #[derive(Clone, Copy, Debug)]

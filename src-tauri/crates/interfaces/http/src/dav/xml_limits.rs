@@ -4,14 +4,13 @@
 use axum::extract::Request;
 use axum::http::{Method, StatusCode};
 use http_body_util::{BodyExt, LengthLimitError, Limited};
+use kinfolio_api_types::Problem;
 use kinfolio_common::limits::{
     BODY_TIME_MAX, DAV_NAMESPACE_BYTES_MAX, DAV_XML_BYTES_MAX, DAV_XML_DEPTH_MAX,
     DAV_XML_ELEMENTS_MAX,
 };
 use tokio::time::timeout;
 use xml::reader::{EventReader, XmlEvent};
-
-use crate::problem::Problem;
 
 /// The same request, if its body is a file, empty, or XML within the limits. Also returns that XML.
 pub(super) async fn checked(request: Request) -> Result<(Request, bytes::Bytes), Problem> {

@@ -7,11 +7,11 @@ use axum::extract::{Request, State};
 use axum::http::{HeaderValue, Method, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Redirect, Response};
+use kinfolio_api_types::Problem;
 use kinfolio_library::Library;
 use kinfolio_library::access::{self, AccessError, Scope};
 
-use crate::access::{bearer, cookie, policy, unauthorized};
-use crate::problem::Problem;
+use crate::access::{bearer, cookie, policy};
 
 /// Marks the request of a family member's phone at this port, with its token.
 #[derive(Clone)]
@@ -66,7 +66,7 @@ pub(super) async fn only_for_phones(
     match path.as_str() {
         path if is_for_every_phone(path) => Ok(next.run(request).await),
         "/" => Ok(Redirect::temporary("/phone").into_response()),
-        _ if has_cookie && !signs_in => Err(unauthorized(
+        _ if has_cookie && !signs_in => Err(Problem::unauthorized(
             "this phone is no longer connected: choose \"Connect a phone\" in Kinfolio's settings on a computer",
         )),
         _ => Err(Problem::not_found(

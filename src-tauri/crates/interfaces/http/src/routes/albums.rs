@@ -2,19 +2,19 @@
 
 use axum::Json;
 use axum::extract::State;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::albums::{AlbumChange, Albums, PageParams, ReorderBody};
+use kinfolio_api_types::bodies;
+use kinfolio_api_types::items::GroupParams;
+use kinfolio_api_types::labels::Defined;
+use kinfolio_api_types::search::SearchResults;
 use kinfolio_library::query::SEARCH_LIMIT_MAX;
 use kinfolio_library::{Library, albums, edit};
 use tokio::time::Instant;
 
 use super::search::{LIMIT_DEFAULT, bounded};
 use super::sharing::ShareParams;
-use crate::dto::albums::{AlbumChange, Albums, PageParams, ReorderBody};
-use crate::dto::bodies;
-use crate::dto::items::GroupParams;
-use crate::dto::labels::Defined;
-use crate::dto::search::SearchResults;
 use crate::extract::{self, Query, Segment};
-use crate::problem::Problem;
 
 /// Lists the household's albums, with counts and settings
 #[utoipa::path(

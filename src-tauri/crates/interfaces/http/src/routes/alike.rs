@@ -2,15 +2,15 @@
 
 use axum::Json;
 use axum::extract::State;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::alike::{AlikeBody, AlikeParams, GroupBody, KeepBody};
+use kinfolio_api_types::change::EditsDone;
 use kinfolio_library::Library;
 use kinfolio_library::alike::{self, GROUPS_MAX};
 
 use super::search::bounded;
 use super::sharing::ShareParams;
-use crate::dto::alike::{AlikeBody, AlikeParams, GroupBody, KeepBody};
-use crate::dto::change::EditsDone;
 use crate::extract::{self, Query};
-use crate::problem::Problem;
 
 /// Default number of groups per page.
 const LIMIT_DEFAULT: u32 = 50;

@@ -4,13 +4,13 @@ use axum::body::Body;
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
 use axum::{Extension, Json};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::import::ImportJob;
 use kinfolio_library::Library;
 use kinfolio_library::import::UploadedArchives;
 
 use super::files::form::{self, FormFiles, UploadForm};
 use crate::access::Caller;
-use crate::dto::import::ImportJob;
-use crate::problem::Problem;
 
 /// Imports the photos in ZIP files
 ///

@@ -6,6 +6,8 @@ use std::path::PathBuf;
 use axum::extract::{FromRef, State};
 use axum::http::StatusCode;
 use axum::{Extension, Json};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::backup::{BackupFolder, BackupLocation, BackupTested};
 use kinfolio_library::backup::setup;
 use kinfolio_library::{Code, Library, LibraryError};
 use serde::Deserialize;
@@ -15,9 +17,7 @@ use utoipa_axum::routes;
 
 use crate::App;
 use crate::access::Caller;
-use crate::dto::backup::{BackupFolder, BackupLocation, BackupTested};
 use crate::extract::{self, Query};
-use crate::problem::Problem;
 
 /// The library's folder, which may be empty yet.
 #[derive(Clone)]

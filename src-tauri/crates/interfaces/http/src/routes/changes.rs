@@ -2,13 +2,13 @@
 
 use axum::Json;
 use axum::extract::State;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::event::ChangesBody;
 use kinfolio_library::{Library, changes};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
-use crate::event::ChangesBody;
 use crate::extract::Query;
-use crate::problem::Problem;
 
 const LIMIT_DEFAULT: u32 = 1000;
 const LIMIT_MAX: u32 = 10_000;

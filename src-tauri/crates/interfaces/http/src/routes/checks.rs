@@ -10,6 +10,9 @@ use axum::extract::State;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::check::{CheckBody, CheckJob, FileListBody, ListName, VERDICTS};
+use kinfolio_api_types::import::Rejected;
 use kinfolio_environment::threads;
 use kinfolio_library::catalog::ImportId;
 use kinfolio_library::file_list::{Entry, FileList};
@@ -18,10 +21,7 @@ use tokio_stream::wrappers::ReceiverStream;
 
 use super::imports::absolute;
 use crate::access::Caller;
-use crate::dto::check::{CheckBody, CheckJob, FileListBody, ListName, VERDICTS};
-use crate::dto::import::Rejected;
 use crate::extract::{self, Named, Segment};
-use crate::problem::Problem;
 
 const LOCAL_ONLY: &str =
     "this works only on the machine that holds the library: use the app or `kinfolio` there";

@@ -2,10 +2,9 @@
 
 use axum::http::{HeaderMap, HeaderName, StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::photo::PhotoRecord;
 use sha2::{Digest, Sha256};
-
-use crate::dto::photo::PhotoRecord;
-use crate::problem::Problem;
 
 /// Fields of a record that change although nobody changed the photo.
 const BOOKKEEPING: [&str; 13] = [

@@ -7,6 +7,8 @@ use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::export::{DownloadBody, FormatBody, NewDownload};
 use kinfolio_library::access::Grant;
 use kinfolio_library::catalog::{Photo, PhotoId};
 use kinfolio_library::edit::Selection;
@@ -20,9 +22,7 @@ use super::photos::{disposition, whole_file};
 use super::videos::{file_response, unreadable};
 use crate::App;
 use crate::access::Caller;
-use crate::dto::export::{DownloadBody, FormatBody, NewDownload};
 use crate::extract::{self, Query, Segment};
-use crate::problem::Problem;
 
 /// A further download makes the oldest address unknown. A ZIP that has begun goes on.
 const PREPARED_MAX: usize = 32;

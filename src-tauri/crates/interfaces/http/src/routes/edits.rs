@@ -2,39 +2,17 @@
 
 use axum::Json;
 use axum::extract::State;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::bodies;
+use kinfolio_api_types::change::{EditsBody, EditsDone, PurgeBody, ShiftBody};
+use kinfolio_api_types::foreseen::PurgeForeseen;
+use kinfolio_api_types::names::{NamesBody, NamesFound};
 use kinfolio_library::catalog::{Change, PhotoId};
-use kinfolio_library::edit::{self, CommitState, Selection};
+use kinfolio_library::edit::{self, Selection};
 use kinfolio_library::{Library, file_names, purge};
 
 use super::sharing::ShareParams;
-use crate::dto;
-use crate::dto::bodies;
-use crate::dto::change::{EditsBody, EditsDone, PurgeBody, ShiftBody};
-use crate::dto::foreseen::PurgeForeseen;
-use crate::dto::names::{NamesBody, NamesFound};
 use crate::extract::{self, Query};
-use crate::problem::Problem;
-
-impl From<CommitState> for dto::State {
-    fn from(settled: CommitState) -> Self {
-        match settled {
-            CommitState::Committed => Self::Committed,
-            CommitState::Pending => Self::Pending,
-        }
-    }
-}
-
-impl From<edit::Done> for EditsDone {
-    fn from(done: edit::Done) -> Self {
-        Self {
-            state: done.settled.into(),
-            height: done.height,
-            photos: done.photos,
-            unchanged: false,
-            stayed: Vec::new(),
-        }
-    }
-}
 
 /// Changes many photos with one edit
 ///

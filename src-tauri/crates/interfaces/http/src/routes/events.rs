@@ -10,6 +10,7 @@ use axum::http::HeaderMap;
 use axum::response::Sse;
 use axum::response::sse::{self, KeepAlive};
 use futures_util::{Stream, StreamExt, stream};
+use kinfolio_api_types::event::named;
 use kinfolio_library::PHOTOS_NAMED_MAX;
 use kinfolio_library::{CoreEvent, Event, Library, changes};
 use serde::Deserialize;
@@ -18,7 +19,6 @@ use utoipa::IntoParams;
 
 use crate::App;
 use crate::access::Caller;
-use crate::event::named;
 use crate::extract::Query;
 
 /// How often a quiet stream checks that its credentials are still valid.

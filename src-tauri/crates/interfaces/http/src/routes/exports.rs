@@ -5,6 +5,8 @@ use axum::extract::State;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::export::{ExportBody, ExportJob, Exports, ListBody};
 use kinfolio_library::export::{
     self, ExportError, ExportId, ListRequest, Request, Separators, TEMPLATE, Template,
 };
@@ -13,9 +15,7 @@ use kinfolio_library::{Library, LibraryError};
 use super::edits::selected;
 use super::imports::absolute;
 use crate::access::Caller;
-use crate::dto::export::{ExportBody, ExportJob, Exports, ListBody};
 use crate::extract::{self, Segment};
-use crate::problem::Problem;
 
 /// Lists all exports since the node started
 ///

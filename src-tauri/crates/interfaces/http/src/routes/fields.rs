@@ -2,12 +2,12 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::labels::{Defined, FieldBody, FieldChange, Fields, SavedSearch, Searches};
 use kinfolio_library::Library;
 use kinfolio_library::fields;
 
-use crate::dto::labels::{Defined, FieldBody, FieldChange, Fields, SavedSearch, Searches};
 use crate::extract;
-use crate::problem::Problem;
 
 /// Lists the household's custom fields, with counts
 #[utoipa::path(

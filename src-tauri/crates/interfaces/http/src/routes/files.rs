@@ -12,6 +12,9 @@ use bytes::BytesMut;
 use futures_util::{Stream, StreamExt, TryStreamExt, stream};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::State as CommitState;
+use kinfolio_api_types::said::SaidBody;
 use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 use kinfolio_library::catalog::ImportId;
 use kinfolio_library::messages::united;
@@ -23,10 +26,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
 use crate::access::Caller;
-use crate::dto::State as CommitState;
-use crate::dto::said::SaidBody;
 use crate::extract::Query;
-use crate::problem::Problem;
 
 /// Limits for reading the rest of a refused upload.
 const READ_ON_BYTES_MAX: usize = 16 << 20;

@@ -4,12 +4,11 @@ use axum::Json;
 use axum::extract::State;
 use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
+use kinfolio_api_types::Problem;
 use kinfolio_library::node::engine::VotingStatus;
 use kinfolio_library::{Library, household};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-
-use crate::problem::Problem;
 
 /// The result of the health check.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]

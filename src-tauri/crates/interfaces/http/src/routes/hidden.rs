@@ -3,6 +3,7 @@
 use axum::extract::State;
 use axum::http::StatusCode;
 use axum::{Extension, Json};
+use kinfolio_api_types::Problem;
 use kinfolio_library::access::password;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -10,7 +11,6 @@ use utoipa::ToSchema;
 use super::session::check_password;
 use crate::access::Caller;
 use crate::access::client::Client;
-use crate::problem::Problem;
 use crate::{App, extract, hidden};
 
 /// What unlocks the hidden photos.

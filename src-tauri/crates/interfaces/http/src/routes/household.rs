@@ -5,6 +5,17 @@ use std::time::Duration;
 use axum::extract::State;
 use axum::http::StatusCode;
 use axum::{Extension, Json};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::history::Names;
+use kinfolio_api_types::household::{
+    DeviceChange, HouseholdBody, HouseholdChange, HouseholdChanged, InvitationBody,
+    InvitationListed, InvitationMade, LetIn, RecoverBody, RecoveredBody, SettingChoice,
+    SettingConflictBody, placed,
+};
+use kinfolio_api_types::ledger::MemberBody;
+use kinfolio_api_types::safety::{LateChangesAnswer, RemoveQuery};
+use kinfolio_api_types::theft::DeviceRemoved;
+use kinfolio_api_types::transfers::{TransfersBody, TransfersChange};
 use kinfolio_library::catalog::{Setting, SettingConflict};
 use kinfolio_library::edit::CommitState;
 use kinfolio_library::household::removal::{self, Reason};
@@ -15,18 +26,7 @@ use qrcode::render::svg;
 use qrcode::{EcLevel, QrCode};
 
 use crate::access::Caller;
-use crate::dto::history::Names;
-use crate::dto::household::{
-    DeviceChange, HouseholdBody, HouseholdChange, HouseholdChanged, InvitationBody,
-    InvitationListed, InvitationMade, LetIn, RecoverBody, RecoveredBody, SettingChoice,
-    SettingConflictBody, placed,
-};
-use crate::dto::ledger::MemberBody;
-use crate::dto::safety::{LateChangesAnswer, RemoveQuery};
-use crate::dto::theft::DeviceRemoved;
-use crate::dto::transfers::{TransfersBody, TransfersChange};
 use crate::extract::{self, Segment};
-use crate::problem::Problem;
 
 /// Longest validity of an invitation: a week.
 const MINUTES_MAX: u32 = 7 * 24 * 60;

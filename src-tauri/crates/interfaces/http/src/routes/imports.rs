@@ -5,16 +5,16 @@ use std::path::PathBuf;
 use axum::extract::State;
 use axum::http::StatusCode;
 use axum::{Extension, Json};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::check::CheckBody;
+use kinfolio_api_types::import::{ImportBody, ImportJob, ImportRoom, Imports};
 use kinfolio_library::catalog::ImportId;
 use kinfolio_library::import::{self, Request, path_text};
 use kinfolio_library::{Library, LibraryEntry};
 
 use crate::App;
 use crate::access::{Access, Caller};
-use crate::dto::check::CheckBody;
-use crate::dto::import::{ImportBody, ImportJob, ImportRoom, Imports};
 use crate::extract::{self, Segment};
-use crate::problem::Problem;
 
 /// Lists all imports since the node started, and those that wait for a node
 #[utoipa::path(

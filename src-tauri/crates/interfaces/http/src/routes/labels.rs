@@ -2,16 +2,16 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::change::EditsDone;
+use kinfolio_api_types::items::GroupParams;
+use kinfolio_api_types::labels::{Counted, LabelChange, NewLabel, People, Tags};
 use kinfolio_library::Library;
 use kinfolio_library::catalog::LabelKind;
 use kinfolio_library::labels;
 
 use super::sharing::ShareParams;
-use crate::dto::change::EditsDone;
-use crate::dto::items::GroupParams;
-use crate::dto::labels::{Counted, LabelChange, NewLabel, People, Tags};
 use crate::extract::{self, Query};
-use crate::problem::Problem;
 
 /// Lists the household's tags, with counts
 #[utoipa::path(

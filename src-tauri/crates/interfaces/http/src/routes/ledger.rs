@@ -4,17 +4,17 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use axum::{Extension, Json};
 use bytes::Bytes;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::blocks::{
+    BlockBody, BlockDetail, BlocksParams, EntryBody, EntryParams, ProofParams,
+};
+use kinfolio_api_types::ledger::LedgerStatus;
 use kinfolio_library::withheld::is_withheld;
 use kinfolio_library::{Library, ledger};
 use serde_json::Value;
 
 use crate::access::Caller;
-use crate::dto::blocks::{
-    BlockBody, BlockDetail, BlocksParams, EntryBody, EntryParams, ProofParams,
-};
-use crate::dto::ledger::LedgerStatus;
 use crate::extract::{Query, Segment};
-use crate::problem::Problem;
 use crate::routes::search::bounded;
 
 /// Default number of blocks per page.

@@ -3,14 +3,14 @@
 use axum::Json;
 use axum::extract::State;
 use axum::http::StatusCode;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::labels::Defined;
+use kinfolio_api_types::links::{LinkCreated, Links, NewLinkBody};
 use kinfolio_library::catalog::Span;
 use kinfolio_library::links::{self, LinkId, NewLink};
 use kinfolio_library::{Library, household};
 
-use crate::dto::labels::Defined;
-use crate::dto::links::{LinkCreated, Links, NewLinkBody};
 use crate::extract::{self, Segment};
-use crate::problem::Problem;
 
 /// Lists the links to albums
 #[utoipa::path(get, path = "/api/v1/links", tag = "share", responses((status = 200, body = Links)))]

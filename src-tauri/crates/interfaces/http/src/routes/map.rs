@@ -2,13 +2,13 @@
 
 use axum::Json;
 use axum::extract::State;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::labels::{Cameras, Counted, Places};
+use kinfolio_api_types::map::{ClusterBody, MapBody, MapParams};
 use kinfolio_library::Library;
 use kinfolio_library::query::{self, ZOOM_MAX};
 
-use crate::dto::labels::{Cameras, Counted, Places};
-use crate::dto::map::{ClusterBody, MapBody, MapParams};
 use crate::extract::Query;
-use crate::problem::Problem;
 
 /// Returns clusters of photos in a part of the map
 #[utoipa::path(

@@ -6,6 +6,14 @@ use axum::extract::State;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::albums::PageParams;
+use kinfolio_api_types::import::Rejected;
+use kinfolio_api_types::moment;
+use kinfolio_api_types::phones::{
+    KnownPhotos, NewPhone, OwnUpload, OwnUploads, PhoneAddress, PhoneBody, PhoneConnected,
+    PhoneLink, Phones, PhonesChange, PhotoIds, ThisPhone,
+};
 use kinfolio_library::access::{Scope, tokens};
 use kinfolio_library::household::{self, SettingsChange};
 use kinfolio_library::phones::{self, PhoneError, Sender, uploads};
@@ -16,16 +24,8 @@ use super::household::qr;
 use super::search::{LIMIT_DEFAULT, bounded};
 use crate::access::client::Client;
 use crate::access::{Caller, cookie};
-use crate::dto::albums::PageParams;
-use crate::dto::import::Rejected;
-use crate::dto::moment;
-use crate::dto::phones::{
-    KnownPhotos, NewPhone, OwnUpload, OwnUploads, PhoneAddress, PhoneBody, PhoneConnected,
-    PhoneLink, Phones, PhonesChange, PhotoIds, ThisPhone,
-};
 use crate::extract::{self, Query};
 use crate::phones::filter::FamilyToken;
-use crate::problem::Problem;
 
 /// More addresses would make the QR code hard to scan.
 const LINKED_MAX: usize = 8;

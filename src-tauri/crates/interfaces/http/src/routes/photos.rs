@@ -7,6 +7,11 @@ use axum::body::Body;
 use axum::extract::State;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
 use axum::response::{IntoResponse, Response};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::change::{ChangeBody, PhotoEdited};
+use kinfolio_api_types::history::{History, HistoryItem, Names};
+use kinfolio_api_types::items::GroupParams;
+use kinfolio_api_types::photo::PhotoRecord;
 use kinfolio_environment::PerProcess;
 use kinfolio_library::catalog::{Change, Photo, PhotoId};
 use kinfolio_library::edit::{self, Selection};
@@ -16,13 +21,8 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::conditions::{expect_match, not_modified, record_tag};
 use super::sharing::ShareParams;
-use crate::dto::change::{ChangeBody, PhotoEdited};
-use crate::dto::history::{History, HistoryItem, Names};
-use crate::dto::items::GroupParams;
-use crate::dto::photo::PhotoRecord;
 use crate::extract::{self, Query, Segment};
 use crate::media::DURATION;
-use crate::problem::Problem;
 use crate::range::{self, Asked, asked, unsatisfiable};
 
 /// How long browsers keep a picture.

@@ -5,6 +5,9 @@ use axum::body::Bytes;
 use axum::extract::State;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::adjustments::{ChannelsBody, RotateBody, ToneBody, turns};
+use kinfolio_api_types::change::EditsDone;
 use kinfolio_library::browse::{self, PreviewSize};
 use kinfolio_library::catalog::{Adjustments, PhotoId};
 use kinfolio_library::{Library, export, pictures};
@@ -14,10 +17,7 @@ use utoipa::IntoParams;
 use super::conditions::not_modified;
 use super::edits::selected;
 use super::photos::{ASK_AGAIN, FOR_GOOD};
-use crate::dto::adjustments::{ChannelsBody, RotateBody, ToneBody, turns};
-use crate::dto::change::EditsDone;
 use crate::extract::{self, Query, Segment};
-use crate::problem::Problem;
 
 const JPEG: &str = "image/jpeg";
 

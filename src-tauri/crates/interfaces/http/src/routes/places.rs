@@ -2,14 +2,14 @@
 
 use axum::Json;
 use axum::extract::State;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::bodies;
+use kinfolio_api_types::labels::Defined;
+use kinfolio_api_types::places::{OwnPlaceBody, OwnPlaces, PlaceReviews, PlaceTree};
 use kinfolio_library::catalog::PlaceChange;
 use kinfolio_library::{Library, places, query};
 
-use crate::dto::bodies;
-use crate::dto::labels::Defined;
-use crate::dto::places::{OwnPlaceBody, OwnPlaces, PlaceReviews, PlaceTree};
 use crate::extract::{self, Segment};
-use crate::problem::Problem;
 
 /// Lists the countries, regions and towns with photos
 ///

@@ -3,6 +3,14 @@
 use axum::Json;
 use axum::extract::State;
 use axum::response::Response;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::bodies;
+use kinfolio_api_types::faces::{
+    AreaParams, BirthdayBody, BirthdayChange, Birthdays, Decided, FaceDecision, FaceGroups,
+    FacesParams, GroupFaces, group_id,
+};
+use kinfolio_api_types::labels::Defined;
+use kinfolio_api_types::recognition::{RecognitionChange, RecognitionStatus};
 use kinfolio_library::Library;
 use kinfolio_library::catalog::{Area, PhotoId};
 use kinfolio_library::query::SEARCH_LIMIT_MAX;
@@ -11,15 +19,7 @@ use kinfolio_library::recognition::{self, decisions, download, people};
 use super::photos::FOR_GOOD;
 use super::pictures::jpeg_response;
 use super::search::bounded;
-use crate::dto::bodies;
-use crate::dto::faces::{
-    AreaParams, BirthdayBody, BirthdayChange, Birthdays, Decided, FaceDecision, FaceGroups,
-    FacesParams, GroupFaces, group_id,
-};
-use crate::dto::labels::Defined;
-use crate::dto::recognition::{RecognitionChange, RecognitionStatus};
 use crate::extract::{self, Query, Segment};
-use crate::problem::Problem;
 
 const FACES_DEFAULT: u32 = 200;
 

@@ -5,16 +5,16 @@ use std::path::PathBuf;
 use axum::extract::State;
 use axum::http::StatusCode;
 use axum::{Extension, Json};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::household::{HouseholdChanged, RecoveryKeyBody, RecoveryKeyFile};
+use kinfolio_api_types::theft::{SavedKey, TheftSteps};
 use kinfolio_library::household::theft;
 use kinfolio_library::node::{KeyError, RecoveryKey};
 use kinfolio_library::{Library, restore};
 
 use super::household::qr;
 use crate::access::Caller;
-use crate::dto::household::{HouseholdChanged, RecoveryKeyBody, RecoveryKeyFile};
-use crate::dto::theft::{SavedKey, TheftSteps};
 use crate::extract;
-use crate::problem::Problem;
 
 /// The error for requests over the network.
 const ELSEWHERE: &str = "the recovery key is not available over the network: open Kinfolio on the machine itself, \

@@ -2,11 +2,10 @@
 
 use axum::Json;
 use axum::extract::State;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::rehearsal::{AccessResumed, RehearsalBody};
 use kinfolio_library::backup::rehearsal;
 use kinfolio_library::{Library, LibraryError, restore};
-
-use crate::dto::rehearsal::{AccessResumed, RehearsalBody};
-use crate::problem::Problem;
 
 /// Tests the backup
 ///

@@ -2,15 +2,15 @@
 
 use axum::Json;
 use axum::extract::State;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::bodies;
+use kinfolio_api_types::map::{SuggestParams, Suggestions};
+use kinfolio_api_types::search::{SearchParams, SearchResults, SortBy};
 use kinfolio_library::query::{self, SEARCH_LIMIT_MAX, Sort, Wanted};
 use kinfolio_library::{Library, suggest};
 use tokio::time::Instant;
 
-use crate::dto::bodies;
-use crate::dto::map::{SuggestParams, Suggestions};
-use crate::dto::search::{SearchParams, SearchResults, SortBy};
 use crate::extract::Query;
-use crate::problem::Problem;
 
 /// Default number of photos per page.
 pub(super) const LIMIT_DEFAULT: u32 = 100;

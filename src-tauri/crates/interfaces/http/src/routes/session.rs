@@ -6,6 +6,9 @@ use axum::Extension;
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::access::{NewSignInCode, SessionBody, SessionState, SignInCode};
+use kinfolio_api_types::moment;
 use kinfolio_library::Library;
 use kinfolio_library::access::{self, AccessError, Grant, password, sessions};
 use tokio::time::Instant;
@@ -14,11 +17,8 @@ use url::{Host, Url};
 use super::household::qr;
 use crate::App;
 use crate::access::client::Client;
-use crate::access::{Caller, check_token, cookie, unauthorized};
-use crate::dto::access::{NewSignInCode, SessionBody, SessionState, SignInCode};
-use crate::dto::moment;
+use crate::access::{Caller, check_token, cookie};
 use crate::extract::Json;
-use crate::problem::Problem;
 
 /// Longest address in a sign-in code, in bytes.
 const ADDRESS_BYTES_MAX: usize = 300;
@@ -216,5 +216,5 @@ fn is_only_this_machine(address: &Url) -> bool {
 fn grant(caller: &Caller) -> Result<Grant, Problem> {
     caller
         .grant()
-        .ok_or_else(|| unauthorized("this needs a token: send one, or sign in"))
+        .ok_or_else(|| Problem::unauthorized("this needs a token: send one, or sign in"))
 }

@@ -6,6 +6,8 @@ use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use futures_util::TryStreamExt;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::bodies;
 use kinfolio_library::Library;
 use kinfolio_library::streets::{self, StreetMap};
 use serde::{Deserialize, Serialize};
@@ -13,9 +15,7 @@ use utoipa::{IntoParams, ToSchema};
 
 use super::imports::absolute;
 use crate::access::Caller;
-use crate::dto::bodies;
 use crate::extract::{Query, Segment, Segments};
-use crate::problem::Problem;
 
 /// The street maps on this device.
 #[derive(Debug, Serialize, ToSchema)]

@@ -2,10 +2,9 @@
 
 use axum::Json;
 use axum::extract::State;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::tasks::{BucketBody, TaskBody, Tasks};
 use kinfolio_library::{Library, backup, household_tasks, withheld};
-
-use crate::dto::tasks::{BucketBody, TaskBody, Tasks};
-use crate::problem::Problem;
 
 /// Lists tasks that only one device does for the household
 ///

@@ -2,18 +2,18 @@
 
 use axum::Json;
 use axum::extract::State;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::bodies;
+use kinfolio_api_types::change::EditsDone;
+use kinfolio_api_types::tidy::{
+    CardName, ProposalBody, ProposalId, SourceFolders, TidyBody, TidyCard, TidyCards,
+};
 use kinfolio_library::{Library, tidy};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::sharing::ShareParams;
-use crate::dto::bodies;
-use crate::dto::change::EditsDone;
-use crate::dto::tidy::{
-    CardName, ProposalBody, ProposalId, SourceFolders, TidyBody, TidyCard, TidyCards,
-};
 use crate::extract::{self, Query};
-use crate::problem::Problem;
 
 /// Selects proposals.
 #[derive(Debug, Deserialize, IntoParams)]

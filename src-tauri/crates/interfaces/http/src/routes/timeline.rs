@@ -2,15 +2,15 @@
 
 use axum::Json;
 use axum::extract::State;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::timeline::{
+    DayPlace, Month, MonthCount, MonthDays, MonthParams, Row, Timeline, TimelineParams,
+};
 use kinfolio_library::Library;
 use kinfolio_library::browse::{self, MonthPart};
 use kinfolio_library::catalog::YearMonth;
 
-use crate::dto::timeline::{
-    DayPlace, Month, MonthCount, MonthDays, MonthParams, Row, Timeline, TimelineParams,
-};
 use crate::extract::{Query, Segment};
-use crate::problem::Problem;
 use crate::routes::search::bounded;
 
 /// Returns the number of photos by month

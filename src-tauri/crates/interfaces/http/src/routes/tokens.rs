@@ -4,17 +4,17 @@ use axum::extract::State;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::access::{AdminToken, NewPassword, NewToken, TokenCreated, Tokens};
+use kinfolio_api_types::bodies;
+use kinfolio_api_types::labels::Defined;
 use kinfolio_library::Library;
 use kinfolio_library::access::{self, password, tokens};
 use kinfolio_library::catalog::Span;
 
 use crate::access::Caller;
 use crate::access::client::Client;
-use crate::dto::access::{AdminToken, NewPassword, NewToken, TokenCreated, Tokens};
-use crate::dto::bodies;
-use crate::dto::labels::Defined;
 use crate::extract::{self, Segment};
-use crate::problem::Problem;
 use crate::tls;
 
 /// Lists the household's named tokens

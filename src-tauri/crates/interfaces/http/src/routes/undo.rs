@@ -3,13 +3,13 @@
 use axum::extract::State;
 use axum::http::StatusCode;
 use axum::{Extension, Json};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::change::UndoDone;
+use kinfolio_api_types::foreseen::UndoForeseen;
 use kinfolio_library::{Library, undo};
 
 use crate::access::Caller;
-use crate::dto::change::UndoDone;
-use crate::dto::foreseen::UndoForeseen;
 use crate::hidden::unless_locked;
-use crate::problem::Problem;
 
 /// Undoes this device's last action
 ///

@@ -2,6 +2,9 @@
 
 use axum::extract::State;
 use axum::{Extension, Json};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::bodies;
+use kinfolio_api_types::updated::{NewUpdatedFolder, UpdatedFolders};
 use kinfolio_library::Library;
 use kinfolio_library::export::updated::{self, BY_DATE, Folder};
 
@@ -9,10 +12,7 @@ use super::exports::local_only;
 use super::imports::absolute;
 use super::watched::FolderParams;
 use crate::access::Caller;
-use crate::dto::bodies;
-use crate::dto::updated::{NewUpdatedFolder, UpdatedFolders};
 use crate::extract::{self, Query};
-use crate::problem::Problem;
 
 /// Lists the folders that this device keeps up to date
 #[utoipa::path(get, path = "/api/v1/exports/folders", tag = "export", responses((status = 200, body = UpdatedFolders)))]

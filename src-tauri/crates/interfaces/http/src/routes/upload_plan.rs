@@ -6,6 +6,8 @@ use axum::body::Body;
 use axum::extract::State;
 use axum::http::HeaderMap;
 use futures_util::TryStreamExt;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::said::SaidBody;
 use kinfolio_common::limits::JSON_BYTES_MAX;
 use kinfolio_library::upload::dropped::{DroppedDetails, DroppedLists};
 use kinfolio_library::{Library, upload};
@@ -13,9 +15,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::files::form::{self, FormFiles, UploadForm};
-use crate::dto::said::SaidBody;
 use crate::extract::Json;
-use crate::problem::Problem;
 
 /// The files that a client has.
 #[derive(Debug, Deserialize, ToSchema)]

@@ -10,6 +10,7 @@ use futures_util::TryStreamExt;
 use jiff::Timestamp;
 use jiff::fmt::rfc2822::DateTimePrinter;
 use jiff::tz::TimeZone;
+use kinfolio_api_types::Problem;
 use kinfolio_library::Library;
 use kinfolio_library::Origin;
 use kinfolio_library::upload::Upload;
@@ -19,7 +20,6 @@ use utoipa::ToSchema;
 
 use crate::access::Caller;
 use crate::extract::Segment;
-use crate::problem::Problem;
 
 /// The path of these routes. All their responses name the protocol's version.
 pub(crate) const PATH: &str = "/api/v1/uploads";

@@ -7,6 +7,7 @@ use axum::body::Body;
 use axum::extract::State;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
+use kinfolio_api_types::Problem;
 use kinfolio_library::Library;
 use kinfolio_library::catalog::PhotoId;
 use kinfolio_library::videos::{self, Playable, Sound};
@@ -18,7 +19,6 @@ use utoipa::ToSchema;
 
 use crate::extract::Segment;
 use crate::media::DURATION;
-use crate::problem::Problem;
 use crate::range::{self, Asked, asked, unsatisfiable};
 
 /// Bytes that are read from a file at once.

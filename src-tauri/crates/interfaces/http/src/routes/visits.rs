@@ -7,6 +7,9 @@ use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use futures_util::TryStreamExt;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::albums::PageParams;
+use kinfolio_api_types::links::{NewVisit, SharedPage, VisitBody};
 use kinfolio_library::Library;
 use kinfolio_library::browse::PreviewSize;
 use kinfolio_library::catalog::{Photo, PhotoId};
@@ -27,10 +30,7 @@ use super::videos::converted;
 use crate::App;
 use crate::access::client::Client;
 use crate::access::cookie;
-use crate::dto::albums::PageParams;
-use crate::dto::links::{NewVisit, SharedPage, VisitBody};
 use crate::extract::{self, Query, Segment, Segments};
-use crate::problem::Problem;
 
 /// Opens a link
 ///

@@ -2,6 +2,8 @@
 
 use axum::extract::State;
 use axum::{Extension, Json};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::watched::{Cards, NewWatched, WatchedFolders};
 use kinfolio_library::Library;
 use kinfolio_library::import::path_text;
 use kinfolio_library::watched::{self, Folder};
@@ -10,9 +12,7 @@ use utoipa::IntoParams;
 
 use super::imports::absolute;
 use crate::access::Caller;
-use crate::dto::watched::{Cards, NewWatched, WatchedFolders};
 use crate::extract::{self, Query};
-use crate::problem::Problem;
 
 const ONLY_HERE: &str = "only the machine that holds the library can name its folders: use its window, or the command there";
 

@@ -5,12 +5,12 @@ use kinfolio_library::Library;
 use axum::extract::State;
 use axum::http::StatusCode;
 use axum::{Extension, Json};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::access::{NewWebhook, WebhookCreated, Webhooks};
 
 use crate::access::Caller;
 use crate::access::client::Client;
-use crate::dto::access::{NewWebhook, WebhookCreated, Webhooks};
 use crate::extract::{self, Segment};
-use crate::problem::Problem;
 use crate::webhooks;
 
 /// Lists the household's webhooks

@@ -9,13 +9,14 @@ use axum::http::{StatusCode, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
 use axum::routing::post;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::access::SessionBody;
 use kinfolio_common::limits::SIGN_IN_BYTES_MAX;
 use kinfolio_library::Token;
 
 use crate::access::client::Client;
-use crate::access::{Caller, expect_own_origin, unauthorized};
-use crate::dto::access::SessionBody;
-use crate::{Problem, TrustedProxy, extract};
+use crate::access::{Caller, expect_own_origin};
+use crate::{TrustedProxy, extract};
 
 const COOKIE: &str = "kinfolio-welcome=";
 
@@ -48,7 +49,7 @@ async fn sign_in(
         .token
         .is_some_and(|given| guard.code.accepts(given.trim()))
     {
-        return Err(unauthorized(
+        return Err(Problem::unauthorized(
             "this is not the access code: enter the one that `kinfolio serve` has printed",
         ));
     }
@@ -77,7 +78,7 @@ async fn check(
         value.is_some_and(|value| guard.session.accepts(value))
     };
     if !cookies.any(is_session) {
-        return Err(unauthorized(
+        return Err(Problem::unauthorized(
             "this folder has no library yet: sign in with the access code that `kinfolio serve` has printed",
         ));
     }

@@ -2,8 +2,8 @@
 
 use std::process::ExitCode;
 
-use kinfolio_http::dto::State;
-use kinfolio_http::dto::theft::{DeviceRemoved, RevokedBody, TheftSteps};
+use kinfolio_api_types::State;
+use kinfolio_api_types::theft::{DeviceRemoved, RevokedBody, TheftSteps};
 use kinfolio_library::node::DeviceId;
 use serde::Serialize;
 

@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-use kinfolio_http::dto::updated::{NewUpdatedFolder, UpdatedFolders};
+use kinfolio_api_types::updated::{NewUpdatedFolder, UpdatedFolders};
 
 use super::{ExportArgs, asked};
 use crate::api::{Api, with_parameters};

@@ -8,11 +8,11 @@ use std::time::Duration;
 
 use clap::Args;
 use clap::builder::BoolishValueParser;
+use kinfolio_api_types::ledger::{MemberBody, standing};
 use kinfolio_environment::StopSignals;
 use kinfolio_environment::net::TcpListener;
 use kinfolio_environment::net::socket;
 use kinfolio_environment::stdout;
-use kinfolio_http::dto::ledger::{MemberBody, standing};
 use kinfolio_http::telemetry::Telemetry;
 use kinfolio_http::tls::{LocalName, Tls};
 use kinfolio_http::{Access, TrustedProxy, log, router, serve, webhooks};

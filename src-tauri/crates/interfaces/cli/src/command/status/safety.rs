@@ -1,7 +1,7 @@
 //! What `kinfolio status` says about the copies of photos.
 
-use kinfolio_http::dto::ledger::LedgerStatus;
-use kinfolio_http::dto::safety::{AbsentBody, PlaceKind};
+use kinfolio_api_types::ledger::LedgerStatus;
+use kinfolio_api_types::safety::{AbsentBody, PlaceKind};
 
 use crate::output::{counted, grouped, safe};
 

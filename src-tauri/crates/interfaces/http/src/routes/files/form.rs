@@ -7,14 +7,13 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, header};
 use futures_util::{Stream, StreamExt, TryStreamExt, stream};
+use kinfolio_api_types::Problem;
 use kinfolio_common::limits::FORM_FILES_MAX;
 use kinfolio_library::Library;
 use kinfolio_library::catalog::ImportId;
 use kinfolio_library::upload::{self, Upload, Uploaded};
 use multer::Multipart;
 use utoipa::ToSchema;
-
-use crate::problem::Problem;
 
 /// The parser keeps what it has read in memory until it finds a part's content, or passes that on. It may be this far
 /// ahead.

@@ -109,24 +109,26 @@ pub struct GroupFaces {
     pub total: u64,
 }
 
+/// Which part of a list of faces to return.
 #[derive(Debug, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
-pub(crate) struct FacesParams {
+pub struct FacesParams {
     /// Number of faces to skip.
     #[serde(default)]
-    pub(crate) from: u32,
+    pub from: u32,
     /// Most faces to return: 200 unless given.
     #[serde(default)]
-    pub(crate) limit: Option<u32>,
+    pub limit: Option<u32>,
 }
 
+/// Names one face of a photo.
 #[derive(Debug, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
-pub(crate) struct AreaParams {
+pub struct AreaParams {
     /// The face's `area`, with commas.
-    pub(crate) area: String,
+    pub area: String,
 }
 
 /// What is decided about faces.
@@ -166,7 +168,8 @@ pub struct FaceDecision {
     pub name: Option<String>,
 }
 
-pub(crate) fn group_id(text: &str) -> Result<GroupId, LibraryError> {
+/// Parses the id of a group of faces.
+pub fn group_id(text: &str) -> Result<GroupId, LibraryError> {
     text.parse()
         .map_err(|_| RecognitionError::GroupUnknown.into())
 }

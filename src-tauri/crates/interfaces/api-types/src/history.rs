@@ -80,14 +80,16 @@ pub struct WrittenBody {
 }
 
 /// Names of the household's devices in the chain, including former members.
-pub(crate) struct Names(BTreeMap<DeviceId, String>);
+pub struct Names(BTreeMap<DeviceId, String>);
 
 impl Names {
-    pub(crate) fn new(devices: impl IntoIterator<Item = (DeviceId, String)>) -> Self {
+    /// Collects the names.
+    pub fn new(devices: impl IntoIterator<Item = (DeviceId, String)>) -> Self {
         Self(devices.into_iter().collect())
     }
 
-    pub(crate) fn device(&self, device: DeviceId) -> Option<String> {
+    /// The name of a device, if it is known.
+    pub fn device(&self, device: DeviceId) -> Option<String> {
         self.0.get(&device).cloned()
     }
 
@@ -98,7 +100,7 @@ impl Names {
 
 impl HistoryItem {
     /// Converts one edit and adds device names.
-    pub(crate) fn new(entry: &HistoryEntry, names: &Names) -> Self {
+    pub fn new(entry: &HistoryEntry, names: &Names) -> Self {
         let mut change = None;
         let mut unseen = Vec::new();
         let mut undone = None;
@@ -158,7 +160,7 @@ impl HistoryItem {
 
 impl ConflictBody {
     /// Converts one conflict and adds device names.
-    pub(crate) fn new(conflict: &Conflict, names: &Names) -> Self {
+    pub fn new(conflict: &Conflict, names: &Names) -> Self {
         let field = &conflict.field;
         let replaced = conflict.replaced.iter();
         Self {

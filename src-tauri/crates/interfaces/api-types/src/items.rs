@@ -89,7 +89,8 @@ pub struct OtherFile {
 }
 
 impl OtherFile {
-    pub(crate) fn all(item: &Item) -> Vec<Self> {
+    /// Converts the other files of an item.
+    pub fn all(item: &Item) -> Vec<Self> {
         let role = |id| {
             let part = item.parts.iter().find(|part| part.id == id);
             part.map(|part| part.role.into())

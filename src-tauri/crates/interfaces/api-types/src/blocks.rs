@@ -140,7 +140,7 @@ pub struct EditBody {
 
 impl BlockBody {
     /// A summary of `block`.
-    pub(crate) fn new(block: &Block) -> Self {
+    pub fn new(block: &Block) -> Self {
         let header = block.header();
         Self {
             height: header.height,
@@ -155,7 +155,7 @@ impl BlockBody {
 
 impl BlockDetail {
     /// `block` with its edits.
-    pub(crate) fn new(block: &Block) -> Self {
+    pub fn new(block: &Block) -> Self {
         let short = BlockBody::new(block);
         Self {
             height: short.height,

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use kinfolio_library::LibraryError;
 use kinfolio_library::catalog::{ActionKind, Change, LabelRename, PhotoId, Position};
+use kinfolio_library::edit::Done;
 use kinfolio_library::edit::parse_taken;
 use kinfolio_library::recognition::RecognitionError;
 use kinfolio_library::undo::Undone;
@@ -209,6 +210,18 @@ pub struct EditsDone {
     /// photo has no such RAW file, video or original.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub stayed: Vec<String>,
+}
+
+impl From<Done> for EditsDone {
+    fn from(done: Done) -> Self {
+        Self {
+            state: done.settled.into(),
+            height: done.height,
+            photos: done.photos,
+            unchanged: false,
+            stayed: Vec::new(),
+        }
+    }
 }
 
 /// Result of an undo.

@@ -66,7 +66,8 @@ pub enum ListName {
     Safe,
 }
 
-pub(crate) const VERDICTS: [(ListName, Verdict); 6] = [
+/// Each list of a check, with the verdict of its files.
+pub const VERDICTS: [(ListName, Verdict); 6] = [
     (ListName::NotInLibrary, Verdict::Missing),
     (ListName::Rejected, Verdict::Failed),
     (ListName::OneCopy, Verdict::OneCopy),

@@ -6,7 +6,7 @@ use kinfolio_library::import::path_text;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
-use crate::problem::Problem;
+use crate::Problem;
 
 selection_body! {
     /// The photos to export, selected by ids or by a query.

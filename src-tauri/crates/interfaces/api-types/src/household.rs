@@ -14,7 +14,7 @@ mod conflicts;
 mod settings;
 
 pub use conflicts::{SettingChoice, SettingConflictBody, SettingValue};
-pub(crate) use settings::placed;
+pub use settings::placed;
 pub use settings::{HouseholdBody, HouseholdChange, PlacementBody};
 
 /// Options of an invitation.
@@ -194,7 +194,8 @@ impl From<RoleBody> for Role {
 }
 
 impl InvitationMade {
-    pub(crate) fn new(invitation: &Invitation, qr: String, no_network: bool) -> Self {
+    /// Converts a new invitation and its QR code.
+    pub fn new(invitation: &Invitation, qr: String, no_network: bool) -> Self {
         Self {
             no_network,
             id: invitation.id().to_string(),
@@ -207,7 +208,8 @@ impl InvitationMade {
 }
 
 impl InvitationListed {
-    pub(crate) fn new(status: InvitationStatus) -> Self {
+    /// Converts an invitation's status.
+    pub fn new(status: InvitationStatus) -> Self {
         let mut listed = Self {
             id: status.id.to_string(),
             role: role(status.role).to_owned(),

@@ -117,7 +117,7 @@ pub enum FieldKind {
 
 impl FieldKind {
     /// Converts to the library's type.
-    pub(crate) fn with(self, choices: Vec<String>) -> FieldType {
+    pub fn with(self, choices: Vec<String>) -> FieldType {
         match self {
             Self::Text => FieldType::Text,
             Self::Number => FieldType::Number,

@@ -1,4 +1,5 @@
-//! JSON types of the API. Domain types are converted only here.
+//! The JSON types of the API, with its errors and events. The server, the command line and the window share them.
+//! Domain types are converted only here.
 
 /// Defines the body of a request that selects photos. `serde(flatten)` cannot be used with `deny_unknown_fields`.
 macro_rules! selection_body {
@@ -31,6 +32,7 @@ pub mod backup;
 pub mod blocks;
 pub mod change;
 pub mod check;
+pub mod event;
 pub mod export;
 pub mod faces;
 pub mod foreseen;
@@ -46,6 +48,7 @@ pub mod names;
 pub mod phones;
 pub mod photo;
 pub mod places;
+mod problem;
 pub mod recognition;
 pub mod rehearsal;
 pub mod remark;
@@ -61,8 +64,11 @@ pub mod updated;
 pub mod watched;
 
 use jiff::Timestamp;
+use kinfolio_library::edit::CommitState;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+
+pub use problem::Problem;
 
 /// Whether the data is already in the chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -76,11 +82,20 @@ pub enum State {
 
 impl State {
     /// `Pending` if pending edits affect the data.
-    pub(crate) fn of(pending: bool) -> Self {
+    pub fn of(pending: bool) -> Self {
         if pending {
             Self::Pending
         } else {
             Self::Committed
+        }
+    }
+}
+
+impl From<CommitState> for State {
+    fn from(settled: CommitState) -> Self {
+        match settled {
+            CommitState::Committed => Self::Committed,
+            CommitState::Pending => Self::Pending,
         }
     }
 }
@@ -93,6 +108,6 @@ pub fn moment(ms: i64) -> String {
 }
 
 /// Converts each item of a list.
-pub(crate) fn bodies<T, B: From<T>>(items: impl IntoIterator<Item = T>) -> Vec<B> {
+pub fn bodies<T, B: From<T>>(items: impl IntoIterator<Item = T>) -> Vec<B> {
     items.into_iter().map(B::from).collect()
 }

@@ -5,8 +5,8 @@ use kinfolio_library::{CoreEvent, Event, Library, withheld};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::dto::export::ExportJob;
-use crate::dto::import::ImportJob;
+use crate::export::ExportJob;
+use crate::import::ImportJob;
 
 /// `block`: the catalogue has reached a block.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]

@@ -261,7 +261,8 @@ pub struct Age {
 }
 
 impl PhotoRecord {
-    pub(crate) fn with_recognised(self, found: Recognised) -> Self {
+    /// Adds what the models have found in the photo.
+    pub fn with_recognised(self, found: Recognised) -> Self {
         let faces: Vec<FaceBody> = found.faces.iter().map(Into::into).collect();
         let things = found.things.iter().map(|thing| ThingBody {
             id: thing.id.to_owned(),

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::moment;
-use crate::dto::import::Rejected;
+use crate::import::Rejected;
 
 /// The folders that this device watches.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]

@@ -4,7 +4,7 @@ use kinfolio_library::catalog::{DeviceId, Setting, SettingConflict, Written};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::dto::history::Names;
+use crate::history::Names;
 
 /// A setting that two devices changed without knowing of each other's change.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
@@ -41,7 +41,8 @@ pub struct SettingChoice {
 }
 
 impl SettingConflictBody {
-    pub(crate) fn new(conflict: &SettingConflict, names: &Names) -> Self {
+    /// Converts one conflict and adds device names.
+    pub fn new(conflict: &SettingConflict, names: &Names) -> Self {
         let (setting, name) = match &conflict.setting {
             Setting::Bucket => ("bucket", None),
             Setting::BucketEncrypted => ("bucket_encrypted", None),

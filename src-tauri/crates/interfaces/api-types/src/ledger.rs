@@ -250,7 +250,7 @@ pub struct MemberBody {
 
 impl LedgerStatus {
     /// Converts the status.
-    pub(crate) fn new(status: &Status) -> Self {
+    pub fn new(status: &Status) -> Self {
         let node = &status.node;
         Self {
             household: node.household.clone(),
@@ -357,7 +357,8 @@ pub fn standing(standing: &VotingStatus) -> &'static str {
     }
 }
 
-pub(crate) fn role(role: Role) -> &'static str {
+/// The name of a role in JSON.
+pub fn role(role: Role) -> &'static str {
     match role {
         Role::Voter => "voter",
         Role::Observer | Role::Silent => "observer",

@@ -12,8 +12,8 @@ use url::Url;
 use utoipa::ToSchema;
 
 use super::SettingConflictBody;
-use crate::dto::change::present;
-use crate::problem::Problem;
+use crate::Problem;
+use crate::change::present;
 
 /// Replaces a duration.
 const NEVER: &str = "never";
@@ -102,7 +102,7 @@ pub struct HouseholdChange {
 
 impl HouseholdBody {
     /// Converts the settings.
-    pub(crate) fn new(
+    pub fn new(
         household: String,
         settings: &Settings,
         devices: &[Device],
@@ -186,7 +186,7 @@ fn prune_after(text: &str) -> Result<Option<Span>, Problem> {
 }
 
 /// Parses which originals to keep.
-pub(crate) fn placed(text: &str) -> Result<Placement, Problem> {
+pub fn placed(text: &str) -> Result<Placement, Problem> {
     value(text)
 }
 

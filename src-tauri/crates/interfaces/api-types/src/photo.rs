@@ -361,11 +361,7 @@ impl Replica {
 
 impl PhotoRecord {
     /// The record of a photo, whose original is on `replicas`, and which belongs to `item`.
-    pub(crate) fn new(
-        at: &At<WithDeviceNames<Photo>>,
-        replicas: &[browse::Replica],
-        item: &Item,
-    ) -> Self {
+    pub fn new(at: &At<WithDeviceNames<Photo>>, replicas: &[browse::Replica], item: &Item) -> Self {
         let photo = &at.value.what;
         let metadata = &photo.metadata;
         let names = Names::new(at.value.devices.iter().cloned());

@@ -67,7 +67,7 @@ selection_body! {
 }
 
 /// Quarter turns clockwise, 0 to 3.
-pub(crate) fn turns(degrees: i16) -> Result<u8, LibraryError> {
+pub fn turns(degrees: i16) -> Result<u8, LibraryError> {
     match degrees % 90 {
         0 => Ok((degrees / 90).rem_euclid(4) as u8),
         _ => Err(LibraryError::BadChange(AdjustmentsError::Turns.into())),

@@ -159,13 +159,14 @@ pub struct Row {
 
 impl Row {
     /// The rows of a month.
-    pub(crate) fn all(rows: &[catalog::TimelineRow]) -> Vec<Row> {
+    pub fn all(rows: &[catalog::TimelineRow]) -> Vec<Row> {
         let bursts = catalog::burst::of(rows);
         let rows = rows.iter().zip(bursts);
         rows.map(|(row, burst)| Row::new(row, burst)).collect()
     }
 
-    pub(crate) fn new(row: &catalog::TimelineRow, burst: Option<catalog::PhotoId>) -> Self {
+    /// Converts one row, which may be part of a burst.
+    pub fn new(row: &catalog::TimelineRow, burst: Option<catalog::PhotoId>) -> Self {
         let item = ItemFacts::new(row.id, row.kind, row.has_motion, &row.parts);
         Self {
             id: row.id.to_string(),

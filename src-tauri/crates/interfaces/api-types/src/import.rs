@@ -213,7 +213,7 @@ pub struct Rejected {
 impl ImportJob {
     /// Converts what a caller may know of a job. Only admins get the paths of files that were left out, which can name
     /// anything on the disk, and the paths that may be those of hidden photos.
-    pub(crate) fn shown_to(job: &Job, view: &View, is_admin: bool) -> Self {
+    pub fn shown_to(job: &Job, view: &View, is_admin: bool) -> Self {
         let mut body = Self::new(job);
         let ids = view
             .shown_among(job.ids.iter().copied())
@@ -232,7 +232,7 @@ impl ImportJob {
     }
 
     /// Converts the whole job.
-    pub(crate) fn new(job: &Job) -> Self {
+    pub fn new(job: &Job) -> Self {
         Self {
             id: job.id.to_string(),
             state: job.state.into(),
@@ -290,14 +290,16 @@ impl Note {
 }
 
 impl Rejected {
-    pub(crate) fn first_of(list: &FileList) -> Vec<Self> {
+    /// The first files of a list.
+    pub fn first_of(list: &FileList) -> Vec<Self> {
         list.first()
             .iter()
             .map(|(path, reason)| Self::new(path, std::slice::from_ref(reason)))
             .collect()
     }
 
-    pub(crate) fn new(path: &str, reasons: &[Message]) -> Self {
+    /// A file with the reasons why it is listed.
+    pub fn new(path: &str, reasons: &[Message]) -> Self {
         Self {
             path: path.to_owned(),
             reason: united(reasons).unwrap_or_default(),

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::State;
-use crate::dto::import::Rejected;
+use crate::import::Rejected;
 
 /// The household's phones.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]

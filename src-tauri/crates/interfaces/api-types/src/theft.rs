@@ -70,7 +70,8 @@ pub struct RenewedWebhook {
 }
 
 impl TheftSteps {
-    pub(crate) fn new(steps: Steps, with_secrets: bool) -> Self {
+    /// Converts the steps.
+    pub fn new(steps: Steps, with_secrets: bool) -> Self {
         let webhook = |(name, secret)| RenewedWebhook {
             name,
             secret: with_secrets.then_some(secret),

@@ -127,7 +127,7 @@ impl From<Alternative> for AlternativeBody {
 
 impl SearchResults {
     /// The results of a search that has taken the time since `begun`.
-    pub(crate) fn new(found: Found, begun: Instant) -> Self {
+    pub fn new(found: Found, begun: Instant) -> Self {
         let parts = found.parts.iter().map(Vec::as_slice);
         let cards = found
             .photos

@@ -14,8 +14,7 @@ use kinfolio_library::{Code, LibraryError};
 use serde::{Deserialize, Serialize};
 use utoipa::{ToResponse, ToSchema};
 
-use crate::access::unauthorized;
-use crate::dto::said::SaidBody;
+use crate::said::SaidBody;
 
 /// An API error.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema, ToResponse)]
@@ -62,19 +61,28 @@ impl Problem {
         }
     }
 
-    pub(crate) fn bad_request(code: &str, detail: impl Into<String>) -> Self {
+    /// A problem with the status 400.
+    pub fn bad_request(code: &str, detail: impl Into<String>) -> Self {
         Self::new(StatusCode::BAD_REQUEST, code, detail)
     }
 
-    pub(crate) fn not_found(code: &str, detail: impl Into<String>) -> Self {
+    /// The caller is not known, with the status 401.
+    pub fn unauthorized(detail: &str) -> Self {
+        Self::new(StatusCode::UNAUTHORIZED, "unauthorized", detail)
+    }
+
+    /// A problem with the status 404.
+    pub fn not_found(code: &str, detail: impl Into<String>) -> Self {
         Self::new(StatusCode::NOT_FOUND, code, detail)
     }
 
-    pub(crate) fn unprocessable(code: &str, detail: impl Into<String>) -> Self {
+    /// A problem with the status 422.
+    pub fn unprocessable(code: &str, detail: impl Into<String>) -> Self {
         Self::new(StatusCode::UNPROCESSABLE_ENTITY, code, detail)
     }
 
-    pub(crate) fn internal(detail: impl Into<String>) -> Self {
+    /// A fault of Kinfolio, with the status 500.
+    pub fn internal(detail: impl Into<String>) -> Self {
         Self::new(StatusCode::INTERNAL_SERVER_ERROR, "internal", detail)
     }
 
@@ -93,7 +101,8 @@ impl Problem {
             Code::Internal => StatusCode::INTERNAL_SERVER_ERROR,
         };
         if status.is_server_error() && !matches!(code, Code::Unreachable(_)) {
-            tracing::error!(code = code.name(), %error, "a request failed");
+            // People choose the lines about requests with `KINFOLIO_LOG=kinfolio_http`.
+            tracing::error!(target: "kinfolio_http::problem", code = code.name(), %error, "a request failed");
         }
         Self::new(status, code.name(), error.to_string())
     }
@@ -103,7 +112,7 @@ impl From<AccessError> for Problem {
     fn from(error: AccessError) -> Self {
         match error.code() {
             Some(code) => Self::of(code, &error),
-            None => unauthorized(&error.to_string()),
+            None => Self::unauthorized(&error.to_string()),
         }
     }
 }

@@ -141,7 +141,7 @@ pub struct TidyBody {
 
 impl TidyCard {
     /// The sums of `all` its proposals, with the requested ones.
-    pub(crate) fn new(card: Card, all: &[Proposal], proposals: Vec<ProposalBody>) -> Self {
+    pub fn new(card: Card, all: &[Proposal], proposals: Vec<ProposalBody>) -> Self {
         Self {
             card: card.into(),
             version: ProposalId(tidy::version(all).to_be_bytes()),
@@ -155,7 +155,8 @@ impl TidyCard {
 }
 
 impl ProposalBody {
-    pub(crate) fn new(proposal: &Proposal, photos_max: usize) -> Self {
+    /// Converts a proposal, with at most `photos_max` of its photos.
+    pub fn new(proposal: &Proposal, photos_max: usize) -> Self {
         let photos = proposal.steps.iter().take(photos_max).map(|(id, step)| {
             let mut photo = ProposedPhoto {
                 id: id.to_string(),

@@ -123,7 +123,7 @@ pub struct DiskBody {
 
 impl TaskBody {
     /// Converts a claim.
-    pub(crate) fn new(claimed: &Claimed) -> Self {
+    pub fn new(claimed: &Claimed) -> Self {
         Self {
             task: claimed.task.clone(),
             device: claimed.by.to_string(),
