@@ -11,7 +11,7 @@ use serde_json::Value;
 
 /// The crates that each of our crates may use.
 #[rustfmt::skip]
-const DEPENDENCIES: [(&str, &str); 31] = [
+const DEPENDENCIES: [(&str, &str); 32] = [
     ("common", ""),
     ("environment", "common"),
     ("consensus", ""),
@@ -24,7 +24,8 @@ const DEPENDENCIES: [(&str, &str); 31] = [
     ("photos", "common environment places messages metadata resize"),
     ("vision", "common metadata resize"),
     ("backup-store", "common environment"),
-    ("catalog", "common chain messages metadata"),
+    ("edits", "common chain messages metadata"),
+    ("catalog", "common chain edits metadata"),
     ("search", "common catalog places messages"),
     ("transport", "environment consensus chain"),
     ("node", "common environment transport consensus chain"),

@@ -1,0 +1,430 @@
+//! Locations of originals, as devices have reported them: results of their scrubs, later downloads, dropped
+//! originals, and the content of the bucket.
+
+use std::collections::BTreeMap;
+
+use kinfolio_chain::{DeviceId, Height};
+use kinfolio_edits::photo::HistoryEvent;
+use kinfolio_edits::photo_id::PhotoId;
+use kinfolio_metadata::{Kind, WallTime};
+
+use crate::items::ReadItems;
+use crate::layers::{ReadTable, ReadableTable};
+use crate::row::PhotoRow;
+use crate::writing::parts;
+use crate::{CatalogError, Snapshot, household, row, tables};
+
+type Id = &'static [u8; 32];
+type Device = &'static [u8; 16];
+
+/// An original that is not purged.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ListedOriginal {
+    /// Its id.
+    pub id: PhotoId,
+    /// Whether its photo is in the trash.
+    pub is_trashed: bool,
+    /// Whether it is a photo or a video.
+    pub is_media: bool,
+    /// The file that is shown for it, if it is one of several that belong together.
+    pub item: Option<PhotoId>,
+}
+
+/// The copies of an original that devices have verified, each with the time of that in Unix milliseconds.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct RecordedCopies {
+    /// On devices.
+    pub devices: Vec<(DeviceId, i64)>,
+    /// In buckets, by name.
+    pub buckets: Vec<(String, i64)>,
+    /// The devices that read it from a person's own folder. Those files are no copies.
+    pub in_place: Vec<DeviceId>,
+}
+
+/// How well an original is protected.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Safety {
+    /// It has verified copies on two devices, or on a device and in a backup on another file system.
+    Safe,
+    /// One broken disk or lost backup would be its end.
+    OneCopy,
+    /// No copy is known, and no file in place.
+    Lost,
+}
+
+/// The details that decide whether a device keeps an original, and its other locations.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct CopyLocations {
+    /// Whether the photo is a favourite.
+    pub favorite: bool,
+    /// When it was taken.
+    pub taken_at: WallTime,
+    /// The time of the block that added it, in Unix milliseconds. `None` while it is pending.
+    pub added_ms: Option<i64>,
+    /// Whether its original was deleted on all devices.
+    pub purged: bool,
+    /// Whether the requested device is known to hold it.
+    pub held: bool,
+    /// Whether another member, or the household's bucket, is known to hold it.
+    pub held_elsewhere: bool,
+    /// Whether the requested device reads it from a person's own folder.
+    pub in_place: bool,
+}
+
+/// Originals that were purged at one height and may still be in a bucket.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Leftovers {
+    /// The height of the purge.
+    pub since: Height,
+    /// The originals, each with its generation, see [`Snapshot::generation`].
+    pub originals: Vec<(PhotoId, Height)>,
+}
+
+/// The tables that record where originals are.
+pub(super) struct Copies<V, A, H, S> {
+    pub(super) verified: V,
+    pub(super) absent: A,
+    pub(super) held: H,
+    pub(super) stored: S,
+}
+
+/// The same tables, opened for reading.
+type Read = Copies<
+    ReadTable<(Device, u64), (u64, i64)>,
+    ReadTable<(Device, Id), bool>,
+    ReadTable<(Device, Id), i64>,
+    ReadTable<(Id, &'static str), i64>,
+>;
+
+impl<V, A, H, S> Copies<V, A, H, S>
+where
+    V: ReadableTable<(Device, u64), (u64, i64)>,
+    A: ReadableTable<(Device, Id), bool>,
+    H: ReadableTable<(Device, Id), i64>,
+    S: ReadableTable<(Id, &'static str), i64>,
+{
+    /// When the original of `photo` was last verified on `device`, in Unix milliseconds; `None` if it is not known to
+    /// be there.
+    pub(super) fn on(
+        &self,
+        device: DeviceId,
+        id: &PhotoId,
+        photo: &PhotoRow,
+    ) -> Result<Option<i64>, CatalogError> {
+        let device = &device.0;
+        if photo.purged.is_some() || self.absent.get((device, &id.0))?.is_some() {
+            return Ok(None);
+        }
+        let block = photo.added.height;
+        let is_author = photo.added.edit().device.0 == *device;
+        let added = is_author.then_some(photo.added_ms.unwrap_or(0));
+        let reported = self
+            .verified
+            .range((device, 0)..=(device, block))?
+            .next_back()
+            .transpose()?;
+        let reported = reported.and_then(|(first, found)| {
+            let (last, verified_ms) = found.value();
+            let (_, first) = first.value();
+            // Downloaded originals were hashed at that time, and added ones when they were added.
+            let hashed_ms = added.filter(|_| first > 0).unwrap_or(verified_ms);
+            (last >= block).then_some(hashed_ms)
+        });
+        let held = self.held.get((device, &id.0))?.map(|held| held.value());
+        Ok(reported.or(added).max(held))
+    }
+
+    fn of(
+        &self,
+        id: &PhotoId,
+        photo: &PhotoRow,
+        devices: &[DeviceId],
+    ) -> Result<RecordedCopies, CatalogError> {
+        let mut copies = RecordedCopies {
+            devices: Vec::new(),
+            buckets: stored_in(&self.stored, id)?,
+            in_place: Vec::new(),
+        };
+        for &device in devices {
+            match self.on(device, id, photo)? {
+                Some(verified_ms) => copies.devices.push((device, verified_ms)),
+                None if self.is_in_place(device, id)? => copies.in_place.push(device),
+                None => {}
+            }
+        }
+        Ok(copies)
+    }
+
+    fn is_in_place(&self, device: DeviceId, id: &PhotoId) -> Result<bool, CatalogError> {
+        let absent = self.absent.get((&device.0, &id.0))?;
+        Ok(absent.is_some_and(|is_in_place| is_in_place.value()))
+    }
+
+    /// Whether a member other than `device`, or the bucket, is known to hold the original.
+    pub(super) fn elsewhere(
+        &self,
+        device: DeviceId,
+        id: &PhotoId,
+        photo: &PhotoRow,
+        members: &[DeviceId],
+        bucket: Option<&str>,
+    ) -> Result<bool, CatalogError> {
+        let copies = self.of(id, photo, members)?;
+        Ok(copies.devices.iter().any(|(other, _)| *other != device)
+            || copies
+                .buckets
+                .iter()
+                .any(|(name, _)| Some(name.as_str()) == bucket))
+    }
+}
+
+/// The members in a table.
+pub(super) fn read_members(
+    table: &impl ReadableTable<Device, ()>,
+) -> Result<Vec<DeviceId>, CatalogError> {
+    let mut members = Vec::new();
+    for row in table.iter()? {
+        members.push(DeviceId(*row?.0.value()));
+    }
+    Ok(members)
+}
+
+/// The buckets that are known to hold an original, by address, each with the time of its last verification.
+pub(super) fn stored_in(
+    table: &impl ReadableTable<(Id, &'static str), i64>,
+    id: &PhotoId,
+) -> Result<Vec<(String, i64)>, CatalogError> {
+    let mut buckets = Vec::new();
+    for row in table.range((&id.0, "")..)? {
+        let (key, verified_ms) = row?;
+        let (found, bucket) = key.value();
+        if *found != id.0 {
+            break;
+        }
+        buckets.push((bucket.to_owned(), verified_ms.value()));
+    }
+    Ok(buckets)
+}
+
+/// Methods fail only if the file cannot be read.
+impl Snapshot {
+    /// The buckets that hold the photo's original, by address, each with the time when its copy was last verified, in
+    /// Unix milliseconds.
+    pub fn stored(&self, id: &PhotoId) -> Result<Vec<(String, i64)>, CatalogError> {
+        stored_in(&self.transaction.open_table(tables::STORED)?, id)
+    }
+
+    /// Number of originals on each of the disks used in rotation at this bucket's address. The first disk has that
+    /// address as its name; the others add `#` and an id. Reads the records of all buckets.
+    pub fn stored_at(&self, address: &str) -> Result<BTreeMap<String, u64>, CatalogError> {
+        let mut counts = BTreeMap::new();
+        for row in self.transaction.open_table(tables::STORED)?.iter()? {
+            let key = row?.0;
+            let (_, bucket) = key.value();
+            let rest = bucket.strip_prefix(address);
+            if rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('#')) {
+                match counts.get_mut(bucket) {
+                    Some(count) => *count += 1,
+                    None => drop(counts.insert(bucket.to_owned(), 1)),
+                }
+            }
+        }
+        Ok(counts)
+    }
+
+    /// Which of `devices` hold the photo's original, each with the time when it was last verified there, in Unix
+    /// milliseconds. For a copy that was not checked yet, this is the time when its device added it. Empty if the
+    /// photo is unknown or was purged.
+    pub fn holders(
+        &self,
+        id: &PhotoId,
+        devices: &[DeviceId],
+    ) -> Result<Vec<(DeviceId, i64)>, CatalogError> {
+        Ok(self.recorded_copies(id, devices)?.devices)
+    }
+
+    /// The copies of an original on these devices and in all buckets. There are none if it is unknown or purged.
+    pub fn recorded_copies(
+        &self,
+        id: &PhotoId,
+        devices: &[DeviceId],
+    ) -> Result<RecordedCopies, CatalogError> {
+        match self.row(id)? {
+            Some(photo) => self.copies()?.of(id, &photo, devices),
+            None => Ok(RecordedCopies::default()),
+        }
+    }
+
+    /// Visits every original that is not purged, with its [`recorded_copies`](Self::recorded_copies).
+    pub fn visit_copies(
+        &self,
+        devices: &[DeviceId],
+        mut visit: impl FnMut(ListedOriginal, RecordedCopies),
+    ) -> Result<(), CatalogError> {
+        let copies = self.copies()?;
+        let heads = self.transaction.open_table(tables::HEADS)?;
+        let all_parts = self.transaction.open_table(tables::PARTS)?;
+        for row in self.transaction.open_table(tables::PHOTOS)?.iter()? {
+            let (id, photo) = row?;
+            let id = PhotoId(*id.value().1);
+            let photo = row::decode::<PhotoRow>(photo.value(), "photos")?;
+            if photo.purged.is_none() {
+                let is_alone = heads.get(&id.0)?.is_none() && parts(&all_parts, &id)?.is_empty();
+                let original = ListedOriginal {
+                    id,
+                    is_trashed: photo.annotations.trashed(),
+                    is_media: photo.kind() != Kind::File,
+                    item: if is_alone {
+                        None
+                    } else {
+                        Some(self.item(&id)?[0])
+                    },
+                };
+                visit(original, copies.of(&id, &photo, devices)?);
+            }
+        }
+        Ok(())
+    }
+
+    /// The earlier generations of an original that a bucket may still hold.
+    pub fn earlier_generations(&self, id: &PhotoId) -> Result<Vec<Height>, CatalogError> {
+        let mut purges: Vec<_> = self
+            .history(id)?
+            .into_iter()
+            .filter(|entry| entry.what == HistoryEvent::Purged)
+            .filter_map(|entry| entry.height)
+            .collect();
+        purges.insert(0, 0);
+        purges.pop();
+        Ok(purges)
+    }
+
+    /// The details that decide whether `device` keeps these originals, and their other locations. In the order of the
+    /// ids, without unknown ones.
+    pub fn copy_locations(
+        &self,
+        ids: &[PhotoId],
+        device: DeviceId,
+    ) -> Result<Vec<(PhotoId, CopyLocations)>, CatalogError> {
+        let members = read_members(&self.transaction.open_table(tables::MEMBERS)?)?;
+        let settings = household::read_settings(&self.transaction.open_table(tables::SETTINGS)?)?;
+        let bucket = settings.bucket.as_deref();
+        let copies = self.copies()?;
+        let mut found = Vec::with_capacity(ids.len());
+        for id in ids {
+            let Some(photo) = self.row(id)? else {
+                continue;
+            };
+            let copy_locations = CopyLocations {
+                favorite: photo.annotations.favorite(),
+                taken_at: photo.taken_at(),
+                added_ms: photo.added_ms,
+                purged: photo.purged.is_some(),
+                held: copies.on(device, id, &photo)?.is_some(),
+                held_elsewhere: copies.elsewhere(device, id, &photo, &members, bucket)?,
+                in_place: copies.is_in_place(device, id)?,
+            };
+            found.push((*id, copy_locations));
+        }
+        Ok(found)
+    }
+
+    /// Originals that `device` reported as missing and has not downloaded since.
+    pub fn absent(&self, device: DeviceId) -> Result<Vec<PhotoId>, CatalogError> {
+        self.without_copy(device, false)
+    }
+
+    /// Originals that `device` reads from a person's own folders.
+    pub fn in_place(&self, device: DeviceId) -> Result<Vec<PhotoId>, CatalogError> {
+        self.without_copy(device, true)
+    }
+
+    /// Whether an original is one of [`Snapshot::in_place`].
+    pub fn is_in_place(&self, device: DeviceId, id: &PhotoId) -> Result<bool, CatalogError> {
+        self.copies()?.is_in_place(device, id)
+    }
+
+    fn without_copy(&self, device: DeviceId, in_place: bool) -> Result<Vec<PhotoId>, CatalogError> {
+        let absent = self.transaction.open_table(tables::ABSENT)?;
+        let mut ids = Vec::new();
+        for row in absent.range((&device.0, &[0; 32])..=(&device.0, &[255; 32]))? {
+            let (key, is_in_place) = row?;
+            ids.extend((is_in_place.value() == in_place).then(|| PhotoId(*key.value().1)));
+        }
+        Ok(ids)
+    }
+
+    /// Photos that were purged above a height (`None`: all), by height.
+    pub fn purged_since(&self, height: Option<Height>) -> Result<Vec<PhotoId>, CatalogError> {
+        let purged = self.transaction.open_table(tables::PURGED)?;
+        let from = height.map_or(0, |height| height.saturating_add(1));
+        let mut ids = Vec::new();
+        for row in purged.range((from, &[0; 32])..)? {
+            ids.push(PhotoId(*row?.0.value().1));
+        }
+        Ok(ids)
+    }
+
+    /// Those of `ids` whose originals are not known to be in the bucket, without purged ones. Each has its
+    /// generation, see [`Snapshot::generation`].
+    pub fn not_stored(
+        &self,
+        bucket: &str,
+        ids: &[PhotoId],
+    ) -> Result<Vec<(PhotoId, Height)>, CatalogError> {
+        let stored = self.transaction.open_table(tables::STORED)?;
+        let mut missing = Vec::new();
+        for id in ids {
+            if stored.get((&id.0, bucket))?.is_some() {
+                continue;
+            }
+            let row = self.row(id)?.filter(|row| row.purged.is_none());
+            missing.extend(row.map(|row| (*id, row.generation)));
+        }
+        Ok(missing)
+    }
+
+    /// The generation of a photo: 0, or the height at which it was purged before its file was added again. Copies of
+    /// one generation in a bucket do not count for the next.
+    pub fn generation(&self, id: &PhotoId) -> Result<Height, CatalogError> {
+        Ok(self.row(id)?.map_or(0, |row| row.generation))
+    }
+
+    /// The earliest purged originals that this bucket may still hold, from a height on.
+    pub fn leftovers(&self, bucket: &str, from: Height) -> Result<Option<Leftovers>, CatalogError> {
+        let leftovers = self.transaction.open_table(tables::LEFTOVERS)?;
+        let mut first: Option<Leftovers> = None;
+        for row in leftovers.range((bucket, &[0; 32], 0)..=(bucket, &[255; 32], u64::MAX))? {
+            let (key, since) = row?;
+            let (_, id, generation) = key.value();
+            let since = since.value();
+            let one = (PhotoId(*id), generation);
+            match &mut first {
+                _ if since < from => {}
+                Some(first) if first.since == since => first.originals.push(one),
+                Some(first) if first.since < since => {}
+                _ => {
+                    let originals = vec![one];
+                    first = Some(Leftovers { since, originals });
+                }
+            }
+        }
+        Ok(first)
+    }
+
+    /// How often the bucket's copy of an original was reported missing or damaged.
+    pub fn times_lost(&self, bucket: &str, id: &PhotoId) -> Result<u64, CatalogError> {
+        let losses = self.transaction.open_table(tables::LOSSES)?;
+        let times = losses.get((&id.0, bucket))?;
+        Ok(times.map_or(0, |times| times.value()))
+    }
+
+    fn copies(&self) -> Result<Read, CatalogError> {
+        Ok(Copies {
+            verified: self.transaction.open_table(tables::VERIFIED)?,
+            absent: self.transaction.open_table(tables::ABSENT)?,
+            held: self.transaction.open_table(tables::HELD)?,
+            stored: self.transaction.open_table(tables::STORED)?,
+        })
+    }
+}

@@ -1,0 +1,58 @@
+//! Reads the edits of one photo.
+
+use kinfolio_chain::EditId;
+use kinfolio_edits::photo::HistoryEntry;
+use kinfolio_edits::photo_id::PhotoId;
+
+use crate::layers::ReadableTable;
+use crate::row::{self, HistoryRow};
+use crate::snapshot::{Snapshot, entry};
+use crate::state::EditPosition;
+use crate::{CatalogError, tables};
+
+const FIRST: EditPosition = (0, 0);
+const LAST: EditPosition = (u64::MAX, u32::MAX);
+
+impl Snapshot {
+    /// Every edit of a photo in chain order; empty if the photo is unknown.
+    pub fn history(&self, id: &PhotoId) -> Result<Vec<HistoryEntry>, CatalogError> {
+        let rows = self.history_rows(id, FIRST, LAST)?.into_iter();
+        rows.map(|(at, row)| entry(row, || self.payload(at)))
+            .collect()
+    }
+
+    /// The effect of an edit on a photo.
+    pub(super) fn history_at(
+        &self,
+        id: &PhotoId,
+        at: EditPosition,
+    ) -> Result<Option<HistoryRow>, CatalogError> {
+        Ok(self.history_rows(id, at, at)?.pop().map(|(_, row)| row))
+    }
+
+    /// The edits in a photo's history, in chain order.
+    pub(super) fn editors(&self, id: &PhotoId) -> Result<Vec<EditId>, CatalogError> {
+        let rows = self.history_rows(id, FIRST, LAST)?;
+        Ok(rows.iter().map(|(_, row)| row.by.edit()).collect())
+    }
+
+    fn history_rows(
+        &self,
+        id: &PhotoId,
+        first: EditPosition,
+        last: EditPosition,
+    ) -> Result<Vec<(EditPosition, HistoryRow)>, CatalogError> {
+        let Some(first_height) = self.rows()?.first_height(id)? else {
+            return Ok(Vec::new());
+        };
+        let key = |(height, index)| (first_height, &id.0, height, index);
+        let history = self.transaction.open_table(tables::HISTORY)?;
+        let mut rows = Vec::new();
+        for row in history.range(key(first)..=key(last))? {
+            let (key, value) = row?;
+            let (_, _, height, index) = key.value();
+            rows.push(((height, index), row::decode(value.value(), "history")?));
+        }
+        Ok(rows)
+    }
+}

@@ -1,0 +1,100 @@
+//! Finds the rows of photos. Like most tables, theirs keeps the photos of one import together, so work in that order
+//! touches each page once, instead of once for each photo.
+
+use kinfolio_chain::Height;
+use kinfolio_edits::photo_id::PhotoId;
+
+use crate::layers::{ReadTable, ReadableTable, Table, Writer};
+use crate::replay::WORKING_MAX;
+use crate::row::{self, PhotoRow};
+use crate::{CatalogError, Snapshot, tables};
+
+type Id = &'static [u8; 32];
+type Encoded = &'static [u8];
+
+/// [`tables::FIRST_HEIGHTS`] and [`tables::PHOTOS`].
+pub(super) struct PhotoRows<H, R> {
+    heights: H,
+    rows: R,
+}
+
+pub(super) type WritableRows<'t> =
+    PhotoRows<Table<'t, Id, Height>, Table<'t, (Height, Id), Encoded>>;
+type ReadOnlyRows = PhotoRows<ReadTable<Id, Height>, ReadTable<(Height, Id), Encoded>>;
+
+impl<H: ReadableTable<Id, Height>, R: ReadableTable<(Height, Id), Encoded>> PhotoRows<H, R> {
+    pub(super) fn first_height(&self, id: &PhotoId) -> Result<Option<Height>, CatalogError> {
+        Ok(self.heights.get(&id.0)?.map(|height| height.value()))
+    }
+
+    pub(super) fn get(&self, id: &PhotoId) -> Result<Option<PhotoRow>, CatalogError> {
+        let Some(height) = self.first_height(id)? else {
+            return Ok(None);
+        };
+        let row = self.rows.get((height, &id.0))?;
+        row.map(|row| row::decode(row.value(), "photos"))
+            .transpose()
+    }
+
+    /// Sorts photos by the block that first added them, unless they are few enough for the cache.
+    pub(super) fn in_import_order(
+        &self,
+        photos: impl IntoIterator<Item = PhotoId>,
+    ) -> Result<Vec<PhotoId>, CatalogError> {
+        let mut photos: Vec<_> = photos.into_iter().collect();
+        if photos.len() <= WORKING_MAX.div_ceil(10) {
+            return Ok(photos);
+        }
+        photos.sort_unstable();
+        let with_height = |id| Ok((self.first_height(&id)?, id));
+        let sorted: Result<Vec<_>, CatalogError> = photos.into_iter().map(with_height).collect();
+        let mut sorted = sorted?;
+        sorted.sort_unstable();
+        Ok(sorted.into_iter().map(|(_, id)| id).collect())
+    }
+}
+
+impl<'t> WritableRows<'t> {
+    pub(super) fn open(transaction: Writer<'t>) -> Result<Self, CatalogError> {
+        Ok(Self {
+            heights: transaction.open_table(tables::FIRST_HEIGHTS)?,
+            rows: transaction.open_table(tables::PHOTOS)?,
+        })
+    }
+
+    /// Makes the row of a new photo findable.
+    pub(super) fn add(&mut self, id: &PhotoId, photo: &PhotoRow) -> Result<(), CatalogError> {
+        self.heights.insert(&id.0, photo.first_height)?;
+        Ok(())
+    }
+
+    pub(super) fn put(&mut self, id: &PhotoId, photo: &PhotoRow) -> Result<(), CatalogError> {
+        let row = row::encode(photo, "photos")?;
+        self.rows.insert((photo.first_height, &id.0), &*row)?;
+        Ok(())
+    }
+}
+
+impl ReadOnlyRows {
+    /// Only the rows that pending edits have written.
+    pub(super) fn into_pending(self) -> Option<Self> {
+        Some(Self {
+            heights: self.heights,
+            rows: self.rows.into_pending()?,
+        })
+    }
+}
+
+impl Snapshot {
+    pub(super) fn rows(&self) -> Result<ReadOnlyRows, CatalogError> {
+        Ok(PhotoRows {
+            heights: self.transaction.open_table(tables::FIRST_HEIGHTS)?,
+            rows: self.transaction.open_table(tables::PHOTOS)?,
+        })
+    }
+
+    /// A photo's row.
+    pub(super) fn row(&self, id: &PhotoId) -> Result<Option<PhotoRow>, CatalogError> {
+        self.rows()?.get(id)
+    }
+}

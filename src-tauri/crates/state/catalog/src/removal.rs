@@ -1,0 +1,59 @@
+//! Reads what `replay/removal.rs` has recorded.
+
+use std::collections::BTreeMap;
+
+use kinfolio_chain::{DeviceId, EditId, Height};
+use kinfolio_edits::photo_id::PhotoId;
+
+use crate::household::read_or_default;
+use crate::{CatalogError, Snapshot, tables};
+
+/// Methods fail only if the file cannot be read.
+impl Snapshot {
+    /// Whether a file is purged, and somebody worked on its photo without knowing of that.
+    pub fn is_purge_contested(&self, id: &PhotoId) -> Result<bool, CatalogError> {
+        Ok(self
+            .row(id)?
+            .and_then(|row| row.removal.purge)
+            .is_some_and(|purge| purge.is_contested))
+    }
+
+    /// The devices that had no copy of a purged file, and have written nothing since they learnt of the purge.
+    pub fn unheard_since_purge(&self, id: &PhotoId) -> Result<Vec<DeviceId>, CatalogError> {
+        let Some(purge) = self.row(id)?.and_then(|row| row.removal.purge) else {
+            return Ok(Vec::new());
+        };
+        let heard: BTreeMap<[u8; 16], Height> = read_or_default(
+            &self.transaction.open_table(tables::SETTINGS)?,
+            tables::HEARD_KEY,
+        )?;
+        let unheard = purge
+            .without_copy
+            .into_iter()
+            .filter(|device| heard.get(device) < Some(&purge.by.height));
+        Ok(unheard.map(DeviceId).collect())
+    }
+
+    /// The last edit that worked on a photo while this file was in the trash.
+    pub fn work_in_trash(&self, id: &PhotoId) -> Result<Option<EditId>, CatalogError> {
+        Ok(self
+            .row(id)?
+            .and_then(|row| row.removal.work_in_trash)
+            .map(|stamp| stamp.edit()))
+    }
+
+    /// Whether it is recorded that more than one source has brought a file.
+    pub fn is_delivered_again(&self, id: &PhotoId) -> Result<bool, CatalogError> {
+        Ok(self
+            .row(id)?
+            .is_some_and(|row| row.removal.is_delivered_again))
+    }
+
+    /// The other files of a photo from which one was moved to the trash, wherever they are now.
+    pub fn siblings(&self, id: &PhotoId) -> Result<Vec<PhotoId>, CatalogError> {
+        Ok(self
+            .row(id)?
+            .map(|row| row.removal.siblings)
+            .unwrap_or_default())
+    }
+}

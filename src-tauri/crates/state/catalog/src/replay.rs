@@ -1,0 +1,438 @@
+//! Applies edits to photos in sequence.
+//!
+//! Changed photos are kept in a working set, which goes to the state when it is full and at the end. This module does
+//! not depend on blocks or counts.
+
+mod labels;
+mod originals;
+mod removal;
+mod reread;
+mod undo;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kinfolio_edits::level::FeatureLevel;
+use kinfolio_edits::merge::{Author, Names, PENDING};
+use kinfolio_edits::payload::{
+    Change, DecodeError, DecodedEdit, EditContext, LibraryEdit, PhotoAdded,
+};
+use kinfolio_edits::photo_id::PhotoId;
+use kinfolio_edits::upload_note::UploadNote;
+
+use crate::CatalogError;
+use crate::rights::Rights;
+use crate::row::{HistoryKind, HistoryRow, PhotoRow, UnseenRow};
+use crate::state::{EditPosition, Verified};
+use crate::writing::Tables;
+
+/// Most photos, and most history rows, that are kept before they go to the state. One edit can change a million. Tests
+/// use a tiny limit, to show that the result does not depend on it.
+pub(super) const WORKING_MAX: usize = if cfg!(test) { 3 } else { 20_000 };
+
+/// A state, with the photos that are being changed.
+pub(super) struct Replay<'t> {
+    pub(super) state: Tables<'t>,
+    working: BTreeMap<PhotoId, Box<Working>>,
+    /// Number of history rows since the working set was last stored.
+    remembered: usize,
+    /// The changed photos that have left the working set, possibly more than once.
+    stored: Vec<PhotoId>,
+    /// The other files of the photos on which the current edit has worked.
+    kept_siblings: BTreeSet<PhotoId>,
+    /// Number of edits that this version could not read or apply.
+    pub(super) unknown: u64,
+    /// Number of edits with content that only a newer version can read.
+    pub(super) newer: u64,
+    /// Whether an edit could affect photos that it does not name.
+    pub(super) was_wide: bool,
+}
+
+/// A photo in the working set. It is boxed there, because a map moves its values.
+pub(super) struct Working {
+    pub(super) before: Option<PhotoRow>,
+    pub(super) now: PhotoRow,
+}
+
+/// An edit's position, author and context.
+pub(super) struct EditOrigin {
+    pub(super) author: Author,
+    pub(super) rights: Rights,
+    /// Milliseconds since 1970; `None` while it is pending.
+    pub(super) block_time_ms: Option<i64>,
+    pub(super) context: EditContext,
+}
+
+impl EditOrigin {
+    fn at(&self) -> EditPosition {
+        self.author.stamp.position()
+    }
+}
+
+impl<'t> Replay<'t> {
+    pub(super) fn on(state: Tables<'t>) -> Self {
+        Replay {
+            state,
+            working: BTreeMap::new(),
+            remembered: 0,
+            stored: Vec::new(),
+            kept_siblings: BTreeSet::new(),
+            unknown: 0,
+            newer: 0,
+            was_wide: false,
+        }
+    }
+
+    /// Applies an edit of the library; skips records of other programs.
+    pub(super) fn edit(&mut self, place: EditOrigin, payload: &[u8]) -> Result<(), CatalogError> {
+        let DecodedEdit {
+            edit,
+            context,
+            says_more,
+        } = match LibraryEdit::decode_with(payload) {
+            Ok(read) => read,
+            Err(DecodeError::Foreign) => return Ok(()),
+            Err(error) => {
+                self.unknown += 1;
+                self.newer += u64::from(error == DecodeError::Newer);
+                return Ok(());
+            }
+        };
+        self.newer += u64::from(says_more);
+        let mut place = EditOrigin { context, ..place };
+        // The values in all other edits come from files.
+        let is_by_person = matches!(
+            edit,
+            LibraryEdit::Change { .. } | LibraryEdit::Settings(_) | LibraryEdit::Place(_)
+        );
+        if is_by_person && place.author.level >= FeatureLevel::LATER_CHANGE_COUNTS {
+            place.author.written_ms = context.written_ms;
+        }
+        let place = &place;
+        let Some(edit) = place.rights.allow(edit) else {
+            return Ok(());
+        };
+        self.was_wide |= super::pending::reach(&edit).is_none();
+        self.apply(place, edit, payload)?;
+        self.keep_siblings(place)
+    }
+
+    fn apply(
+        &mut self,
+        place: &EditOrigin,
+        edit: LibraryEdit,
+        payload: &[u8],
+    ) -> Result<(), CatalogError> {
+        match edit {
+            LibraryEdit::PhotoAdded(photo) => self.add(place, &photo, payload),
+            // Devices with older versions do not know these edits either.
+            LibraryEdit::Change { change, .. } if place.author.level < change.level() => Ok(()),
+            LibraryEdit::Change { photos, change } => self.change(place, &photos, &change, payload),
+            LibraryEdit::Found { .. } if place.author.level < FeatureLevel::FOUND_VALUES => Ok(()),
+            LibraryEdit::Found { photos, change } => self.found(place, &photos, &change, payload),
+            LibraryEdit::Reread { .. } if place.author.level < FeatureLevel::READ_AGAIN => Ok(()),
+            LibraryEdit::Reread {
+                revision,
+                photos,
+                metadata,
+            } => self.reread(place, revision, &photos, metadata.as_deref(), payload),
+            LibraryEdit::Drawn(id, drawing) => self.drawn(place, &id, drawing, payload),
+            LibraryEdit::LabelMade { list, label } => self.make(place, list, &label, payload),
+            LibraryEdit::LabelMoved(moved) => self.relabel(place, moved, payload),
+            LibraryEdit::Undo(name) => self.undo(place, name),
+            LibraryEdit::Verified {
+                from,
+                height,
+                verified_ms,
+                missing,
+                more,
+            } => {
+                let found = Verified {
+                    from,
+                    // If the author checked blocks of an abandoned branch, the result does not apply to blocks of
+                    // this one.
+                    height: height.min(place.author.seen.height),
+                    verified_ms,
+                    missing,
+                    more,
+                };
+                let device = place.author.stamp.edit().device;
+                self.state.put_verified(device, &found)
+            }
+            LibraryEdit::Stored {
+                bucket,
+                originals,
+                generation,
+                verified_ms,
+            } => self.stored(place, &bucket, &originals, generation, verified_ms),
+            LibraryEdit::Deleted {
+                bucket,
+                originals,
+                generation,
+                seen,
+            } => self.deleted(place, &bucket, &originals, generation, seen),
+            LibraryEdit::Kept {
+                held,
+                dropped,
+                verified_ms,
+            } => self.kept(place, &held, &dropped, verified_ms),
+            LibraryEdit::Lost { originals, bucket } => {
+                self.lost(place, &originals, bucket.as_deref())
+            }
+            LibraryEdit::InPlace { originals } => self.in_place(place, &originals),
+            LibraryEdit::Purged { photos } => self.purge(place, &photos),
+            LibraryEdit::Uploads(_) if place.author.level < FeatureLevel::PHONES => Ok(()),
+            LibraryEdit::Uploads(notes) => notes
+                .iter()
+                .try_for_each(|note| self.note_upload(place, note)),
+            LibraryEdit::Delivered { .. } if place.author.level < FeatureLevel::WHOLE_PHOTOS => {
+                Ok(())
+            }
+            LibraryEdit::Delivered { photos } => self.delivered(place, &photos),
+            LibraryEdit::FoundIn { photos, folder } => self.found_in(place, &photos, &folder),
+            LibraryEdit::Settings(change) => {
+                self.keep_arranged(place, &change)?;
+                self.state.put_settings(&place.author, change)
+            }
+            LibraryEdit::Place(change) => {
+                self.state
+                    .change_places(|log| log.write(&place.author, change))?;
+                self.state.put_payload(place.at(), payload)?;
+                self.step(place, None)
+            }
+            LibraryEdit::BackupFound(folder) => self
+                .state
+                .put_backup_folder(place.author.stamp.edit().device, folder),
+            LibraryEdit::Supports(level) => {
+                let device = place.author.stamp.edit().device;
+                self.state.put_supported(device, level);
+                if level >= FeatureLevel::OWN_PLACES {
+                    self.state.put_update(place.author.stamp)?;
+                }
+                Ok(())
+            }
+        }
+    }
+
+    /// The state and the changed photos, each once and sorted.
+    pub(super) fn finish(mut self) -> Result<(Tables<'t>, Vec<PhotoId>), CatalogError> {
+        self.store()?;
+        self.stored.sort_unstable();
+        self.stored.dedup();
+        Ok((self.state, self.stored))
+    }
+
+    fn in_import_order(&self, photos: BTreeSet<PhotoId>) -> Result<Vec<PhotoId>, CatalogError> {
+        self.state.photos.in_import_order(photos)
+    }
+
+    /// Moves the working set to the state.
+    fn store(&mut self) -> Result<(), CatalogError> {
+        let mut changed = std::mem::take(&mut self.working);
+        changed.retain(|_, photo| photo.before.as_ref() != Some(&photo.now));
+        self.remembered = 0;
+        self.stored.extend(changed.keys());
+        self.state.put_photos(&changed)
+    }
+
+    /// Adds a photo. If the same file was added before, takes over the details of this import.
+    fn add(
+        &mut self,
+        place: &EditOrigin,
+        photo: &PhotoAdded,
+        raw: &[u8],
+    ) -> Result<(), CatalogError> {
+        let stamp = place.author.stamp;
+        let fields = photo.fields.iter();
+        let mut brought = Change {
+            add_tags: photo.tags.clone(),
+            add_albums: photo.albums.clone(),
+            add_people: photo.people.clone(),
+            caption: Some(photo.caption.clone()).filter(|caption| !caption.is_empty()),
+            rating: (photo.rating > 0).then_some(photo.rating),
+            favorite: photo.favorite.then_some(true),
+            hidden: photo.hidden.then_some(true),
+            archived: photo.archived.then_some(true),
+            fields: fields
+                .map(|(name, value)| (name.clone(), Some(value.clone())))
+                .collect(),
+            ..Change::default()
+        };
+        let names = self.with_current_names(place, &mut brought)?;
+        let purged = self.working(&photo.id)?.and_then(|one| one.now.purged);
+        if let Some(purged) = purged {
+            self.state.take_purged(purged, &photo.id)?;
+        }
+        let what = match self.working.get_mut(&photo.id) {
+            // The household has a purged original again.
+            Some(working) if purged.is_some() => {
+                working.now.added = stamp;
+                working.now.facts = place.at();
+                working.now.revision = photo.metadata.revision;
+                working.now.take_facts(&photo.metadata, None);
+                working.now.added_ms = place.block_time_ms;
+                working.now.import = photo.import;
+                working.now.purged = None;
+                working.now.removal.purge = None;
+                working.now.removal.is_delivered_again = false;
+                // A pending purge has no height yet, and has deleted nothing.
+                let decided = purged.filter(|&height| height < PENDING);
+                working.now.generation = decided.unwrap_or(working.now.generation);
+                working.now.annotations.restore_purged(&place.author);
+                let annotations = &mut working.now.annotations;
+                annotations.import_again(&place.author, &brought, &names);
+                working.now.changed = stamp.height;
+                self.state.put_payload(place.at(), raw)?;
+                HistoryKind::Added
+            }
+            Some(working) => {
+                let annotations = &mut working.now.annotations;
+                if place.rights == Rights::Adopted {
+                    annotations.restore_if_seen_in_trash(&place.author);
+                }
+                let before = annotations.import_again(&place.author, &brought, &names);
+                working.now.changed = stamp.height;
+                working.now.add_folder(&photo.folder);
+                HistoryKind::AddedAgain(before)
+            }
+            None => {
+                let mut now = PhotoRow::new(photo, place.at(), stamp, place.block_time_ms);
+                now.annotations.apply(&place.author, &brought, &names);
+                let working = Working { before: None, now };
+                self.working.insert(photo.id, Box::new(working));
+                self.state.put_payload(place.at(), raw)?;
+                HistoryKind::Added
+            }
+        };
+        self.remember(place, &photo.id, what)?;
+        self.step(place, Some(photo.id))
+    }
+
+    fn change(
+        &mut self,
+        place: &EditOrigin,
+        photos: &[PhotoId],
+        change: &Change,
+        raw: &[u8],
+    ) -> Result<(), CatalogError> {
+        // Somebody who has not seen a file being separated still takes it for a part of its photo.
+        if change.trash == Some(true) || change.separate == Some(true) {
+            self.prepare_removal(place, photos.iter().copied())?;
+        }
+        self.merge(place, photos, change, raw, |author, row, change, names| {
+            let effect = row.annotations.change(author, change, names, row.added);
+            let unseen = effect.unseen.into_iter().map(UnseenRow::new).collect();
+            let before = effect.before;
+            HistoryKind::Changed { unseen, before }
+        })
+    }
+
+    fn found(
+        &mut self,
+        place: &EditOrigin,
+        photos: &[PhotoId],
+        change: &Change,
+        raw: &[u8],
+    ) -> Result<(), CatalogError> {
+        self.merge(place, photos, change, raw, |author, row, change, names| {
+            HistoryKind::Found(row.annotations.import_again(author, change, names))
+        })
+    }
+
+    /// Nobody has looked at the photos for this, so it is no work on them and has no entry in their histories.
+    fn found_in(
+        &mut self,
+        place: &EditOrigin,
+        photos: &[PhotoId],
+        folder: &str,
+    ) -> Result<(), CatalogError> {
+        for id in photos {
+            let Some(photo) = self.working(id)? else {
+                // The edit that adds the photo may still turn up.
+                self.was_wide = true;
+                continue;
+            };
+            if photo.now.add_folder(folder) {
+                photo.now.changed = place.author.stamp.height;
+            }
+        }
+        Ok(())
+    }
+
+    fn merge(
+        &mut self,
+        place: &EditOrigin,
+        photos: &[PhotoId],
+        change: &Change,
+        raw: &[u8],
+        into: impl Fn(&Author, &mut PhotoRow, &Change, &Names) -> HistoryKind,
+    ) -> Result<(), CatalogError> {
+        self.state.put_payload(place.at(), raw)?;
+        let mut orphaned = false;
+        let mut change = change.clone();
+        let names = self.with_current_names(place, &mut change)?;
+        for id in &self.in_import_order(photos.iter().copied().collect())? {
+            let Some(working) = self.working(id)? else {
+                orphaned = true;
+                continue;
+            };
+            let what = into(&place.author, &mut working.now, &change, &names);
+            working.now.changed = place.author.stamp.height;
+            self.remember(place, id, what)?;
+        }
+        self.unknown += u64::from(orphaned);
+        // The edit that adds the photo may still turn up.
+        self.was_wide |= orphaned;
+        self.step(place, None)
+    }
+
+    fn note_upload(&mut self, place: &EditOrigin, note: &UploadNote) -> Result<(), CatalogError> {
+        // The sender's app follows the changes of photos, and has to get this one even if it was known.
+        if let UploadNote::Received(_, photo, _) = note
+            && let Some(working) = self.working(photo)?
+        {
+            working.now.changed = place.author.stamp.height;
+        }
+        super::upload_notes::rows(note)
+            .into_iter()
+            .try_for_each(|row| self.state.put_upload_note(row))
+    }
+
+    fn step(&mut self, place: &EditOrigin, added: Option<PhotoId>) -> Result<(), CatalogError> {
+        let Some(action) = place.context.action else {
+            return Ok(());
+        };
+        let name = place.author.action(action);
+        self.state.put_step(name, (place.at(), added))
+    }
+
+    fn remember(
+        &mut self,
+        place: &EditOrigin,
+        id: &PhotoId,
+        what: HistoryKind,
+    ) -> Result<(), CatalogError> {
+        self.judge(place, id, &what)?;
+        let row = HistoryRow {
+            by: place.author.stamp,
+            block_time_ms: place.block_time_ms,
+            written_ms: place.context.written_ms,
+            what,
+        };
+        self.remembered += 1;
+        self.state.put_history(id, place.at(), &row)
+    }
+
+    /// The photo in the working set, read from the state on first use.
+    fn working(&mut self, id: &PhotoId) -> Result<Option<&mut Working>, CatalogError> {
+        if self.working.len().max(self.remembered) >= WORKING_MAX {
+            self.store()?;
+        }
+        if !self.working.contains_key(id)
+            && let Some(now) = self.state.photo(id)?
+        {
+            let before = Some(now.clone());
+            self.working.insert(*id, Box::new(Working { before, now }));
+        }
+        Ok(self.working.get_mut(id).map(Box::as_mut))
+    }
+}

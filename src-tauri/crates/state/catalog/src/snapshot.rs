@@ -1,0 +1,475 @@
+//! Reads of the catalogue, all at one height.
+
+use std::collections::BTreeSet;
+use std::ops::Bound;
+
+use kinfolio_chain::{BlockHash, DeviceId, EditId, Height};
+use kinfolio_edits::label::LabelKind;
+use kinfolio_edits::merge::{PENDING, Visibility};
+use kinfolio_edits::own_place::OwnPlace;
+use kinfolio_edits::payload::{ActionName, LibraryEdit, PhotoAdded};
+use kinfolio_edits::photo::{
+    HistoryEntry, HistoryEvent, LabelCount, MonthCount, Photo, TimelineRow, Undone,
+};
+use kinfolio_edits::photo_id::{ActionId, ImportId, PhotoId};
+use kinfolio_metadata::{Metadata, YearMonth};
+use redb::ReadTransaction;
+
+use crate::layers::{ReadableTable, Reader};
+use crate::row::{self, HistoryKind, HistoryRow, PhotoRow};
+use crate::state::{EditPosition, Step};
+use crate::unlisted::{ALL_DAYS, Apart, visibility};
+use crate::{BlockMark, Catalog, CatalogError, hash, tables};
+
+/// The catalogue at one height. All methods fail only if the file cannot be read.
+#[derive(Clone)]
+pub struct Snapshot {
+    pub(super) transaction: Reader,
+    /// The height plus one.
+    pub(super) next: Height,
+    pub(super) shows_hidden: bool,
+}
+
+impl Snapshot {
+    pub(super) fn new(transaction: ReadTransaction) -> Result<Snapshot, CatalogError> {
+        let (_, next) = tables::format_and_next(&transaction)?.ok_or(CatalogError::Row("meta"))?;
+        let transaction = Reader {
+            transaction: transaction.into(),
+            has_pending: false,
+        };
+        Ok(Snapshot {
+            transaction,
+            next,
+            shows_hidden: true,
+        })
+    }
+
+    /// The height of the last block applied; `None` before the founding block.
+    pub fn height(&self) -> Option<Height> {
+        self.next.checked_sub(1)
+    }
+
+    /// Whether this block is the last one applied.
+    pub fn is_at(&self, block: BlockHash) -> Result<bool, CatalogError> {
+        Ok(self.tip()?.is_some_and(|tip| tip.is(block)))
+    }
+
+    /// The last block applied.
+    pub fn tip(&self) -> Result<Option<BlockMark>, CatalogError> {
+        let meta = self.transaction.open_table(tables::META)?;
+        let mark = meta.get(tables::META_TIP)?.map(|tip| tip.value());
+        let both = self.height().zip(mark);
+        Ok(both.map(|(height, mark)| BlockMark { height, mark }))
+    }
+
+    /// A photo, also if it is in the trash.
+    pub fn photo(&self, id: &PhotoId) -> Result<Option<Photo>, CatalogError> {
+        Ok(self.photos(std::slice::from_ref(id))?.pop())
+    }
+
+    /// The photos with these ids, in the same order, without unknown ids.
+    pub fn photos(&self, ids: &[PhotoId]) -> Result<Vec<Photo>, CatalogError> {
+        let rows = self.rows()?;
+        let edits = self.transaction.open_table(tables::EDITS)?;
+        let mut photos = Vec::with_capacity(ids.len());
+        let places = self.own_places()?;
+        let unlisted = self.transaction.open_table(tables::UNLISTED)?;
+        for id in ids {
+            let visibility = visibility(&unlisted, id)?;
+            let is_shown = self.shows_hidden || !visibility.hidden;
+            let Some(row) = rows.get(id)?.filter(|_| is_shown) else {
+                continue;
+            };
+            let words = |at| edits.get(at)?.ok_or(CatalogError::Row("edits"));
+            let reread = row.reread.map(words).transpose()?;
+            let reread = reread.as_ref().map(redb::AccessGuard::value);
+            let mut photo = record(words(row.facts)?.value(), reread, &row, visibility, &places)?;
+            if let Some(at) = row.drawn {
+                let Ok(LibraryEdit::Drawn(_, drawing)) = LibraryEdit::decode(words(at)?.value())
+                else {
+                    return Err(CatalogError::Row("edits"));
+                };
+                photo.metadata.complete(drawing);
+            }
+            photos.push(photo);
+        }
+        Ok(photos)
+    }
+
+    /// The payload of the edit at this position.
+    pub(super) fn payload(&self, at: EditPosition) -> Result<Option<Vec<u8>>, CatalogError> {
+        let edits = self.transaction.open_table(tables::EDITS)?;
+        Ok(edits.get(at)?.map(|raw| raw.value().to_vec()))
+    }
+
+    /// The edits of an action in chain order, if it was not undone.
+    pub(super) fn steps(&self, name: ActionName) -> Result<Vec<Step>, CatalogError> {
+        let steps = self.transaction.open_table(tables::STEPS)?;
+        let device = &name.device.0;
+        let action = &name.action.0;
+        let all = (device, action, 0, 0)..=(device, action, u64::MAX, u32::MAX);
+        let mut found = Vec::new();
+        for row in steps.range(all)? {
+            let (key, added) = row?;
+            let (_, _, height, index) = key.value();
+            found.push(((height, index), tables::added(added.value())?));
+        }
+        Ok(found)
+    }
+
+    /// A device's last action that was not undone and is not in `but`, with the position of its last edit.
+    pub(super) fn last_action(
+        &self,
+        device: DeviceId,
+        but: &BTreeSet<ActionName>,
+    ) -> Result<Option<ActionName>, CatalogError> {
+        let actions = self.transaction.open_table(tables::ACTIONS)?;
+        let all = (&device.0, 0, 0)..=(&device.0, u64::MAX, u32::MAX);
+        for row in actions.range(all)?.rev() {
+            let action = ActionId(*row?.1.value());
+            let name = ActionName { device, action };
+            if !but.contains(&name) {
+                return Ok(Some(name));
+            }
+        }
+        Ok(None)
+    }
+
+    /// The result of an undo; `None` if it is unknown.
+    pub fn undone_by(&self, undo: &EditId) -> Result<Option<Undone>, CatalogError> {
+        let undone = self.transaction.open_table(tables::UNDONE)?;
+        let row = undone.get(tables::edit_key(undo))?;
+        row.map(|row| row::decode(row.value(), "undone"))
+            .transpose()
+    }
+
+    /// Whether the photo is known, also if it is in the trash.
+    pub fn contains(&self, id: &PhotoId) -> Result<bool, CatalogError> {
+        let rows = self.transaction.open_table(tables::FIRST_HEIGHTS)?;
+        Ok(rows.get(&id.0)?.is_some() && !self.withholds(id)?)
+    }
+
+    /// Whether the photo is known and not purged, also if it is in the trash.
+    pub fn contains_unpurged(&self, id: &PhotoId) -> Result<bool, CatalogError> {
+        Ok(self.row(id)?.is_some_and(|row| row.purged.is_none()) && !self.withholds(id)?)
+    }
+
+    /// The import that first added the photo; `None` if it is unknown.
+    pub fn added_by_import(&self, id: &PhotoId) -> Result<Option<ImportId>, CatalogError> {
+        Ok(self.row(id)?.map(|row| row.import))
+    }
+
+    /// Number of photos, without the trash.
+    pub fn count(&self) -> Result<u64, CatalogError> {
+        let all = self.transaction.open_table(tables::BY_TIME)?.len()?;
+        let withheld = self.unlisted_days(ALL_DAYS, |apart, _| {
+            apart == Apart::Hidden && !self.shows_hidden
+        })?;
+        Ok(all.saturating_sub(withheld.values().sum()))
+    }
+
+    /// Number of photos in the trash, including hidden ones.
+    pub fn count_trashed(&self) -> Result<u64, CatalogError> {
+        let all = self.transaction.open_table(tables::PHOTOS)?.len()?;
+        let purged = self.transaction.open_table(tables::PURGED)?.len()?;
+        let kept = self.transaction.open_table(tables::BY_TIME)?.len()?;
+        Ok(all.saturating_sub(kept).saturating_sub(purged))
+    }
+
+    /// Number of edits that this version could not read or apply.
+    pub fn unknown_edits(&self) -> Result<u64, CatalogError> {
+        let meta = self.transaction.open_table(tables::META)?;
+        Ok(meta
+            .get(tables::META_UNKNOWN)?
+            .map_or(0, |guard| guard.value()))
+    }
+
+    /// Number of edits with content that only a newer version can read. They stay in the ledger, and are applied once
+    /// this device is updated.
+    pub fn newer_edits(&self) -> Result<u64, CatalogError> {
+        let meta = self.transaction.open_table(tables::META)?;
+        Ok(meta
+            .get(tables::META_NEWER)?
+            .map_or(0, |guard| guard.value()))
+    }
+
+    /// The record written when a photo was added; `None` if the photo is unknown.
+    pub fn added(&self, id: &PhotoId) -> Result<Option<PhotoAdded>, CatalogError> {
+        let Some(row) = self.row(id)? else {
+            return Ok(None);
+        };
+        let words = self.payload(row.facts)?.ok_or(CatalogError::Row("edits"))?;
+        match LibraryEdit::decode(&words) {
+            Ok(LibraryEdit::PhotoAdded(photo)) => Ok(Some(*photo)),
+            _ => Err(CatalogError::Row("edits")),
+        }
+    }
+
+    /// Up to `limit` photos whose files this version has to read again, ordered by id, after the photo `after`.
+    pub fn outdated(
+        &self,
+        after: Option<PhotoId>,
+        limit: usize,
+    ) -> Result<Vec<PhotoId>, CatalogError> {
+        let outdated = self.transaction.open_table(tables::OUTDATED)?;
+        let from = match &after {
+            Some(id) => Bound::Excluded(&id.0),
+            None => Bound::Unbounded,
+        };
+        let rows = outdated.range::<&[u8; 32]>((from, Bound::Unbounded))?;
+        let ids = rows.take(limit).map(|row| Ok(PhotoId(*row?.0.value())));
+        ids.collect()
+    }
+
+    /// Whether this version has to read the photo's file again.
+    pub fn is_outdated(&self, id: &PhotoId) -> Result<bool, CatalogError> {
+        let outdated = self.transaction.open_table(tables::OUTDATED)?;
+        Ok(outdated.get(&id.0)?.is_some())
+    }
+
+    /// Photos whose last change is above a height (`None`: all photos), each once and ordered by height. Also returns
+    /// the height up to which the list is complete: it ends at the first full height with `limit` photos or more.
+    /// Call it again from there until the snapshot's own height is reached.
+    pub fn changed_since(
+        &self,
+        height: Option<Height>,
+        limit: usize,
+    ) -> Result<(Vec<PhotoId>, Option<Height>), CatalogError> {
+        let changed = self.transaction.open_table(tables::CHANGED)?;
+        let from = height.map_or(0, |height| height.saturating_add(1));
+        let mut ids = Vec::new();
+        let mut last = None;
+        for row in changed.range((from, &[0; 32])..)? {
+            let (key, _) = row?;
+            let (height, id) = key.value();
+            if ids.len() >= limit && last != Some(height) {
+                return Ok((ids, last));
+            }
+            ids.push(PhotoId(*id));
+            last = Some(height);
+        }
+        Ok((ids, self.height()))
+    }
+
+    /// Number of photos whose last change is above a height (`None`: all photos).
+    pub fn count_changed_since(&self, height: Option<Height>) -> Result<u64, CatalogError> {
+        let changed = self.transaction.open_table(tables::CHANGED)?;
+        let Some(height) = height else {
+            return Ok(changed.len()?);
+        };
+        let mut rows = changed.range((height.saturating_add(1), &[0; 32])..)?;
+        rows.try_fold(0, |count, row| Ok(row.map(|_| count + 1)?))
+    }
+
+    /// The devices named in the chain, by id, with their names.
+    pub fn devices(&self) -> Result<Vec<(DeviceId, String)>, CatalogError> {
+        let devices = self.transaction.open_table(tables::DEVICES)?;
+        let mut named = Vec::new();
+        for row in devices.iter()? {
+            let (id, name) = row?;
+            named.push((DeviceId(*id.value()), name.value().to_owned()));
+        }
+        Ok(named)
+    }
+
+    /// SHA-256 of the whole state, which is equal on all devices that applied the same blocks. Reads every row.
+    pub fn state_hash(&self) -> Result<[u8; 32], CatalogError> {
+        hash::state_hash(&self.transaction.transaction)
+    }
+}
+
+/// The same reads, each on a new snapshot.
+impl Catalog {
+    /// [`Snapshot::photo`]
+    pub fn photo(&self, id: &PhotoId) -> Result<Option<Photo>, CatalogError> {
+        self.snapshot()?.photo(id)
+    }
+
+    /// [`Snapshot::photos`]
+    pub fn photos(&self, ids: &[PhotoId]) -> Result<Vec<Photo>, CatalogError> {
+        self.snapshot()?.photos(ids)
+    }
+
+    /// [`Snapshot::contains`]
+    pub fn contains(&self, id: &PhotoId) -> Result<bool, CatalogError> {
+        self.snapshot()?.contains(id)
+    }
+
+    /// [`Snapshot::added_by_import`]
+    pub fn added_by_import(&self, id: &PhotoId) -> Result<Option<ImportId>, CatalogError> {
+        self.snapshot()?.added_by_import(id)
+    }
+
+    /// [`Snapshot::count`]
+    pub fn count(&self) -> Result<u64, CatalogError> {
+        self.snapshot()?.count()
+    }
+
+    /// [`View::months`](super::View::months)
+    pub fn months(&self) -> Result<Vec<MonthCount>, CatalogError> {
+        self.view()?.months()
+    }
+
+    /// [`View::month`](super::View::month)
+    pub fn month(&self, month: YearMonth) -> Result<Vec<TimelineRow>, CatalogError> {
+        self.view()?.month(month, 0, usize::MAX)
+    }
+
+    /// [`Snapshot::labels`]
+    pub fn labels(&self, list: LabelKind) -> Result<Vec<LabelCount>, CatalogError> {
+        self.snapshot()?.labels(list)
+    }
+
+    /// [`Snapshot::history`]
+    pub fn history(&self, id: &PhotoId) -> Result<Vec<HistoryEntry>, CatalogError> {
+        self.snapshot()?.history(id)
+    }
+
+    /// [`Snapshot::changed_since`]
+    pub fn changed_since(
+        &self,
+        height: Option<Height>,
+        limit: usize,
+    ) -> Result<(Vec<PhotoId>, Option<Height>), CatalogError> {
+        self.snapshot()?.changed_since(height, limit)
+    }
+
+    /// [`Snapshot::state_hash`]
+    pub fn state_hash(&self) -> Result<[u8; 32], CatalogError> {
+        self.snapshot()?.state_hash()
+    }
+}
+
+/// Converts a history row; `words` is the payload of a change.
+pub(super) fn entry(
+    row: HistoryRow,
+    words: impl FnOnce() -> Result<Option<Vec<u8>>, CatalogError>,
+) -> Result<HistoryEntry, CatalogError> {
+    let what = match row.what {
+        HistoryKind::Added => HistoryEvent::Added,
+        HistoryKind::AddedAgain(_) => HistoryEvent::AddedAgain,
+        HistoryKind::Undone(edit) => HistoryEvent::Undone { edit: edit.edit() },
+        HistoryKind::Purged => HistoryEvent::Purged,
+        HistoryKind::Relabelled(_) => {
+            let raw = words()?.ok_or(CatalogError::Row("edits"))?;
+            let Ok(LibraryEdit::LabelMoved(moved)) = LibraryEdit::decode(&raw) else {
+                return Err(CatalogError::Row("edits"));
+            };
+            HistoryEvent::Relabelled(moved)
+        }
+        HistoryKind::Found(_) => {
+            let raw = words()?.ok_or(CatalogError::Row("edits"))?;
+            let Ok(LibraryEdit::Found { change, .. }) = LibraryEdit::decode(&raw) else {
+                return Err(CatalogError::Row("edits"));
+            };
+            HistoryEvent::Found(Box::new(change))
+        }
+        HistoryKind::Reread(_) => {
+            let raw = words()?.ok_or(CatalogError::Row("edits"))?;
+            HistoryEvent::Reread(Box::new(reread_metadata(&raw)?))
+        }
+        HistoryKind::Changed { unseen, .. } => {
+            let raw = words()?.ok_or(CatalogError::Row("edits"))?;
+            let Ok(LibraryEdit::Change { change, .. }) = LibraryEdit::decode(&raw) else {
+                return Err(CatalogError::Row("edits"));
+            };
+            let unseen = unseen.into_iter().map(row::UnseenRow::written).collect();
+            let change = Box::new(change);
+            HistoryEvent::Changed { change, unseen }
+        }
+    };
+    Ok(HistoryEntry {
+        edit: row.by.edit(),
+        height: row.by.block(),
+        block_time_ms: row.block_time_ms,
+        written_ms: row.written_ms,
+        what,
+    })
+}
+
+/// What a later version read from a file, from the payload of its edit.
+fn reread_metadata(words: &[u8]) -> Result<Metadata, CatalogError> {
+    match LibraryEdit::decode(words) {
+        Ok(LibraryEdit::Reread {
+            metadata: Some(metadata),
+            ..
+        }) => Ok(*metadata),
+        _ => Err(CatalogError::Row("edits")),
+    }
+}
+
+/// Combines the payload that added a photo with later changes. `reread` is the payload of the edit that has read the
+/// file again.
+fn record(
+    facts: &[u8],
+    reread: Option<&[u8]>,
+    row: &PhotoRow,
+    visibility: Visibility,
+    places: &[OwnPlace],
+) -> Result<Photo, CatalogError> {
+    let Ok(LibraryEdit::PhotoAdded(facts)) = LibraryEdit::decode(facts) else {
+        return Err(CatalogError::Row("edits"));
+    };
+    let mut facts = *facts;
+    if let Some(words) = reread {
+        let mut metadata = reread_metadata(words)?;
+        if metadata.exif.is_empty() {
+            metadata.exif = facts.metadata.exif;
+        }
+        facts.metadata = metadata;
+    }
+    let annotations = &row.annotations;
+    let labels = |list| {
+        annotations
+            .labels(list)
+            .names()
+            .map(str::to_owned)
+            .collect()
+    };
+    let fields = annotations.fields();
+    let fields = fields.map(|(name, value)| (name.to_owned(), value.to_owned()));
+    let given = annotations.position().or(facts.metadata.position.map(Some));
+    let guessed = annotations
+        .guessed_position
+        .value()
+        .filter(|_| given.is_none());
+    let position = given.unwrap_or(guessed.map(|guess| guess.value));
+    let other_folders = row.folders.iter().filter(|other| **other != facts.folder);
+    Ok(Photo {
+        other_folders: other_folders.cloned().collect(),
+        id: facts.id,
+        import: facts.import,
+        name: facts.name,
+        folder: facts.folder,
+        size: facts.size,
+        taken_at: row.taken_at(),
+        taken_by_hand: annotations.taken_at().is_some(),
+        position,
+        taken_guess: row.guessed_time().map(|guess| guess.source),
+        has_date: row.has_date(),
+        position_by_hand: annotations.position().is_some(),
+        position_guess: guessed.map(|guess| guess.source),
+        answers: annotations.answers().collect(),
+        own_places: OwnPlace::around(places, position),
+        title: annotations.title().unwrap_or(&facts.metadata.title).clone(),
+        metadata: facts.metadata,
+        tags: labels(LabelKind::Tags),
+        albums: labels(LabelKind::Albums),
+        people: labels(LabelKind::People),
+        fields: fields.collect(),
+        caption: annotations.caption().to_owned(),
+        rating: annotations.rating(),
+        favorite: annotations.favorite(),
+        trashed: annotations.trashed(),
+        hidden: visibility.hidden,
+        archived: visibility.archived,
+        adjustments: annotations.adjustments(),
+        purged: row.purged.is_some(),
+        conflicts: annotations.conflicts(),
+        added_by: row.added.edit().device,
+        block: row.added.block(),
+        added_ms: row.added_ms,
+        changed: (row.changed < PENDING).then_some(row.changed),
+        pending: row.changed >= PENDING,
+    })
+}

@@ -1,0 +1,150 @@
+//! One transaction that applies blocks, pending batches or both.
+
+use std::sync::atomic::Ordering;
+
+use kinfolio_chain::{Batch, Block, DeviceId, Height, Summary};
+use kinfolio_edits::photo_id::PhotoId;
+use redb::{Durability, ReadableTableMetadata, WriteTransaction};
+
+use crate::layers::Layers;
+use crate::rights::Rights;
+use crate::writing::Writing;
+use crate::{Applied, Catalog, CatalogError, Inner, compaction, pending, tables};
+
+/// Maximum number of edits or transactions that a crash can undo, and that must be replayed afterwards.
+/// Ten times as many edits are no faster, and double the size of the file.
+const EDITS_UNSYNCED_MAX: u64 = 10_000;
+const CALLS_UNSYNCED_MAX: u64 = 64;
+
+/// Changes that nobody sees until they are committed. After an error, it must be dropped.
+pub struct Update<'c> {
+    catalog: &'c Inner,
+    transaction: WriteTransaction,
+    next: Height,
+    edits: u64,
+    changed: Vec<PhotoId>,
+}
+
+impl Catalog {
+    /// Begins a transaction, after any other one has ended.
+    ///
+    /// # Errors
+    /// If the file cannot be written.
+    pub fn update(&self) -> Result<Update<'_>, CatalogError> {
+        let transaction = self.inner.database.begin_write()?;
+        let next = self.inner.next.load(Ordering::Acquire);
+        Ok(Update {
+            catalog: &self.inner,
+            transaction,
+            next,
+            edits: 0,
+            changed: Vec::new(),
+        })
+    }
+}
+
+/// Methods fail as [`Catalog::apply`] does.
+impl Update<'_> {
+    /// The height of the next block.
+    pub fn next_height(&self) -> Height {
+        self.next
+    }
+
+    /// Drops the pending edits, and applies the next blocks.
+    pub fn blocks(&mut self, blocks: &[Block]) -> Result<(), CatalogError> {
+        self.drop_pending()?;
+        let mut writing = self.writing(false)?;
+        let mut next = self.next;
+        if let Some(first) = blocks.first()
+            && first.height() == next
+            && !writing.is_continued_by(first)?
+        {
+            return Err(CatalogError::Rebuild {
+                path: self.catalog.path.clone(),
+                why: format!("its last block, below {next}, is not the one in the chain"),
+            });
+        }
+        for block in blocks {
+            if block.height() != next {
+                return Err(CatalogError::Gap {
+                    expected: next,
+                    found: block.height(),
+                });
+            }
+            writing.block(block)?;
+            next += 1;
+        }
+        let changed = writing.finish(next)?;
+        self.changed.extend(changed);
+        self.edits += blocks.iter().map(Block::edit_count).sum::<u64>();
+        self.next = next;
+        Ok(())
+    }
+
+    /// Drops the pending edits.
+    pub fn drop_pending(&mut self) -> Result<(), CatalogError> {
+        pending::clear(&self.transaction)
+    }
+
+    /// Applies pending batches on top of all others, as the device `here` shows them.
+    pub fn pending(&mut self, here: DeviceId, batches: &[Batch]) -> Result<(), CatalogError> {
+        if batches.is_empty() {
+            return Ok(());
+        }
+        let mut writing = self.writing(true)?;
+        for batch in batches {
+            let last = Summary::of(batch).range.last();
+            let rights = if last.device == here {
+                Rights::All
+            } else {
+                Rights::Carried
+            };
+            pending::push(&self.transaction, self.next, last, |height| {
+                writing.batch(batch, (height, 0), None, rights)?;
+                Ok(writing.take_was_wide())
+            })?;
+        }
+        let changed = writing.finish(self.next)?;
+        self.changed.extend(changed);
+        self.edits += batches
+            .iter()
+            .map(|batch| batch.payloads.len() as u64)
+            .sum::<u64>();
+        Ok(())
+    }
+
+    /// Makes the changes visible.
+    pub fn commit(mut self) -> Result<Applied, CatalogError> {
+        let catalog = self.catalog;
+        self.changed.sort_unstable();
+        self.changed.dedup();
+        // An edit of many photos takes as long to replay as many edits.
+        let edits = catalog.edits_unsynced.load(Ordering::Relaxed)
+            + self.edits.max(self.changed.len() as u64);
+        let calls = catalog.calls_unsynced.load(Ordering::Relaxed) + 1;
+        let sync = edits > EDITS_UNSYNCED_MAX || calls > CALLS_UNSYNCED_MAX;
+        if sync {
+            self.transaction.set_quick_repair(true);
+        } else {
+            self.transaction.set_durability(Durability::None)?;
+        }
+        let photos = self.transaction.open_table(tables::PHOTOS)?.len()?;
+        self.transaction.commit()?;
+        compaction::consider(&catalog.path, self.changed.len(), photos);
+        catalog.next.store(self.next, Ordering::Release);
+        let (edits, calls) = if sync { (0, 0) } else { (edits, calls) };
+        catalog.edits_unsynced.store(edits, Ordering::Relaxed);
+        catalog.calls_unsynced.store(calls, Ordering::Relaxed);
+        Ok(Applied {
+            changed: self.changed,
+        })
+    }
+
+    fn writing(&self, has_pending: bool) -> Result<Writing<'_>, CatalogError> {
+        let layers = Layers {
+            transaction: &self.transaction,
+            has_pending,
+        };
+        Writing::open(layers, self.catalog.supports, &self.catalog.photos_changed)
+    }
+}

@@ -1,0 +1,222 @@
+//! The catalogue as this device shows it: the chain up to a height, plus the edits that are not in a block yet.
+//!
+//! The chain's state is equal on all devices. The pending edits are in a layer on top of it until their block
+//! arrives. Methods fail only if the file cannot be read.
+
+mod adoption;
+mod changes;
+mod content;
+mod items;
+mod month;
+mod people;
+mod place_consent;
+mod undoing;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kinfolio_edits::album::Album;
+use kinfolio_edits::label::LabelKind;
+use kinfolio_edits::merge::PENDING;
+use kinfolio_edits::payload::{ActionName, DecodedEdit, LibraryEdit};
+use kinfolio_edits::photo::{Action, ActionKind};
+use kinfolio_edits::photo_id::PhotoId;
+use kinfolio_edits::settings::{NamedToken, TokenHash};
+use kinfolio_metadata::Adjustments;
+
+use crate::layers::ReadableTable;
+use crate::pending::{self, BatchRow};
+use crate::unlisted::Apart;
+use crate::{Catalog, CatalogError, Snapshot, tables};
+pub use adoption::{Divided, Extent, Privacy};
+pub use changes::{BlockMark, Cursor};
+pub use place_consent::{Naming, PlaceConsent};
+
+/// Counts the changes of the view, by blocks and by pending edits; 0 is before the first.
+pub type Revision = u64;
+
+/// One revision of the view. It has all reads of a [`Snapshot`], with the pending edits included.
+#[derive(Clone, derive_more::Deref)]
+pub struct View {
+    #[deref]
+    shown: Snapshot,
+    decided: Snapshot,
+    pub(super) last_batch: Option<BatchRow>,
+    revision: Revision,
+    /// What its months leave out.
+    left_out: &'static [Apart],
+}
+
+impl View {
+    pub(super) fn of(decided: Snapshot) -> Result<View, CatalogError> {
+        let last_batch = pending::last(&decided.transaction.transaction)?;
+        let mut shown = decided.clone();
+        shown.transaction.has_pending = last_batch.is_some();
+        Ok(View {
+            shown,
+            decided,
+            last_batch,
+            revision: 1,
+            left_out: &[Apart::Hidden, Apart::Archived],
+        })
+    }
+
+    /// The same view, in which hidden photos are unknown: records, labels, counts and searches leave them out.
+    /// [`View::snapshot`] and the reads about copies and actions still have them.
+    #[must_use]
+    pub fn without_hidden(mut self) -> View {
+        self.shown.shows_hidden = false;
+        self
+    }
+
+    /// The same view, whose months also have the archived photos.
+    #[must_use]
+    pub fn with_archived(&self) -> View {
+        View {
+            left_out: &[Apart::Hidden],
+            ..self.clone()
+        }
+    }
+
+    /// The same view, whose months have only photos and videos with a date.
+    #[must_use]
+    pub fn only_dated(&self) -> View {
+        View {
+            left_out: &[
+                Apart::Hidden,
+                Apart::Archived,
+                Apart::OtherFile,
+                Apart::Undated,
+            ],
+            ..self.clone()
+        }
+    }
+
+    /// The next revision: the current state of the catalogue.
+    pub fn next(&self, catalog: &Catalog) -> Result<View, CatalogError> {
+        Ok(View {
+            revision: self.revision + 1,
+            ..catalog.view()?
+        })
+    }
+
+    /// The number of this revision.
+    pub fn revision(&self) -> Revision {
+        self.revision
+    }
+
+    /// The state of the chain alone.
+    pub fn snapshot(&self) -> &Snapshot {
+        &self.decided
+    }
+
+    /// Whether pending edits touch this photo.
+    pub fn is_pending(&self, id: &PhotoId) -> Result<bool, CatalogError> {
+        Ok(self.last_batch.is_some() && self.row(id)?.is_some_and(|row| row.changed >= PENDING))
+    }
+
+    /// Whether the photo was added by a pending edit.
+    pub fn is_pending_photo(&self, id: &PhotoId) -> Result<bool, CatalogError> {
+        Ok(self.last_batch.is_some()
+            && self.row(id)?.is_some_and(|row| row.added.block().is_none()))
+    }
+
+    /// The photos in the order in which they are changed or read fastest.
+    pub fn in_import_order(&self, photos: Vec<PhotoId>) -> Result<Vec<PhotoId>, CatalogError> {
+        self.rows()?.in_import_order(photos)
+    }
+
+    /// The named tokens, each with whether it is pending. One whose revocation is pending is left out.
+    pub fn tokens(&self) -> Result<BTreeMap<TokenHash, (NamedToken, bool)>, CatalogError> {
+        let decided = self.decided.settings()?.tokens;
+        let tokens = self.settings()?.tokens.into_iter();
+        Ok(tokens
+            .map(|(hash, token)| (hash, (token, !decided.contains_key(&hash))))
+            .collect())
+    }
+
+    /// The albums that have settings, by name.
+    pub fn albums(&self) -> Result<BTreeMap<String, Album>, CatalogError> {
+        Ok(self.album_log()?.albums(&self.renames()?))
+    }
+
+    /// The labels of all photos, also of hidden and trashed ones, and those that were renamed or removed.
+    pub fn names_ever_used(&self, list: LabelKind) -> Result<BTreeSet<String>, CatalogError> {
+        let renames = self
+            .renames()?
+            .into_iter()
+            .filter(|(_, rename)| rename.list == list);
+        let mut names: BTreeSet<_> = renames.map(|(_, rename)| rename.from).collect();
+        let table = self.transaction.open_table(tables::LABELLED)?;
+        let mut last = String::new();
+        loop {
+            // The rows of each label are skipped.
+            let rest = (list.number(), last.as_str(), u64::MAX, &[0; 32])
+                ..(list.number() + 1, "", 0, &[0; 32]);
+            let next = table
+                .range(rest)?
+                .next()
+                .transpose()?
+                .map(|(key, _)| key.value().1.to_owned());
+            let Some(name) = next else {
+                return Ok(names);
+            };
+            names.insert(name.clone());
+            last = name;
+        }
+    }
+
+    /// How a photo is shown. This is faster than reading its record.
+    pub fn adjustments(&self, id: &PhotoId) -> Result<Adjustments, CatalogError> {
+        Ok(self
+            .row(id)?
+            .map(|row| row.annotations.adjustments())
+            .unwrap_or_default())
+    }
+
+    fn action(&self, name: ActionName) -> Result<Action, CatalogError> {
+        let steps = self.steps(name)?;
+        let mut action = Action {
+            name,
+            kind: ActionKind::Added,
+            photos: 0,
+            written_ms: None,
+        };
+        let mut added_last = None;
+        for &((height, index), added) in &steps {
+            if let Some(id) = added {
+                action.photos += 1;
+                added_last = Some(id);
+                continue;
+            }
+            let words = self
+                .payload((height, index))?
+                .ok_or(CatalogError::Row("edits"))?;
+            let Ok(DecodedEdit { edit, context, .. }) = LibraryEdit::decode_with(&words) else {
+                return Err(CatalogError::Row("edits"));
+            };
+            action.written_ms = context.written_ms;
+            action.kind = match edit {
+                LibraryEdit::Change { photos, change } | LibraryEdit::Found { photos, change } => {
+                    action.photos += photos.len() as u64;
+                    ActionKind::Changed(Box::new(change))
+                }
+                LibraryEdit::Reread { photos, .. } => {
+                    action.photos += photos.len() as u64;
+                    ActionKind::Reread
+                }
+                LibraryEdit::LabelMade { list, label } => ActionKind::LabelMade { list, label },
+                LibraryEdit::Place(change) => ActionKind::Place(change),
+                LibraryEdit::LabelMoved(moved) => {
+                    action.photos += self.relabelled((height, index))?.len() as u64;
+                    ActionKind::LabelMoved(moved)
+                }
+                _ => return Err(CatalogError::Row("edits")),
+            };
+        }
+        if let (Some(id), Some(&(at, _))) = (added_last, steps.last()) {
+            let row = self.history_at(&id, at)?;
+            action.written_ms = row.and_then(|row| row.written_ms);
+        }
+        Ok(action)
+    }
+}

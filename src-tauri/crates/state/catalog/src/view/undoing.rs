@@ -1,0 +1,123 @@
+//! Reads of actions: which one an undo reverts, what it would restore, and what a redo repeats.
+
+use std::collections::BTreeSet;
+
+use kinfolio_chain::{DeviceId, EditId};
+use kinfolio_edits::payload::{ActionName, Change, LibraryEdit};
+use kinfolio_edits::photo::Action;
+use kinfolio_edits::photo_id::PhotoId;
+
+use super::View;
+use crate::CatalogError;
+use crate::row::HistoryKind;
+use crate::state::EditPosition;
+
+impl View {
+    /// A device's last action that was not undone and changed something; `None` if there is none.
+    pub fn last_action(&self, device: DeviceId) -> Result<Option<Action>, CatalogError> {
+        let (_, name) = self.to_undo(device)?;
+        name.map(|name| self.action(name)).transpose()
+    }
+
+    /// The actions after [`View::last_action`], the last one first, and that action. They changed nothing, but are the
+    /// last writers of their values, so they have to be undone before it.
+    pub fn to_undo(
+        &self,
+        device: DeviceId,
+    ) -> Result<(Vec<ActionName>, Option<ActionName>), CatalogError> {
+        let mut idle = Vec::new();
+        let mut passed = BTreeSet::new();
+        loop {
+            match self.shown.last_action(device, &passed)? {
+                Some(name) if self.changed_nothing(name)? => {
+                    idle.push(name);
+                    passed.insert(name);
+                }
+                name => return Ok((idle, name)),
+            }
+        }
+    }
+
+    /// The photos that an action moved to the trash. Undoing it restores them, unless that value has changed since.
+    pub fn trashed_by(&self, name: ActionName) -> Result<Vec<PhotoId>, CatalogError> {
+        let mut trashed = Vec::new();
+        for (at, added) in self.steps(name)? {
+            if added.is_none()
+                && let LibraryEdit::Change { photos, change } = self.edit(at)?
+                && change.trash == Some(true)
+            {
+                trashed.extend(photos);
+            }
+        }
+        Ok(trashed)
+    }
+
+    /// The photos on which an action renamed or removed a label, including hidden ones.
+    pub fn relabelled_by(&self, name: ActionName) -> Result<Vec<PhotoId>, CatalogError> {
+        let mut photos = Vec::new();
+        for (at, added) in self.steps(name)? {
+            if added.is_none() {
+                photos.extend(self.relabelled(at)?);
+            }
+        }
+        Ok(photos)
+    }
+
+    /// The edits that repeat an action after it was undone. The photos of an import are restored from the trash.
+    pub fn repetition(&self, name: ActionName) -> Result<Vec<LibraryEdit>, CatalogError> {
+        let mut edits = Vec::new();
+        let mut photos = Vec::new();
+        for (at, added) in self.steps(name)? {
+            match added {
+                Some(id) => photos.push(id),
+                None => edits.push(self.edit(at)?),
+            }
+        }
+        if !photos.is_empty() {
+            let change = Change {
+                trash: Some(false),
+                ..Change::default()
+            };
+            edits.insert(0, LibraryEdit::Change { photos, change });
+        }
+        Ok(edits)
+    }
+
+    /// Whether this undo changed a photo, and no other device has edited it since.
+    pub fn is_as_undone_by(&self, id: &PhotoId, undo: &EditId) -> Result<bool, CatalogError> {
+        let edits = self.editors(id)?;
+        let mut own = edits
+            .iter()
+            .rev()
+            .take_while(|edit| edit.device == undo.device);
+        Ok(own.any(|edit| edit == undo))
+    }
+
+    fn edit(&self, at: EditPosition) -> Result<LibraryEdit, CatalogError> {
+        let payload = self.payload(at)?;
+        let edit = payload.and_then(|payload| LibraryEdit::decode(&payload).ok());
+        edit.ok_or(CatalogError::Row("edits"))
+    }
+
+    /// Whether an action only wrote values that its photos had already.
+    fn changed_nothing(&self, name: ActionName) -> Result<bool, CatalogError> {
+        let mut has_photos = false;
+        for (at, added) in self.steps(name)? {
+            if added.is_some() {
+                return Ok(false);
+            }
+            let LibraryEdit::Change { photos, change } = self.edit(at)? else {
+                return Ok(false);
+            };
+            for id in photos.into_iter().collect::<BTreeSet<_>>() {
+                match self.history_at(&id, at)?.map(|row| row.what) {
+                    Some(HistoryKind::Changed { before, .. }) if before.are_those_of(&change) => {
+                        has_photos = true;
+                    }
+                    _ => return Ok(false),
+                }
+            }
+        }
+        Ok(has_photos)
+    }
+}

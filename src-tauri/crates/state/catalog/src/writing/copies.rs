@@ -1,0 +1,180 @@
+//! The tables that record where originals are.
+
+use kinfolio_chain::{DeviceId, Height};
+use kinfolio_edits::photo_id::PhotoId;
+
+use super::Tables;
+use crate::CatalogError;
+use crate::copies::{read_members, stored_in};
+use crate::household::read_settings;
+use crate::layers::ReadableTable;
+use crate::row::PhotoRow;
+use crate::state::Verified;
+
+impl Tables<'_> {
+    /// Records that these originals were verified in a bucket at that time, in Unix milliseconds.
+    pub(crate) fn put_stored(
+        &mut self,
+        bucket: &str,
+        originals: &[PhotoId],
+        verified_ms: i64,
+    ) -> Result<(), CatalogError> {
+        for id in originals {
+            self.copies.stored.insert((&id.0, bucket), verified_ms)?;
+        }
+        Ok(())
+    }
+
+    /// Records that a bucket may still hold an original that was purged at that height.
+    pub(crate) fn put_leftover(
+        &mut self,
+        bucket: &str,
+        id: &PhotoId,
+        generation: Height,
+        height: Height,
+    ) -> Result<(), CatalogError> {
+        self.leftovers.insert((bucket, &id.0, generation), height)?;
+        Ok(())
+    }
+
+    /// Removes that record, unless it was made after `seen`.
+    pub(crate) fn take_leftover(
+        &mut self,
+        bucket: &str,
+        id: &PhotoId,
+        generation: Height,
+        seen: Height,
+    ) -> Result<(), CatalogError> {
+        let key = (bucket, &id.0, generation);
+        let since = self.leftovers.get(key)?.map(|since| since.value());
+        if since.is_some_and(|since| since <= seen) {
+            self.leftovers.remove(key)?;
+        }
+        Ok(())
+    }
+
+    /// Records that a bucket's copy of an original is missing or damaged. Does nothing if no copy is known.
+    pub(crate) fn take_stored(&mut self, bucket: &str, id: &PhotoId) -> Result<(), CatalogError> {
+        let key = (&id.0, bucket);
+        if self.copies.stored.remove(key)? {
+            let before = self.losses.get(key)?.map_or(0, |times| times.value());
+            self.losses.insert(key, before + 1)?;
+        }
+        Ok(())
+    }
+
+    /// Records the result of a device's check of its originals.
+    pub(crate) fn put_verified(
+        &mut self,
+        device: DeviceId,
+        found: &Verified,
+    ) -> Result<(), CatalogError> {
+        let device = &device.0;
+        let copies = &mut self.copies;
+        if found.from == 0 && !found.more {
+            let all = (device, &[0; 32])..=(device, &[255; 32]);
+            copies.absent.remove_range(all.clone())?;
+            copies.held.remove_range(all)?;
+            copies
+                .verified
+                .remove_range((device, 0)..=(device, u64::MAX))?;
+        }
+        if !found.more {
+            let row = (found.height, found.verified_ms);
+            copies.verified.insert((device, found.from), row)?;
+        }
+        for id in &found.missing {
+            copies.absent.insert((device, &id.0), false)?;
+        }
+        Ok(())
+    }
+
+    /// Records that a device downloaded and hashed an original at that time, in Unix milliseconds.
+    pub(crate) fn put_held(
+        &mut self,
+        device: DeviceId,
+        id: &PhotoId,
+        verified_ms: i64,
+    ) -> Result<(), CatalogError> {
+        self.copies.absent.remove((&device.0, &id.0))?;
+        self.copies.held.insert((&device.0, &id.0), verified_ms)?;
+        Ok(())
+    }
+
+    /// Records that a device no longer holds an original, unless it has the last known copy.
+    pub(crate) fn put_dropped(
+        &mut self,
+        device: DeviceId,
+        id: &PhotoId,
+        photo: &PhotoRow,
+    ) -> Result<(), CatalogError> {
+        let members = read_members(&self.members)?;
+        let bucket = read_settings(&self.settings)?.bucket;
+        let bucket = bucket.as_deref();
+        if self.copies.elsewhere(device, id, photo, &members, bucket)? {
+            self.put_absent(device, id, false)?;
+        }
+        Ok(())
+    }
+
+    /// Records that a device has no good copy of an original, whether or not there are others.
+    pub(crate) fn put_absent(
+        &mut self,
+        device: DeviceId,
+        id: &PhotoId,
+        is_in_place: bool,
+    ) -> Result<(), CatalogError> {
+        self.copies.held.remove((&device.0, &id.0))?;
+        self.copies.absent.insert((&device.0, &id.0), is_in_place)?;
+        Ok(())
+    }
+
+    /// The members that have no copy of an original, or are free to drop theirs.
+    pub(crate) fn members_without(
+        &self,
+        id: &PhotoId,
+        photo: &PhotoRow,
+    ) -> Result<Vec<[u8; 16]>, CatalogError> {
+        let settings = read_settings(&self.settings)?;
+        let mut without = Vec::new();
+        for device in read_members(&self.members)? {
+            if settings.placement(device) != crate::Placement::All
+                || self.copies.on(device, id, photo)?.is_none()
+            {
+                without.push(device.0);
+            }
+        }
+        Ok(without)
+    }
+
+    /// Records that a photo was purged at that height. Removes the records of its copies on devices, and marks the
+    /// copies of this generation in buckets for deletion.
+    pub(crate) fn put_purged(
+        &mut self,
+        height: Height,
+        id: &PhotoId,
+        generation: Height,
+    ) -> Result<(), CatalogError> {
+        // The configured bucket may be receiving an upload that is not recorded yet.
+        let mut buckets: Vec<_> = read_settings(&self.settings)?.bucket.into_iter().collect();
+        for (bucket, _) in stored_in(&self.copies.stored, id)? {
+            self.copies.stored.remove((&id.0, bucket.as_str()))?;
+            buckets.push(bucket);
+        }
+        for bucket in buckets {
+            self.put_leftover(&bucket, id, generation, height)?;
+        }
+        for device in read_members(&self.members)? {
+            self.copies.held.remove((&device.0, &id.0))?;
+            self.copies.absent.remove((&device.0, &id.0))?;
+        }
+        self.purged.insert((height, &id.0), ())?;
+        Ok(())
+    }
+
+    /// Removes the record that a photo was purged at that height, because its file was added again.
+    pub(crate) fn take_purged(&mut self, height: Height, id: &PhotoId) -> Result<(), CatalogError> {
+        self.purged.remove((height, &id.0))?;
+        Ok(())
+    }
+}

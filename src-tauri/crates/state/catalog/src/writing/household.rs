@@ -1,0 +1,143 @@
+//! The household's members and settings.
+
+use std::collections::BTreeMap;
+
+use kinfolio_chain::edit::Change as MemberChange;
+use kinfolio_chain::{DeviceId, Epoch, EpochAuthor, Height};
+use kinfolio_edits::merge::{Author, Stamp};
+use kinfolio_edits::own_place::PlaceLog;
+use kinfolio_edits::payload::BackupFolder;
+use kinfolio_edits::settings::{Settings, SettingsChange};
+
+use super::Tables;
+use crate::copies::read_members;
+use crate::household::{read_albums, read_or_default, read_settings, read_writers};
+use crate::layers::ReadableTable;
+use crate::{CatalogError, row, tables};
+
+impl Tables<'_> {
+    pub(super) fn epoch_begins(
+        &mut self,
+        epoch: &Epoch,
+        height: Height,
+    ) -> Result<(), CatalogError> {
+        self.levels.start_epoch(epoch);
+        let before = self
+            .forks
+            .iter()?
+            .next_back()
+            .transpose()?
+            .map_or(0, |(number, _)| number.value());
+        self.forks.insert(before + 1, height.saturating_sub(1))?;
+        if let EpochAuthor::Restored { member, .. } = &epoch.author_device {
+            for device in read_members(&self.members)? {
+                self.member_changes(&MemberChange::Remove { device })?;
+            }
+            self.devices.insert(&member.id.0, member.name.as_str())?;
+            self.members.insert(&member.id.0, ())?;
+        }
+        Ok(())
+    }
+
+    pub(super) fn member_changes(&mut self, change: &MemberChange) -> Result<(), CatalogError> {
+        self.levels.change(change);
+        match change {
+            MemberChange::Join { member, .. } => {
+                self.devices.insert(&member.id.0, member.name.as_str())?;
+                self.members.insert(&member.id.0, ())?;
+            }
+            MemberChange::Name { device, name } => {
+                self.devices.insert(&device.0, name.as_str())?;
+            }
+            MemberChange::Role { .. } | MemberChange::RecoveryKey(_) => {}
+            MemberChange::Remove { device } => {
+                self.members.remove(&device.0)?;
+                let mut settings = read_settings(&self.settings)?;
+                if settings.forget(*device) {
+                    self.write_settings(&settings)?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn write_levels(&mut self) -> Result<(), CatalogError> {
+        let row = row::encode(&self.levels, "settings")?;
+        self.settings.insert(tables::LEVELS_KEY, row.as_slice())?;
+        Ok(())
+    }
+
+    pub(super) fn write_settings(&mut self, settings: &Settings) -> Result<(), CatalogError> {
+        self.put_row(tables::SETTINGS_KEY, settings)
+    }
+
+    fn put_row(&mut self, key: &str, value: &impl serde::Serialize) -> Result<(), CatalogError> {
+        self.settings
+            .insert(key, row::encode(value, "settings")?.as_slice())?;
+        Ok(())
+    }
+
+    pub(crate) fn change_places(
+        &mut self,
+        change: impl FnOnce(&mut PlaceLog),
+    ) -> Result<(), CatalogError> {
+        let mut log = read_or_default(&self.settings, tables::PLACE_LOG_KEY)?;
+        change(&mut log);
+        self.put_row(tables::PLACE_LOG_KEY, &log)?;
+        self.put_row(tables::PLACES_KEY, &log.places(|_| true))
+    }
+
+    /// Notes that the author of this edit names photos after areas.
+    pub(crate) fn put_update(&mut self, by: Stamp) -> Result<(), CatalogError> {
+        let mut updates: Vec<Stamp> = read_or_default(&self.settings, tables::UPDATES_KEY)?;
+        if updates
+            .iter()
+            .all(|other| other.edit().device != by.edit().device)
+        {
+            updates.push(by);
+        }
+        self.put_row(tables::UPDATES_KEY, &updates)
+    }
+
+    pub(crate) fn put_backup_folder(
+        &mut self,
+        device: DeviceId,
+        folder: BackupFolder,
+    ) -> Result<(), CatalogError> {
+        let mut folders: BTreeMap<_, _> = read_or_default(&self.settings, tables::FOLDERS_KEY)?;
+        folders.insert(device.0, folder);
+        self.put_row(tables::FOLDERS_KEY, &folders)
+    }
+
+    /// Applies a change of the settings and records its author. If it replaced a value that the author had not seen,
+    /// the conflict can then be reported.
+    pub(crate) fn put_settings(
+        &mut self,
+        author: &Author,
+        mut change: SettingsChange,
+    ) -> Result<(), CatalogError> {
+        let mut renames = Vec::new();
+        if !change.albums.is_empty() || !change.birthdays.is_empty() {
+            renames.extend(
+                self.labels
+                    .moves_above(0)?
+                    .into_iter()
+                    .map(|(_, by, rename)| (by, rename)),
+            );
+        }
+        if !change.albums.is_empty() {
+            let mut albums = read_albums(&self.settings)?;
+            albums.write(author, std::mem::take(&mut change.albums), &renames);
+            self.put_row(tables::ALBUMS_KEY, &albums)?;
+        }
+        let mut writers = read_writers(&self.settings)?;
+        writers.write(author, &mut change);
+        self.put_row(tables::WRITERS_KEY, &writers)?;
+        let mut settings = read_settings(&self.settings)?;
+        settings
+            .birthdays
+            .write(author, std::mem::take(&mut change.birthdays), &renames);
+        settings.apply(change);
+        self.write_settings(&settings)
+    }
+}
