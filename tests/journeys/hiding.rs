@@ -96,7 +96,11 @@ fn a_hidden_photo_is_shown_only_with_the_password(kind: Kind) -> Result<(), Fail
 }
 
 fn photos_of_an_unclear_list_wait_for_one_decision(kind: Kind) -> Result<(), Failure> {
-    let session = UiSession::at(kind, library_of(1), Preferences::default())?;
+    let preferences = Preferences {
+        dark: matches!(kind, Kind::Browser),
+        ..Preferences::default()
+    };
+    let session = UiSession::at(kind, library_of(1), preferences)?;
     let page = &session.page;
     let home = &session.household;
     let look = |name: &str| match kind {

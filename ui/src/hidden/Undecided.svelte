@@ -54,7 +54,8 @@
 {/if}
 
 <style>
-  p {
+  p,
+  .buttons {
     color: var(--ink);
   }
 
