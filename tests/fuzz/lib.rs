@@ -5,7 +5,8 @@ use kinfolio_chain::store::Record;
 use kinfolio_chain::store::record::{HEAD_BYTES, TAIL_BYTES};
 use kinfolio_search::Query;
 
-pub use kinfolio_photos::described::fuzzing::{containers, takeout, tiff, xmp};
+pub use kinfolio_formats::described::fuzzing::{containers, tiff, xmp};
+pub use kinfolio_ingest_pipeline::fuzzing::takeout;
 
 /// A query, as programs send it and as people type it. An error points into the text.
 pub fn queries(bytes: &[u8]) {

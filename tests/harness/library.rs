@@ -242,9 +242,9 @@ impl Household {
         let count = count.to_string();
         let pixels = pixels.to_string();
         let generator = [
-            include_str!("../../src-tauri/crates/media/photos/src/sample.rs"),
-            include_str!("../../src-tauri/crates/media/photos/src/sample/scene.rs"),
-            include_str!("../../src-tauri/crates/media/photos/src/sample/tags.rs"),
+            include_str!("../../src-tauri/crates/media/samples/src/lib.rs"),
+            include_str!("../../src-tauri/crates/media/samples/src/scene.rs"),
+            include_str!("../../src-tauri/crates/media/samples/src/tags.rs"),
             include_str!("../../Cargo.lock"),
         ];
         let mut sample = self.command(["sample", "--count", &count, "--pixels", &pixels, "--to"]);

@@ -11,34 +11,38 @@ use serde_json::Value;
 
 /// The crates that each of our crates may use.
 #[rustfmt::skip]
-const DEPENDENCIES: [(&str, &str); 32] = [
+const DEPENDENCIES: [(&str, &str); 36] = [
     ("common", ""),
     ("environment", "common"),
+    ("messages", ""),
     ("consensus", ""),
     ("chain", "common"),
     ("proof", ""),
+    ("transport", "chain consensus environment"),
+    ("node", "chain common consensus environment transport"),
     ("places", ""),
-    ("messages", ""),
     ("resize", ""),
     ("metadata", "common messages"),
-    ("photos", "common environment places messages metadata resize"),
+    ("formats", "common environment messages metadata places"),
+    ("pixels", "common environment formats messages metadata resize"),
+    ("stores", "common environment formats messages metadata pixels"),
+    ("samples", "formats metadata pixels resize"),
     ("vision", "common metadata resize"),
+    ("edits", "chain common messages metadata"),
+    ("catalog", "chain common edits metadata"),
+    ("search", "catalog common messages places"),
+    ("core", "catalog common environment formats messages node places search stores"),
     ("backup-store", "common environment"),
-    ("edits", "common chain messages metadata"),
-    ("catalog", "common chain edits metadata"),
-    ("search", "common catalog places messages"),
-    ("transport", "environment consensus chain"),
-    ("node", "common environment transport consensus chain"),
-    ("core", "catalog common environment messages node photos places search"),
     ("backup-branches", "backup-store catalog core environment node"),
-    ("backup", "backup-branches backup-store catalog common environment core node photos search"),
-    ("replication", "catalog common environment core node photos"),
-    ("ingest", "catalog common environment core messages node photos search"),
-    ("access", "catalog common environment core node"),
-    ("recognition", "catalog common environment core node photos search vision"),
-    ("export", "catalog common environment core photos vision"),
-    ("tidy", "catalog common environment core photos places search"),
-    ("library", "access backup catalog common environment core export ingest messages node photos places recognition replication search tidy vision"),
+    ("backup", "backup-branches backup-store catalog common core environment node search stores"),
+    ("replication", "catalog common core environment formats node stores"),
+    ("ingest-pipeline", "common environment formats messages metadata pixels stores"),
+    ("ingest", "catalog common core environment formats ingest-pipeline messages node search stores"),
+    ("access", "catalog common core environment node"),
+    ("recognition", "catalog common core environment formats node pixels search stores vision"),
+    ("export", "catalog common core environment formats pixels stores vision"),
+    ("tidy", "catalog common core environment formats pixels places search"),
+    ("library", "access backup catalog common core environment export formats ingest ingest-pipeline messages node pixels places recognition replication samples search stores tidy vision"),
     ("immich", "common environment library"),
     ("api-types", "common environment library"),
     ("http", "api-types common environment immich library"),
@@ -68,8 +72,26 @@ const FEATURES: [&str; 7] = [
     "tidy",
 ];
 
-/// Lines of a feature, of `core` and of `library`, without their tests.
-const CRATE_LINES_MAX: usize = 10_000;
+/// Lines of any crate, without its tests.
+const CRATE_LINES_MAX: usize = 13_000;
+
+/// The same for a feature, for `core` and for `library`.
+const FEATURE_LINES_MAX: usize = 10_000;
+
+/// The crates above the ledger whose top-level modules still use each other. This list may only get shorter.
+const WITH_CYCLES: [&str; 11] = [
+    "api-types",
+    "backup-store",
+    "catalog",
+    "cli",
+    "edits",
+    "formats",
+    "http",
+    "ingest-pipeline",
+    "pixels",
+    "search",
+    "stores",
+];
 
 /// Packages under `tests/`, which may use all crates.
 const TESTS: [&str; 4] = [
@@ -201,22 +223,35 @@ fn the_programs_in_packages_lack_the_feature_for_tests() {
 }
 
 #[test]
-fn the_crates_of_a_library_are_small_and_have_no_cycles() {
-    for name in FEATURES
-        .into_iter()
-        .chain(["backup-branches", "core", "library"])
-    {
-        let modules = modules(&crates()[name].join("src"));
+fn crates_are_small() {
+    for (name, folder) in crates() {
+        let modules = modules(&folder.join("src"));
         let lines: usize = modules.values().map(|code| code.lines().count()).sum();
-        assert!(
-            (500..=CRATE_LINES_MAX).contains(&lines),
-            "{name} has {lines} lines"
-        );
-        assert_eq!(
-            in_cycles(&modules),
-            [""; 0],
-            "these modules of {name} use each other"
-        );
+        let is_feature = FEATURES.contains(&&*name) || name == "core" || name == "library";
+        let limit = if is_feature {
+            FEATURE_LINES_MAX
+        } else {
+            CRATE_LINES_MAX
+        };
+        assert!((1..=limit).contains(&lines), "{name} has {lines} lines");
+    }
+}
+
+#[test]
+fn the_modules_of_a_crate_form_no_cycle() {
+    for (name, folder) in crates() {
+        if ["base", "ledger"]
+            .iter()
+            .any(|layer| folder.parent().unwrap().ends_with(layer))
+        {
+            continue;
+        }
+        let in_cycles = in_cycles(&modules(&folder.join("src")));
+        if WITH_CYCLES.contains(&&*name) {
+            assert!(!in_cycles.is_empty(), "take {name} off the list");
+        } else {
+            assert_eq!(in_cycles, [""; 0], "these modules of {name} use each other");
+        }
     }
 }
 

@@ -1,5 +1,5 @@
 /**
- * Gives dropped files their sidecars. The library pairs them by name (`photos/pipeline/upload_plan.rs`). What a JSON
+ * Gives dropped files their sidecars. The library pairs them by name (`ingest-pipeline/pipeline/upload_plan.rs`). What a JSON
  * file contains is checked here, because the library has not seen it yet.
  */
 import type { FileDetails, PlannedUpload } from '../backend/types';

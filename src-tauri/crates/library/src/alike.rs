@@ -17,7 +17,8 @@ use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::safety::Places;
 use kinfolio_core::selection::known;
 use kinfolio_core::submit::{Done, changes};
-use kinfolio_photos::{OriginalStore, frames, messages, original_check};
+use kinfolio_formats::{frames, messages};
+use kinfolio_stores::{OriginalStore, original_check};
 
 use crate::Library;
 use crate::action::Action;

@@ -9,15 +9,15 @@ use kinfolio_catalog::{
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::safety::Places;
 use kinfolio_core::services::ByteStream;
-use kinfolio_photos::playback;
+use kinfolio_pixels::playback;
 
 use crate::{Library, days};
 
 pub use crate::days::Day;
 pub use kinfolio_core::photo::{WithDeviceNames, photo, place};
 pub use kinfolio_core::shown::At;
-pub use kinfolio_photos::{PREVIEW_REVISION, PreviewSize};
 pub use kinfolio_replication::reading::preview;
+pub use kinfolio_stores::{PREVIEW_REVISION, PreviewSize};
 
 /// Streams an original, or the part in `range`, from wherever it is.
 ///

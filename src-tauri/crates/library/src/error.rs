@@ -6,7 +6,7 @@ use std::sync::Arc;
 use kinfolio_catalog::PhotoId;
 use kinfolio_core::error::{Code, FeatureError};
 use kinfolio_node::DeviceId;
-use kinfolio_photos::ffmpeg::FfmpegError;
+use kinfolio_pixels::ffmpeg::FfmpegError;
 
 /// Why a request about the household or its ledger fails.
 #[derive(Debug, thiserror::Error)]

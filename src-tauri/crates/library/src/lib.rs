@@ -71,12 +71,12 @@ pub use kinfolio_core::{
     wrong_clock,
 };
 pub use kinfolio_export as export;
+pub use kinfolio_formats::described::LibraryEntry;
 pub use kinfolio_ingest::{Origin, check, delivered, file_list, import, upload, watched};
 pub use kinfolio_node as node;
-pub use kinfolio_photos::other_libraries::LibraryEntry;
-pub use kinfolio_photos::sample;
 pub use kinfolio_recognition as recognition;
 pub use kinfolio_replication::scrub;
+pub use kinfolio_samples as sample;
 pub use kinfolio_vision as vision;
 
 /// An open library; clones share it.

@@ -15,8 +15,9 @@ use kinfolio_core::items::Items;
 use kinfolio_core::selection::{Selection, resolve};
 use kinfolio_core::submit::{Done, changes};
 use kinfolio_messages::Message;
-use kinfolio_photos::{PreviewSize, preview};
+use kinfolio_pixels::preview;
 use kinfolio_replication::reading;
+use kinfolio_stores::PreviewSize;
 
 use crate::Library;
 use crate::action::Action;

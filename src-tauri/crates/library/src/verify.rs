@@ -10,10 +10,10 @@ use kinfolio_catalog::{LibraryEdit, PhotoId, Placement};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::in_place;
 use kinfolio_core::layout::Layout;
+use kinfolio_formats::names::escaped_path;
 use kinfolio_node::{Block, DeviceId, Payload};
-use kinfolio_photos::names::escaped_path;
-use kinfolio_photos::original_check::{self, Expected, OriginalFault};
-use kinfolio_photos::preview_store;
+use kinfolio_stores::original_check::{self, Expected, OriginalFault};
+use kinfolio_stores::preview_store;
 
 use index::IndexCheck;
 

@@ -5,7 +5,7 @@ use kinfolio_backup_branches::bucket_error;
 use kinfolio_backup_store::{Bucket, OriginalId};
 use kinfolio_catalog::PhotoId;
 use kinfolio_core::error::{Result, preview_error};
-use kinfolio_photos::PreviewSize;
+use kinfolio_stores::PreviewSize;
 
 use crate::Backup;
 use crate::original_check::object;

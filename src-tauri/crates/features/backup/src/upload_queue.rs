@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinfolio_catalog::{Cursor, Height, PhotoId, View};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_photos::OriginalStore;
+use kinfolio_stores::OriginalStore;
 use tokio::time::Instant;
 
 /// Most originals kept in memory. The others are looked up after these are stored.

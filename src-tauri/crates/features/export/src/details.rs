@@ -11,14 +11,14 @@ use std::sync::Arc;
 
 use kinfolio_catalog::album::{Album, AlbumOrder};
 use kinfolio_catalog::{Change, LabelKind, Photo, PhotoId, Revision, View, WallTime};
+use kinfolio_catalog::{Taken, TakenSource};
 use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 use kinfolio_core::error::Result;
 use kinfolio_core::past::Past;
-use kinfolio_photos::described::{
+use kinfolio_formats::described::{
     AlbumPlace, CurrentDetails, Described, FaceRegions, Removed, checksum, face_regions, kept,
     merged_sidecar, new_sidecar,
 };
-use kinfolio_photos::{Taken, TakenSource};
 use kinfolio_vision::groups::named_areas;
 use parking_lot::Mutex;
 

@@ -4,9 +4,9 @@ use bytes::Bytes;
 use kinfolio_catalog::{Adjustments, Kind, Photo};
 use kinfolio_core::error::{IoContext, LibraryError, Result, preview_error};
 use kinfolio_environment::PerProcess;
-use kinfolio_photos::described::{embed, for_drawn_copy};
-use kinfolio_photos::preview::{Rendering, Size, jpeg_size};
-use kinfolio_photos::{exif, frames};
+use kinfolio_formats::described::{embed, for_drawn_copy};
+use kinfolio_formats::{exif, frames};
+use kinfolio_pixels::preview::{Rendering, Size, jpeg_size};
 use tokio::sync::Semaphore;
 
 use crate::Exporter;

@@ -13,8 +13,10 @@ use kinfolio_core::features;
 use kinfolio_core::photo::GUEST_FOLDER;
 use kinfolio_core::settings::{self, settings};
 use kinfolio_core::submit::{Sent, edit_context};
+use kinfolio_formats::Described;
+use kinfolio_ingest_pipeline::{Pipeline, PipelineOptions, Prepared};
 use kinfolio_messages::Message;
-use kinfolio_photos::{Described, FileInPlace, Pipeline, PipelineOptions, Prepared};
+use kinfolio_stores::FileInPlace;
 use tokio::time::Instant;
 
 use crate::Ingest;

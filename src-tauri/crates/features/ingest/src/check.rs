@@ -12,11 +12,13 @@ use kinfolio_core::past::Past;
 use kinfolio_core::safety::{Absent, Safety};
 use kinfolio_core::services::BackupCopies;
 use kinfolio_environment::{activity, random};
+use kinfolio_formats::names::escaped_path;
+use kinfolio_ingest_pipeline::pipeline::inventory::Content;
+use kinfolio_ingest_pipeline::pipeline::messages::{
+    DELETED_HERE, DENIED, EMPTY, MISSING, UNREADABLE,
+};
 use kinfolio_messages::Message;
-use kinfolio_photos::names::escaped_path;
-use kinfolio_photos::pipeline::inventory::Content;
-use kinfolio_photos::pipeline::messages::{DELETED_HERE, DENIED, EMPTY, MISSING, UNREADABLE};
-use kinfolio_photos::{Cancel, original_check};
+use kinfolio_stores::{Cancel, original_check};
 use tokio::sync::watch;
 use walkdir::WalkDir;
 

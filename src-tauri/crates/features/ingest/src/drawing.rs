@@ -16,7 +16,7 @@ use kinfolio_core::error::{Code, Result, preview_error};
 use kinfolio_core::peers::within_reach;
 use kinfolio_core::submit::send;
 use kinfolio_core::{features, settings};
-use kinfolio_photos::{OriginalError, PreviewError, PreviewSize};
+use kinfolio_stores::{OriginalError, PreviewError, PreviewSize};
 use parking_lot::Mutex;
 use tokio::sync::watch;
 use tokio::time::Instant;

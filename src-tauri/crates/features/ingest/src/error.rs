@@ -1,7 +1,7 @@
 //! Why a request to this crate fails, with what the user needs to fix it.
 
 use kinfolio_core::error::{Code, FeatureError, LibraryError};
-use kinfolio_photos::ImportError;
+use kinfolio_ingest_pipeline::ImportError;
 
 use crate::Ingest;
 

@@ -21,9 +21,9 @@ use kinfolio_core::jobs::{self, Jobs};
 use kinfolio_core::rebuilding::Progress;
 use kinfolio_environment::activity;
 use kinfolio_environment::random;
+use kinfolio_ingest_pipeline::pipeline::room;
 use kinfolio_messages::Message;
-use kinfolio_photos::Cancel;
-use kinfolio_photos::pipeline::room;
+use kinfolio_stores::Cancel;
 use tokio::sync::watch;
 use tokio::time::Instant;
 

@@ -15,9 +15,9 @@ use kinfolio_catalog::{
 use kinfolio_core::error::Result;
 use kinfolio_core::past::Past;
 use kinfolio_core::settings::settings;
+use kinfolio_formats::Described;
+use kinfolio_formats::described::kept;
 use kinfolio_messages::Message;
-use kinfolio_photos::Described;
-use kinfolio_photos::described::kept;
 
 use crate::record::{own_fields, united};
 use crate::{Ingest, messages};

@@ -8,7 +8,8 @@ use kinfolio_catalog::{
 };
 use kinfolio_core::error::Result;
 use kinfolio_core::{Core, features};
-use kinfolio_photos::{Described, Prepared, folder_name};
+use kinfolio_formats::{Described, folder_name};
+use kinfolio_ingest_pipeline::Prepared;
 use kinfolio_search::folded;
 
 /// What is recorded about an original in addition to the file's own metadata.

@@ -20,7 +20,7 @@ use kinfolio_core::past::Past;
 use kinfolio_core::settings;
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send, undoable_context};
 use kinfolio_environment::threads::block_in_place;
-use kinfolio_photos::{OriginalError, PreviewError, Recorded, read_again};
+use kinfolio_stores::{OriginalError, PreviewError, Recorded, read_again};
 use tokio::time::{Instant, sleep};
 
 use crate::Ingest;

@@ -14,12 +14,12 @@ use kinfolio_common::limits::{UPLOAD_NAME_BYTES_MAX, UPLOAD_PATH_BYTES_MAX};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::submit::CommitState;
 use kinfolio_environment::{now_ms, random};
+use kinfolio_formats::described::LibraryEntry;
+use kinfolio_ingest_pipeline::Pipeline;
+use kinfolio_ingest_pipeline::pipeline::dropped::lists;
+use kinfolio_ingest_pipeline::pipeline::upload_plan::{self, PlannedUpload};
 use kinfolio_messages::Message;
-use kinfolio_photos::Pipeline;
-use kinfolio_photos::original_store::Staged;
-use kinfolio_photos::other_libraries::LibraryEntry;
-use kinfolio_photos::pipeline::dropped::lists;
-use kinfolio_photos::pipeline::upload_plan::{self, PlannedUpload};
+use kinfolio_stores::original_store::Staged;
 use ring::digest;
 
 use crate::Ingest;
@@ -157,7 +157,7 @@ impl Received {
                 file,
                 sha1: sha1.and_then(|sha1| sha1.finish().as_ref().try_into().ok()),
             }),
-            Err(kinfolio_photos::OriginalError::Upload { reason }) if reason == TOO_LARGE => {
+            Err(kinfolio_stores::OriginalError::Upload { reason }) if reason == TOO_LARGE => {
                 Err(IngestError::UploadTooLarge { max }.into())
             }
             Err(error) => Err(ingest.original_error(error)),
@@ -259,7 +259,7 @@ fn store_and_read(
             .map(|described| File::Known {
                 id: stored.id,
                 path: String::new(),
-                folder: kinfolio_photos::names::uploaded_folder(name),
+                folder: kinfolio_formats::names::uploaded_folder(name),
                 described: Box::new(described),
                 repaired: stored.repaired,
                 in_place: None,

@@ -12,7 +12,7 @@ use kinfolio_core::background::{Errors, Next, Worker};
 use kinfolio_core::error::Result;
 use kinfolio_core::files::StateFile;
 use kinfolio_core::past::Past;
-use kinfolio_photos::described::{face_regions, kept};
+use kinfolio_formats::described::{face_regions, kept};
 use kinfolio_vision::groups::{Groups, PhotoFaces};
 use kinfolio_vision::{Clusters, Job};
 use parking_lot::Mutex;

@@ -11,7 +11,8 @@ use kinfolio_catalog::{
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::submit::{CommitState, record_settings};
 use kinfolio_core::{features, labels, photo, settings};
-use kinfolio_photos::{PreviewSize, preview};
+use kinfolio_pixels::preview;
+use kinfolio_stores::PreviewSize;
 use kinfolio_vision::groups::{Group, GroupId, Groups, Member};
 use kinfolio_vision::things::{self, Thing};
 use kinfolio_vision::{Job, ModelId};

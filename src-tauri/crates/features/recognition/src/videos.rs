@@ -4,7 +4,7 @@
 //! quarter of the picture. The preview does not show these faces, so a small picture of each is kept with the findings.
 
 use kinfolio_catalog::{Adjustments, Area};
-use kinfolio_photos::preview;
+use kinfolio_pixels::preview;
 use kinfolio_vision::{Embedding, Findings, Job, ModelId, Models, SAME_PERSON, VisionError};
 
 use crate::people::square_around;

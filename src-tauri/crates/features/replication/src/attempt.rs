@@ -9,7 +9,7 @@ use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::peers::within_reach;
 use kinfolio_core::safety::{Places, Safety};
 use kinfolio_node::Priority;
-use kinfolio_photos::PreviewSize;
+use kinfolio_stores::PreviewSize;
 
 use crate::original::fetch;
 use crate::{Replication, preview};

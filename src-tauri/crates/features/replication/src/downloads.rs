@@ -23,7 +23,7 @@ use kinfolio_core::replay::next_blocks;
 use kinfolio_core::settings::placement;
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{Block, BlockHash};
-use kinfolio_photos::PreviewSize;
+use kinfolio_stores::PreviewSize;
 use tokio::time::Instant;
 
 use crate::attempt::{Came, is_paused, note_missing, original, previews, several_at_once};

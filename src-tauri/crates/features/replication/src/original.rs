@@ -13,7 +13,7 @@ use kinfolio_core::error::{IoContext, LibraryError, Result, preview_error};
 use kinfolio_core::in_place::Presence;
 use kinfolio_environment::activity;
 use kinfolio_node::Priority;
-use kinfolio_photos::OriginalError;
+use kinfolio_stores::OriginalError;
 use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
 use tokio_util::sync::CancellationToken;

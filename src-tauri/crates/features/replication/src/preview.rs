@@ -6,7 +6,7 @@ use kinfolio_catalog::PhotoId;
 use kinfolio_core::error::{LibraryError, Result, preview_error};
 use kinfolio_core::peers::{FileKind, others, read_whole, within_reach};
 use kinfolio_node::{DeviceId, FetchError, Priority};
-use kinfolio_photos::PreviewSize;
+use kinfolio_stores::PreviewSize;
 
 use crate::Replication;
 

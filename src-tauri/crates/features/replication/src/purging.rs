@@ -15,7 +15,7 @@ use kinfolio_core::pending;
 use kinfolio_core::purge_conflict::{self, Fate, add_again, fate};
 use kinfolio_core::submit::send;
 use kinfolio_node::MemberStatus;
-use kinfolio_photos::original_check::{self, OriginalFault};
+use kinfolio_stores::original_check::{self, OriginalFault};
 
 use crate::Replication;
 

@@ -11,7 +11,7 @@ use kinfolio_catalog::{Photo, PhotoId};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::services::{ByteStream, PhotoFiles};
 use kinfolio_node::Priority;
-use kinfolio_photos::{OriginalError, PreviewSize};
+use kinfolio_stores::{OriginalError, PreviewSize};
 
 use crate::{Replication, original, repair};
 

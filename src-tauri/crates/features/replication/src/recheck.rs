@@ -14,7 +14,7 @@ use kinfolio_core::in_place::Presence;
 use kinfolio_core::settings::placement;
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
 use kinfolio_core::suspect_copies::DOUBTS_MAX;
-use kinfolio_photos::original_check;
+use kinfolio_stores::original_check;
 use tokio::time::{Instant, sleep};
 
 use crate::Replication;

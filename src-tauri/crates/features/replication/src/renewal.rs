@@ -7,7 +7,7 @@ use kinfolio_catalog::{Kind, PhotoId};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{Code, Result, preview_error};
 use kinfolio_node::Priority;
-use kinfolio_photos::{OriginalError, PreviewError, PreviewSize, Renewed};
+use kinfolio_stores::{OriginalError, PreviewError, PreviewSize, Renewed};
 use tokio::time::{Instant, sleep};
 
 use crate::{Replication, preview};

@@ -9,7 +9,8 @@ use futures_util::stream::{self, BoxStream};
 use kinfolio_catalog::{Photo, PhotoId};
 use kinfolio_core::error::Result;
 use kinfolio_environment::activity;
-use kinfolio_photos::original_check::{self, OriginalFault};
+use kinfolio_formats::hash::Hash;
+use kinfolio_stores::original_check::{self, OriginalFault};
 
 use crate::Replication;
 use crate::error::RepairError;
@@ -116,14 +117,14 @@ pub(crate) fn watched(
         replication: Replication,
         id: PhotoId,
         bytes: BoxStream<'static, io::Result<Bytes>>,
-        hash: original_check::Hash,
+        hash: Hash,
         held: Option<Bytes>,
     }
     let watched = Watched {
         replication: replication.clone(),
         id,
         bytes,
-        hash: original_check::Hash::default(),
+        hash: Hash::default(),
         held: None,
     };
     let watching = stream::try_unfold(watched, |mut one| async move {

@@ -18,7 +18,7 @@ use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::settings::{self, settings};
 use kinfolio_core::submit::send;
 use kinfolio_environment::now_ms;
-use kinfolio_photos::{PreviewSize, original_check};
+use kinfolio_stores::{PreviewSize, original_check};
 use tokio::time::sleep;
 
 use crate::{Replication, original, reading, records};

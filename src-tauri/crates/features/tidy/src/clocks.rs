@@ -7,8 +7,8 @@ use std::ops::Range;
 
 use kinfolio_catalog::{Guess, GuessSource, Precision, WallTime};
 use kinfolio_environment::now_ms;
-use kinfolio_photos::folder_name;
-use kinfolio_photos::taken::is_near_factory_date;
+use kinfolio_formats::folder_name;
+use kinfolio_formats::taken::is_near_factory_date;
 
 use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{DAY_MS, Dating, HOUR_MS, MINUTE_MS, Shot, during, grouped};

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use std::collections::HashMap;
 
 use kinfolio_catalog::Kind;
-use kinfolio_photos::alike::distance;
+use kinfolio_pixels::alike::distance;
 
 use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{Shot, grouped};

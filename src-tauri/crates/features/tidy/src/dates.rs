@@ -2,7 +2,7 @@
 
 use kinfolio_catalog::{Guess, GuessSource, Precision, WallTime};
 use kinfolio_environment::now_ms;
-use kinfolio_photos::folder_name;
+use kinfolio_formats::folder_name;
 
 use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{Dating, Shot, grouped};

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use kinfolio_catalog::Precision;
 use kinfolio_environment::now_ms;
-use kinfolio_photos::folder_name;
+use kinfolio_formats::folder_name;
 use kinfolio_search::folded;
 
 use crate::albums::Albums;

@@ -111,7 +111,7 @@ impl Shot {
             is_damaged: metadata
                 .warnings
                 .iter()
-                .any(kinfolio_photos::messages::is_damage),
+                .any(kinfolio_formats::messages::is_damage),
             look: None,
             is_marked_as_screenshot: is_mark(&photo.caption)
                 || metadata.exif.iter().any(|(_, value)| is_mark(value)),

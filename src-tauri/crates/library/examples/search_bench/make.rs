@@ -10,8 +10,8 @@ use std::time::{Duration, Instant};
 use kinfolio_library::catalog::{Catalog, LibraryEdit, PhotoAdded};
 use kinfolio_library::node::Node;
 use kinfolio_library::{Founding, founding};
-use kinfolio_photos::PreviewStore;
 use kinfolio_search::{Index, folded};
+use kinfolio_stores::PreviewStore;
 use serde_json::{Value, json};
 
 use crate::record::World;

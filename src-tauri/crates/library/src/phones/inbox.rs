@@ -17,11 +17,11 @@ use kinfolio_common::platform::System;
 use kinfolio_core::error::{Code, LibraryError};
 use kinfolio_core::safety::Places;
 use kinfolio_core::submit::send;
+use kinfolio_formats::names::escaped_path;
 use kinfolio_ingest::file_list::FileList;
 use kinfolio_ingest::unfinished;
 use kinfolio_ingest::upload::{self, Upload};
-use kinfolio_photos::arriving::{self, Arrival};
-use kinfolio_photos::names::escaped_path;
+use kinfolio_ingest_pipeline::arriving::{self, Arrival};
 use tokio_util::io::ReaderStream;
 
 use super::{Sender, uploads};

@@ -8,7 +8,7 @@ use kinfolio_catalog::{Photo, PhotoId};
 use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::query::{self, Wanted};
-use kinfolio_photos::{ffmpeg, playback};
+use kinfolio_pixels::{ffmpeg, playback};
 
 use super::{BYTES_MAX, Sound, State, convert};
 use crate::Library;

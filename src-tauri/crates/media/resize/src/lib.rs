@@ -1,4 +1,4 @@
-//! Resizes images. Apart from `photos`, because this takes longer to compile than the rest of it.
+//! Resizes images. Apart from `pixels`, because this takes longer to compile than the rest of it.
 
 use fast_image_resize::images::{TypedImage, TypedImageRef};
 use fast_image_resize::pixels::{U8, U8x3, U8x4};

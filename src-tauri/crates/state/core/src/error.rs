@@ -14,9 +14,9 @@ use kinfolio_catalog::{
 };
 use kinfolio_common::files::is_disk_full;
 use kinfolio_node::{NodeError, ParseInvitationError, SubmitError};
-use kinfolio_photos::OriginalError;
-use kinfolio_photos::preview_store::PreviewError;
 use kinfolio_search::{IndexError, QueryError};
+use kinfolio_stores::OriginalError;
+use kinfolio_stores::preview_store::PreviewError;
 
 use words::{beginning, copy_locations, end, node_advice, submit_advice};
 

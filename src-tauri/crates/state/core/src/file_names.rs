@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use kinfolio_catalog::{Photo, PhotoId, View};
-use kinfolio_photos::names::escaped;
+use kinfolio_formats::names::escaped;
 use kinfolio_search::{Query, Sort, folded};
 use unicode_normalization::UnicodeNormalization;
 

@@ -10,7 +10,7 @@ use kinfolio_node::{
     Founder, IDENTITY_FOLDER, Invitation, JoinError, JoinRefused, Joined, Newcomer, NodeError,
     is_legible,
 };
-use kinfolio_photos::OriginalStore;
+use kinfolio_stores::OriginalStore;
 
 use crate::checkpoint;
 use crate::device_settings::DeviceSettings;

@@ -12,9 +12,9 @@ use std::path::{Path, PathBuf};
 
 use kinfolio_catalog::PhotoId;
 use kinfolio_common::platform;
-use kinfolio_photos::original_check::Hash;
-use kinfolio_photos::original_store::FilesInPlace;
-use kinfolio_photos::{Cancel, FileInPlace, FileState};
+use kinfolio_formats::hash::Hash;
+use kinfolio_stores::original_store::FilesInPlace;
+use kinfolio_stores::{Cancel, FileInPlace, FileState};
 use parking_lot::Mutex;
 use tokio::sync::watch;
 

@@ -1,7 +1,7 @@
 //! What the library knows about one photo.
 
 use kinfolio_catalog::{DeviceId, Photo, PhotoId, View};
-use kinfolio_photos::PreviewSize;
+use kinfolio_stores::PreviewSize;
 
 use crate::Core;
 use crate::error::{Code, FeatureError, LibraryError, Result};

@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, HashMap};
 use kinfolio_catalog::{BackupFolder, ListedOriginal, PhotoId, RecordedCopies, View};
 use kinfolio_environment::now_ms;
 use kinfolio_node::{DeviceId, MemberStatus};
-use kinfolio_photos::original_check;
 use kinfolio_search::Query;
+use kinfolio_stores::original_check;
 
 use crate::Core;
 use crate::backup_name::address_of;

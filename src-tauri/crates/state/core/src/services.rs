@@ -9,8 +9,8 @@ use async_trait::async_trait;
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
 use kinfolio_catalog::{Photo, PhotoId};
-use kinfolio_photos::PreviewSize;
 use kinfolio_search::Query;
+use kinfolio_stores::PreviewSize;
 use tokio::sync::watch;
 
 use crate::error::Result;

@@ -11,7 +11,7 @@ use kinfolio_core::error::{Result, original_error, preview_error};
 use kinfolio_core::settings::zone_of;
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_node::{BlockHash, Excerpt, Height};
-use kinfolio_photos::{OriginalError, OriginalStore, PreviewStore, read_unrecorded};
+use kinfolio_stores::{OriginalError, OriginalStore, PreviewStore, read_unrecorded};
 
 use crate::original_check::original_id;
 

@@ -9,7 +9,8 @@ use kinfolio_catalog::{DeviceId, Photo, PhotoId, Role, View};
 use kinfolio_core::changed_photos::Position;
 use kinfolio_core::error::Result;
 use kinfolio_core::safety::Places;
-use kinfolio_photos::original_check::{Hash, inspect};
+use kinfolio_formats::hash::Hash;
+use kinfolio_stores::original_check::inspect;
 use parking_lot::Mutex;
 
 use super::own_files::OwnFiles;

@@ -12,7 +12,7 @@ use kinfolio_common::files;
 use kinfolio_common::platform::System;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_environment::random;
-use kinfolio_photos::names;
+use kinfolio_formats::names;
 use tokio::fs::{self, File};
 use tokio::io::AsyncWriteExt;
 

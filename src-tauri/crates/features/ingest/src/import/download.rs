@@ -9,7 +9,7 @@ use kinfolio_catalog::ImportId;
 use kinfolio_core::error::{Code, Result};
 use kinfolio_environment::random;
 use kinfolio_messages::Message;
-use kinfolio_photos::Cancel;
+use kinfolio_stores::Cancel;
 use tokio::sync::watch;
 use tokio::time::Instant;
 

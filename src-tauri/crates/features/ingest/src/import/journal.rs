@@ -43,7 +43,7 @@ impl Plan {
         let folder = self
             .uploaded_to
             .as_deref()
-            .map(kinfolio_photos::names::escaped_path);
+            .map(kinfolio_formats::names::escaped_path);
         let inside = folder.and_then(|folder| {
             Some(
                 path.strip_prefix(&folder)?

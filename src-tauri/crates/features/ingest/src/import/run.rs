@@ -11,10 +11,11 @@ use kinfolio_catalog::{Kind, PhotoId, View};
 use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::wrong_clock;
 use kinfolio_environment::threads::spawn_streaming;
+use kinfolio_formats::names::escaped_path;
+use kinfolio_ingest_pipeline::pipeline::messages::ONLINE_ONLY;
+use kinfolio_ingest_pipeline::{ImportError, Outcome, Summary};
 use kinfolio_messages::Message;
-use kinfolio_photos::names::escaped_path;
-use kinfolio_photos::pipeline::messages::ONLINE_ONLY;
-use kinfolio_photos::{Cancel, ImportError, Outcome, Summary};
+use kinfolio_stores::Cancel;
 use tokio::sync::{mpsc, watch};
 use tokio::time::Instant;
 

@@ -13,7 +13,7 @@ use kinfolio_common::limits::{DROPPED_LISTS_BYTES_MAX, SIDECAR_BYTES_MAX};
 use kinfolio_common::platform::read_exact_at;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_environment::PerProcess;
-use kinfolio_photos::pipeline::dropped;
+use kinfolio_ingest_pipeline::pipeline::dropped;
 use tokio::io::AsyncWriteExt;
 use tokio::sync::Semaphore;
 

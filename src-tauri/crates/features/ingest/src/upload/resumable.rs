@@ -141,7 +141,7 @@ pub async fn create(
         return Err(IngestError::UploadTooLarge { max }.into());
     }
     if length == 0 {
-        let empty = kinfolio_photos::OriginalError::Empty { path: about.name };
+        let empty = kinfolio_stores::OriginalError::Empty { path: about.name };
         return Err(ingest.original_error(empty));
     }
     // Only a check: an upload that is never continued must not keep others out for a day.

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+use kinfolio_formats::names::escaped_path;
 use kinfolio_messages::Message;
-use kinfolio_photos::names::escaped_path;
 
 use crate::file_list::{Entry, FIRST_MAX, FileList};
 

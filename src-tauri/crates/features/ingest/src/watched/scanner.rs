@@ -12,11 +12,12 @@ use std::{fs, io};
 use super::left_out::LeftOut;
 use crate::file_list::{Entry, FileList};
 use kinfolio_common::platform::is_online_only;
+use kinfolio_formats::names::escaped_path;
+use kinfolio_formats::passed_over::is_passed_over;
+use kinfolio_ingest_pipeline::arriving::{self, Arrival};
+use kinfolio_ingest_pipeline::other_libraries::is_apple_library;
+use kinfolio_ingest_pipeline::pipeline::{messages, reason};
 use kinfolio_messages::Message;
-use kinfolio_photos::arriving::{self, Arrival};
-use kinfolio_photos::names::escaped_path;
-use kinfolio_photos::other_libraries::is_apple_library;
-use kinfolio_photos::pipeline::{is_passed_over, messages, reason};
 use sha2::{Digest, Sha256};
 use tokio::time::Instant;
 

@@ -7,8 +7,8 @@ use std::path::Path;
 
 use kinfolio_common::files;
 use kinfolio_core::files::AppendLog;
+use kinfolio_ingest_pipeline::pipeline::messages;
 use kinfolio_messages::{Message, MessageText};
-use kinfolio_photos::pipeline::messages;
 
 /// The hash of a file's path, size and time.
 pub(super) type Fingerprint = [u8; 16];

@@ -2,8 +2,8 @@
 
 use kinfolio_catalog::{ChangeError, SettingsError};
 use kinfolio_node::{JoinError, JoinRefused, NodeError, SubmitError};
-use kinfolio_photos::OriginalError;
 use kinfolio_search::IndexError;
+use kinfolio_stores::OriginalError;
 
 use super::LibraryError;
 

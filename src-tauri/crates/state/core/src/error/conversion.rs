@@ -5,8 +5,8 @@ use std::io;
 use std::path::Path;
 
 use kinfolio_node::NodeError;
-use kinfolio_photos::OriginalError;
-use kinfolio_photos::preview_store::PreviewError;
+use kinfolio_stores::OriginalError;
+use kinfolio_stores::preview_store::PreviewError;
 
 use super::{LibraryError, Result};
 

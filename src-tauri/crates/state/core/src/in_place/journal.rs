@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use kinfolio_catalog::PhotoId;
 use kinfolio_common::platform::path_from_bytes;
-use kinfolio_photos::{FileInPlace, FileState};
+use kinfolio_stores::{FileInPlace, FileState};
 use serde::{Deserialize, Serialize};
 
 use super::{Entry, PathKey, Table};

@@ -6,9 +6,9 @@ use std::path::{Path, PathBuf};
 use kinfolio_catalog::PhotoId;
 use kinfolio_common::limits::SEARCHED_ENTRIES_MAX;
 use kinfolio_common::platform;
-use kinfolio_photos::original_store::Hashed;
-use kinfolio_photos::pipeline::is_passed_over;
-use kinfolio_photos::{Cancel, FileInPlace, FileState};
+use kinfolio_formats::passed_over::is_passed_over;
+use kinfolio_stores::original_store::Hashed;
+use kinfolio_stores::{Cancel, FileInPlace, FileState};
 use walkdir::{DirEntry, WalkDir};
 
 use super::InPlace;

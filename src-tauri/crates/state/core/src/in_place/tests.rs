@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use kinfolio_photos::original_store::Hashed;
+use kinfolio_stores::original_store::Hashed;
 use tempfile::TempDir;
 
 use super::*;

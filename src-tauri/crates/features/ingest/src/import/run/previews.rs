@@ -6,7 +6,7 @@ use std::mem::take;
 
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::rebuilding::Progress;
-use kinfolio_photos::Summary;
+use kinfolio_ingest_pipeline::Summary;
 
 use super::Import;
 use crate::{drawing, messages};

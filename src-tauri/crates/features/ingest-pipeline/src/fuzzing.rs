@@ -1,0 +1,25 @@
+//! Gives the fuzz targets in `tests/fuzz` access to the private readers of archives.
+
+use std::io::{self, Cursor, Read};
+use std::path::Path;
+
+use crate::pipeline::archives::reading;
+
+/// An archive of a Takeout, a JSON file in it, or the name of a file.
+pub fn takeout(bytes: &[u8]) {
+    let mut visit = |path: &Path, _, content: Option<&mut dyn Read>| {
+        assert!(path.is_relative() && path.iter().all(|part| part != ".."));
+        content.map_or(Ok(()), |content| {
+            io::copy(content, &mut io::sink()).map(drop)
+        })
+    };
+    match bytes {
+        [b'P', b'K', ..] => drop(reading::zip(
+            Cursor::new(bytes),
+            bytes.len() as u64,
+            &mut visit,
+        )),
+        [0x1f, 0x8b, ..] => drop(reading::tgz(bytes, bytes.len() as u64, &mut visit)),
+        _ => kinfolio_formats::described::fuzzing::takeout(bytes),
+    }
+}

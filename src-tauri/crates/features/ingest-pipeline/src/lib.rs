@@ -1,0 +1,14 @@
+//! The part of importing that works on files: it walks folders and archives, reads the exports of services and the
+//! databases of other programs, and stores each file with its previews.
+//!
+//! This crate does not depend on the ledger or the catalogue. `kinfolio-ingest` decides about the files and records
+//! them.
+
+pub mod arriving;
+mod exports;
+#[doc(hidden)]
+pub mod fuzzing;
+pub mod other_libraries;
+pub mod pipeline;
+
+pub use pipeline::{ImportError, Outcome, Pipeline, PipelineOptions, Prepared, Progress, Summary};

@@ -1,0 +1,119 @@
+//! What the list of an archive's files says about it.
+
+use std::fs::File;
+use std::io::{self, BufReader, Read, Seek};
+use std::path::Path;
+
+use kinfolio_formats::passed_over::is_passed_over;
+use kinfolio_messages::Message;
+use kinfolio_stores::Cancel;
+use zip::ZipArchive;
+
+use super::{for_each_file, go_on, is_zip, messages, reading, stem, why_unread};
+use crate::arriving::has_media_name;
+use crate::exports::{Exports, OnDisk};
+use crate::other_libraries::is_any_database;
+
+#[derive(Default)]
+struct Survey {
+    /// The number of photos and videos, by their names.
+    photos: u64,
+    /// Whether it has further archives, or text files about the photos in other parts of an export.
+    leads_to_photos: bool,
+    /// Databases are not read in archives. Without its database, a library would show hidden and deleted photos.
+    has_library: bool,
+}
+
+impl Survey {
+    fn count(&mut self, archive: &Path, name: &Path) {
+        self.photos += u64::from(has_media_name(name) && !is_passed_over(name, false, |_| false));
+        self.leads_to_photos = self.leads_to_photos
+            || stem(name).is_some()
+            || Exports::may_describe(&OnDisk::default(), &archive.join(name));
+        self.has_library |= is_any_database(name);
+    }
+}
+
+/// Whether a file is an archive with photos that can be unpacked. All others are stored as they are.
+pub(in crate::pipeline) fn is_worth_unpacking(path: &Path, stop: &Cancel) -> bool {
+    let mut survey = Survey::default();
+    let is_readable = stem(path).is_some()
+        && for_each_file(path, &mut |name, _, _| {
+            survey.count(path, name);
+            go_on(stop)
+        })
+        .is_ok();
+    is_readable && !survey.has_library && (survey.photos > 0 || survey.leads_to_photos)
+}
+
+/// What the receipt says about an archive that is stored as it is. `content` is where to read it.
+pub(in crate::pipeline) fn advice(content: &Path, name: &Path) -> Message {
+    let mut survey = Survey::default();
+    // Other kinds would have to be read to their end.
+    let listed = is_zip(name).then(|| {
+        let file = File::open(content)?;
+        reading::zip(
+            BufReader::new(&file),
+            file.metadata()?.len(),
+            &mut |name, _, _| {
+                survey.count(content, name);
+                Ok(())
+            },
+        )
+    });
+    match listed {
+        Some(Err(error)) => why_unread(error),
+        _ if survey.has_library => messages::ARCHIVE_HAS_LIBRARY.into(),
+        _ if survey.photos > 0 => messages::ARCHIVE_HAS_PHOTOS.with("count", survey.photos),
+        _ => messages::ARCHIVE_KEPT.into(),
+    }
+}
+
+/// Whether a ZIP has names that are neither UTF-8 nor look right in code page 437, which its standard prescribes.
+pub(super) fn has_unclear_names(archive: &Path) -> bool {
+    let is_western = |letters: &str| {
+        letters.chars().count() <= 3
+            && letters
+                .chars()
+                .all(|one| ('À'..='ÿ').contains(&one) && one.is_alphabetic())
+    };
+    let file = File::open(archive).ok().filter(|_| is_zip(archive));
+    file.and_then(|file| ZipArchive::new(BufReader::new(file)).ok())
+        .is_some_and(|mut zip| {
+            (0..zip.len()).any(|index| {
+                zip.by_index_raw(index).is_ok_and(|file| {
+                    str::from_utf8(file.name_raw()).is_err()
+                        && !file
+                            .name()
+                            .split(|one: char| one.is_ascii())
+                            .all(is_western)
+                })
+            })
+        })
+}
+
+/// Whether a ZIP may have more files than the crate `zip` shows, which reads the last of several joined archives, and
+/// keeps one file for each name.
+pub(super) fn hides_files(archive: &Path) -> io::Result<bool> {
+    let zip = ZipArchive::new(BufReader::new(File::open(archive)?))?;
+    if zip.offset() > 0 {
+        return Ok(true);
+    }
+    let shown = zip.len();
+    let start = zip.central_directory_start();
+    let mut records = 0;
+    let mut head = [0; 46];
+    let mut file = zip.into_inner();
+    file.seek(io::SeekFrom::Start(start))?;
+    while file.read_exact(&mut head).is_ok() && head.starts_with(b"PK\x01\x02") {
+        records += 1;
+        // The lengths of the name, the extra field and the comment.
+        file.seek_relative(
+            [28, 30, 32]
+                .map(|at| i64::from(u16::from_le_bytes([head[at], head[at + 1]])))
+                .iter()
+                .sum(),
+        )?;
+    }
+    Ok(records > shown)
+}

@@ -1,0 +1,73 @@
+//! Reasons why a file is not imported, or not as one would expect.
+
+kinfolio_messages::messages! {
+    EMPTY = "it is empty (0 bytes)";
+    CHANGED = "it changed while it was being read; import it again when it is no longer written to";
+    DENIED = "permission denied";
+    MISSING = "it does not exist";
+    UNREADABLE = "it cannot be read: {error}";
+    PIPE = "it is a named pipe, not a file";
+    SOCKET = "it is a socket, not a file";
+    DEVICE = "it is a device, not a file";
+    SPECIAL = "it is something special, not a file";
+    LINK_LOOP = "the link leads back to {path}, a loop";
+    LINK_NOWHERE = "the link leads nowhere";
+    ARCHIVE_CUT = "the end of this archive is missing, so not all of its photos were imported: download it again";
+    ARCHIVE_DAMAGED = "this archive is damaged ({error}), so nothing in it was imported: download it again";
+    ARCHIVE_TOO_LARGE = "this archive unpacks to more than {max} times its size, so nothing in it was imported. If you trust it, unpack it and import the folder";
+    ARCHIVE_TOO_MANY = "this archive has more than {max} files, so nothing in it was imported. If you trust it, unpack it and import the folder";
+    ARCHIVE_TOO_DEEP = "this archive has more than {max} levels of folders, so nothing in it was imported. If you trust it, unpack it and import the folder";
+    ARCHIVE_LONG_NAME = "a name or header in this archive is too long, so nothing in it was imported. If you trust it, unpack it and import the folder";
+    DATABASE_TOO_LARGE = "reading this database takes too much time or memory, so albums, tags and people from it are missing: export the photos from its program with sidecars";
+    PART_MISSING = "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then";
+    DATABASE_UNREADABLE = "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars";
+    EXPORT_UNREADABLE = "not all details in this file of an export could be used ({error}): download the export again, and import it unchanged";
+    EXPORT_TOO_LARGE = "this file of an export has too many details for the memory, so some albums, captions, favourites and dates are missing. If the export has several parts, import fewer at a time";
+    HIDDEN_UNCLEAR = "it was hidden, because iCloud's lists leave open whether it is one of the hidden photos. Open the page Hidden, and decide whether others may see it";
+    LIBRARY_IN_BROWSER = "it was hidden, because a browser cannot tell which photos of Apple Photos are hidden. Open the page Hidden, and decide whether others may see it. To get albums and names, import the library in the app on a PC";
+    LIST_COLUMNS = "the columns of this list are not those that Apple writes, such as imgName and hidden. Download the export again, and import it unchanged";
+    LIST_WITHOUT_FILES = "rows of this list have no file among those imported ({count}): {names}. If the export has further parts, import all together";
+    LIST_WITH_SEVERAL_FILES = "names in this list fit several photos ({count}): {names}. Look whether the album has the right ones";
+    LIST_ALONE = "this list of iCloud says which photos are hidden, but it came without them, so they may be shown: import its whole folder";
+    NOT_LISTED = "iCloud's lists do not have its name, so it has no date or favourite from there";
+    MAY_BE_DELETED = "it may be one that was deleted in iCloud, because several photos have its name. Look whether you want it";
+    TRACK_TOO_LARGE = "this track has more than {max} MB, so it is kept but gives no photo a place: split it into shorter ones, and import these";
+    COLLECTION_MISSING = "this folder of digiKam was not found: connect its disk and import the database again";
+    ONLY_IN_ICLOUD = "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again";
+    PASSED_OVER = "a system or another program keeps {name} for itself. If you want it, import it by itself";
+    DESCRIBES = "it only accompanies a photo or video, and is not kept as a file";
+    DELETED_THERE = "it is in the trash of the program that it comes from";
+    DELETED_HERE = "its photo was deleted for good. Import the file by hand to bring it back";
+    OWN_COPY = "Kinfolio keeps its own copies here: do not delete it";
+    OF_LIBRARY = "it belongs to a library of Kinfolio, of which only the originals are imported";
+    SNAPSHOTS = "this folder holds snapshots of the disk, and was not opened";
+    SAME_FOLDER = "another path leads to the same folder, which is read only once";
+    APPLE_LIBRARY = "this is a library of Apple Photos: import it by hand, so that its albums come along and its trash does not";
+    OUTSIDE = "the database lists it, but it is outside of what you chose: import its folder too";
+    LISTED_MISSING = "the database lists it, but it is not there: connect its disk, and import its folder";
+    SHARED_ALBUM = "it is only in a shared album: add it to the library in Photos, then import again";
+    TEMPORARY = "its name is that of a hidden or unfinished file";
+    NO_PHOTO = "it is neither a photo nor a video. If you want it, import it by hand";
+    ARCHIVE_HIDES_FILES = "not all of this archive was read, because names repeat in it or other data comes before it: unpack it with another program";
+    ARCHIVE_UNFINISHED = "the download of this archive is not finished: wait for it, or download it again";
+    ARCHIVE_KEPT = "this archive is kept as one file. To see its photos, unpack it and import the folder";
+    ARCHIVE_HAS_PHOTOS = "this archive holds {count} photos or videos, and is kept as one file. To see them, drop it on the app, or import it with --unpack";
+    ARCHIVE_INSIDE = "this archive is inside another archive, and is kept as one file. To see its photos, unpack the outer one and import the folder";
+    ARCHIVE_PASSWORD = "this archive has a password, so its photos cannot be shown: unpack it with another program, and import the folder";
+    ARCHIVE_METHOD = "this archive is compressed in a way that Kinfolio cannot read: unpack it with another program, and import the folder";
+    ARCHIVE_HAS_LIBRARY = "this archive holds the library of another program, and is kept as one file. Unpack it and import the folder, so that its albums come along and its trash does not";
+    ARCHIVE_CODE_PAGE = "its name may be wrong, because the archive does not say which character set (code page) its names have. The file itself is complete";
+    DATABASE_VERSION = "this database cannot be read, so albums, tags and people from it are missing. It may be from a version of its program that Kinfolio does not know: update Kinfolio, or export the photos from there with sidecars";
+    PHOTO_ABSENT = "the photo that it describes has not arrived. If the Takeout has another part, import that too";
+    ICLOUD_PLACEHOLDER = "it only stands for a file in iCloud: download that file, then try again";
+    ONLINE_ONLY = "it is only in OneDrive or iCloud, and was not downloaded";
+    IN_USE = "another program has it open: close that program, then try again";
+    END_MISSING = "its end is missing. It is imported when it is complete, or after a day as it is";
+    NOT_AS_NAMED = "it is neither a photo nor a video, whatever its name says: it may be damaged. If you want it, import it by hand";
+    FOLDER_CHANGED = "files were added to this folder or taken out while it was being read: try again";
+}
+
+/// Whether a file was rejected because it could not be read, for example because its disk was disconnected.
+pub fn is_unreadable(reason: &kinfolio_messages::Message) -> bool {
+    reason.sentence() == UNREADABLE.0
+}

@@ -1,0 +1,268 @@
+//! What a worker does with one file: it is copied, or left in place.
+
+use std::path::{Path, PathBuf};
+use std::sync::atomic::Ordering;
+use std::sync::mpsc::SyncSender;
+use std::time::SystemTime;
+
+use bytes::Bytes;
+use kinfolio_formats::described::sidecar_finder::DescribingFiles;
+use kinfolio_formats::described::{Described, late_json};
+use kinfolio_formats::names::{escaped, escaped_path, uploaded};
+use kinfolio_messages::Message;
+use kinfolio_metadata::{Metadata, PhotoId};
+use kinfolio_pixels::source::Source;
+use kinfolio_stores::metadata;
+use kinfolio_stores::original_store::{Hashed, Held, OriginalError};
+
+use super::{Finished, Job};
+use crate::pipeline::{
+    ImportError, Outcome, Prepared, advice, archives, is_locked, messages, walk,
+};
+
+/// A file to import.
+pub(super) struct Wanted<'a> {
+    /// Where to read it.
+    source: &'a Path,
+    /// The path by which people know it.
+    path: PathBuf,
+    name: String,
+    folder: String,
+    beside: &'a DescribingFiles,
+}
+
+impl<'a> Wanted<'a> {
+    pub(super) fn new(
+        source: &'a Path,
+        path: PathBuf,
+        folder: String,
+        beside: &'a DescribingFiles,
+    ) -> Self {
+        let known_as = beside
+            .entry
+            .as_ref()
+            .and_then(|entry| entry.name.as_deref())
+            .map(uploaded);
+        let name = known_as
+            .or_else(|| path.file_name().map(escaped))
+            .unwrap_or_default();
+        Self {
+            source,
+            path,
+            name,
+            folder,
+            beside,
+        }
+    }
+}
+
+impl Job<'_> {
+    /// Gives a file its outcome, or passes it to the publisher.
+    pub(super) fn import(
+        &self,
+        file: Wanted<'_>,
+        in_place: bool,
+        publisher: &SyncSender<Finished>,
+    ) -> Result<(), ImportError> {
+        let source = file.source;
+        let path = &file.path;
+        self.current.lock().clone_from(&file.name);
+        let mut photos = self
+            .pipeline
+            .described_photos(source, &file.folder)
+            .into_iter();
+        let first = photos.next();
+        // The JSON about an album is also kept, for the photos of archives that follow.
+        for (photo, described) in photos.chain(self.pipeline.album_photos(source, &file.folder)) {
+            self.send(Outcome::Described {
+                path: escaped_path(path),
+                id: photo.id,
+                described: Box::new(described),
+            });
+        }
+        if let Some((photo, described)) = first {
+            let original = (photo.id, photo.size);
+            self.duplicate((path, file.folder), original, described, false, None);
+            return Ok(());
+        }
+        if in_place {
+            match Hashed::read(source, self.pipeline.options.keep_max, &self.stop) {
+                Err(error) => return self.not_read(path, error),
+                // A copy that the store has is checked, and repaired if necessary.
+                Ok(hashed) if self.pipeline.originals.holds(&hashed.id) => {
+                    return self.copy(file, Some(hashed), publisher);
+                }
+                Ok(hashed) => return self.leave_in_place(file, hashed),
+            }
+        }
+        self.copy(file, None, publisher)
+    }
+
+    /// `in_place` is the same file, if the import leaves files in place.
+    fn copy(
+        &self,
+        file: Wanted<'_>,
+        in_place: Option<Hashed>,
+        publisher: &SyncSender<Finished>,
+    ) -> Result<(), ImportError> {
+        let originals = &self.pipeline.originals;
+        let keep_max = self.pipeline.options.keep_max;
+        let mut staged = match originals.stage_file(file.source, keep_max, &self.stop) {
+            Ok(staged) => staged,
+            Err(error) => return self.not_read(&file.path, error),
+        };
+        let id = staged.id;
+        let size = staged.size;
+        let modified = staged.modified;
+        if !self.takes(&file, id, size) {
+            return Ok(());
+        }
+        let in_place = in_place
+            .filter(|hashed| hashed.id == id)
+            .map(|hashed| hashed.file);
+        let is_known = (self.pipeline.known)(&id);
+        let (fresh, described) = if !is_known && self.met.lock().insert(id) {
+            let copy = staged.write_copy(originals)?.to_owned();
+            let content = Source::new(&copy, size, staged.bytes.take());
+            let (metadata, described, advice) = self.inspect(&file, content, id, modified)?;
+            (Some((file.name, metadata, advice)), described)
+        } else {
+            let described = self.duplicate_details(&file, size, staged.bytes.clone(), modified);
+            if !is_known || self.is_whole(id, || staged.held(originals)) {
+                self.duplicate(
+                    (&file.path, file.folder),
+                    (id, size),
+                    described,
+                    false,
+                    in_place,
+                );
+                return Ok(());
+            }
+            (None, described)
+        };
+        // The publisher outlives the workers, unless there is a bug.
+        publisher
+            .send(Finished {
+                path: file.path,
+                folder: file.folder,
+                staged,
+                fresh,
+                described,
+                in_place,
+            })
+            .map_err(|_| ImportError::Broken)
+    }
+
+    fn leave_in_place(&self, file: Wanted<'_>, hashed: Hashed) -> Result<(), ImportError> {
+        let id = hashed.id;
+        let size = hashed.file.state.size;
+        let modified = hashed.modified;
+        if !self.takes(&file, id, size) {
+            return Ok(());
+        }
+        if !(self.pipeline.known)(&id) && !self.met.lock().contains(&id) {
+            let content = Source::new(file.source, size, hashed.bytes.clone());
+            let (metadata, described, advice) = self.inspect(&file, content, id, modified)?;
+            // Decoders read the file again. Only a file that is still the same makes later ones duplicates.
+            if !hashed.file.is_unchanged() {
+                self.pipeline.previews.remove(&id)?;
+                self.reject(escaped_path(&file.path), messages::CHANGED.into());
+                return Ok(());
+            }
+            if self.met.lock().insert(id) {
+                self.ready(Prepared {
+                    path: file.path,
+                    name: file.name,
+                    folder: file.folder,
+                    id,
+                    size,
+                    new: true,
+                    metadata,
+                    described,
+                    advice,
+                    in_place: Some(hashed.file),
+                });
+                return Ok(());
+            }
+        }
+        let described = self.duplicate_details(&file, size, hashed.bytes, modified);
+        let found_at = (&*file.path, file.folder);
+        self.duplicate(found_at, (id, size), described, false, Some(hashed.file));
+        Ok(())
+    }
+
+    /// Counts the bytes of a file that was hashed. Returns false if it is left out.
+    fn takes(&self, file: &Wanted<'_>, id: PhotoId, size: u64) -> bool {
+        self.counts.bytes.fetch_add(size, Ordering::Relaxed);
+        let skipped = self.pipeline.skipped.as_ref();
+        let is_skipped = skipped.is_some_and(|skipped| skipped(&id));
+        if is_skipped {
+            self.leave_out(escaped_path(&file.path), messages::DELETED_HERE.into());
+        }
+        !is_skipped
+    }
+
+    /// Reads a new file completely, and stores its previews.
+    fn inspect(
+        &self,
+        file: &Wanted<'_>,
+        content: Source,
+        id: PhotoId,
+        modified: Option<SystemTime>,
+    ) -> Result<(Metadata, Described, Option<Message>), ImportError> {
+        let (metadata, mut described) =
+            self.pipeline
+                .inspect(content, &id, &file.name, modified, file.beside.read())?;
+        let advice = advice(file.source, &file.name, &file.folder, &metadata);
+        described.hidden |= is_locked(file.source, &file.name, &file.folder);
+        let archive = file
+            .path
+            .ancestors()
+            .find(|path| archives::stem(path).is_some());
+        described.hidden |= archive
+            .and_then(|archive| archive.parent()?.file_name())
+            .is_some_and(|folder| late_json::is_locked_folder(&escaped(folder)));
+        Ok((metadata, described, file.beside.advice.clone().or(advice)))
+    }
+
+    fn duplicate_details(
+        &self,
+        file: &Wanted<'_>,
+        size: u64,
+        bytes: Option<Bytes>,
+        modified: Option<SystemTime>,
+    ) -> Described {
+        if file.beside.is_empty() {
+            return Described::default();
+        }
+        let dates = self.pipeline.dates(&file.name, modified);
+        let content = Source::new(file.source, size, bytes);
+        let mut described = metadata::duplicate_details(content, &dates, file.beside.read());
+        described.warnings.extend(file.beside.advice.clone());
+        described
+    }
+
+    /// Whether the store has an intact copy. Each one is read only once.
+    fn is_whole(&self, id: PhotoId, read: impl FnOnce() -> Held) -> bool {
+        if self.whole.lock().contains(&id) {
+            return true;
+        }
+        let is_whole = read() == Held::Whole;
+        if is_whole {
+            self.whole.lock().insert(id);
+        }
+        is_whole
+    }
+
+    fn not_read(&self, path: &Path, error: OriginalError) -> Result<(), ImportError> {
+        let reason = match error {
+            OriginalError::Cancelled => return Ok(()),
+            OriginalError::Read { source, .. } => walk::reason(&source),
+            OriginalError::Empty { .. } => messages::EMPTY.into(),
+            OriginalError::Changed { .. } => messages::CHANGED.into(),
+            other => return Err(other.into()),
+        };
+        self.reject(escaped_path(path), reason);
+        Ok(())
+    }
+}

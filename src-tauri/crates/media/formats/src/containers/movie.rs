@@ -1,0 +1,359 @@
+//! Metadata of videos: creation time, duration, position and camera. The media data is not read.
+//!
+//! Sources: ISO/IEC 14496-12 (boxes); Apple, QuickTime File Format (user data, metadata keys); ISO 6709 annex H
+//! (positions as text); XMP specification part 3 (location of XMP).
+
+use std::io::{self, Read, Seek, SeekFrom};
+
+use super::isobmff::{boxes, child};
+use super::makers::{CANON, Clock};
+use crate::position::measured;
+use crate::taken::{self, Evidence};
+use kinfolio_common::limits::SIDECAR_BYTES_MAX;
+use kinfolio_metadata::Position;
+
+const MAX_BOXES: usize = 4096;
+/// First bytes of the XMP box in MP4.
+const XMP_IDENTITY: [u8; 16] = [
+    0xBE, 0x7A, 0xCF, 0xCB, 0x97, 0xA9, 0x42, 0xE8, 0x9C, 0x71, 0x99, 0x94, 0x91, 0xE3, 0xAF, 0xAC,
+];
+/// Maximum number of keys in Apple's metadata.
+const KEYS_MAX: usize = 1024;
+/// Seconds between 1904-01-01 and 1970-01-01.
+const MAC_EPOCH: i64 = 2_082_844_800;
+
+/// Metadata of a video; missing values are `None` or empty.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct Movie {
+    /// The recording time: a text with its offset or a camera's clock, otherwise the time in the movie header (UTC).
+    pub created: Option<Evidence>,
+    /// Its length in milliseconds.
+    pub duration_ms: Option<u64>,
+    /// Where it was recorded.
+    pub position: Option<Position>,
+    /// Metres above sea level.
+    pub altitude_m: Option<f64>,
+    /// The camera's manufacturer.
+    pub make: Option<String>,
+    /// The camera's model.
+    pub model: Option<String>,
+    /// Apple's identifier, which the photo of a Live Photo shares.
+    pub content_id: Option<String>,
+    /// An unparsed XMP packet.
+    pub xmp: Option<Vec<u8>>,
+}
+
+/// Reads `moov`, and XMP beside it, by seeking from box to box; `None` if there is no `moov`.
+pub fn read(file: &mut (impl Read + Seek)) -> io::Result<Option<Movie>> {
+    let end = file.seek(SeekFrom::End(0))?;
+    let mut movie = Movie::default();
+    let mut found = false;
+    let mut at = 0;
+    for _ in 0..MAX_BOXES {
+        let next = match header(file, at, end) {
+            // Keep what was read before an error.
+            Err(_) if found => break,
+            next => next?,
+        };
+        let Some(next) = next else { break };
+        match &next.name {
+            b"moov" => {
+                found = true;
+                if movie
+                    .read_inside(file, next.body, next.end.min(end))
+                    .is_err()
+                {
+                    break;
+                }
+            }
+            b"uuid" if next.read(file, next.body + 16)? == XMP_IDENTITY => {
+                movie.xmp = next.read(file, end)?.get(16..).map(<[u8]>::to_vec);
+            }
+            _ => {}
+        }
+        at = next.end;
+    }
+    Ok(found.then_some(movie))
+}
+
+struct Header {
+    name: [u8; 4],
+    /// Offset of its body; `end` is the offset of the next box.
+    body: u64,
+    end: u64,
+}
+
+impl Header {
+    /// The part of the body before `limit`, up to the maximum size.
+    fn read(&self, file: &mut (impl Read + Seek), limit: u64) -> io::Result<Vec<u8>> {
+        file.seek(SeekFrom::Start(self.body))?;
+        let length = self.end.min(limit).saturating_sub(self.body);
+        let mut body = Vec::new();
+        file.take(length.min(SIDECAR_BYTES_MAX as u64))
+            .read_to_end(&mut body)?;
+        Ok(body)
+    }
+}
+
+fn header(file: &mut (impl Read + Seek), at: u64, limit: u64) -> io::Result<Option<Header>> {
+    if at.saturating_add(8) > limit {
+        return Ok(None);
+    }
+    file.seek(SeekFrom::Start(at))?;
+    let mut head = [0; 16];
+    file.read_exact(&mut head[..8])?;
+    let mut size = u64::from(u32::from_be_bytes([head[0], head[1], head[2], head[3]]));
+    let mut length = 8;
+    if size == 1 {
+        file.read_exact(&mut head[8..])?;
+        size = head[8..]
+            .iter()
+            .fold(0, |size, byte| size << 8 | u64::from(*byte));
+        length = 16;
+    } else if size == 0 {
+        size = limit - at;
+    }
+    if size < length {
+        return Ok(None);
+    }
+    Ok(Some(Header {
+        name: [head[4], head[5], head[6], head[7]],
+        body: at + length,
+        end: at.saturating_add(size),
+    }))
+}
+
+impl Movie {
+    fn read_inside(
+        &mut self,
+        file: &mut (impl Read + Seek),
+        mut at: u64,
+        limit: u64,
+    ) -> io::Result<()> {
+        let mut clock = Clock::default();
+        for _ in 0..MAX_BOXES {
+            let Some(next) = header(file, at, limit)? else {
+                break;
+            };
+            if matches!(&next.name, b"mvhd" | b"udta" | b"meta") {
+                let body = next.read(file, limit)?;
+                self.take_in(&next.name, &body);
+                if &next.name == b"udta" {
+                    clock.read(&body);
+                }
+            } else if &next.name == b"uuid" && next.read(file, next.body + 16)? == CANON {
+                clock.read(
+                    next.read(file, limit)?
+                        .get(CANON.len()..)
+                        .unwrap_or_default(),
+                );
+            }
+            at = next.end;
+        }
+        self.take_date(clock.time(self.created));
+        Ok(())
+    }
+
+    fn take_in(&mut self, name: &[u8; 4], body: &[u8]) {
+        match name {
+            b"mvhd" => self.take_header(body),
+            b"udta" => {
+                self.take_user_data(body);
+                if let Some(meta) = child(body, b"meta", 0) {
+                    self.take_keys(meta);
+                }
+                // The location of XMP in QuickTime.
+                if let Some(xmp) = child(body, b"XMP_", 0) {
+                    self.xmp = Some(xmp.to_vec());
+                }
+            }
+            _ => self.take_keys(body),
+        }
+    }
+
+    fn take_header(&mut self, body: &[u8]) {
+        let Some((created_ms, duration_ms)) = parse_header(body) else {
+            return;
+        };
+        self.take_date(created_ms.map(Evidence::Instant));
+        self.duration_ms = duration_ms;
+    }
+
+    /// A local time says more than a moment, and that more than a year, whichever comes first.
+    fn take_date(&mut self, said: Option<Evidence>) {
+        let rank = |said: Option<Evidence>| match said {
+            None => 0,
+            Some(Evidence::Instant(_)) => 2,
+            Some(said) if said.is_exact() => 3,
+            Some(_) => 1,
+        };
+        // A copy from Kinfolio has noon in its header if only the day is known.
+        let is_noon = matches!((said, self.created), (Some(Evidence::Local(at)), Some(Evidence::Instant(ms)))
+            if at.unix_ms() == ms);
+        if is_noon || rank(said) > rank(self.created) {
+            self.created = said;
+        }
+    }
+
+    /// QuickTime user data: a length, a language, and a text.
+    fn take_user_data(&mut self, body: &[u8]) {
+        for (name, text) in boxes(body) {
+            if &name == b"loci" {
+                self.take_location(text);
+                continue;
+            }
+            let Some((head, text)) = text.split_at_checked(4) else {
+                continue;
+            };
+            let length = usize::from(u16::from_be_bytes([head[0], head[1]]));
+            let text = String::from_utf8_lossy(text.get(..length).unwrap_or(text));
+            match &name {
+                b"\xa9xyz" => self.take_place(&text),
+                b"\xa9day" => self.take_date(taken::from_iso(&text)),
+                b"\xa9mak" => set(&mut self.make, &text),
+                b"\xa9mod" => set(&mut self.model, &text),
+                _ => {}
+            }
+        }
+    }
+
+    /// Apple's metadata: a list of keys, and values that refer to keys by number.
+    fn take_keys(&mut self, meta: &[u8]) {
+        // In QuickTime, the box contains boxes directly. In MP4, four bytes precede them.
+        let meta = if meta.get(4..8) == Some(b"hdlr") {
+            meta
+        } else {
+            meta.get(4..).unwrap_or_default()
+        };
+        let Some(values) = child(meta, b"ilst", 0) else {
+            return;
+        };
+        let text = |value| child(value, b"data", 8).map(String::from_utf8_lossy);
+        if let Some(day) = child(values, b"\xa9day", 0).and_then(text) {
+            self.take_date(taken::from_iso(&day));
+        }
+        let Some(keys) = child(meta, b"keys", 8) else {
+            return;
+        };
+        let keys: Vec<&[u8]> = boxes(keys).map(|(_, key)| key).take(KEYS_MAX).collect();
+        for (number, value) in boxes(values) {
+            let index = u32::from_be_bytes(number) as usize;
+            let key = index.checked_sub(1).and_then(|index| keys.get(index));
+            // Each value starts with its type and language.
+            let (Some(key), Some(text)) = (key, text(value)) else {
+                continue;
+            };
+            match *key {
+                b"com.apple.quicktime.location.ISO6709" => self.take_place(&text),
+                b"com.apple.quicktime.make" => set(&mut self.make, &text),
+                b"com.apple.quicktime.model" => set(&mut self.model, &text),
+                b"com.apple.quicktime.content.identifier" => set(&mut self.content_id, &text),
+                b"com.apple.quicktime.creationdate" => self.take_date(taken::from_iso(&text)),
+                _ => {}
+            }
+        }
+    }
+
+    /// 3GPP's location: four bytes of version, a language, a name, a role, and numbers with 16 bits behind the point.
+    fn take_location(&mut self, body: &[u8]) {
+        let numbers = || {
+            let name = body.get(6..)?;
+            let rest = name.get(name.iter().position(|byte| *byte == 0)? + 2..)?;
+            let (numbers, _) = rest.as_chunks::<4>();
+            let number =
+                |at: usize| Some(f64::from(i32::from_be_bytes(*numbers.get(at)?)) / 65_536.0);
+            Some((measured(number(1)?, number(0)?)?, number(2)))
+        };
+        self.place(numbers());
+    }
+
+    fn take_place(&mut self, text: &str) {
+        self.place(place(text));
+    }
+
+    fn place(&mut self, found: Option<(Position, Option<f64>)>) {
+        if let (Some((position, altitude_m)), None) = (found, self.position) {
+            (self.position, self.altitude_m) = (Some(position), altitude_m);
+        }
+    }
+}
+
+fn set(place: &mut Option<String>, text: &str) {
+    let text = text.trim_matches(|c: char| c.is_control() || c.is_whitespace());
+    if !text.is_empty() {
+        *place = Some(text.to_owned());
+    }
+}
+
+/// `+48.8577+002.295+035.1/`: degrees, optionally with minutes and seconds. The number of digits before the point
+/// tells which. Cameras without a position write zero for both.
+fn place(text: &str) -> Option<(Position, Option<f64>)> {
+    let text = text.trim_matches(|c: char| c.is_control() || c.is_whitespace());
+    let numbers = text.split(['/', 'C']).next()?;
+    let mut starts = numbers
+        .char_indices()
+        .filter(|(_, c)| matches!(c, '+' | '-'));
+    let first = starts.next()?.0;
+    let second = starts.next()?.0;
+    let third = starts.next().map_or(numbers.len(), |(at, _)| at);
+    let lat = angle(numbers.get(first..second)?, 2)?;
+    let lon = angle(numbers.get(second..third)?, 3)?;
+    let altitude_m = numbers[third..].parse().ok();
+    let altitude_m = altitude_m.filter(|metres: &f64| metres.abs() < 100_000.0);
+    Some((measured(lat, lon)?, altitude_m))
+}
+
+/// A signed angle; `degree_digits` is the number of digits for whole degrees.
+fn angle(text: &str, degree_digits: usize) -> Option<f64> {
+    let sign = if text.starts_with('-') { -1.0 } else { 1.0 };
+    let digits = text.get(1..)?;
+    let whole = digits.find('.').unwrap_or(digits.len());
+    if !digits
+        .bytes()
+        .all(|byte| byte.is_ascii_digit() || byte == b'.')
+    {
+        return None;
+    }
+    let part = |range: std::ops::Range<usize>| digits.get(range)?.parse::<f64>().ok();
+    let minutes = degree_digits..degree_digits + 2;
+    let magnitude = match whole.checked_sub(degree_digits) {
+        Some(2) => part(0..degree_digits)? + part(minutes.start..digits.len())? / 60.0,
+        Some(4) => {
+            let seconds = part(minutes.end..digits.len())?;
+            part(0..degree_digits)? + part(minutes)? / 60.0 + seconds / 3600.0
+        }
+        // Some programs write fewer digits than required.
+        _ if whole <= degree_digits => part(0..digits.len())?,
+        _ => return None,
+    };
+    Some(sign * magnitude)
+}
+
+/// The recording time in Unix ms (UTC), and the duration in ms.
+fn parse_header(body: &[u8]) -> Option<(Option<i64>, Option<u64>)> {
+    let word = |at: usize| Some(u32::from_be_bytes(body.get(at..at + 4)?.try_into().ok()?));
+    let long = |at: usize| Some(u64::from(word(at)?) << 32 | u64::from(word(at + 4)?));
+    let (created, timescale, duration) = match body.first()? {
+        0 => (u64::from(word(4)?), word(12)?, u64::from(word(16)?)),
+        1 => (long(4)?, word(20)?, long(24)?),
+        _ => return None,
+    };
+    let created_ms = i64::try_from(created)
+        .ok()
+        // Unset fields are 0. Some cameras count from 1970 instead of 1904.
+        .filter(|seconds| *seconds > 0)
+        .map(|seconds| {
+            if seconds > MAC_EPOCH {
+                seconds - MAC_EPOCH
+            } else {
+                seconds
+            }
+        })
+        .and_then(|seconds| seconds.checked_mul(1000))
+        .filter(|ms| *ms < 32_503_680_000_000);
+    let duration_ms = (timescale > 0).then(|| duration.saturating_mul(1000) / u64::from(timescale));
+    Some((created_ms, duration_ms))
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,21 @@
+//! The files in a library's folder: originals by their hash, their previews, and converted videos. It also reads the
+//! metadata of a stored file.
+//!
+//! This crate does not depend on the ledger, the catalogue or any protocol: callers receive plain values and decide
+//! how to use them.
+
+pub mod cancel;
+pub mod converted_videos;
+pub mod metadata;
+pub mod original_check;
+pub mod original_store;
+pub mod preview_store;
+
+pub use cancel::Cancel;
+pub use converted_videos::ConvertedVideos;
+pub use metadata::{Recorded, read_again, read_unrecorded};
+pub use original_check::{Expected, OriginalFault};
+pub use original_store::{
+    FileInPlace, FileState, OriginalError, OriginalRange, OriginalStore, Stored,
+};
+pub use preview_store::{PREVIEW_REVISION, PreviewError, PreviewSize, PreviewStore, Renewed};

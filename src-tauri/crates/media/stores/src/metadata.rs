@@ -1,0 +1,398 @@
+//! The metadata of a file, combined with the details from its sidecars.
+//!
+//! For the position, the order of precedence is: an XMP sidecar and a correction in Google Photos (because a person
+//! put it there), EXIF, XMP inside the file, a video's own metadata, and Google Takeout's JSON. [`kinfolio_formats::taken`] has
+//! the order for dates.
+
+mod reread;
+
+use std::fs::File;
+use std::io::BufReader;
+
+use bytes::Bytes;
+use kinfolio_messages::Message;
+use kinfolio_metadata::{Drawing, Kind, Metadata, Position, READING_REVISION, TakenSource};
+use memchr::memmem;
+
+pub use reread::{Recorded, read_again, read_unrecorded};
+
+use kinfolio_formats::containers::movie::{self, Movie};
+use kinfolio_formats::containers::{chunks, length, motion, other_video, tiff};
+use kinfolio_formats::described::sidecar_finder::SidecarDetails;
+use kinfolio_formats::described::{Account, Described, DetailSources, embedded, kept};
+use kinfolio_formats::exif;
+use kinfolio_formats::messages;
+use kinfolio_formats::sniff::{self, Format, Sniffed};
+use kinfolio_formats::taken::{self, Evidence, FileDates};
+use kinfolio_pixels::preview::{self, Previews, Rendered};
+use kinfolio_pixels::source::Source;
+
+/// Result of [`inspect`].
+pub struct Inspected {
+    /// What the file says about itself.
+    pub metadata: Metadata,
+    /// What people have recorded about it.
+    pub described: Described,
+    /// Its previews, if they were drawn.
+    pub previews: Option<Previews>,
+}
+
+/// Reads a file's metadata, combines it with the details from sidecars, and makes previews. Never fails: parts that
+/// cannot be read cause a warning. If it `may_defer`, a HEIC photo without any warning stays undrawn.
+pub fn inspect(
+    mut source: Source,
+    file: &FileDates<'_>,
+    beside: SidecarDetails,
+    renderer: &preview::Renderer,
+    may_defer: bool,
+) -> Inspected {
+    let listed = beside.grouping.clone();
+    let Read {
+        sniffed,
+        mut facts,
+        movie,
+        details,
+        kept,
+        mut warnings,
+    } = read(&mut source, file.name, beside);
+    // Some programs turn a photo without changing its file.
+    if let Some(turned) = details.sidecar.orientation {
+        facts.metadata.orientation = turned;
+    }
+    let says_length = !matches!(sniffed.format, Format::Jpeg | Format::Other);
+    let is_cut = says_length
+        && File::open(source.path()).is_ok_and(|mut file| length::is_cut(&mut file, source.size()));
+    let is_slow = may_defer && sniffed.format == Format::Heic && !is_cut && warnings.is_empty();
+    let undrawn_size = is_slow
+        .then(|| preview::hevc_size(&source.load().ok()??))
+        .flatten();
+    let Rendered { previews, drawing } = match undrawn_size {
+        Some((width, height)) => Rendered {
+            previews: None,
+            drawing: Drawing {
+                width,
+                height,
+                ..Drawing::default()
+            },
+        },
+        None => renderer.render(
+            &mut source,
+            sniffed,
+            facts.metadata.orientation,
+            movie.duration_ms,
+        ),
+    };
+    warnings.extend(drawing.warning);
+    // The messages about videos and RAW files say it already.
+    if is_cut && (warnings.is_empty() || sniffed.kind == Kind::Photo) {
+        warnings.push(messages::FILE_CUT.into());
+    }
+    let place = place(&facts, &movie, &details);
+    let position = place.map(|place| place.0);
+    let described = Described {
+        sidecar: kept,
+        ..details.united()
+    };
+    let mut metadata = Metadata {
+        kind: sniffed.kind,
+        mime: sniffed.mime.to_owned(),
+        width: drawing.width,
+        height: drawing.height,
+        taken: facts.date_sources.best(file, position),
+        camera_make: or(facts.metadata.camera_make, movie.make),
+        camera_model: or(facts.metadata.camera_model, movie.model),
+        position,
+        altitude_m: place.map_or(facts.metadata.altitude_m, |place| place.1),
+        content_id: or(facts.metadata.content_id, movie.content_id),
+        thumbhash: drawing.thumbhash,
+        likeness: drawing.likeness,
+        is_undrawn: undrawn_size.is_some(),
+        duration_ms: movie.duration_ms.filter(|_| sniffed.kind == Kind::Video),
+        warnings,
+        revision: READING_REVISION,
+        ..facts.metadata
+    };
+    metadata.grouping = kinfolio_formats::variants::grouping(file.name, &metadata, listed);
+    Inspected {
+        metadata,
+        described,
+        previews,
+    }
+}
+
+/// The details that this copy of a known photo would have supplied. Position and date are included only if they come
+/// from sidecars that take precedence over the file itself.
+pub fn duplicate_details(
+    mut source: Source,
+    file: &FileDates<'_>,
+    beside: SidecarDetails,
+) -> Described {
+    let warnings = beside.warnings.clone();
+    let Read {
+        facts,
+        movie,
+        details,
+        kept,
+        ..
+    } = read(&mut source, file.name, beside);
+    let where_by = |details: &DetailSources| place(&facts, &movie, details).map(|place| place.0);
+    let alone = DetailSources {
+        embedded: details.embedded.clone(),
+        ..DetailSources::default()
+    };
+    let position = where_by(&details);
+    let taken = facts.date_sources.best(file, position);
+    let is_told = matches!(taken.source, TakenSource::Xmp | TakenSource::Takeout);
+    Described {
+        position: position.filter(|position| where_by(&alone) != Some(*position)),
+        taken: is_told.then_some(taken),
+        warnings,
+        sidecar: kept,
+        ..details.united()
+    }
+}
+
+/// Metadata of a file and its sidecars, without the image.
+struct Read {
+    sniffed: Sniffed,
+    facts: exif::Facts,
+    movie: Movie,
+    details: DetailSources,
+    /// The whole sidecar, packed.
+    kept: Option<Bytes>,
+    warnings: Vec<Message>,
+}
+
+fn read(source: &mut Source, name: &str, beside: SidecarDetails) -> Read {
+    let SidecarDetails {
+        mut details,
+        mut warnings,
+        mut kept,
+        recorded,
+        grouping: _,
+    } = beside;
+    let sniffed = classify(source, &mut warnings);
+    let is_sound = sniffed.mime.starts_with("audio/");
+    if sniffed.kind == Kind::File && !is_sound && sniff::has_detectable_extension(name) {
+        warnings.push(messages::UNLIKE_ITS_NAME.into());
+    }
+    let mut facts = exif::Facts::default();
+    facts.metadata.orientation = 1;
+    if let (Kind::Photo | Kind::Raw, Ok(Some(bytes))) = (sniffed.kind, source.load()) {
+        facts = exif::read(&bytes, sniffed.format);
+        if sniffed.kind == Kind::Photo {
+            match motion::find(&bytes) {
+                Ok(video) => facts.metadata.motion = video,
+                Err(motion::Cut) => warnings.push(messages::MOTION_CUT.into()),
+            }
+        }
+        let words = std::mem::take(&mut facts.words);
+        let (embedded, fault) = embedded::read(&bytes, sniffed.format, words);
+        details.embedded = embedded;
+        if kept.is_none() && !details.embedded.people.is_empty() {
+            let faces = embedded::faces(&bytes, sniffed.format);
+            kept = faces.and_then(|packet| kept::pack(packet.as_bytes()).ok());
+        }
+        if sniffed.format == Format::Png {
+            let created = details.embedded.created.or_else(|| creation_time(&bytes));
+            details.embedded.created = created;
+        }
+        warnings.extend(facts.metadata.warnings.drain(..).chain(fault));
+    }
+    let movie = movie(source, sniffed.format).unwrap_or_default();
+    if let Some(packet) = &movie.xmp {
+        let (embedded, fault) = embedded::read_packet(packet);
+        details.embedded = embedded;
+        warnings.extend(fault);
+    }
+    let camera = &mut facts.metadata;
+    let xmp = &details.embedded;
+    if camera.camera_model.is_empty()
+        && movie.model.is_none()
+        && let Some(model) = &xmp.camera_model
+    {
+        camera.camera_model.clone_from(model);
+        camera.camera_make = or(
+            std::mem::take(&mut camera.camera_make),
+            xmp.camera_make.clone(),
+        );
+    }
+    facts.date_sources.video = movie.created.or(recorded);
+    facts.date_sources.video_duration_ms = movie.duration_ms;
+    facts.date_sources.add_described(&details);
+    Read {
+        sniffed,
+        facts,
+        movie,
+        details,
+        kept,
+        warnings,
+    }
+}
+
+/// Position and altitude, from the source with the highest precedence. An altitude from another source is used only
+/// if both have nearly the same position.
+fn place(
+    facts: &exif::Facts,
+    movie: &Movie,
+    details: &DetailSources,
+) -> Option<(Position, Option<f64>)> {
+    let DetailSources {
+        takeout,
+        embedded,
+        sidecar,
+    } = details;
+    let nothing = Account::default();
+    // A person removed the position in Kinfolio, or corrected it there before the metadata was embedded.
+    let is_removed = |account: &Account| account.removed.position && account.position.is_none();
+    if is_removed(sidecar) || (sidecar.position.is_none() && is_removed(embedded)) {
+        return None;
+    }
+    let exported = if embedded.is_position_corrected {
+        embedded
+    } else {
+        &nothing
+    };
+    let corrected = if takeout.is_position_corrected {
+        takeout
+    } else {
+        &nothing
+    };
+    let all = [
+        (sidecar.position, sidecar.altitude_m),
+        (exported.position, exported.altitude_m),
+        (corrected.position, corrected.altitude_m),
+        (facts.metadata.position, facts.metadata.altitude_m),
+        (embedded.position, embedded.altitude_m),
+        (movie.position, movie.altitude_m),
+        (takeout.position, takeout.altitude_m),
+    ];
+    let said = all
+        .into_iter()
+        .filter_map(|(position, altitude_m)| Some((position?, altitude_m)));
+    let position = said.clone().next()?.0;
+    // About a hundred metres.
+    let is_near = |other: Position| {
+        (other.lat - position.lat).abs() < 0.001 && (other.lon - position.lon).abs() < 0.001
+    };
+    let mut near = said.filter(|place| is_near(place.0));
+    Some((position, near.find_map(|place| place.1)))
+}
+
+fn or(text: String, other: Option<String>) -> String {
+    if text.is_empty() {
+        other.unwrap_or_default()
+    } else {
+        text
+    }
+}
+
+/// Makes only the previews, for a file that already has a record with this orientation.
+pub(crate) fn previews_again(
+    mut source: Source,
+    orientation: u8,
+    renderer: &preview::Renderer,
+) -> Rendered {
+    let sniffed = classify(&mut source, &mut Vec::new());
+    let duration_ms = movie(&source, sniffed.format).and_then(|movie| movie.duration_ms);
+    renderer.render(&mut source, sniffed, orientation, duration_ms)
+}
+
+/// Draws a picture for zooming, as JPEG.
+pub(crate) fn whole_picture(
+    mut source: Source,
+    how: preview::Rendering,
+    renderer: &preview::Renderer,
+) -> Result<Vec<u8>, Message> {
+    let sniffed = classify(&mut source, &mut Vec::new());
+    renderer.whole(&mut source, sniffed, how)
+}
+
+/// Whether a file has a larger picture than the one that versions before bbfd3aa drew.
+fn has_better_picture(mime: &str, source: &mut Source) -> bool {
+    let mut bytes = || source.load().ok().flatten();
+    match mime {
+        "image/tiff" => bytes().is_some_and(|bytes| preview::begins_with_small_copy(&bytes)),
+        "image/x-adobe-dng" => bytes().is_some_and(|bytes| !tiff::survey(&bytes).jxls.is_empty()),
+        _ => false,
+    }
+}
+
+/// Whether a preview of this revision shows a file of this type smaller, in other colours, or turned otherwise.
+pub(crate) fn is_drawn_differently(revision: u8, mime: &str, source: &mut Source) -> bool {
+    match mime {
+        _ if has_better_picture(mime, source) => true,
+        _ if revision > 1 => false,
+        "image/avif" => true,
+        // The first one took Adobe RGB without a profile for sRGB, and so every profile that names sRGB, such as
+        // "Display P3 Gamut with sRGB Transfer".
+        "image/jpeg" | "image/png" | "image/webp" => source.head().is_ok_and(|head| {
+            let names = |name: &[u8]| memmem::find(&head, name).is_some();
+            preview::is_adobe_rgb(&head)
+                || (names(b"sRGB") && names(b"P3"))
+                || (names(b"s\0R\0G\0B") && names(b"P\x003"))
+        }),
+        _ => false,
+    }
+}
+
+fn classify(source: &mut Source, warnings: &mut Vec<Message>) -> Sniffed {
+    let sniffed = source.head().map(|head| sniff::sniff(&head));
+    // The directories of a TIFF can be anywhere in the file.
+    let whole = match &sniffed {
+        Ok(Sniffed {
+            format: Format::Tiff,
+            ..
+        }) => source
+            .load()
+            .ok()
+            .flatten()
+            .map(|bytes| sniff::sniff(&bytes)),
+        _ => None,
+    };
+    match (whole, sniffed) {
+        (Some(sniffed), _) | (None, Ok(sniffed)) => sniffed,
+        (None, Err(error)) => {
+            warnings.push(messages::UNREADABLE.with("error", error));
+            sniff::sniff(&[])
+        }
+    }
+}
+
+/// The date that scanners and drawing programs write into PNG files.
+fn creation_time(png: &[u8]) -> Option<Evidence> {
+    const KEYWORD: &[u8] = b"Creation Time";
+    const TEXT_MAX: usize = 100;
+    chunks::png(png).find_map(|(name, body)| {
+        let text = match &name {
+            b"tEXt" => body.strip_prefix(KEYWORD)?.strip_prefix(b"\0")?.to_vec(),
+            b"iTXt" => chunks::international_text(body, KEYWORD, TEXT_MAX)?,
+            _ => return None,
+        };
+        taken::from_text(&String::from_utf8_lossy(
+            text.get(..TEXT_MAX).unwrap_or(&text),
+        ))
+    })
+}
+
+fn movie(source: &Source, format: Format) -> Option<Movie> {
+    if format == Format::Video {
+        let created = other_video::created(&source.read(other_video::HEAD_MAX).ok()?);
+        return Some(Movie {
+            created,
+            ..Movie::default()
+        });
+    }
+    if format != Format::IsoVideo {
+        return None;
+    }
+    let mut file = BufReader::new(File::open(source.path()).ok()?);
+    let mut movie = movie::read(&mut file).ok().flatten()?;
+    // iMovie copies tapes into QuickTime files, whose header has the day of the copy.
+    if let Ok(head) = source.head()
+        && head.get(8..12) == Some(b"qt  ")
+    {
+        movie.created = other_video::dv(&head).or(movie.created);
+    }
+    Some(movie)
+}
