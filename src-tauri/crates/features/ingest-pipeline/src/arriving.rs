@@ -7,8 +7,8 @@ use std::path::Path;
 
 use kinfolio_formats::containers::{jpeg, length};
 use kinfolio_formats::described::{MOVIES, PICTURES};
+use kinfolio_formats::ignored_paths::is_passed_over;
 use kinfolio_formats::names::escaped;
-use kinfolio_formats::passed_over::is_passed_over;
 use kinfolio_formats::sniff::{Format, sniff};
 use kinfolio_messages::Message;
 use kinfolio_metadata::Kind;

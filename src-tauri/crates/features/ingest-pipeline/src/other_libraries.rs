@@ -73,7 +73,7 @@ impl Libraries {
                 .filter_entry(|entry| {
                     entry.depth() == 0
                         || entry.file_type().is_dir()
-                            && !kinfolio_formats::passed_over::is_passed_over(
+                            && !kinfolio_formats::ignored_paths::is_passed_over(
                                 entry.path(),
                                 true,
                                 Path::exists,

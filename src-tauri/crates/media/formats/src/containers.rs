@@ -1,15 +1,15 @@
 //! Parsers for the file containers of photos and videos: TIFF directories, ISO media boxes, the segments of JPEG, and
 //! the chunks of PNG and WebP. All values from files are checked against limits.
 
+mod camera_clocks;
 pub mod chunks;
+pub mod embedded_parts;
 pub mod isobmff;
 pub mod jpeg;
 pub mod length;
-mod makers;
 pub mod motion;
 pub mod movie;
 pub mod old_raw;
 pub mod other_video;
 pub mod photoshop;
 pub mod tiff;
-pub mod wrapped;

@@ -108,7 +108,9 @@ impl Tags {
                 self.keep(found, Context::Tiff);
             }
             // The reader refuses blocks of more than 128 kB there, as Xiaomi writes them.
-            Format::Heic if let Some(block) = crate::containers::wrapped::heif_exif(bytes) => {
+            Format::Heic
+                if let Some(block) = crate::containers::embedded_parts::heif_exif(bytes) =>
+            {
                 self.keep(parsed(block), Context::Tiff);
             }
             Format::Photoshop => {
@@ -140,7 +142,7 @@ impl Tags {
                 self.keep(parsed(block), Context::Tiff);
             }
             Format::Raf => {
-                if let Some(jpeg) = crate::containers::wrapped::raf_jpeg(bytes) {
+                if let Some(jpeg) = crate::containers::embedded_parts::raf_jpeg(bytes) {
                     self.collect(jpeg, Format::Jpeg);
                 }
             }
@@ -156,7 +158,7 @@ impl Tags {
                 }
             }
             Format::Jxl => {
-                if let Some(block) = crate::containers::wrapped::jxl_exif(bytes) {
+                if let Some(block) = crate::containers::embedded_parts::jxl_exif(bytes) {
                     self.keep(parsed(block), Context::Tiff);
                 }
             }

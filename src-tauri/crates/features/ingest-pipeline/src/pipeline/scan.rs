@@ -132,8 +132,8 @@ fn names_in(folder: &Path) -> Option<u64> {
         .ok()?
         .flatten()
         .map(|entry| entry.path());
-    let wanted =
-        paths.filter(|path| !kinfolio_formats::passed_over::is_passed_over(path, false, |_| false));
+    let wanted = paths
+        .filter(|path| !kinfolio_formats::ignored_paths::is_passed_over(path, false, |_| false));
     wanted
         .map(|path| BuildHasherDefault::<DefaultHasher>::new().hash_one(path))
         .reduce(u64::wrapping_add)

@@ -12,8 +12,8 @@ use kinfolio_common::platform::{self, SpecialFile};
 use kinfolio_formats::described::sidecar_finder::{
     DescribingFiles, Listing, TakeoutParts, is_in_takeout,
 };
+use kinfolio_formats::ignored_paths::{self, is_passed_over};
 use kinfolio_formats::names::{escaped, escaped_path};
-use kinfolio_formats::passed_over::{self, is_passed_over};
 use kinfolio_messages::{Message, MessageText};
 use walkdir::{DirEntry, WalkDir};
 
@@ -227,7 +227,7 @@ impl<'a> Walk<'a> {
                         Some(left_out(path, messages::OWN_COPY))
                     } else if is_of_library {
                         Some(left_out(path, messages::OF_LIBRARY))
-                    } else if depth > 0 && passed_over::holds_snapshots(name) {
+                    } else if depth > 0 && ignored_paths::holds_snapshots(name) {
                         Some(left_out(path, messages::SNAPSHOTS))
                     } else {
                         let is_repeated = entry.path_is_symlink()
@@ -244,7 +244,7 @@ impl<'a> Walk<'a> {
                     if passed_over.is_some() {
                         continue;
                     }
-                    if passed_over::is_kinfolio_library(path) {
+                    if ignored_paths::is_kinfolio_library(path) {
                         library = Some(path.to_owned());
                     }
                 }
@@ -252,7 +252,9 @@ impl<'a> Walk<'a> {
                     _ if is_of_library => Err(left_out(path, messages::OF_LIBRARY)),
                     // It has the albums and captions of the photos beside it.
                     Some((top, _))
-                        if depth == *top && passed_over::is_picasa_ini(name) && path.is_file() =>
+                        if depth == *top
+                            && ignored_paths::is_picasa_ini(name)
+                            && path.is_file() =>
                     {
                         Err(accompanying(path))
                     }

@@ -8,7 +8,7 @@ use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
 use tokio::time::Instant;
 
 use super::Admission;
-use crate::merge::together;
+use crate::filling_gaps::together;
 use crate::shared_labels::missing_labels;
 
 /// Most files in place that wait to be written. Those of new photos go with their batch long before.

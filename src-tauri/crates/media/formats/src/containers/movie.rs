@@ -5,8 +5,8 @@
 
 use std::io::{self, Read, Seek, SeekFrom};
 
+use super::camera_clocks::{CANON, Clock};
 use super::isobmff::{boxes, child};
-use super::makers::{CANON, Clock};
 use crate::position::measured;
 use crate::taken::{self, Evidence};
 use kinfolio_common::limits::SIDECAR_BYTES_MAX;

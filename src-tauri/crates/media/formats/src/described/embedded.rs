@@ -124,7 +124,7 @@ fn packets(bytes: &[u8], format: Format) -> Packets<'_> {
                 iptc: iptc_resource(resources).map(Cow::Borrowed),
             }
         }
-        Format::Raf => crate::containers::wrapped::raf_jpeg(bytes)
+        Format::Raf => crate::containers::embedded_parts::raf_jpeg(bytes)
             .map(of_jpeg)
             .unwrap_or_default(),
         Format::Jxl if let Some(packet) = packed_in_jxl(bytes) => Packets {

@@ -4,7 +4,7 @@ use std::fmt::Display;
 
 use jxl_oxide::frame::Encoding;
 use jxl_oxide::{CropInfo, EnumColourEncoding, PixelFormat, RenderingIntent};
-use kinfolio_formats::containers::wrapped::open_jxl;
+use kinfolio_formats::containers::embedded_parts::open_jxl;
 use kinfolio_formats::messages;
 
 use super::canvas::Canvas;

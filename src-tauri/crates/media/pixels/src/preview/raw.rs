@@ -1,6 +1,6 @@
 //! Decodes the embedded previews of camera RAW files.
 
-use kinfolio_formats::containers::wrapped::raf_jpeg;
+use kinfolio_formats::containers::embedded_parts::raf_jpeg;
 use kinfolio_formats::containers::{old_raw, tiff};
 use kinfolio_formats::messages;
 use kinfolio_formats::sniff::Format;

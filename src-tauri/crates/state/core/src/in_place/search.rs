@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use kinfolio_catalog::PhotoId;
 use kinfolio_common::limits::SEARCHED_ENTRIES_MAX;
 use kinfolio_common::platform;
-use kinfolio_formats::passed_over::is_passed_over;
+use kinfolio_formats::ignored_paths::is_passed_over;
 use kinfolio_stores::original_store::Hashed;
 use kinfolio_stores::{Cancel, FileInPlace, FileState};
 use walkdir::{DirEntry, WalkDir};

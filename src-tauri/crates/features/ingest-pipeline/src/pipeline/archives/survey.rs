@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io::{self, BufReader, Read, Seek};
 use std::path::Path;
 
-use kinfolio_formats::passed_over::is_passed_over;
+use kinfolio_formats::ignored_paths::is_passed_over;
 use kinfolio_messages::Message;
 use kinfolio_stores::Cancel;
 use zip::ZipArchive;
