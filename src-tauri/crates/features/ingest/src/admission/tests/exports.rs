@@ -1,17 +1,18 @@
 //! Every kind of caller brings an export, as an archive and file by file. It has the rights of that caller.
 
-use std::fs;
-use std::path::Path;
+use std::io::{Cursor, Write};
 
 use bytes::Bytes;
 use futures_util::stream;
-use harness::pictures::{put, small, zip};
+use harness::pictures::small;
 use harness::prng::Prng;
 use kinfolio_catalog::settings::Scope;
 use kinfolio_catalog::{Change, LibraryEdit, PhotoId, SenderId};
 use kinfolio_core::submit::send;
 use sha2::{Digest, Sha256};
 use tempfile::TempDir;
+use zip::ZipWriter;
+use zip::write::SimpleFileOptions;
 
 use super::open;
 use crate::import::UploadedArchives;
@@ -70,8 +71,7 @@ async fn archives_and_exports_have_the_rights_of_their_caller() {
             .map(|(_, bytes)| PhotoId(Sha256::digest(bytes).into())),
     );
     export.push(("iCloud/Photos/Photo Details.csv".to_owned(), LIST.into()));
-    let source = TempDir::new().unwrap();
-    let archive = zipped(source.path(), &export);
+    let archive = zipped(&export);
 
     for (origin, expected) in origins() {
         for is_archive in [true, false] {
@@ -99,11 +99,13 @@ async fn archives_and_exports_have_the_rights_of_their_caller() {
     }
 }
 
-fn zipped(folder: &Path, export: &Export) -> Bytes {
+fn zipped(export: &Export) -> Bytes {
+    let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
     for (path, bytes) in export {
-        put(&folder.join(path), bytes);
+        zip.start_file(path, SimpleFileOptions::default()).unwrap();
+        zip.write_all(bytes).unwrap();
     }
-    fs::read(zip(&folder.join("iCloud"))).unwrap().into()
+    zip.finish().unwrap().into_inner().into()
 }
 
 async fn prepare(ingest: &Ingest, export: &Export, ids: &[PhotoId]) {
