@@ -1,8 +1,8 @@
 //! The metadata of a file, combined with the details from its sidecars.
 //!
-//! For the position, the order of precedence is: an XMP sidecar and a correction in Google Photos (because a person
-//! put it there), EXIF, XMP inside the file, a video's own metadata, and Google Takeout's JSON. [`kinfolio_formats::taken`] has
-//! the order for dates.
+//! For the position, the order of precedence is: an XMP sidecar and a correction in Google Photos (because a person put
+//! it there), EXIF, XMP inside the file, a video's own metadata, and Google Takeout's JSON. [`kinfolio_formats::taken`]
+//! has the order for dates.
 
 mod reread;
 
