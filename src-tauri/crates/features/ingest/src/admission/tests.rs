@@ -10,7 +10,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use futures_util::stream;
 use harness::disk::{Disk, fill};
-use harness::library::{flip, ran};
+use harness::library::flip;
 use harness::pictures::small;
 use harness::prng::Prng;
 use kinfolio_catalog::settings::Scope;
@@ -356,9 +356,13 @@ fn live_photo(folder: &Path) -> (PathBuf, PathBuf) {
     let options = "-nostdin -f lavfi -i testsrc=size=64x48:duration=1 -movflags use_metadata_tags
         -metadata com.apple.quicktime.make=Apple -metadata com.apple.quicktime.model=iPhone
         -metadata com.apple.quicktime.creationdate=2023-07-14T10:00:01+0200";
-    ran(Command::new("ffmpeg")
+    // Under Wine, a pipe for its output can stay open after it has ended.
+    let status = Command::new("ffmpeg")
+        .args(["-loglevel", "error"])
         .args(options.split_whitespace())
-        .arg(&video))
-    .succeeded();
+        .arg(&video)
+        .status()
+        .unwrap();
+    assert!(status.success());
     (still, video)
 }
