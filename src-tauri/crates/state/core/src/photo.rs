@@ -52,7 +52,7 @@ impl FeatureError for ContentWithheld {
     }
 }
 
-/// Checks that whoever has this view may get the bytes of a file. Every way out calls it.
+/// Checks that a caller with this view may read the content of a file. Downloads and exports must call it.
 ///
 /// # Errors
 /// [`ContentWithheld`], or the catalogue cannot be read.
