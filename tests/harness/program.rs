@@ -98,7 +98,7 @@ impl Program {
     }
 }
 
-/// Where cargo puts what it builds for this test: `target/debug`.
+/// Where cargo puts what it builds for this test, such as `target/debug`.
 pub(crate) fn build_folder() -> PathBuf {
     let test = std::env::current_exe().expect("a running test");
     test.ancestors().nth(2).expect("target/debug").to_path_buf()
