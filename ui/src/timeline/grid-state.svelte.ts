@@ -4,7 +4,8 @@
  */
 import type { Row } from '../backend/types';
 import { build, pace } from './render-budget';
-import { bandsWithin, measuresFor, nearestTo, neighbourAcross, type Measures, type Rect } from './layout';
+import { measuresFor, nearestTo, neighbourAcross, type Measures, type Rect } from './layout';
+import { anchorAt, findPhoto, photosInRect, topFor, type Anchor } from './positions';
 import {
   drawn,
   entryOf,
@@ -15,7 +16,6 @@ import {
   laid,
   photosFiledUnder,
   photosOfTile,
-  photosTouching,
   placed,
   rowAt,
   tileBox,
@@ -36,19 +36,6 @@ export interface GridOptions {
   onWant: (keys: string[]) => void;
   /** Loads a section that the user moves into. Its rows arrive through `setSections` or `setRows`. */
   load: (key: string) => Promise<void>;
-}
-
-/** The position of a photo: its section, its index among the photos there, and the index of its tile. */
-interface Found extends Record<StepUnit, number> {
-  section: number;
-}
-
-/** What stays in place on the screen while the layout changes: the tile of a photo, or else a section. */
-interface Anchor {
-  key: string;
-  id: string | null;
-  /** The distance from the top of the anchor to the top of the viewport. */
-  offset: number;
 }
 
 /** Above this speed, in viewports per second, pictures are not loaded. */
@@ -163,7 +150,7 @@ export class GridState {
    * Returns its photo, or null if the photo is not in a burst.
    */
   toggleBurst(id: string): Row | null {
-    const at = this.find(id);
+    const at = findPhoto(this.sections, id);
     const section = at ? this.sections[at.section] : undefined;
     const row = at && rowAt(section, 'tile', at.tile);
     const own = row && section?.stacked ? stackOf(section.stacked, row) : null;
@@ -217,7 +204,7 @@ export class GridState {
 
   /** Scrolls the tile of a photo into view if necessary. */
   reveal(id: string): void {
-    const at = this.find(id);
+    const at = findPhoto(this.sections, id);
     const box = at && tileBox(this.sections[at.section], at.tile);
     if (!at || !box) return;
     const start = this.starts[at.section] ?? 0;
@@ -233,7 +220,7 @@ export class GridState {
    * whether the other photos of a closed burst are skipped.
    */
   async neighbour(id: string, step: -1 | 1, walk: StepUnit = 'photo'): Promise<Row | null> {
-    const at = this.find(id);
+    const at = findPhoto(this.sections, id);
     if (!at) return null;
     const same = rowAt(this.sections[at.section], walk, at[walk] + step);
     if (same) return same;
@@ -241,7 +228,7 @@ export class GridState {
       const row = entryOf(await this.loaded(index), walk, step);
       if (row) return row;
     }
-    const now = step === 1 && (await this.loadMore()) ? this.find(id) : null;
+    const now = step === 1 && (await this.loadMore()) ? findPhoto(this.sections, id) : null;
     return now && rowAt(this.sections[now.section], walk, now[walk] + 1);
   }
 
@@ -253,7 +240,7 @@ export class GridState {
 
   /** Whether a photo is loaded in this grid. */
   has(id: string): boolean {
-    return this.find(id) !== null;
+    return findPhoto(this.sections, id) !== null;
   }
 
   /** All loaded photos. */
@@ -263,7 +250,7 @@ export class GridState {
 
   /** The photo above or below a tile, for the arrow keys. */
   async across(id: string, step: -1 | 1): Promise<Row | null> {
-    const at = this.find(id);
+    const at = findPhoto(this.sections, id);
     const section = at ? this.sections[at.section] : undefined;
     if (!at || !section?.layout) return null;
     const index = neighbourAcross(section.layout, at.tile, step);
@@ -277,7 +264,7 @@ export class GridState {
 
   /** All photos that a photo's tile represents. */
   photosOf(id: string): readonly Row[] {
-    const at = this.find(id);
+    const at = findPhoto(this.sections, id);
     const section = at ? this.sections[at.section] : undefined;
     return section && at ? photosOfTile(section, at.tile) : [];
   }
@@ -290,7 +277,7 @@ export class GridState {
 
   /** All photos from one to another, including both. Loads the sections between them. */
   async between(a: string, b: string): Promise<readonly Row[]> {
-    const [first, last] = [this.find(a), this.find(b)];
+    const [first, last] = [findPhoto(this.sections, a), findPhoto(this.sections, b)];
     if (!first || !last) return [];
     const forwards = (first.section - last.section || first.tile - last.tile) < 0;
     const [from, to] = forwards ? [first, last] : [last, first];
@@ -306,19 +293,7 @@ export class GridState {
 
   /** The photos whose tiles touch a rectangle with virtual vertical positions. */
   touching(rect: Rect): readonly Row[] {
-    const photos: Row[] = [];
-    for (let i = Math.max(0, sectionAt(this.starts, rect.top)); i < this.sections.length; i += 1) {
-      const start = this.starts[i] as number;
-      if (start > rect.bottom) break;
-      photos.push(
-        ...photosTouching(this.sections[i] as Placed, {
-          ...rect,
-          top: rect.top - start,
-          bottom: rect.bottom - start,
-        }),
-      );
-    }
-    return photos;
+    return photosInRect(this.sections, this.starts, rect);
   }
 
   /** The first visible tile, which the Tab key reaches if no tile was focused before. */
@@ -348,17 +323,9 @@ export class GridState {
     return this.sections.find((candidate) => candidate.key === section.key);
   }
 
-  private find(id: string): Found | null {
-    for (const [section, { rows, stacked }] of this.sections.entries()) {
-      const photo = rows?.findIndex((row) => row.id === id) ?? -1;
-      if (photo >= 0) return { section, photo, tile: stacked?.standsAt[photo] ?? photo };
-    }
-    return null;
-  }
-
   /** The photo that the tile of a photo shows. */
   private tileOf(id: string): Row | null {
-    const at = this.find(id);
+    const at = findPhoto(this.sections, id);
     return at && rowAt(this.sections[at.section], 'tile', at.tile);
   }
 
@@ -374,7 +341,9 @@ export class GridState {
   /** Applies a change of heights and adjusts `base`, so that the visible photos do not move. */
   private keepingPlace(
     change: () => void,
-    anchor: Anchor | null = this.virtualTop > 1 ? this.anchor() : null,
+    anchor: Anchor | null = this.virtualTop > 1
+      ? anchorAt(this.sections, this.starts, this.virtualTop, this.viewport)
+      : null,
   ): void {
     const before = this.virtualTop;
     // After a jump to the end, stay at the end when heights change. Otherwise keep the visible photos in place.
@@ -383,7 +352,9 @@ export class GridState {
     change();
     this.passOn(sections);
     this.starts = offsets(this.sections.map((section) => section.height));
-    const target = atEnd ? lastTop(this.total, this.viewport) : anchor && this.resolve(anchor);
+    const target = atEnd
+      ? lastTop(this.total, this.viewport)
+      : anchor && topFor(this.sections, this.starts, anchor);
     if (target !== null) this.place = { base: this.place.base + target - before, top: this.place.top };
     const wanted = settle(this.place, this.total, this.viewport, false);
     if (wanted) this.moveTo(wanted);
@@ -396,29 +367,6 @@ export class GridState {
     const heir = this.has(this.focused) ? null : successorOf(this.focused, before, this.sections);
     if (heir) this.passedOn += 1;
     this.focused = this.tileOf(heir ?? this.focused)?.id ?? this.focused;
-  }
-
-  private anchor(): Anchor | null {
-    const virtual = this.virtualTop;
-    const index = sectionAt(this.starts, virtual);
-    const section = this.sections[index];
-    if (!section) return null;
-    const within = virtual - (this.starts[index] ?? 0);
-    const band = section.layout ? bandsWithin(section.layout, within, within + this.viewport)[0] : undefined;
-    const box = band?.boxes[0];
-    const row = box ? rowAt(section, 'tile', box.index) : null;
-    if (!box || !row) return { key: section.key, id: null, offset: within };
-    return { key: section.key, id: row.id, offset: within - box.top };
-  }
-
-  private resolve(anchor: Anchor): number | null {
-    const index = this.sections.findIndex((section) => section.key === anchor.key);
-    const section = this.sections[index];
-    if (!section) return null;
-    const start = this.starts[index] ?? 0;
-    const at = anchor.id === null ? -1 : (section.rows?.findIndex((row) => row.id === anchor.id) ?? -1);
-    const box = tileBox(section, section.stacked?.standsAt[at] ?? -1);
-    return box ? start + box.top + anchor.offset : start + Math.min(anchor.offset, section.height);
   }
 
   private moveTo(place: Place): void {
