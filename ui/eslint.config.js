@@ -25,4 +25,21 @@ export default ts.config(
       'svelte/prefer-svelte-reactivity': 'off',
     },
   },
+  {
+    // Only the files that put the app together know all of it.
+    ignores: ['src/main.ts', 'src/Root.svelte', 'src/commands/run.ts', '**/*.test.ts'],
+    rules: {
+      'no-restricted-imports': [
+        'error',
+        {
+          patterns: [
+            {
+              regex: '^([.]|.*/app)/app([.][jt]s)?$',
+              message: 'Take only the part of the app that you need. See docs/ui-code.md.',
+            },
+          ],
+        },
+      ],
+    },
+  },
 );

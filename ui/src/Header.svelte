@@ -1,13 +1,14 @@
 <script lang="ts">
   import { SEND_PAGE } from './access/family-phone.svelte';
-  import { getApp } from './app.svelte';
+  import { getBrowsing, getConnection } from './app/parts';
   import Icon from './design/Icon.svelte';
   import Mark from './design/Mark.svelte';
   import ImportMenu from './import/ImportMenu.svelte';
   import { t } from './i18n/i18n';
   import SearchBox from './search/SearchBox.svelte';
 
-  const app = getApp();
+  const connection = getConnection();
+  const browsing = getBrowsing();
 </script>
 
 <header>
@@ -15,14 +16,14 @@
     <button
       data-testid="open-household"
       title={t('status.open')}
-      onclick={() => app.show({ name: 'household' })}
+      onclick={() => browsing.show({ name: 'household' })}
     >
       <Mark size={30} />
-      <span dir="auto">{app.ledger?.household ?? t('app.name')}</span>
+      <span dir="auto">{connection.ledger?.household ?? t('app.name')}</span>
     </button>
   </h1>
   <SearchBox />
-  {#if app.phone.about}
+  {#if connection.phone.about}
     <button
       class="button"
       data-testid="phone-add"

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from './app.svelte';
+  import { getBrowsing, getConnection } from './app/parts';
   import Lazy from './design/Lazy.svelte';
   import { preloadWhenIdle } from './design/lazy-component';
   import { phone } from './design/screen';
@@ -19,19 +19,21 @@
   import { photosFirst } from './timeline/marks';
   import Timeline from './timeline/Timeline.svelte';
 
-  const app = getApp();
+  const connection = getConnection();
+  const browsing = getBrowsing();
+  const { navigation, timeline, search, viewer, selection, drag } = browsing;
 
-  const ready = $derived(app.phase === 'ready');
+  const ready = $derived(connection.phase === 'ready');
   /** Other requests wait until the first photos are shown. */
-  const settled = $derived(ready && app.ledger !== null);
-  const page = $derived(app.navigation.page);
+  const settled = $derived(ready && connection.ledger !== null);
+  const page = $derived(navigation.page);
   /** The other pages also show archived photos. */
   const empty = $derived(
-    app.timeline.ready && app.timeline.total === 0 && (page.name === 'photos' || !app.ledger?.photos),
+    timeline.ready && timeline.total === 0 && (page.name === 'photos' || !connection.ledger?.photos),
   );
   const plain = $derived(PAGES.find(({ name }) => name === page.name));
   /** Photos in the trash cannot be added to albums. */
-  const shelved = $derived(app.drag.carried !== null && !app.showsTrash);
+  const shelved = $derived(drag.carried !== null && !browsing.showsTrash);
 
   // Load the other pages only after the photos.
   $effect(() => {
@@ -43,14 +45,14 @@
 
   /** Closes a photo whose viewer could not be loaded. It opens again on retry. */
   function leaveViewer() {
-    const reopen = app.viewer.again();
-    app.viewer.close();
+    const reopen = viewer.again();
+    viewer.close();
     return reopen;
   }
 </script>
 
-<div class="library" inert={!ready || app.viewer.row !== null}>
-  {#if app.selection.count > 0}
+<div class="library" inert={!ready || viewer.row !== null}>
+  {#if selection.count > 0}
     <BulkBar />
   {:else}
     <Header />
@@ -64,7 +66,7 @@
   <main tabindex="-1">
     {#if !ready && page.name !== 'photos'}
       <!-- The other pages query the library. -->
-    {:else if app.search.active}
+    {:else if search.active}
       <Lazy component={lazyPages.results} props={{}} />
     {:else if 'label' in page}
       {#key addressOf(page)}<Lazy component={lazyPages.label} props={{ page }} />{/key}
@@ -80,7 +82,7 @@
   </main>
   <StatusLine />
 </div>
-{#if ready && app.viewer.row}
+{#if ready && viewer.row}
   <Lazy component={lazyPages.viewer} props={{}} withdraw={leaveViewer} />
 {/if}
 {#if settled}

@@ -1,6 +1,8 @@
 <script lang="ts">
-  import { setApp, type App } from './app.svelte';
+  import type { App } from './app/app';
+  import * as parts from './app/parts';
   import Commands from './commands/Commands.svelte';
+  import { runEverywhere } from './commands/run';
   import Lazy from './design/Lazy.svelte';
   import Notices from './design/Notices.svelte';
   import Failed from './household/Failed.svelte';
@@ -18,36 +20,46 @@
 
   // The app is created once, before the page.
   // svelte-ignore state_referenced_locally
-  setApp(app);
+  const { connection, notices, browsing, editing, household, imports, exports, shell } = app;
+  parts.setConnection(connection);
+  parts.setNotices(notices);
+  parts.setBrowsing(browsing);
+  parts.setEditing(editing);
+  parts.setHousehold(household);
+  parts.setImports(imports);
+  parts.setExports(exports);
+  parts.setShell(shell);
 
-  const phase = $derived(app.phase === 'loading' && !app.online ? 'unreachable' : app.phase);
+  const phase = $derived(
+    connection.phase === 'loading' && !connection.online ? 'unreachable' : connection.phase,
+  );
 
   // A revoked phone cannot sign in. Its own page says how to connect it again.
   $effect(() => {
-    if (app.phase === 'sign-in' && app.phone.about) location.replace('/phone');
+    if (connection.phase === 'sign-in' && connection.phone.about) location.replace('/phone');
   });
 </script>
 
-<Commands />
-{#if app.shell}
-  <Shell shell={app.shell} />
+<Commands runEverywhere={(command) => runEverywhere(app, command)} />
+{#if shell}
+  <Shell {shell} runEverywhere={(command) => runEverywhere(app, command)} />
 {/if}
 
 <div class="app" data-testid="app" data-phase={phase}>
-  {#if app.phase === 'ready' || app.phase === 'loading'}
+  {#if connection.phase === 'ready' || connection.phase === 'loading'}
     <!-- Rendered while the library opens, which takes about as long. -->
     <Library />
-    {#if app.phase === 'loading'}
+    {#if connection.phase === 'loading'}
       <Opening />
     {/if}
-  {:else if app.phase === 'first-start'}
+  {:else if connection.phase === 'first-start'}
     <Lazy component={startPages.firstStart} props={{}} />
-  {:else if app.phase === 'sign-in'}
-    {#if !app.phone.about}<Lazy component={startPages.signIn} props={{}} />{/if}
+  {:else if connection.phase === 'sign-in'}
+    {#if !connection.phone.about}<Lazy component={startPages.signIn} props={{}} />{/if}
   {:else}
     <Failed />
   {/if}
-  {#if !app.online}
+  {#if !connection.online}
     <OfflineBanner />
   {/if}
   <Notices />

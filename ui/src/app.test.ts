@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
-import { App } from './app.svelte';
+import { App } from './app/app';
 import { BackendError } from './backend/backend';
 import type { NativeDrop } from './backend/types';
 import { Root } from './test-app';
@@ -17,7 +17,7 @@ async function open(options: BackendOptions = {}): Promise<ScriptedBackend> {
   onNext(backend.welcome.startHousehold, () => (backend.hasLibrary = true));
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   return backend;
 }
 
@@ -36,7 +36,7 @@ describe('a slow library', () => {
     app = new App(backend);
     render(Root, { app });
     expect(await screen.findByTestId('opening-progress')).toHaveProperty('value', 0.4);
-    await app.check();
+    await app.connection.check();
     await waitFor(() => expect(screen.queryByTestId('opening-progress')).toBeNull());
   });
 
@@ -55,8 +55,8 @@ describe('a slow library', () => {
     const backend = await open();
     backend.status.indexing = { done: 300, of: 1200 };
     backend.search.mockReturnValue(new Promise(() => {}));
-    await app?.check();
-    app?.search.type('beach');
+    await app?.connection.check();
+    app?.browsing.search.type('beach');
     const summary = await screen.findByTestId('search-summary');
     await waitFor(() => expect(summary.textContent).toBe('Preparing the search: 25 %'));
     expect(screen.getByTestId('ledger-line').textContent).toContain('Preparing the search: 25 %');
@@ -67,8 +67,8 @@ describe('a slow library', () => {
     async (name) => {
       const backend = await open();
       backend.status.indexing = { done: 300, of: 1200 };
-      await app?.status.refresh();
-      app?.show({ name });
+      await app?.connection.status.refresh();
+      app?.browsing.show({ name });
       expect((await screen.findByTestId('indexing')).textContent).toContain('Preparing the search: 25 %');
       const request = (name === 'places' ? backend.placeTree : backend.search).mockClear();
       delete backend.status.indexing;
@@ -95,7 +95,7 @@ describe('the first start', () => {
 describe('dropping files', () => {
   it('shows where they will land, then a receipt that adds up, then the photos', async () => {
     const backend = await open({ library: false });
-    await app?.startHousehold('The Millers', 'Study PC');
+    await app?.connection.startHousehold('The Millers', 'Study PC');
     const drop = (event: NativeDrop) => backend.native.onNativeDrop.mock.lastCall?.[0](event);
     drop({ type: 'enter', paths: ['/home/anna/Pictures', '/home/anna/more'] });
     const overlay = await screen.findByTestId('drop-overlay');
@@ -198,8 +198,8 @@ describe('the library', () => {
 describe('Back', () => {
   const cameFromAlbums = async () => {
     await open();
-    app?.show({ name: 'albums' });
-    app?.show({ name: 'photos' });
+    app?.browsing.show({ name: 'albums' });
+    app?.browsing.show({ name: 'photos' });
     return screen.findAllByTestId('photo-tile');
   };
 
@@ -210,16 +210,16 @@ describe('Back', () => {
     history.back();
     await waitFor(() => expect(screen.queryByTestId('timeline')).toBeNull());
     expect(screen.queryByTestId('bulk-bar')).toBeNull();
-    expect(app?.selection.count).toBe(0);
+    expect(app?.browsing.selection.count).toBe(0);
   });
 
   it('closes a dialog', async () => {
     await cameFromAlbums();
-    (app as App).keysShown = true;
+    (app as App).browsing.keysShown = true;
     await waitFor(() => expect(document.querySelector('dialog')).toBeTruthy());
     history.back();
     await waitFor(() => expect(document.querySelector('dialog')).toBeNull());
-    expect(app?.keysShown).toBe(false);
+    expect(app?.browsing.keysShown).toBe(false);
   });
 
   it('closes the photo that is open, then leaves the search that found it', async () => {
@@ -236,7 +236,7 @@ describe('Back', () => {
     expect(screen.getByTestId('search-summary')).toBeTruthy();
     history.back();
     expect(await screen.findByTestId('timeline')).toBeTruthy();
-    expect(app?.search.active).toBe(false);
+    expect(app?.browsing.search.active).toBe(false);
     expect(location.hash).toBe('#/photos');
   });
 
@@ -245,8 +245,8 @@ describe('Back', () => {
     const album = 'Summer';
     backend.albums.list.mockResolvedValue([anAlbum(album)]);
     backend.albums.photos.mockImplementation(async (_name, options) => aPage(somePhotos(3), options));
-    app?.show({ name: 'albums' });
-    app?.show({ name: 'album', label: album });
+    app?.browsing.show({ name: 'albums' });
+    app?.browsing.show({ name: 'album', label: album });
     await screen.findByTestId('label-page');
     const steps = history.length;
     await fireEvent.click((await screen.findAllByTestId('photo-tile'))[0] as HTMLElement);
@@ -279,7 +279,7 @@ describe('Back', () => {
     const [tile] = await cameFromAlbums();
     await fireEvent.click(tile as HTMLElement);
     await screen.findByTestId('viewer');
-    app?.show({ name: 'settings' });
+    app?.browsing.show({ name: 'settings' });
     expect(await screen.findByTestId('settings')).toBeTruthy();
     history.back();
     expect((await screen.findByTestId('viewer')).dataset['photoId']).toBe(tile?.dataset['photoId']);
@@ -288,8 +288,8 @@ describe('Back', () => {
   it('handles navigation that coincides with closing a photo', async () => {
     const [tile] = await cameFromAlbums();
     await fireEvent.click(tile as HTMLElement);
-    app?.viewer.close();
-    app?.show({ name: 'settings' });
+    app?.browsing.viewer.close();
+    app?.browsing.show({ name: 'settings' });
     await waitFor(() => expect(location.hash).toBe('#/settings'));
     history.back();
     expect(await screen.findByTestId('timeline')).toBeTruthy();
@@ -302,12 +302,12 @@ describe('the address', () => {
     await open();
     await fireEvent.input(screen.getByTestId('search-input'), { target: { value: 'canon' } });
     await waitFor(() => expect(location.hash).toBe('#/photos?q=canon'));
-    app?.show({ name: 'albums' });
+    app?.browsing.show({ name: 'albums' });
     expect(location.hash).toBe('#/albums');
     await waitFor(() => expect(screen.queryByTestId('search-summary')).toBeNull());
     history.back();
     await waitFor(() => expect(screen.getByTestId('search-summary').textContent).toMatch(/\d+ photos/));
-    expect(app?.search.text).toBe('canon');
+    expect(app?.browsing.search.text).toBe('canon');
 
     app?.stop();
     cleanup();
@@ -325,7 +325,7 @@ describe('a reload', () => {
     history.replaceState(null, '', `#/photos?photo=${id}`);
     await open({ photos: 200 });
     expect((await screen.findByTestId('viewer')).dataset['photoId']).toBe(id);
-    await waitFor(() => expect(app?.viewer.next?.id).toBe(beside));
+    await waitFor(() => expect(app?.browsing.viewer.next?.id).toBe(beside));
     await fireEvent.keyDown(screen.getByTestId('viewer'), { key: 'Escape' });
     await waitFor(() => expect((document.activeElement as HTMLElement).dataset['photoId']).toBe(id));
     expect(location.hash).toBe('#/photos');
@@ -344,7 +344,7 @@ describe('an unknown URL', () => {
     history.replaceState(null, '', '#/nix');
     await open();
     expect(location.hash).toBe('#/photos');
-    app?.show({ name: 'albums' });
+    app?.browsing.show({ name: 'albums' });
     await screen.findByTestId('organise');
     location.hash = '#/nix';
     expect(await screen.findByTestId('timeline')).toBeTruthy();
@@ -359,7 +359,7 @@ describe('very long names', () => {
   it('can be read in full where there is no room for them', async () => {
     await open();
     const name = 'Sommerferien '.repeat(24).trim();
-    app?.notify(name);
+    app?.notices.notify(name);
     expect((await screen.findByText(name)).title).toBe(name);
   });
 });
@@ -369,7 +369,7 @@ describe('error handling', () => {
     const backend = await open();
     await screen.findAllByTestId('photo-tile');
     backend.unreachable = true;
-    await app?.timeline.load();
+    await app?.browsing.timeline.load();
     expect(await screen.findByTestId('offline-banner')).toBeTruthy();
     expect(screen.getAllByTestId('photo-tile').length).toBeGreaterThan(5);
     backend.unreachable = false;
@@ -385,7 +385,7 @@ describe('error handling', () => {
     const input = await screen.findByTestId('ask-input');
     await fireEvent.input(input, { target: { value: 'half a wo' } });
     backend.unreachable = true;
-    await app?.timeline.load();
+    await app?.browsing.timeline.load();
     expect(await screen.findByTestId('offline-banner')).toBeTruthy();
     // Events from this time are lost.
     backend.setPhotos([gone], { trashed: true });
@@ -408,7 +408,7 @@ describe('error handling', () => {
   it('shows the sign-in when the session ends, and returns afterwards', async () => {
     const backend = await open({ desktop: false });
     backend.ledger.mockRejectedValue(new BackendError('unauthorized', 'Sign in.', { status: 401 }));
-    await app?.check();
+    await app?.connection.check();
     const token = await screen.findByLabelText('Password or access code');
     expect(await faults()).toEqual([]);
     onNext(backend.access.signIn, () => backend.ledger.mockReset());

@@ -3,7 +3,7 @@ import './design/tokens.css';
 import './design/base.css';
 import { mount } from 'svelte';
 import { signInByAddress } from './access/sign-in-code';
-import { App } from './app.svelte';
+import { App } from './app/app';
 import Root from './Root.svelte';
 import { codeOf, messageOf, type Backend } from './backend/backend';
 import { WebBackend } from './backend/web';
@@ -26,10 +26,11 @@ async function start(target: HTMLElement): Promise<void> {
     const [backend] = await Promise.all([chooseBackend(), loadTexts()]);
     const refused = await signInByAddress(backend);
     const app = new App(backend);
-    if (refused) app.notify(codeOf(refused) === 'unauthorized' ? t('access.code.wrong') : messageOf(refused));
-    app.preferences.apply();
+    if (refused)
+      app.notices.notify(codeOf(refused) === 'unauthorized' ? t('access.code.wrong') : messageOf(refused));
+    app.browsing.preferences.apply();
     // Start the first request before the page is built.
-    void app.check();
+    void app.connection.check();
     mount(Root, { target, props: { app } });
   } catch {
     mount(Unloaded, { target, props: { onretry: () => location.reload() } });

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getHousehold, getNotices } from '../app/parts';
   import type { SessionState, SignInCode } from '../backend/types';
   import Confirm from '../design/Confirm.svelte';
   import { pictureUrl } from '../household/invitation';
@@ -13,8 +13,10 @@
   import SecretDialog from './SecretDialog.svelte';
   import TokenSettings from './TokenSettings.svelte';
 
-  const app = getApp();
-  const { access, desktop } = app.backend;
+  const { backend, trouble, phone } = getConnection();
+  const notices = getNotices();
+  const household = getHousehold();
+  const { access, desktop } = backend;
 
   let session = $state.raw<SessionState | null>(null);
   let asking = $state<'password' | 'no-password' | 'renew' | 'sign-out-all' | null>(null);
@@ -26,13 +28,13 @@
   /** Shows an error as a notice. */
   async function attempt(act: () => Promise<unknown>) {
     await act().catch((error: unknown) => {
-      app.trouble(error);
-      app.notify(reason(error));
+      trouble(error);
+      notices.notify(reason(error));
     });
   }
 
   async function load() {
-    session = await access.session().catch((error: unknown) => (app.trouble(error), session));
+    session = await access.session().catch((error: unknown) => (trouble(error), session));
   }
 
   onMount(() => void load());
@@ -40,19 +42,19 @@
   /** Nothing of the library stays in the page. */
   async function signOut(all: boolean) {
     await (all ? access.signOutAll() : access.signOut());
-    if (desktop) app.notify(t('access.everywhere.done'), 'done');
+    if (desktop) notices.notify(t('access.everywhere.done'), 'done');
     else location.reload();
   }
 
   async function renew() {
-    const token = await app.household.token.with(access.renewAdminToken);
+    const token = await household.token.with(access.renewAdminToken);
     adminToken = token;
     // This browser was signed out with all others.
     if (!desktop) await access.signIn({ token });
   }
 </script>
 
-{#if session && !app.phone.about}
+{#if session && !phone.about}
   <Section
     testid="settings-access"
     title={t('access.title')}
@@ -150,6 +152,6 @@
   />
 {/if}
 <!-- Last, so that it opens above the dialog whose button needs the token. -->
-{#if app.household.token.question}
-  <TokenDialog question={app.household.token.question} />
+{#if household.token.question}
+  <TokenDialog question={household.token.question} />
 {/if}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection, getHousehold } from '../app/parts';
   import type { ScopeBody, TokenCreated } from '../backend/types';
   import FormDialog from '../design/FormDialog.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -11,7 +11,8 @@
   }
 
   const { oncreated, onclose }: Props = $props();
-  const app = getApp();
+  const { backend } = getConnection();
+  const household = getHousehold();
 
   const SCOPES: ScopeBody[] = ['read', 'add', 'edit', 'admin', 'metrics'];
   const DAYS = [7, 30, 90, 365];
@@ -22,7 +23,7 @@
 
   async function create() {
     const body = { name: name.trim(), scope, expires: days > 0 ? `${days}d` : null };
-    oncreated(await app.household.token.with((token) => app.backend.access.createToken(body, token)));
+    oncreated(await household.token.with((token) => backend.access.createToken(body, token)));
   }
 </script>
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection, getHousehold } from '../app/parts';
   import FormDialog from '../design/FormDialog.svelte';
   import { t } from '../i18n/i18n';
   import { reason } from './reason';
@@ -10,7 +10,8 @@
   }
 
   const { onchanged, onclose }: Props = $props();
-  const app = getApp();
+  const { backend } = getConnection();
+  const household = getHousehold();
 
   const CHARS_MIN = 8;
 
@@ -20,7 +21,7 @@
   const differs = $derived(repeated.length >= password.length && repeated !== password);
 
   async function save() {
-    await app.household.token.with((token) => app.backend.access.setPassword(password, token));
+    await household.token.with((token) => backend.access.setPassword(password, token));
     onchanged();
   }
 </script>

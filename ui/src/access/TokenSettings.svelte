@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getNotices } from '../app/parts';
   import type { TokenBody, TokenCreated } from '../backend/types';
   import Confirm from '../design/Confirm.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -10,7 +10,8 @@
   import { reason } from './reason';
   import SecretDialog from './SecretDialog.svelte';
 
-  const app = getApp();
+  const connection = getConnection();
+  const notices = getNotices();
 
   let tokens = $state.raw<TokenBody[] | null>(null);
   let fault = $state<string | null>(null);
@@ -21,7 +22,7 @@
   async function load() {
     try {
       // Phones have a list of their own.
-      tokens = (await app.backend.access.tokens()).filter(
+      tokens = (await connection.backend.access.tokens()).filter(
         ({ scope }) => scope !== 'phone' && scope !== 'family',
       );
       fault = null;
@@ -32,7 +33,7 @@
 
   onMount(() => {
     void load();
-    return app.listen((event) => event.type === 'block' && void load());
+    return connection.listen((event) => event.type === 'block' && void load());
   });
 
   function details(token: TokenBody): string {
@@ -49,8 +50,8 @@
   }
 
   async function revoke(name: string) {
-    const state = await app.backend.access.revokeToken(name);
-    app.notify(t(state === 'pending' ? 'access.token.revoked.pending' : 'access.token.revoked'), 'done');
+    const state = await connection.backend.access.revokeToken(name);
+    notices.notify(t(state === 'pending' ? 'access.token.revoked.pending' : 'access.token.revoked'), 'done');
     await load();
   }
 </script>

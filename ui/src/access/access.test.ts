@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
 import { Root } from '../test-app';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
@@ -12,8 +12,8 @@ let app: App | undefined;
 async function openSettings(backend: ScriptedBackend): Promise<void> {
   app = new App(backend);
   render(Root, { app });
-  await app.check();
-  app.show({ name: 'settings' });
+  await app.connection.check();
+  app.browsing.show({ name: 'settings' });
   await screen.findByTestId('settings-access');
 }
 
@@ -106,11 +106,11 @@ it('a family phone asks before an undo, notices a computer that sleeps, and offe
   backend.arrivals.thisPhone.mockResolvedValue(about);
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await screen.findByTestId('phone-add');
 
-  await app.takeBack();
-  expect(app.notices[0]?.text).toContain('even if somebody else made it');
+  await app.editing.takeBack();
+  expect(app.notices.list[0]?.text).toContain('even if somebody else made it');
   expect(backend.undo).not.toHaveBeenCalled();
 
   // Only the request with a time limit fails.

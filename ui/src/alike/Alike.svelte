@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getEditing, getNotices } from '../app/parts';
   import type { Bulk } from '../backend/types';
   import Empty from '../design/Empty.svelte';
   import { nearViewport } from '../design/near-viewport';
@@ -9,8 +9,10 @@
   import { AlikeState, type Group } from './alike-state.svelte';
   import AlikeGroup from './AlikeGroup.svelte';
 
-  const app = getApp();
-  const alike = new AlikeState(app.backend, (error) => app.trouble(error));
+  const connection = getConnection();
+  const notices = getNotices();
+  const editing = getEditing();
+  const alike = new AlikeState(connection.backend, connection.trouble);
 
   let list = $state<HTMLElement>();
 
@@ -20,7 +22,7 @@
 
   onMount(() => {
     void alike.more();
-    const stop = app.listen((event) => alike.onEvent(event));
+    const stop = connection.listen((event) => alike.onEvent(event));
     return () => {
       stop();
       alike.stop();
@@ -36,14 +38,14 @@
 
   function onKept(index: number, done: Bulk, merged: number) {
     const names = done.stayed?.map((name) => texts.isolated(name)).join(', ');
-    app.undoable(names ? t('alike.stayed', { names }) : t('alike.done', { count: merged }), done.state);
+    editing.undoable(names ? t('alike.stayed', { names }) : t('alike.done', { count: merged }), done.state);
     void goOn(index);
   }
 
   function hide(index: number, group: Group) {
     alike.hide(group);
     const undo = { label: t('command.undo'), run: () => alike.unhide(group), undoes: true };
-    app.notify(t('alike.hidden'), 'done', undo);
+    notices.notify(t('alike.hidden'), 'done', undo);
     void goOn(index);
   }
 </script>

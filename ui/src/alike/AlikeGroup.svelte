@@ -1,6 +1,6 @@
 <script lang="ts">
   import { SvelteSet } from 'svelte/reactivity';
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import type { Bulk } from '../backend/types';
   import { nearViewport } from '../design/near-viewport';
@@ -20,8 +20,8 @@
   }
 
   const { group, alike, onkept, onhide }: Props = $props();
-  const app = getApp();
-  const { backend } = app;
+  const connection = getConnection();
+  const { backend } = connection;
   const id = $props.id();
 
   const loaded = new SvelteSet<string>();
@@ -42,7 +42,7 @@
 
   $effect(() => {
     const wanted = photos.map((photo) => photo.id);
-    if (seen && app.online)
+    if (seen && connection.online)
       for (const [index, photo] of wanted.entries())
         if (!records[index] || records[index].stale) alike.records.want(photo);
     return () => {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import type { Card, Photo } from '../backend/types';
   import { placeholder } from '../timeline/placeholder';
   import { browserShows } from '../viewer/facts';
@@ -15,7 +15,7 @@
   }
 
   const { photo, record, size, view, moving }: Props = $props();
-  const { backend } = getApp();
+  const { backend } = getConnection();
 
   let loaded = $state(false);
   let original = $state<'none' | 'loaded' | 'failed'>('none');

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { texts } from '../i18n/i18n';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
@@ -32,9 +32,9 @@ async function open(groupCount = 3): Promise<ScriptedBackend> {
   const backend = scriptedBackend({ photos: groupCount * 3 });
   setGroups(backend);
   app = new App(backend);
-  app.show({ name: 'alike' });
+  app.browsing.show({ name: 'alike' });
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   return backend;
 }
 
@@ -113,7 +113,7 @@ describe('photos that look alike', () => {
     cleanup();
     app = new App(backend);
     render(Root, { app });
-    await app.check();
+    await app.connection.check();
     await waitFor(() => expect(groups()).toHaveLength(before - 1));
     expect(plans(await first())).not.toEqual(shown);
   });
@@ -130,7 +130,7 @@ describe('photos that look alike', () => {
     await waitFor(() => expect(groups()).toHaveLength(before));
     expect(undo).not.toHaveBeenCalled();
     await fireEvent.click((await first()).getByTestId('alike-hide'));
-    await app?.backend.edit(photoId(0), { rating: 3 });
+    await app?.connection.backend.edit(photoId(0), { rating: 3 });
     await ctrlZ();
     await waitFor(() => expect(undo).toHaveBeenCalledOnce());
     expect(groups()).toHaveLength(before - 1);
@@ -153,10 +153,10 @@ describe('photos that look alike', () => {
   it('are read again when the library answers again', async () => {
     const backend = await open();
     await first();
-    app?.show({ name: 'photos' });
+    app?.browsing.show({ name: 'photos' });
     await screen.findByTestId('timeline');
     backend.unreachable = true;
-    app?.show({ name: 'alike' });
+    app?.browsing.show({ name: 'alike' });
     expect(await screen.findByTestId('alike-trouble')).toBeTruthy();
     backend.unreachable = false;
     await waitFor(() => expect(groups().length).toBeGreaterThan(0));

@@ -1,12 +1,13 @@
 <script lang="ts">
   import { reason } from '../access/reason';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getImports } from '../app/parts';
   import FormDialog from '../design/FormDialog.svelte';
   import { t } from '../i18n/i18n';
   import Row from '../settings/Row.svelte';
   import Section from '../settings/Section.svelte';
 
-  const { backend, imports } = getApp();
+  const { backend } = getConnection();
+  const imports = getImports();
 
   let asking = $state(false);
   let address = $state('');

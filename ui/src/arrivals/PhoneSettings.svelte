@@ -2,7 +2,7 @@
   import { onMount } from 'svelte';
   import { SEND_PAGE } from '../access/family-phone.svelte';
   import { reason } from '../access/reason';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getHousehold } from '../app/parts';
   import type { PhoneConnected, Phones } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
   import Confirm from '../design/Confirm.svelte';
@@ -13,8 +13,9 @@
   import Section from '../settings/Section.svelte';
   import PhoneCode from './PhoneCode.svelte';
 
-  const app = getApp();
-  const { access, arrivals } = app.backend;
+  const connection = getConnection();
+  const household = getHousehold();
+  const { access, arrivals } = connection.backend;
   const id = $props.id();
 
   const KINDS = ['sender', 'family'] as const;
@@ -33,18 +34,18 @@
 
   onMount(() => {
     void load();
-    return app.listen((event) => event.type === 'block' && known !== null && void load());
+    return connection.listen((event) => event.type === 'block' && known !== null && void load());
   });
 
   async function allow({ currentTarget: box }: { currentTarget: HTMLInputElement }) {
     const allowed = box.checked;
-    const change = () => app.household.token.with((token) => arrivals.allowPhones(allowed, token));
+    const change = () => household.token.with((token) => arrivals.allowPhones(allowed, token));
     await acting.run(async () => void (known = await change()), reason);
     box.checked = known?.allowed ?? false;
   }
 
   async function connect() {
-    connected = await app.household.token.with((token) =>
+    connected = await household.token.with((token) =>
       arrivals.connectPhone(naming ?? '', kind === 'family', token),
     );
     await load();
@@ -63,9 +64,9 @@
   }
 </script>
 
-{#if app.phone.about}
+{#if connection.phone.about}
   <Section testid="settings-this-phone" title={t('phones.this')}>
-    <Row title={texts.isolated(app.phone.about.name)} lead={t('phones.this.lead')}>
+    <Row title={texts.isolated(connection.phone.about.name)} lead={t('phones.this.lead')}>
       <button class="button" onclick={() => location.assign(SEND_PAGE)}>{t('phones.this.go')}</button>
     </Row>
   </Section>

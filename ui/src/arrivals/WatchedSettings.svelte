@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { reason } from '../access/reason';
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import type { WatchedFolder } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -9,7 +9,7 @@
   import Row from '../settings/Row.svelte';
   import Section from '../settings/Section.svelte';
 
-  const { arrivals, desktop } = getApp().backend;
+  const { arrivals, desktop } = getConnection().backend;
 
   const REFRESH_MS = 2000;
 

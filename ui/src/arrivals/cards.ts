@@ -1,15 +1,17 @@
 /** Offers to import each card that is plugged in, once, for as long as it is there. */
-import type { App } from '../app.svelte';
+import type { Connection } from '../app/connection.svelte';
+import type { Notices } from '../app/notices.svelte';
 import { t, texts } from '../i18n/i18n';
+import type { ImportState } from '../import/import.svelte';
 
 export const delays = { lookMs: 4000 };
 
 /** Returns a function that stops it. */
-export function offerCards(app: App): () => void {
+export function offerCards(connection: Connection, notices: Notices, imports: ImportState): () => void {
   const offers = new Map<string, () => void>();
   async function look() {
-    if (document.hidden || app.phase !== 'ready') return;
-    const cards = await app.backend.arrivals.cards().catch(() => [...offers.keys()]);
+    if (document.hidden || connection.phase !== 'ready') return;
+    const cards = await connection.backend.arrivals.cards().catch(() => [...offers.keys()]);
     for (const [card, withdraw] of offers) {
       if (cards.includes(card)) continue;
       withdraw();
@@ -17,8 +19,8 @@ export function offerCards(app: App): () => void {
     }
     for (const card of cards.filter((card) => !offers.has(card))) {
       const name = texts.isolated(card.split(/[\\/]/).at(-2) ?? card);
-      const run = () => void app.imports.startPaths([card]);
-      offers.set(card, app.ask(t('card.found', { name }), { label: t('card.import'), run }));
+      const run = () => void imports.startPaths([card]);
+      offers.set(card, notices.ask(t('card.found', { name }), { label: t('card.import'), run }));
     }
   }
   const timer = setInterval(() => void look(), delays.lookMs);

@@ -1,5 +1,5 @@
 /** An answer of the library that is requested again whenever photos or findings change. */
-import type { App } from '../app.svelte';
+import type { Connection } from '../app/connection.svelte';
 import { messageOf } from './backend';
 
 /** Minimum time between updates. */
@@ -10,21 +10,21 @@ export class Live<T> {
   value = $state.raw<T>();
   fault = $state<string | null>(null);
 
-  private readonly app: App;
+  private readonly connection: Connection;
   private readonly ask: () => Promise<T>;
   private soon: ReturnType<typeof setTimeout> | undefined;
   private asked = 0;
   private answered = 0;
 
-  constructor(app: App, ask: () => Promise<T>) {
-    this.app = app;
+  constructor(connection: Connection, ask: () => Promise<T>) {
+    this.connection = connection;
     this.ask = ask;
   }
 
   /** Keeps the value up to date until the returned function is called. */
   follow(): () => void {
     void this.load();
-    const stop = this.app.listen(({ type }) => {
+    const stop = this.connection.listen(({ type }) => {
       if (type === 'recognition' || type === 'photos' || type === 'block')
         this.soon ??= setTimeout(() => void this.load(), REFRESH_MS);
     });
@@ -44,7 +44,7 @@ export class Live<T> {
       [this.answered, this.value, this.fault] = [round, value, null];
     } catch (error) {
       if (round > this.answered) this.fault = messageOf(error);
-      this.app.trouble(error);
+      this.connection.trouble(error);
     }
   }
 }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getShell } from '../app/parts';
   import Dialog from '../design/Dialog.svelte';
   import { t } from '../i18n/i18n';
   import { KEYMAP, nameOf, type Scope } from './keymap';
@@ -11,7 +11,7 @@
 
   const { onclose }: Props = $props();
 
-  const window: Scope[] = getApp().shell ? ['window'] : [];
+  const window: Scope[] = getShell() ? ['window'] : [];
   const scopes: Scope[] = ['everywhere', ...window, 'grid', 'photo', 'viewer', 'slideshow', 'map'];
 </script>
 

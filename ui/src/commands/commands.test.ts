@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, expect, it, vi } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { Root } from '../test-app';
 import { scriptedBackend } from '../testing/backend';
 
@@ -14,7 +14,7 @@ afterEach(() => {
 async function pressed(keys: [key: string, at: number][]): Promise<void> {
   app = new App(scriptedBackend({ photos: 10 }));
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   for (const [key, at] of keys) {
     const event = new KeyboardEvent('keydown', { key, bubbles: true });
     // Milliseconds since the page was loaded.
@@ -33,7 +33,7 @@ it('treats two quick keys as one shortcut', async () => {
     ['g', 300],
     ['m', 900],
   ]);
-  expect(app.navigation.page.name).toBe('map');
+  expect(app.browsing.navigation.page.name).toBe('map');
 });
 
 it('prefers a two-key shortcut to a shortcut of the selection', async () => {
@@ -41,8 +41,8 @@ it('prefers a two-key shortcut to a shortcut of the selection', async () => {
   const [tile] = await screen.findAllByTestId('photo-tile');
   tile?.focus();
   for (const key of ['x', 'g', 't']) await fireEvent.keyDown(tile as HTMLElement, { key });
-  expect(app.actions.asking).toBeNull();
-  expect(app.navigation.page.name).toBe('trash');
+  expect(app.editing.actions.asking).toBeNull();
+  expect(app.browsing.navigation.page.name).toBe('trash');
 });
 
 it('treats two keys separately if the second is late', async () => {
@@ -50,20 +50,20 @@ it('treats two keys separately if the second is late', async () => {
     ['g', 300],
     ['m', 2000],
   ]);
-  expect(app.navigation.page.name).toBe('photos');
+  expect(app.browsing.navigation.page.name).toBe('photos');
 });
 
 it('keeps a dialog open while the browser is still going back from a closed search', async () => {
   await pressed([]);
   const back = vi.spyOn(history, 'back').mockImplementation(() => undefined);
-  app.navigation.noteSearch('zoo');
-  app.navigation.noteSearch('');
+  app.browsing.navigation.noteSearch('zoo');
+  app.browsing.navigation.noteSearch('');
   expect(back).toHaveBeenCalledOnce();
   await fireEvent.keyDown(document.body, { key: '?' });
   await screen.findByTestId('keys');
 
   await fireEvent(window, new HashChangeEvent('hashchange'));
-  expect(app.keysShown).toBe(true);
+  expect(app.browsing.keysShown).toBe(true);
 
   // This time the person has pressed Back.
   await fireEvent(window, new HashChangeEvent('hashchange'));

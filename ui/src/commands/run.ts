@@ -1,17 +1,15 @@
 /** Runs commands that work everywhere. The grid, the viewer and the map run their own. */
-import type { App } from '../app.svelte';
-import { redo } from '../history/redo';
-import { chooseFiles, chooseFolder } from '../import/choose';
+import type { App } from '../app/app';
 import { PAGES } from '../navigation/pages';
 import type { CommandId } from './keymap';
 
 const EVERYWHERE: Partial<Record<CommandId, (app: App) => unknown>> = {
-  search: (app) => app.search.focus(),
-  'import.folder': chooseFolder,
-  'import.files': chooseFiles,
-  undo: (app) => app.takeBack(),
-  redo,
-  keys: (app) => (app.keysShown = !app.keysShown),
+  search: (app) => app.browsing.search.focus(),
+  'import.folder': (app) => app.imports.chooseFolder(),
+  'import.files': (app) => app.imports.chooseFiles(),
+  undo: (app) => app.editing.takeBack(),
+  redo: (app) => app.editing.redo(),
+  keys: (app) => (app.browsing.keysShown = !app.browsing.keysShown),
   'window.fullscreen': (app) => app.shell?.desktop.toggleFullscreen(),
   'window.close': (app) => app.shell?.desktop.close(),
   'window.quit': (app) => app.shell?.desktop.quit(),
@@ -20,7 +18,7 @@ const EVERYWHERE: Partial<Record<CommandId, (app: App) => unknown>> = {
 /** Returns false if the command is not one of these. */
 export function runEverywhere(app: App, command: CommandId): boolean {
   const page = PAGES.find(({ name }) => command === `go.${name}`);
-  const run = page ? () => app.show({ name: page.name }) : EVERYWHERE[command];
+  const run = page ? () => app.browsing.show({ name: page.name }) : EVERYWHERE[command];
   if (run) void run(app);
   return run !== undefined;
 }

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import { t } from '../i18n/i18n';
   import { AsyncAction } from './async-action.svelte';
   import Dialog from './Dialog.svelte';
@@ -22,9 +22,9 @@
 
   const { testid, title, go, going = go, act, why, onclose, children }: Props = $props();
 
-  const app = getApp();
+  const connection = getConnection();
   const acting = new AsyncAction();
-  const isUnstoppable = $derived(acting.busy && app.ledger?.changing);
+  const isUnstoppable = $derived(acting.busy && connection.ledger?.changing);
 
   async function confirm() {
     if (await acting.run(act, why)) onclose();

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, type Snippet } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getNotices } from '../app/parts';
   import { t } from '../i18n/i18n';
   import { AsyncAction } from './async-action.svelte';
   import Dialog from './Dialog.svelte';
@@ -50,11 +50,12 @@
     children,
   }: Props = $props();
 
-  const app = getApp();
+  const connection = getConnection();
+  const notices = getNotices();
   const acting = new AsyncAction();
   let form: HTMLFormElement;
   let closed = false;
-  const isUnstoppable = $derived(acting.busy && app.ledger?.changing);
+  const isUnstoppable = $derived(acting.busy && connection.ledger?.changing);
 
   onDestroy(() => (closed = true));
 
@@ -68,7 +69,7 @@
     const done = await acting.run(what, why);
     if (done && !closed) onclose();
     // The dialog was closed in the meantime, so a notice shows the error.
-    if (closed && acting.fault) app.notify(acting.fault);
+    if (closed && acting.fault) notices.notify(acting.fault);
   }
 
   function onsubmit(event: SubmitEvent) {

@@ -1,6 +1,6 @@
 <script lang="ts" generics="Props extends object">
   import { onMount, untrack } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getNotices } from '../app/parts';
   import { BackendError } from '../backend/backend';
   import { t } from '../i18n/i18n';
   import type { LazyComponent } from './lazy-component';
@@ -17,7 +17,8 @@
   }
 
   const { component, props, withdraw }: LazyProps = $props();
-  const app = getApp();
+  const connection = getConnection();
+  const notices = getNotices();
 
   // The component does not change while it is shown.
   // svelte-ignore state_referenced_locally
@@ -32,7 +33,7 @@
 
   // Try again once the library responds.
   $effect(() => {
-    if (app.online && fault?.kind === 'unreachable') untrack(() => void load());
+    if (connection.online && fault?.kind === 'unreachable') untrack(() => void load());
   });
 
   async function load() {
@@ -42,10 +43,10 @@
     } catch {
       const found = await reason();
       if (gone) return;
-      if (found.kind === 'unreachable') app.trouble(new BackendError('unreachable', found.text));
+      if (found.kind === 'unreachable') connection.trouble(new BackendError('unreachable', found.text));
       if (withdraw) {
         const again = withdraw();
-        app.notify(found.text, 'warning', {
+        notices.notify(found.text, 'warning', {
           label: t(found.kind === 'outdated' ? 'app.reload' : 'app.retry'),
           run: found.kind === 'outdated' ? () => location.reload() : again,
         });

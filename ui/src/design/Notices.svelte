@@ -1,32 +1,34 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection, getNotices } from '../app/parts';
   import { t } from '../i18n/i18n';
   import ChangeProgress from './ChangeProgress.svelte';
   import { topmost } from './dialogs.svelte';
   import Icon from './Icon.svelte';
 
-  const app = getApp();
+  const connection = getConnection();
+  const notices = getNotices();
+  const { viewer } = getBrowsing();
   const SIGNS = { done: 'check', warning: 'warning', asks: 'devices' } as const;
 
   let home: HTMLElement;
-  let notices: HTMLElement;
+  let element: HTMLElement;
 
   // Move the same element into the dialog. Screen readers would not announce the initial content of a new one.
-  $effect(() => (topmost() ?? home).append(notices));
+  $effect(() => (topmost() ?? home).append(element));
 </script>
 
 <div bind:this={home} class="home">
   <div
-    bind:this={notices}
+    bind:this={element}
     class="notices"
     class:within={topmost() !== null}
-    class:above={app.viewer.slideshow !== null}
-    class:beside={app.viewer.row !== null && app.viewer.info}
+    class:above={viewer.slideshow !== null}
+    class:beside={viewer.row !== null && viewer.info}
     role="status"
     data-testid="notices"
   >
-    {#if app.ledger?.changing}<ChangeProgress {...app.ledger.changing} />{/if}
-    {#each app.notices as notice (notice.id)}
+    {#if connection.ledger?.changing}<ChangeProgress {...connection.ledger.changing} />{/if}
+    {#each notices.list as notice (notice.id)}
       <div class="notice" class:grave={notice.tone === 'warning'}>
         <span class="sign" class:calm={notice.tone !== 'warning'}>
           <Icon name={SIGNS[notice.tone]} size={18} />
@@ -38,12 +40,16 @@
             class="act"
             data-testid="notice-action"
             onclick={() => {
-              app.dismiss(notice.id);
+              notices.dismiss(notice.id);
               run();
             }}>{label}</button
           >
         {/if}
-        <button class="icon-button close" aria-label={t('app.close')} onclick={() => app.dismiss(notice.id)}>
+        <button
+          class="icon-button close"
+          aria-label={t('app.close')}
+          onclick={() => notices.dismiss(notice.id)}
+        >
           <Icon name="close" size={16} />
         </button>
       </div>

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import Icon from './Icon.svelte';
 
   const { id }: { id: string } = $props();
-  const { backend } = getApp();
+  const { backend } = getConnection();
 
   let failed = $state(false);
 </script>

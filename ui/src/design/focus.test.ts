@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { Root } from '../test-app';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
 import { photoId, somePhotos } from '../testing/fixtures';
@@ -12,7 +12,7 @@ async function open(photos: number): Promise<ScriptedBackend> {
   const backend = scriptedBackend({ photos });
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await screen.findAllByTestId('photo-tile');
   return backend;
 }
@@ -56,7 +56,7 @@ describe('keyboard focus', () => {
     backend.setResults('is:trashed', trashed);
     for (const left of [trashed.slice(1), []])
       onNext(backend.editMany, () => backend.setResults('is:trashed', left));
-    app?.show({ name: 'trash' });
+    app?.browsing.show({ name: 'trash' });
     await screen.findByTestId('trash-photos');
     await waitFor(() => expect(screen.getAllByTestId('photo-tile')).toHaveLength(3));
     const next = idOf(1);

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { lazyPages } from '../lazy-pages';
 import { PAGES } from '../navigation/pages';
 import { Root } from '../test-app';
@@ -20,7 +20,7 @@ async function open() {
   backend = scriptedBackend();
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await screen.findAllByTestId('photo-tile');
 }
 
@@ -58,7 +58,7 @@ describe('a page that could not be loaded', () => {
   it('shows an error in its place, with a retry', async () => {
     await open();
     restore = failing('settings', 2);
-    app.show({ name: 'settings' });
+    app.browsing.show({ name: 'settings' });
     expect((await screen.findByTestId('lazy-failed')).textContent).toContain('could not be loaded');
     // The rest of the page is still there.
     expect(screen.getByTestId('search-input')).toBeTruthy();
@@ -72,7 +72,7 @@ describe('a page that could not be loaded', () => {
     await open();
     restore = failing('settings', 1);
     page = '<script type="module" src="/assets/index-later.js"></script>';
-    app.show({ name: 'settings' });
+    app.browsing.show({ name: 'settings' });
     const failed = await screen.findByTestId('lazy-failed');
     expect(failed.dataset['kind']).toBe('outdated');
     expect(screen.getByTestId('lazy-reload')).toBeTruthy();
@@ -84,7 +84,7 @@ describe('a page that could not be loaded', () => {
     restore = failing('settings', 1);
     page = null;
     backend.unreachable = true;
-    app.show({ name: 'settings' });
+    app.browsing.show({ name: 'settings' });
     expect((await screen.findByTestId('lazy-failed')).dataset['kind']).toBe('unreachable');
     expect(screen.getByTestId('offline-banner')).toBeTruthy();
     backend.unreachable = false;
@@ -98,7 +98,7 @@ describe('a viewer that could not be loaded', () => {
     restore = failing('viewer', 1);
     await fireEvent.click(screen.getAllByTestId('photo-tile')[3] as HTMLElement);
     const again = await screen.findByTestId('notice-action');
-    expect(app.viewer.row).toBeNull();
+    expect(app.browsing.viewer.row).toBeNull();
     expect(screen.getAllByTestId('photo-tile').length).toBeGreaterThan(5);
     await fireEvent.click(again);
     expect(await screen.findByTestId('viewer')).toBeTruthy();
@@ -109,7 +109,7 @@ describe('reconnecting', () => {
   it('asks for a reload if the version has changed', async () => {
     await open();
     backend.unreachable = true;
-    await app.timeline.load();
+    await app.browsing.timeline.load();
     page = '<script type="module" src="/assets/index-later.js"></script>';
     backend.unreachable = false;
     await waitFor(() => expect(screen.getByTestId('notices').textContent).toContain('has been updated'));

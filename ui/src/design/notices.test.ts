@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { Root } from '../test-app';
 import { scriptedBackend } from '../testing/backend';
 
@@ -15,17 +15,17 @@ describe('notices', () => {
   it('appear in the topmost dialog and do not take focus', async () => {
     app = new App(scriptedBackend());
     render(Root, { app });
-    await app.check();
+    await app.connection.check();
     await screen.findAllByTestId('photo-tile');
     expect(screen.getByTestId('notices').getAttribute('role')).toBe('status');
-    app.notify('Before it.');
+    app.notices.notify('Before it.');
     await fireEvent.keyDown(document.body, { key: 'x' });
     await fireEvent.keyDown(document.body, { key: 't' });
     const dialog = await screen.findByTestId('ask-tags');
     const place = () => screen.getByTestId('notices').closest('dialog');
     await waitFor(() => expect(place()).toBe(dialog));
     const { activeElement } = document;
-    app.notify('While it is open.');
+    app.notices.notify('While it is open.');
     await waitFor(() =>
       expect(screen.getByTestId('notices').textContent).toMatch(/Before it.*While it is open/s),
     );

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getEditing } from '../app/parts';
   import type { Adjustments, Row, ToneBody } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
   import Dialog from '../design/Dialog.svelte';
@@ -17,8 +17,9 @@
   }
 
   const { row }: Props = $props();
-  const app = getApp();
-  const { backend, actions } = app;
+  const { backend } = getConnection();
+  const editing = getEditing();
+  const { actions } = editing;
 
   const SHAPES = ['free', 'original', '1:1', '4:3', '3:2', '16:9', '3:4', '2:3', '9:16'] as const;
   /** Room around the photo for the handles, in pixels. */
@@ -110,7 +111,7 @@
   async function save() {
     if (isChanged) {
       const done = await backend.editMany({ ids: [row.id] }, { adjustments });
-      app.undoable(t(isPlain ? 'edit.reset.done' : 'edit.saved'), done.state);
+      editing.undoable(t(isPlain ? 'edit.reset.done' : 'edit.saved'), done.state);
     }
     actions.dismiss();
   }

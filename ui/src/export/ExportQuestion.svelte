@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection, getEditing, getExports, getNotices } from '../app/parts';
   import type { ExportJob, FileFormat } from '../backend/types';
   import Dialog from '../design/Dialog.svelte';
   import Icon from '../design/Icon.svelte';
@@ -16,8 +16,11 @@
   }
 
   const { subject, sharing }: Props = $props();
-  const app = getApp();
-  const { actions, backend, exports } = app;
+  const { backend } = getConnection();
+  const notices = getNotices();
+  const { search, navigation } = getBrowsing();
+  const { actions } = getEditing();
+  const exports = getExports();
   const { desktop } = backend;
 
   let filing = $state<Filing>('plain');
@@ -30,7 +33,7 @@
   const leaving = new AbortController();
 
   const job = $derived(exports.job);
-  const page = $derived(app.search.active ? null : app.navigation.page);
+  const page = $derived(search.active ? null : navigation.page);
   const album = $derived(page?.name === 'album' ? page.label : undefined);
   const share = $derived(job && job.found > 0 ? job.processed / job.found : 0);
 
@@ -68,7 +71,7 @@
     const isStarted = await exports.download(subject.which, files, album ?? t('export.zip'), leaving.signal);
     preparing = false;
     if (!isStarted || leaving.signal.aborted) return;
-    if (subject.count > 1) app.notify(t('export.zip.started'), 'done');
+    if (subject.count > 1) notices.notify(t('export.zip.started'), 'done');
     close();
   }
 </script>

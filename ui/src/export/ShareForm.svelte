@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getEditing, getExports, getNotices } from '../app/parts';
   import { isAbort, messageOf } from '../backend/backend';
   import type { FileFormat } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
@@ -17,8 +17,10 @@
   }
 
   const { subject, onsave }: Props = $props();
-  const app = getApp();
-  const { actions, backend, exports } = app;
+  const { backend } = getConnection();
+  const notices = getNotices();
+  const { actions } = getEditing();
+  const exports = getExports();
 
   const SIZES = { small: 1280, large: 2560, full: null } as const;
   /** All photos of a print or a message are in memory at once. */
@@ -60,7 +62,7 @@
 
   async function copy() {
     await copyPicture(pictures().then(([first]) => first));
-    app.notify(t('share.copied'), 'done');
+    notices.notify(t('share.copied'), 'done');
     actions.dismiss();
   }
 

@@ -1,14 +1,14 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { reason } from '../access/reason';
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import type { UpdatedFolder } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
   import { t, texts } from '../i18n/i18n';
   import Row from '../settings/Row.svelte';
   import Section from '../settings/Section.svelte';
 
-  const { backend } = getApp();
+  const { backend } = getConnection();
 
   const REFRESH_MS = 2000;
   const acting = new AsyncAction();

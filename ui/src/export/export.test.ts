@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
 import { scriptedBackend, type BackendOptions, type ScriptedBackend } from '../testing/backend';
@@ -14,7 +14,7 @@ async function asked(options: BackendOptions = {}): Promise<ScriptedBackend> {
   backend.results['-is:archived -is:file'] = backend.photos;
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await screen.findAllByTestId('photo-tile');
   await fireEvent.keyDown(document.body, { key: 'a', ctrlKey: true });
   await fireEvent.keyDown(document.body, { key: 'e' });
@@ -56,7 +56,7 @@ describe('exporting on the desktop', () => {
     // The focused button is gone. The photos in the background must not react.
     await fireEvent.keyDown(document.body, { key: 'Escape' });
     await fireEvent.keyDown(document.body, { key: 'Delete' });
-    expect(app?.selection.count).toBe(12);
+    expect(app?.browsing.selection.count).toBe(12);
     await fireEvent.click(screen.getByTestId('export-close'));
     expect(screen.queryByTestId('ask-export')).toBeNull();
   });
@@ -112,7 +112,7 @@ describe('exporting in a browser', () => {
   it('says why a single original cannot be had', async () => {
     const clicked = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => undefined);
     const backend = await asked({ desktop: false });
-    app?.actions.ask('export', { which: { ids: [photoId(0)] }, count: 1, row: null });
+    app?.editing.actions.ask('export', { which: { ids: [photoId(0)] }, count: 1, row: null });
     backend.original.mockRejectedValueOnce(ORIGINAL_UNREACHABLE);
     await fireEvent.click(screen.getByTestId('ask-go'));
     await waitFor(() =>

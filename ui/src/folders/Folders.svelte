@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection } from '../app/parts';
   import { Live } from '../backend/live.svelte';
   import Empty from '../design/Empty.svelte';
   import Icon from '../design/Icon.svelte';
@@ -13,16 +13,17 @@
   /** Folders that are shown at first, and with each request for more. */
   const STEP = 200;
 
-  const app = getApp();
-  const found = new Found(app.backend, (error) => app.trouble(error));
+  const connection = getConnection();
+  const browsing = getBrowsing();
+  const found = new Found(connection.backend, connection.trouble);
 
   let limit = $state(STEP);
 
   const pageOf = (path: string): PathPage => ({ name: 'folders', path: path && `/${path}` });
   const nameOf = (path: string) => path.slice(path.lastIndexOf('/') + 1);
-  const within = (path: string) => new Live(app, () => app.backend.folders(path));
+  const within = (path: string) => new Live(connection, () => connection.backend.folders(path));
 
-  const page = $derived(app.navigation.page);
+  const page = $derived(browsing.navigation.page);
   const path = $derived('path' in page ? page.path.slice(1) : '');
   const above = $derived(pageOf(path.split('/').slice(0, -1).join('/')));
   const title = $derived(path ? nameOf(path) : t('page.folders'));
@@ -44,14 +45,14 @@
       href={addressOf(above)}
       aria-label={t('folders.back')}
       title={t('folders.back')}
-      onclick={(event) => app.follow(event, above)}><Icon name="back" size={22} /></a
+      onclick={(event) => browsing.follow(event, above)}><Icon name="back" size={22} /></a
     >
   {/if}
 {/snippet}
 
 {#snippet actions()}
   {#if !path}
-    <button class="button" data-testid="folders-files" onclick={() => app.show({ name: 'files' })}
+    <button class="button" data-testid="folders-files" onclick={() => browsing.show({ name: 'files' })}
       ><Icon name="files" size={17} />{t('page.files')}</button
     >
   {/if}
@@ -81,7 +82,7 @@
                 data-path={folder.path}
                 href={addressOf(to)}
                 title={nameOf(folder.path)}
-                onclick={(event) => app.follow(event, to)}
+                onclick={(event) => browsing.follow(event, to)}
               >
                 <Icon name="folder" /><strong dir="auto">{nameOf(folder.path)}</strong><span
                   >{texts.number(folder.count)}</span

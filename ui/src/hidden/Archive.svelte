@@ -1,13 +1,13 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import Empty from '../design/Empty.svelte';
   import Page from '../design/Page.svelte';
   import { t } from '../i18n/i18n';
   import { Found } from '../search/found.svelte';
   import FoundGrid from '../search/FoundGrid.svelte';
 
-  const app = getApp();
-  const found = new Found(app.backend, (error) => app.trouble(error));
+  const { backend, trouble } = getConnection();
+  const found = new Found(backend, trouble);
   const note = $derived(found.total > 0 ? t('app.photos', { count: found.total }) : undefined);
 </script>
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import { codeOf, messageOf } from '../backend/backend';
   import { AsyncAction } from '../design/async-action.svelte';
   import Empty from '../design/Empty.svelte';
@@ -11,8 +11,10 @@
   /** A little less than the key lasts. */
   const OPEN_MS = 59 * 60_000;
 
-  const app = getApp();
-  const { access } = app.backend;
+  const { backend, trouble } = getConnection();
+  const { viewer } = getBrowsing();
+  const { actions } = getEditing();
+  const { access } = backend;
   const unlocking = new AsyncAction();
 
   let isOpen = $state(false);
@@ -23,7 +25,7 @@
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   function why(error: unknown): string {
-    app.trouble(error);
+    trouble(error);
     const code = codeOf(error);
     if (code === 'insufficient_scope' || code === 'not_for_phones') return t('hidden.refused');
     if (code === 'wrong_password') return t('hidden.wrong');
@@ -48,19 +50,16 @@
   }
 
   function close() {
-    app.viewer.close();
-    app.actions.dismiss();
+    viewer.close();
+    actions.dismiss();
     lock();
   }
 
   onMount(() => {
-    access.session().then(
-      ({ has_password, scope }) => {
-        needsPassword = has_password;
-        isRefused = scope !== 'admin' && scope !== 'edit';
-      },
-      (error: unknown) => app.trouble(error),
-    );
+    access.session().then(({ has_password, scope }) => {
+      needsPassword = has_password;
+      isRefused = scope !== 'admin' && scope !== 'edit';
+    }, trouble);
     return () => {
       isLeft = true;
       lock();

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection } from '../app/parts';
   import { codeOf } from '../backend/backend';
   import Empty from '../design/Empty.svelte';
   import Explained from '../design/Explained.svelte';
@@ -14,10 +14,9 @@
 
   const { lock }: { lock: () => void } = $props();
 
-  const app = getApp();
-  const found = new Found(app.backend, (error) =>
-    codeOf(error) === 'hidden_locked' ? lock() : app.trouble(error),
-  );
+  const { backend, trouble } = getConnection();
+  const browsing = getBrowsing();
+  const found = new Found(backend, (error) => (codeOf(error) === 'hidden_locked' ? lock() : trouble(error)));
   let shown = $state<HiddenView>('photos');
   const view = $derived(VIEWS[shown]);
   const title = $derived(t(view.title));
@@ -25,12 +24,12 @@
   const note = $derived(hasCount ? t('app.photos', { count: found.total }) : undefined);
 
   function show(next: HiddenView) {
-    app.selection.clear();
+    browsing.selection.clear();
     shown = next;
-    app.showsHiddenTrash = next === 'trash';
+    browsing.showsHiddenTrash = next === 'trash';
   }
 
-  onDestroy(() => (app.showsHiddenTrash = false));
+  onDestroy(() => (browsing.showsHiddenTrash = false));
 </script>
 
 {#snippet actions()}

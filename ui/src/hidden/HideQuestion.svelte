@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getEditing } from '../app/parts';
   import FormDialog from '../design/FormDialog.svelte';
   import { t } from '../i18n/i18n';
   import { whyUnchanged, type Subject } from '../selection/actions.svelte';
   import HidingLimits from './HidingLimits.svelte';
 
   const { subject }: { subject: Subject } = $props();
-  const { actions } = getApp();
+  const { actions } = getEditing();
 </script>
 
 <FormDialog

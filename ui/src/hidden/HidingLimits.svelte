@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import { t, texts } from '../i18n/i18n';
 
-  const app = getApp();
-  const older = $derived((app.ledger?.members ?? []).filter((member) => member.shows_hidden));
+  const connection = getConnection();
+  const older = $derived((connection.ledger?.members ?? []).filter((member) => member.shows_hidden));
   const devices = $derived(
     texts.list(
       older.map(({ name }) => texts.isolated(name)),

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getEditing } from '../app/parts';
   import { t } from '../i18n/i18n';
   import { Found } from '../search/found.svelte';
   import { UNDECIDED, UNDECIDED_TAG } from './views';
@@ -14,12 +14,13 @@
 
   const { isShown, onlook, ondecided }: Props = $props();
 
-  const app = getApp();
-  const found = new Found(app.backend, (error) => app.trouble(error));
+  const connection = getConnection();
+  const { actions } = getEditing();
+  const found = new Found(connection.backend, connection.trouble);
 
   onMount(() => {
     void found.search(UNDECIDED);
-    const stop = app.listen((event) => found.onEvent(event));
+    const stop = connection.listen((event) => found.onEvent(event));
     return () => {
       stop();
       found.clear();
@@ -28,7 +29,7 @@
 
   async function decide(hidden: boolean) {
     const subject = { which: { query: UNDECIDED }, count: found.total, row: null };
-    await app.actions.decideHidden(subject, UNDECIDED_TAG, hidden);
+    await actions.decideHidden(subject, UNDECIDED_TAG, hidden);
     ondecided();
   }
 </script>

@@ -1,9 +1,10 @@
 /** The menu items that hide or archive the selected photos or the open one, or take that back. */
-import type { App } from '../app.svelte';
+import type { Browsing } from '../app/browsing.svelte';
 import type { MenuItem } from '../design/Menu.svelte';
 import { t } from '../i18n/i18n';
+import type { PhotoActions } from '../selection/actions.svelte';
 
-export function visibilityItems({ actions, navigation, search, viewer }: App): MenuItem[] {
+export function visibilityItems(actions: PhotoActions, { navigation, search, viewer }: Browsing): MenuItem[] {
   const page = search.active ? null : navigation.page.name;
   if (page === 'hidden')
     return [{ label: t('hide.not'), icon: 'shown', testid: 'unhide', choose: () => void actions.unhide() }];

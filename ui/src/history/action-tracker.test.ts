@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { Root } from '../test-app';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
 import { RUNNING_IMPORT, UNDO_PREVIEW, UNDONE } from '../testing/fixtures';
@@ -14,7 +14,7 @@ beforeEach(async () => {
   backend = scriptedBackend();
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   ids = (await screen.findAllByTestId('photo-tile')).map((tile) => tile.dataset['photoId'] ?? '');
 });
 
@@ -24,9 +24,9 @@ afterEach(() => {
 });
 
 async function tag(count: number, name: string) {
-  app.actions.ask('tag', { which: { ids: ids.slice(0, count) }, count, row: null });
-  await app.actions.answer({ add_tags: [name] });
-  app.actions.dismiss();
+  app.editing.actions.ask('tag', { which: { ids: ids.slice(0, count) }, count, row: null });
+  await app.editing.actions.answer({ add_tags: [name] });
+  app.editing.actions.dismiss();
   backend.undo.mockResolvedValue({ ...UNDONE, undone: count, change: { add_tags: [name] } });
 }
 
@@ -55,14 +55,14 @@ describe('the undo of a notice', () => {
     await tag(2, 'sand');
     await waitFor(() => expect(undos()).toHaveLength(1));
     // Like the viewer, without a notice.
-    await app.backend.edit(ids[5] ?? '', { rating: 3 });
+    await app.connection.backend.edit(ids[5] ?? '', { rating: 3 });
     await waitFor(() => expect(undos()).toEqual([]));
   });
 
   it('is not offered after Ctrl+Z took it back', async () => {
     await tag(2, 'sea');
     await tag(2, 'beach');
-    await app.undo();
+    await app.editing.undo();
     await waitFor(() => expect(screen.getByTestId('notices').textContent).toContain('change on 2 photos'));
     expect(undos()).toEqual([]);
   });
@@ -92,7 +92,7 @@ describe('an undo of what came with an update', () => {
   it('asks for confirmation', async () => {
     await tag(2, 'sea');
     backend.undoing.mockResolvedValue({ ...UNDO_PREVIEW, photos: 2, reread: true });
-    await app.undo();
+    await app.editing.undo();
     const notices = screen.getByTestId('notices');
     await waitFor(() => expect(notices.textContent).toMatch(/came with an update.* 2 photos/));
     expect(backend.undo).not.toHaveBeenCalled();
@@ -105,7 +105,7 @@ describe('an undo that brings back photos whose originals are gone', () => {
   it('asks for confirmation', async () => {
     const name = 'DSC_1000.JPG';
     backend.undoing.mockResolvedValue({ ...UNDO_PREVIEW, photos: 3, gone: 1, gone_names: [name] });
-    await app.undo();
+    await app.editing.undo();
     const notices = screen.getByTestId('notices');
     await waitFor(() =>
       expect(notices.textContent).toMatch(/Not undone yet: no device has the original of 1 photo/),

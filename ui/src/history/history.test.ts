@@ -1,6 +1,6 @@
 import { fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
 import type { Change, Conflict, HistoryItem, Undone } from '../backend/types';
 import { Root } from '../test-app';
@@ -58,7 +58,7 @@ describe('in the viewer', () => {
     backend = scriptedBackend();
     app = new App(backend);
     render(Root, { app });
-    await app.check();
+    await app.connection.check();
     const [tile] = await screen.findAllByTestId('photo-tile');
     await fireEvent.click(tile as HTMLElement);
     await screen.findByTestId('tag-input');

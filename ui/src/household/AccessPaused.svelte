@@ -1,18 +1,19 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getHousehold, getNotices } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import { AsyncAction } from '../design/async-action.svelte';
   import { t } from '../i18n/i18n';
   import Attention from './Attention.svelte';
 
-  const app = getApp();
+  const notices = getNotices();
+  const household = getHousehold();
   const resuming = new AsyncAction();
 
   const resume = () =>
     resuming.run(
       async () => {
-        await app.household.resumeAccess();
-        app.notify(t('paused.done'), 'done');
+        await household.resumeAccess();
+        notices.notify(t('paused.done'), 'done');
       },
       (error) => t('paused.failed', { reason: messageOf(error) }),
     );

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getHousehold, getNotices } from '../app/parts';
   import { codeOf, messageOf } from '../backend/backend';
   import { AsyncAction } from '../design/async-action.svelte';
   import Dialog from '../design/Dialog.svelte';
@@ -18,8 +18,8 @@
 
   const { onclose }: Props = $props();
 
-  const app = getApp();
-  const { household } = app;
+  const notices = getNotices();
+  const household = getHousehold();
 
   let minutes = $state<number>(VALIDITIES[0]);
   let observer = $state(false);
@@ -79,7 +79,7 @@
       (error) => t('invite.answer.failed', { reason: messageOf(error) }),
     );
     if (same || !answered) return;
-    app.notify(turnedAway);
+    notices.notify(turnedAway);
     done();
   }
 

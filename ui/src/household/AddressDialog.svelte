@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getHousehold } from '../app/parts';
   import type { Member } from '../backend/types';
   import FormDialog from '../design/FormDialog.svelte';
   import { t } from '../i18n/i18n';
@@ -9,7 +9,7 @@
 
   const { member, onclose }: { member: Member; onclose: () => void } = $props();
 
-  const { household } = getApp();
+  const household = getHousehold();
   let address = $state(untrack(() => member.address ?? ''));
 
   async function save() {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getHousehold } from '../app/parts';
   import type { BackupDisk } from '../backend/types';
   import { t } from '../i18n/i18n';
   import { diskName } from './bucket';
@@ -13,7 +13,7 @@
 
   const { disks, onreplace }: Props = $props();
 
-  const { household } = getApp();
+  const household = getHousehold();
 </script>
 
 <!-- The disks that are used in turn for the backup folder. -->

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getHousehold } from '../app/parts';
   import type { BackupDisk, BucketState, HouseholdSettingsChange } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
   import { t } from '../i18n/i18n';
@@ -15,7 +15,7 @@
 
   const { bucket, refused, onreplace }: Props = $props();
 
-  const { household } = getApp();
+  const household = getHousehold();
   const starting = new AsyncAction();
 
   let asking = $state(false);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getHousehold } from '../app/parts';
   import { codeOf, messageOf } from '../backend/backend';
   import type { BucketState, Rehearsal } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
@@ -13,7 +13,7 @@
 
   const { bucket }: Props = $props();
 
-  const { household } = getApp();
+  const household = getHousehold();
   const testing = new AsyncAction();
   const NO_DISK = ['backup_disk', 'bucket_missing', 'bucket_unreachable'];
 

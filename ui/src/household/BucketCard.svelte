@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getHousehold } from '../app/parts';
   import type { BackupDisk, BucketState, HouseholdSettings } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -23,7 +23,7 @@
 
   const { shared, bucket, isWriter, oncredentials }: Props = $props();
 
-  const { household } = getApp();
+  const household = getHousehold();
 
   let replacing = $state.raw<BackupDisk | null>(null);
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getHousehold } from '../app/parts';
   import { codeOf } from '../backend/backend';
   import type { HouseholdSettings, HouseholdSettingsChange, Remark } from '../backend/types';
   import Dialog from '../design/Dialog.svelte';
@@ -21,9 +21,10 @@
 
   const { shared, onclose }: Props = $props();
 
-  const app = getApp();
-  const { settings } = app.household;
-  const token = app.household.token;
+  const { backend } = getConnection();
+  const household = getHousehold();
+  const { settings } = household;
+  const token = household.token;
   /** How often to check whether the bucket responds. */
   const LOOK_MS = 1000;
 
@@ -66,7 +67,7 @@
     fault = null;
     try {
       const location = form.value;
-      const prepare = (given?: string) => app.backend.backup.prepare(location, given);
+      const prepare = (given?: string) => backend.backup.prepare(location, given);
       if (update.bucket !== null) ({ can_vote: canVote, remarks } = await token.with(prepare));
       const state = await settings.change(update, token);
       saved = state === 'pending' ? 'only here' : 'in force';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import type { Remark } from '../backend/types';
   import { t, texts } from '../i18n/i18n';
@@ -15,7 +15,7 @@
 
   let { form = $bindable(), token, restoring = false }: Props = $props();
 
-  const { backup } = getApp().backend;
+  const { backup } = getConnection().backend;
   const cloud = $derived(form.kind === 'az' ? 'az' : 's3');
   const entered = $derived(form.value);
   let busy = $state(false);

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getEditing } from '../app/parts';
   import { t } from '../i18n/i18n';
   import Attention from './Attention.svelte';
   import { CONFLICTS_QUERY } from './conflicts.svelte';
 
-  const app = getApp();
-  const { conflicts } = app;
+  const { search } = getBrowsing();
+  const { conflicts } = getEditing();
 </script>
 
 {#if conflicts.count}
@@ -18,7 +18,7 @@
     <button
       class="button"
       data-testid="household-conflicts-go"
-      onclick={() => app.search.type(`${CONFLICTS_QUERY} `)}
+      onclick={() => search.type(`${CONFLICTS_QUERY} `)}
     >
       {t('household.conflicts.show')}
     </button>

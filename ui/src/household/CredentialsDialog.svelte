@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getHousehold } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import FormDialog from '../design/FormDialog.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -14,7 +14,8 @@
 
   const { address, onclose }: Props = $props();
 
-  const { backend, household } = getApp();
+  const { backend } = getConnection();
+  const household = getHousehold();
   const token = household.token;
   let form = $state(new LocationForm(untrack(() => address)));
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getHousehold, getShell } from '../app/parts';
   import type { DeviceChange, Ledger, Member } from '../backend/types';
   import { SYSTEM } from '../commands/system';
   import Confirm from '../design/Confirm.svelte';
@@ -37,8 +37,9 @@
 
   const { member, members, ledger, onremove }: Props = $props();
 
-  const app = getApp();
-  const { household } = app;
+  const { status } = getConnection();
+  const household = getHousehold();
+  const shell = getShell();
   const id = $props.id();
 
   let typed = $state<string | null>(null);
@@ -53,7 +54,7 @@
   let title: HTMLElement;
 
   const where = $derived(presence(member, ledger.device.id));
-  const stands = $derived(progress(member, members, app.status.settled));
+  const stands = $derived(progress(member, members, status.settled));
   /** For this device, the ledger's own count is more recent. */
   const pending = $derived(where === 'here' ? ledger.pending : (member.pending ?? 0));
   const voter = $derived(member.role === 'voter');
@@ -298,7 +299,7 @@
         <dd class="address">{address}</dd>{/if}
     </dl>
     {#if behind}<p class="note" data-testid="device-behind">{t(`device.behind.${behind}`)}</p>{/if}
-    {#if behind === 'unreachable' && app.shell && SYSTEM !== 'linux'}<p class="note">
+    {#if behind === 'unreachable' && shell && SYSTEM !== 'linux'}<p class="note">
         {t(`firewall.${SYSTEM}`)}
       </p>{/if}
     {#if waits}<p class="note" role="status">{t('device.waits')}</p>{/if}

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import { t } from '../i18n/i18n';
   import LogoPage from './LogoPage.svelte';
 
-  const app = getApp();
+  const connection = getConnection();
 </script>
 
-<LogoPage testid="failed" title={t('app.failed.title')} lead={app.failure ?? ''}>
-  <button class="button primary" onclick={() => void app.check()}>{t('app.retry')}</button>
+<LogoPage testid="failed" title={t('app.failed.title')} lead={connection.failure ?? ''}>
+  <button class="button primary" onclick={() => void connection.check()}>{t('app.retry')}</button>
 </LogoPage>

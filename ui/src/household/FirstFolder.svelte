@@ -1,6 +1,6 @@
 <script lang="ts">
   import { reason } from '../access/reason';
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import type { Desktop } from '../backend/backend';
   import type { LibraryFolder } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
@@ -14,14 +14,14 @@
 
   let { desktop, folder = $bindable(), disabled }: Props = $props();
 
-  const app = getApp();
+  const connection = getConnection();
   const acting = new AsyncAction();
 
   /** The folder may have a library already, which then opens. */
   function use(choose: () => Promise<LibraryFolder>) {
     void acting.run(async () => {
       folder = await choose();
-      await app.check();
+      await connection.check();
     }, reason);
   }
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import type { Joined as Welcome, LibraryFolder, Restored } from '../backend/types';
   import Icon, { type IconName } from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -12,8 +12,8 @@
   import RestoredPage from './RestoredPage.svelte';
   import Start from './Start.svelte';
 
-  const app = getApp();
-  const { desktop } = app.backend;
+  const connection = getConnection();
+  const { desktop } = connection.backend;
 
   type Choice = 'start' | 'join' | 'restore';
   /** The third option is for emergencies and is set apart. */
@@ -22,10 +22,10 @@
     { door: 'join', icon: 'ticket', title: t('join.door'), lead: t('join.door.lead') },
   ];
 
-  let door = $state<Choice>(app.halfRestored ? 'restore' : 'start');
+  let door = $state<Choice>(connection.halfRestored ? 'restore' : 'start');
   let busy = $state(false);
   /** Shared by all options, so that it is typed only once. */
-  let device = $state(app.suggestedDevice ?? t('start.device.default'));
+  let device = $state(connection.suggestedDevice ?? t('start.device.default'));
   /** Check words to compare before this device joins. */
   let words = $state<string | null>(null);
   let welcome = $state.raw<Welcome | null>(null);

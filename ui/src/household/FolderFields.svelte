@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import type { BackupFolder } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
@@ -20,7 +20,7 @@
   let { path = $bindable(), token, restoring, children }: Props = $props();
 
   const TYPING_MS = 200;
-  const { backup, desktop } = getApp().backend;
+  const { backup, desktop } = getConnection().backend;
   const listing = new AsyncAction();
   const choosing = new AsyncAction();
   const fault = $derived(choosing.fault ?? listing.fault);

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getHousehold } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import type { Member } from '../backend/types';
   import Icon from '../design/Icon.svelte';
@@ -34,8 +34,8 @@
   import TokenDialog from './TokenDialog.svelte';
   import Transfers from './Transfers.svelte';
 
-  const app = getApp();
-  const { household } = app;
+  const connection = getConnection();
+  const household = getHousehold();
   const { settings } = household;
 
   let adding = $state(false);
@@ -43,30 +43,32 @@
   let backup = $state<HTMLElement>();
   let asking = $state<'bucket' | 'credentials' | 'key' | 'recover' | null>(null);
 
-  const ledger = $derived(app.ledger);
-  const heard = $derived(app.status.line);
+  const ledger = $derived(connection.ledger);
+  const heard = $derived(connection.status.line);
   /** Null while the library does not respond: the status may be out of date. */
   const line = $derived(
-    heard && !app.online ? { ...heard, tone: 'waiting' as const, advice: t('household.unheard') } : heard,
+    heard && !connection.online
+      ? { ...heard, tone: 'waiting' as const, advice: t('household.unheard') }
+      : heard,
   );
   const members = $derived(ledger ? inOrder(ledger.members, ledger.device.id) : []);
   /** A voting bucket has its own card. */
   const devices = $derived(members.filter((member) => member.role !== 'bucket'));
   const rule = $derived(majority(members));
   /** Those that the heading does not tell of. */
-  const risks = $derived(app.status.risks.filter(({ query }) => query !== line?.risk?.query));
+  const risks = $derived(connection.status.risks.filter(({ query }) => query !== line?.risk?.query));
   const lostFiles = $derived(
     (ledger?.lost_files ?? []).filter((file) => aboutLostFile(file) !== line?.advice),
   );
-  const leadsToBackup = $derived(app.status.risks.some(({ action }) => action === 'show'));
+  const leadsToBackup = $derived(connection.status.risks.some(({ action }) => action === 'show'));
   /** Just after the start, other devices may still be connecting. */
   const ALONE_MIN_MS = 20_000;
   const copied = $derived(ledger !== null && isLoneCopy(ledger));
   const lost = $derived(
     ledger?.standing === 'good' &&
       !ledger.read_only &&
-      app.status.alone !== null &&
-      household.now - app.status.alone >= ALONE_MIN_MS &&
+      connection.status.alone !== null &&
+      household.now - connection.status.alone >= ALONE_MIN_MS &&
       missed(members).length > 0,
   );
   /** Why an invitation was not withdrawn. */
@@ -139,7 +141,7 @@
       </p>
     </section>
 
-    {#if !mayChange(ledger) && app.backend.desktop}<StartOver />{/if}
+    {#if !mayChange(ledger) && connection.backend.desktop}<StartOver />{/if}
     {#if ledger.access_paused && mayChange(ledger)}<AccessPaused />{/if}
     {#each lostFiles as file (file.name)}<Attention testid="lost-file" text={aboutLostFile(file)} />{/each}
 
@@ -219,7 +221,7 @@
       </p>
     {/if}
     <!-- The page already shows that Kinfolio is not responding. -->
-    {#if household.fault && app.online}
+    {#if household.fault && connection.online}
       <p class="fault" role="alert">
         {t('invite.trouble', { reason: texts.isolated(household.fault) })}
       </p>
@@ -239,7 +241,7 @@
         onkey={() => (asking = 'key')}
       />
     {/if}
-    {#if settings.fault && app.online}
+    {#if settings.fault && connection.online}
       <p class="fault" role="alert" data-testid="settings-fault">
         {t('settings.trouble', { reason: texts.isolated(settings.fault) })}
       </p>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getNotices } from '../app/parts';
   import { codeOf, messageOf } from '../backend/backend';
   import type { Joined } from '../backend/types';
   import IndefiniteProgress from '../design/IndefiniteProgress.svelte';
@@ -20,7 +20,8 @@
 
   let { device = $bindable(), busy = $bindable(), words = $bindable(), onjoined }: Props = $props();
 
-  const app = getApp();
+  const connection = getConnection();
+  const notices = getNotices();
   const id = $props.id();
   const LOOK_MS = 500;
   const ABOUT_NAME = ['bad_name', 'name_taken'];
@@ -44,7 +45,7 @@
 
   async function look() {
     try {
-      words = await app.backend.welcome.wordsToCompare();
+      words = await connection.backend.welcome.wordsToCompare();
     } catch {
       // The library is open now, and the join request returns the result itself.
       words = null;
@@ -65,8 +66,8 @@
     busy = true;
     stopping = false;
     try {
-      const joined = await app.backend.welcome.joinHousehold(invitation, device.trim());
-      if (joined.compared) await app.check();
+      const joined = await connection.backend.welcome.joinHousehold(invitation, device.trim());
+      if (joined.compared) await connection.check();
       else onjoined(joined);
     } catch (error) {
       const code = codeOf(error);
@@ -82,10 +83,10 @@
   async function stop() {
     stopping = true;
     try {
-      await app.backend.welcome.stopJoining();
+      await connection.backend.welcome.stopJoining();
     } catch (error) {
       stopping = false;
-      app.notify(t('join.failed', { reason: messageOf(error) }));
+      notices.notify(t('join.failed', { reason: messageOf(error) }));
     }
   }
 

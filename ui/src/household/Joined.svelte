@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import type { Joined } from '../backend/types';
   import { t, texts } from '../i18n/i18n';
   import LogoPage from './LogoPage.svelte';
@@ -12,7 +12,7 @@
 
   const { welcome }: Props = $props();
 
-  const app = getApp();
+  const connection = getConnection();
 
   let differ = $state(false);
   let same: HTMLButtonElement;
@@ -36,7 +36,7 @@
       class="button"
       class:primary={!differ}
       data-testid="joined-same"
-      onclick={() => void app.check()}
+      onclick={() => void connection.check()}
     >
       {differ ? t('joined.anyway') : t('joined.same')}
     </button>

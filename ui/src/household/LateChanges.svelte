@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getHousehold, getNotices } from '../app/parts';
   import type { LateChanges } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
   import { t } from '../i18n/i18n';
@@ -13,14 +13,15 @@
 
   const { late }: Props = $props();
 
-  const app = getApp();
+  const notices = getNotices();
+  const household = getHousehold();
   const answering = new AsyncAction();
 
   const answer = (accept: boolean) =>
     answering.run(
       async () => {
-        await app.household.settleLateChanges(late.device, accept);
-        app.notify(t(accept ? 'late.accepted' : 'late.dismissed'), 'done');
+        await household.settleLateChanges(late.device, accept);
+        notices.notify(t(accept ? 'late.accepted' : 'late.dismissed'), 'done');
       },
       (error) => t('late.failed', { reason: whyNot(error) }),
     );

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection, getHousehold, getNotices } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import type { InvitationEntry, Member } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
@@ -18,10 +18,12 @@
 
   const { given, moving, ondiffer }: Props = $props();
 
-  const app = getApp();
+  const connection = getConnection();
+  const notices = getNotices();
+  const household = getHousehold();
 
   const device = $derived(texts.isolated(shortName(given.name ?? '', 60)));
-  const member = $derived(newcomer(given, app.ledger?.members ?? []));
+  const member = $derived(newcomer(given, connection.ledger?.members ?? []));
   const HEADING = {
     asking: 'invite.asking',
     joining: 'invite.joining',
@@ -37,10 +39,10 @@
   async function answer(same: boolean) {
     const turnedAway = t('invite.turned.away', { device });
     const answered = await answering.run(
-      () => (same ? app.household.letIn(given) : app.household.withdraw(given.id)),
+      () => (same ? household.letIn(given) : household.withdraw(given.id)),
       (error) => t('invite.answer.failed', { reason: messageOf(error) }),
     );
-    if (answered && !same) app.notify(turnedAway);
+    if (answered && !same) notices.notify(turnedAway);
   }
 </script>
 
@@ -75,7 +77,7 @@
       </button>
     {/if}
     {#if given.state !== 'asking'}
-      <button class="button" data-testid="newcomer-same" onclick={() => app.household.compare(given.id)}
+      <button class="button" data-testid="newcomer-same" onclick={() => household.compare(given.id)}
         >{t('invite.same')}</button
       >
     {/if}

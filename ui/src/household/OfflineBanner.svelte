@@ -1,20 +1,23 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
 
-  const app = getApp();
+  const connection = getConnection();
 </script>
 
-<div class="banner" class:phone={app.phone.about} role="status" data-testid="offline-banner">
+<div class="banner" class:phone={connection.phone.about} role="status" data-testid="offline-banner">
   <Icon name="warning" size={16} />
-  <p>{t(app.phone.about ? 'phones.offline' : 'app.offline')}</p>
-  {#each app.phone.others as { url, device } (device)}
-    <button class="button" data-testid="phone-other" onclick={() => location.assign(app.phone.addressAt(url))}
+  <p>{t(connection.phone.about ? 'phones.offline' : 'app.offline')}</p>
+  {#each connection.phone.others as { url, device } (device)}
+    <button
+      class="button"
+      data-testid="phone-other"
+      onclick={() => location.assign(connection.phone.addressAt(url))}
       >{t('phones.other', { device: texts.isolated(device ?? url) })}</button
     >
   {/each}
-  <button class="again" onclick={() => void app.check()}>{t('app.retry')}</button>
+  <button class="again" onclick={() => void connection.check()}>{t('app.retry')}</button>
 </div>
 
 <style>

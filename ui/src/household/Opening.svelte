@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import Mark from '../design/Mark.svelte';
   import { t } from '../i18n/i18n';
 
   const ASK_EVERY_MS = 500;
 
-  const { desktop } = getApp().backend;
+  const { desktop } = getConnection().backend;
 
   /** Null unless the catalogue has to be built. */
   let share = $state<number | null>(null);

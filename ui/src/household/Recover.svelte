@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getHousehold, getNotices } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import type { Ledger } from '../backend/types';
   import Dialog from '../design/Dialog.svelte';
@@ -15,8 +15,8 @@
 
   const { ledger, onclose }: Props = $props();
 
-  const app = getApp();
-  const { household } = app;
+  const notices = getNotices();
+  const household = getHousehold();
   const id = $props.id();
 
   let typed = $state('');
@@ -35,7 +35,7 @@
     fault = null;
     try {
       await household.recover(typed.trim());
-      app.notify(t('recover.done'), 'done');
+      notices.notify(t('recover.done'), 'done');
       onclose();
     } catch (error) {
       fault = t('recover.failed', { reason: messageOf(error) });

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection, getNotices } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import type { RecoveryKey } from '../backend/types';
   import CopyField from '../design/CopyField.svelte';
@@ -20,8 +20,8 @@
 
   const { household, replaces = false, onsaved, onclose }: Props = $props();
 
-  const app = getApp();
-  const { backend } = app;
+  const { backend } = getConnection();
+  const notices = getNotices();
   const { desktop } = backend;
 
   let key = $state.raw<RecoveryKey | null>(null);
@@ -36,7 +36,7 @@
     fault = null;
     try {
       const { state } = await desktop.replaceRecoveryKey(key.recovery_key);
-      if (state === 'pending') app.notify(t('theft.key.pending'));
+      if (state === 'pending') notices.notify(t('theft.key.pending'));
       onclose();
     } catch (error) {
       // The next attempt may offer another key, which has to be saved again.

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getHousehold, getNotices } from '../app/parts';
   import type { Ledger, Member } from '../backend/types';
   import Confirm from '../design/Confirm.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -17,7 +17,8 @@
 
   const { member, ledger, onclose }: Props = $props();
 
-  const app = getApp();
+  const notices = getNotices();
+  const household = getHousehold();
 
   /** The question must not change while it is read. */
   const isGone = untrack(() => mayBeGone(member, ledger));
@@ -30,16 +31,16 @@
     if (isGone) return t('remove.gone');
     const stands = progress(member, ledger.members);
     if (stands.is !== 'behind' || !member.last_seen) return t('remove.away');
-    return t('remove.behind', { when: ago(member.last_seen, app.household.now) });
+    return t('remove.behind', { when: ago(member.last_seen, household.now) });
   });
 
   let isStolen = $state(false);
 
   async function remove() {
-    const { state, revoked } = await app.household.remove(member.id, isGone, isStolen);
+    const { state, revoked } = await household.remove(member.id, isGone, isStolen);
     if (!isStolen && revoked.tokens.length > 0)
-      app.notify(t('theft.revoked.tokens', { names: texts.list(revoked.tokens, 'conjunction') }));
-    if (state === 'pending') app.notify(t('device.waits'));
+      notices.notify(t('theft.revoked.tokens', { names: texts.list(revoked.tokens, 'conjunction') }));
+    if (state === 'pending') notices.notify(t('device.waits'));
   }
 </script>
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getHousehold } from '../app/parts';
   import type { BackupDisk } from '../backend/types';
   import Confirm from '../design/Confirm.svelte';
   import { t } from '../i18n/i18n';
@@ -13,7 +13,7 @@
 
   const { old, onclose }: Props = $props();
 
-  const { settings } = getApp().household;
+  const { settings } = getHousehold();
 </script>
 
 <!-- Asks before the connected disk takes the place of an old one. -->

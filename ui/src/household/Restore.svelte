@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getHousehold } from '../app/parts';
   import { codeOf, messageOf } from '../backend/backend';
   import type { Restored, RestoreProgress } from '../backend/types';
   import IndefiniteProgress from '../design/IndefiniteProgress.svelte';
@@ -19,7 +19,8 @@
 
   let { device = $bindable(), busy = $bindable(), onrestored }: Props = $props();
 
-  const app = getApp();
+  const connection = getConnection();
+  const household = getHousehold();
   const id = $props.id();
   const LOOK_MS = 500;
   const USES = ['family', 'spare'] as const;
@@ -62,7 +63,7 @@
 
   async function look() {
     try {
-      const now = await app.backend.welcome.restoring();
+      const now = await connection.backend.welcome.restoring();
       if (now.running) {
         progress = now;
         taken ||= !busy;
@@ -70,11 +71,11 @@
       } else if (taken) {
         taken = false;
         busy = false;
-        await app.check();
+        await connection.check();
       }
     } catch {
       // The library is open now and reports its own status.
-      if (taken) await app.check();
+      if (taken) await connection.check();
     }
   }
 
@@ -92,7 +93,7 @@
     stopping = false;
     try {
       const source = { ...form.value, recovery_key, device: device.trim(), read_only: use === 'spare' };
-      onrestored(await app.backend.welcome.restoreHousehold(source), source.read_only);
+      onrestored(await connection.backend.welcome.restoreHousehold(source), source.read_only);
     } catch (error) {
       const code = codeOf(error);
       busy = false;
@@ -106,7 +107,7 @@
   async function stop() {
     stopping = true;
     try {
-      await app.backend.welcome.stopRestoring();
+      await connection.backend.welcome.stopRestoring();
     } catch (error) {
       stopping = false;
       void fail('bucket', t('restore.failed', { reason: messageOf(error) }));
@@ -171,7 +172,7 @@
     <LocationFields
       bind:this={bucketField}
       bind:form
-      token={app.household.token}
+      token={household.token}
       restoring
       fault={fault?.at === 'bucket' ? fault.message : null}
       testid="restore-fault"

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import type { Restored } from '../backend/types';
   import { t, texts } from '../i18n/i18n';
   import { plainLeftOut } from './left-out';
@@ -13,7 +13,7 @@
 
   const { restored, isReadOnly }: Props = $props();
 
-  const app = getApp();
+  const connection = getConnection();
   const without = $derived(restored.not_restored.map((name) => t(`restored.without.${name}`)));
   let open: HTMLButtonElement;
 
@@ -64,7 +64,7 @@
     bind:this={open}
     class="button primary"
     data-testid="restored-open"
-    onclick={() => void app.check()}
+    onclick={() => void connection.check()}
   >
     {t('restored.open')}
   </button>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing } from '../app/parts';
   import { t } from '../i18n/i18n';
   import type { Risk } from './safety';
 
@@ -13,7 +13,7 @@
 
   const { risk, may, onchoose, onshow }: Props = $props();
 
-  const app = getApp();
+  const { search } = getBrowsing();
 </script>
 
 {#if risk.action === 'show'}
@@ -24,6 +24,6 @@
   >
 {/if}
 <!-- The trailing space completes the term, so the search box shows it as a chip. -->
-<button class="button" data-testid="risk-photos" onclick={() => app.search.type(`${risk.query} `)}>
+<button class="button" data-testid="risk-photos" onclick={() => search.type(`${risk.query} `)}>
   {t('household.conflicts.show')}
 </button>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { HouseholdSettings, SettingConflict } from '../backend/types';
-  import { getApp } from '../app.svelte';
+  import { getHousehold } from '../app/parts';
   import ConflictingValues from '../design/ConflictingValues.svelte';
   import { deviceName } from '../history/change-texts';
   import { t, texts } from '../i18n/i18n';
@@ -17,7 +17,7 @@
 
   const { conflicts }: Props = $props();
 
-  const { settings } = getApp().household;
+  const { settings } = getHousehold();
   let fault = $state<string | null>(null);
 
   function title({ setting, name }: SettingConflict): string {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getHousehold } from '../app/parts';
   import type { HouseholdSettings } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -17,8 +17,8 @@
 
   const { shared, may, onbucket, onkey }: Props = $props();
 
-  const app = getApp();
-  const { settings } = app.household;
+  const household = getHousehold();
+  const { settings } = household;
   const id = $props.id();
 
   /** The settings that are chosen from a list. */

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import { codeOf, messageOf } from '../backend/backend';
   import { t } from '../i18n/i18n';
   import LogoPage from './LogoPage.svelte';
 
-  const app = getApp();
+  const connection = getConnection();
 
   let token = $state('');
   let busy = $state(false);
@@ -17,7 +17,7 @@
     busy = true;
     fault = null;
     try {
-      await app.signIn(token);
+      await connection.signIn(token);
     } catch (error) {
       needsTls = codeOf(error) === 'tls_required';
       fault =

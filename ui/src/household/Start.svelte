@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import { t } from '../i18n/i18n';
   import { isTooLong, NAME_TYPED_MAX } from './device';
@@ -13,7 +13,7 @@
 
   let { device = $bindable(), busy = $bindable() }: Props = $props();
 
-  const app = getApp();
+  const connection = getConnection();
   const id = $props.id();
 
   let household = $state('');
@@ -27,7 +27,7 @@
     busy = true;
     fault = null;
     try {
-      await app.startHousehold(household.trim(), device.trim());
+      await connection.startHousehold(household.trim(), device.trim());
     } catch (error) {
       fault = t('start.failed', { reason: messageOf(error) });
     } finally {

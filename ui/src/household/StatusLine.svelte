@@ -1,27 +1,28 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
   import { TONE_ICONS } from './status-text';
 
-  const app = getApp();
+  const connection = getConnection();
+  const browsing = getBrowsing();
 
-  const line = $derived(app.status.line);
+  const line = $derived(connection.status.line);
 </script>
 
 <footer>
-  <span data-testid="photo-count" data-count={app.timeline.total}>
-    {t('app.photos', { count: app.timeline.total })}
+  <span data-testid="photo-count" data-count={browsing.timeline.total}>
+    {t('app.photos', { count: browsing.timeline.total })}
   </span>
-  {#if app.ledger && line}
+  {#if connection.ledger && line}
     <button
       class="ledger {line.tone}"
       data-testid="ledger-line"
-      data-height={app.ledger.height}
-      data-tip={app.ledger.tip}
+      data-height={connection.ledger.height}
+      data-tip={connection.ledger.tip}
       data-tone={line.tone}
       title={line.advice ?? t('status.open')}
-      onclick={() => app.show({ name: 'household' })}
+      onclick={() => browsing.show({ name: 'household' })}
     >
       <Icon name={TONE_ICONS[line.tone]} size={16} />
       <span>{line.sentence}</span>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import PasswordDialog from '../access/PasswordDialog.svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import { codeOf, messageOf } from '../backend/backend';
   import type { Ledger, TheftSteps } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
@@ -17,7 +17,7 @@
 
   const { ledger, oncredentials }: Props = $props();
 
-  const { backend } = getApp();
+  const { backend } = getConnection();
   const closing = new AsyncAction();
 
   let steps = $state.raw<TheftSteps | null>(null);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import type { TransfersChange } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
   import { t } from '../i18n/i18n';
@@ -8,14 +8,14 @@
 
   const { transfers }: { transfers: TransferState } = $props();
 
-  const app = getApp();
+  const { backend, status } = getConnection();
   const id = $props.id();
   const acting = new AsyncAction();
 
   const change = (update: TransfersChange) =>
     acting.run(async () => {
-      await app.backend.changeTransfers(update);
-      await app.status.refresh();
+      await backend.changeTransfers(update);
+      await status.refresh();
     }, whyNot);
 
   async function limit(select: HTMLSelectElement) {

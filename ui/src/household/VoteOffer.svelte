@@ -1,14 +1,15 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection, getHousehold } from '../app/parts';
   import type { EditState } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
   import { t } from '../i18n/i18n';
   import { whyNot } from './household-state.svelte';
 
-  const app = getApp();
-  const { settings } = app.household;
+  const connection = getConnection();
+  const household = getHousehold();
+  const { settings } = household;
   const voting = new AsyncAction();
-  const voters = $derived(app.ledger?.members.filter((member) => member.role === 'voter') ?? []);
+  const voters = $derived(connection.ledger?.members.filter((member) => member.role === 'voter') ?? []);
   const areOn = $derived(voters.every((member) => member.reachable));
   let given = $state<EditState>();
 

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
 import type { BucketState, Ledger, Remark } from '../backend/types';
 import { Root } from '../test-app';
@@ -33,7 +33,7 @@ async function open(
   backend.setStatus({ safety: { photos: 12, safe: 12, one_copy: 0, lost: 0 }, ...status });
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await click('ledger-line');
   await screen.findByTestId('household-settings');
   return backend;

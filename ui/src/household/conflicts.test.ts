@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { Root } from '../test-app';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
 import { somePhotos } from '../testing/fixtures';
@@ -14,7 +14,7 @@ async function open(before: (backend: ScriptedBackend) => void = () => undefined
   app = new App(backend);
   before(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await fireEvent.click(await screen.findByTestId('ledger-line'));
   await screen.findByTestId('household');
 }
@@ -37,13 +37,13 @@ describe('edits in conflict', () => {
     expect(line.dataset['count']).toBe('2');
     expect(line.textContent).toContain('2 photos were changed on two devices');
     await fireEvent.click(screen.getByTestId('household-conflicts-go'));
-    expect(app?.search.text.trim()).toBe('has:conflict');
-    await waitFor(() => expect(app?.search.found.total).toBe(2));
+    expect(app?.browsing.search.text.trim()).toBe('has:conflict');
+    await waitFor(() => expect(app?.browsing.search.found.total).toBe(2));
   });
 
   it('are counted in the navigation on every page', async () => {
     await open(() => disagree(2));
-    app?.show({ name: 'photos' });
+    app?.browsing.show({ name: 'photos' });
     expect((await screen.findByTestId('conflicts-badge')).textContent).toBe('2');
     const name = 'Household 2 photos changed on two devices';
     expect(screen.getByRole('link', { name })).toBe(screen.getByTestId('page-household'));
@@ -53,7 +53,7 @@ describe('edits in conflict', () => {
 
   it('are not mentioned if there are none', async () => {
     await open();
-    await waitFor(() => expect(app?.conflicts.count).toBe(0));
+    await waitFor(() => expect(app?.editing.conflicts.count).toBe(0));
     expect(screen.queryByTestId('household-conflicts')).toBeNull();
     expect(screen.queryByTestId('conflicts-badge')).toBeNull();
   });

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import type { Member } from '../backend/types';
 import { Root } from '../test-app';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
@@ -42,7 +42,7 @@ describe("the household's page", () => {
     devices.forEach((device, number) => backend.setDevice(number, device));
     app = new App(backend);
     render(Root, { app });
-    await app.check();
+    await app.connection.check();
     await fireEvent.click(await screen.findByTestId('ledger-line'));
     await screen.findByTestId('household-settings');
     return backend;
@@ -57,7 +57,7 @@ describe("the household's page", () => {
   it('tells how many originals would exist once before a device keeps fewer, a bucket or not', async () => {
     const backend = await open([{ ...all, paired_originals: 5 }, all, all]);
     backend.setBucket('s3://home');
-    await app?.check();
+    await app?.connection.check();
     await keepNone(0);
     expect((await screen.findByTestId('keep-once')).textContent).toContain(
       '5 originals would then exist only once',
@@ -71,7 +71,7 @@ describe("the household's page", () => {
     await keepNone(0);
     await expectSent(backend.changeDevice, deviceId(0), none);
     backend.setDevice(0, none);
-    await app?.check();
+    await app?.connection.check();
     await keepNone(1);
     const question = await screen.findByTestId('keep-fewer');
     expect(question.textContent).toContain('on one device only');

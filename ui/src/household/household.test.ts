@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
 import type { InvitationEntry } from '../backend/types';
 import { Root } from '../test-app';
@@ -15,7 +15,7 @@ async function open(options: BackendOptions = {}): Promise<ScriptedBackend> {
   const backend = scriptedBackend({ photos: 12, ...options });
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   return backend;
 }
 
@@ -206,11 +206,11 @@ describe('the household', () => {
     const state = screen.getByTestId('household-state');
     expect(state.dataset['tone']).toBe('good');
     backend.unreachable = true;
-    await app?.check();
+    await app?.connection.check();
     await waitFor(() => expect(state.dataset['tone']).toBe('waiting'));
     expect(state.textContent).toContain('last known state');
     backend.unreachable = false;
-    await app?.check();
+    await app?.connection.check();
     await waitFor(() => expect(state.dataset['tone']).toBe('good'));
   });
 
@@ -302,7 +302,7 @@ describe('the household', () => {
   it('offers nothing to a device that was removed', async () => {
     const backend = await open({ devices: 2 });
     backend.status.standing = 'removed';
-    await app?.check();
+    await app?.connection.check();
     await fireEvent.click(screen.getByTestId('ledger-line'));
     expect((await screen.findByTestId('household-state')).textContent).toContain('was removed');
     expect(screen.queryByTestId('add-device')).toBeNull();
@@ -431,7 +431,7 @@ describe('an invitation', () => {
     const notice = await screen.findByText(/Garden laptop.* wants to join/);
     expect(notice).toBeTruthy();
     // The question stays until it is answered, however many other notices there are.
-    for (const number of [1, 2, 3, 4]) app?.notify(`Something else ${number}`);
+    for (const number of [1, 2, 3, 4]) app?.notices.notify(`Something else ${number}`);
     expect(screen.getByTestId('notices').textContent).toContain('wants to join');
     await waitFor(() => expect(screen.getByTestId('notices').textContent).not.toContain('else 1'));
     await fireEvent.click(screen.getByTestId('notice-action'));

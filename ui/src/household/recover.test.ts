@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
@@ -16,7 +16,7 @@ async function open(reachable: boolean): Promise<ScriptedBackend> {
   backend.status.quorum = reachable;
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await fireEvent.click(await screen.findByTestId('ledger-line'));
   await screen.findByTestId('household');
   return backend;
@@ -78,7 +78,7 @@ describe('a lost majority', () => {
   it('is not mentioned while there is a majority', async () => {
     await open(true);
     vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 60_000);
-    await app?.check();
+    await app?.connection.check();
     expect(screen.queryByTestId('recover-open')).toBeNull();
   });
 });

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
 import type { Restored } from '../backend/types';
 import { Root } from '../test-app';
@@ -31,7 +31,7 @@ async function openRestore(): Promise<ScriptedBackend> {
   const backend = scriptedBackend({ photos: 12, library: false });
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await fireEvent.click(await screen.findByTestId('door-restore'));
   return backend;
 }

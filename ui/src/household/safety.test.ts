@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
 import type { BucketState } from '../backend/types';
 import { texts } from '../i18n/i18n';
@@ -28,7 +28,7 @@ async function open(safety = counts(0), bucket?: Partial<BucketState>): Promise<
   backend.setDevice(1, { reachable: false });
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await click('ledger-line');
   await screen.findByTestId('household-settings');
   return backend;
@@ -96,7 +96,7 @@ describe('photos that are not safe', () => {
       [0, 'safe'],
     ] as const) {
       backend.status.safety = counts(once);
-      await app.status.refresh();
+      await app.connection.status.refresh();
       await waitFor(() => expect(dataset['verdict']).toBe(verdict));
     }
   });
@@ -130,14 +130,14 @@ describe('a removed device', () => {
     const remove = backend.removeDevice.mockClear();
     backend.setDevice(1, { reachable: !isOff });
     backend.status.quorum = !isOff;
-    await app.status.refresh();
+    await app.connection.status.refresh();
     await fireEvent.click(
       within(screen.getAllByTestId('device-card')[1] as HTMLElement).getByTestId('device-menu'),
     );
     await click('device-remove');
     backend.setDevice(1, { reachable: false });
     backend.status.quorum = false;
-    await app.status.refresh();
+    await app.connection.status.refresh();
     expect(text('remove-device').includes('gone for good?')).toBe(isOff);
     await click('remove-device-go');
     expect(remove).toHaveBeenCalledWith(deviceId(1), isOff, false);
@@ -147,11 +147,11 @@ describe('a removed device', () => {
     const backend = await open();
     const steps = { ...(await backend.theftSteps()), device: 'Laptop', needs_key: true, outdated: ['NAS'] };
     backend.theftSteps.mockResolvedValue(steps);
-    await app.status.refresh();
+    await app.connection.status.refresh();
     expect((await screen.findByTestId('theft')).textContent).toContain('NAS');
     expect([screen.queryByTestId('theft-key'), screen.queryByTestId('theft-close')]).toEqual([null, null]);
     backend.theftSteps.mockResolvedValue({ ...steps, needs_key: false });
-    await app.status.refresh();
+    await app.connection.status.refresh();
     await click('theft-close');
     expect(backend.closeTheft).toHaveBeenCalledOnce();
   });

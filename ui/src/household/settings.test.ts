@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
 import type { BucketState, HouseholdSettings } from '../backend/types';
 import { Texts } from '../i18n/i18n';
@@ -20,7 +20,7 @@ async function openHousehold(options: BackendOptions = {}): Promise<void> {
   backend = scriptedBackend({ photos: 12, ...options });
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await fireEvent.click(await screen.findByTestId('ledger-line'));
   await screen.findByTestId('household-settings');
 }
@@ -63,7 +63,7 @@ describe('a device card', () => {
   it('says what waits on a device, what it holds and how much room it has', async () => {
     await openHousehold({ devices: 2 });
     backend.setDevice(1, { pending: 14, originals: 1203, free_bytes: 2_100_000_000 });
-    await app?.check();
+    await app?.connection.check();
     const cards = screen.getAllByTestId('device-card').map((one) => within(one));
     expect(cards[0]?.getByTestId('device-free').textContent).toBe('412 GB');
     await waitFor(() => expect(cards[1]?.getByTestId('device-pending').textContent.trim()).toBe('Some'));
@@ -74,7 +74,7 @@ describe('a device card', () => {
   it('reports a full disk and a wrong clock', async () => {
     await openHousehold({ devices: 2 });
     backend.setDevice(1, { disk_full: true, clock_ahead_seconds: 365 * 86_400 });
-    await app?.check();
+    await app?.connection.check();
     const card = within(screen.getAllByTestId('device-card')[1] as HTMLElement);
     await waitFor(() => expect(card.getByTestId('device-full').textContent).toContain('disk is full'));
     expect(card.getByTestId('device-clock').textContent).toContain('365 days ahead');
@@ -84,7 +84,7 @@ describe('a device card', () => {
   it('names a device that runs an older version', async () => {
     await openHousehold({ devices: 2 });
     backend.setDevice(1, { outdated: true });
-    await app?.check();
+    await app?.connection.check();
     const [here, other] = screen.getAllByTestId('device-card').map((card) => within(card));
     await waitFor(() => expect(other?.getByTestId('device-outdated').textContent).toContain('older version'));
     expect(here?.queryByTestId('device-outdated')).toBeNull();
@@ -94,7 +94,7 @@ describe('a device card', () => {
   it('says if a device has not reported yet', async () => {
     await openHousehold({ devices: 2 });
     backend.setDevice(1, { originals: null, free_bytes: null });
-    await app?.check();
+    await app?.connection.check();
     const card = within(screen.getAllByTestId('device-card')[1] as HTMLElement);
     await waitFor(() => expect(card.getByTestId('device-free').textContent).toBe('Unknown'));
     expect(card.queryByTestId('device-originals')).toBeNull();

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, it, vi, type Mock } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
 import { HttpClient } from '../backend/http';
 import { Root } from '../test-app';
@@ -27,7 +27,7 @@ async function openHousehold(): Promise<ScriptedBackend> {
     requireToken(request);
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await fireEvent.click(await screen.findByTestId('ledger-line'));
   await screen.findByTestId('household-settings');
   return backend;
@@ -59,7 +59,7 @@ describe('a browser that is signed in', () => {
     await fireEvent.click(await screen.findByTestId('invite'));
     await give('something else');
     expect((await screen.findByTestId('token-fault')).textContent).toContain('access code is wrong');
-    expect(app?.phase).toBe('ready');
+    expect(app?.connection.phase).toBe('ready');
     expect(await faults()).toEqual([]);
     onNext(backend.invite, () => backend.invitations.mockResolvedValue([anInvitation()]));
     await give(TOKEN);

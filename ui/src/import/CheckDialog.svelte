@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getImports } from '../app/parts';
   import { messageOf, type Desktop } from '../backend/backend';
   import type { CheckJob } from '../backend/types';
   import Dialog from '../design/Dialog.svelte';
@@ -19,7 +19,7 @@
   const { desktop, paths }: Props = $props();
 
   const REFRESH_MS = 300;
-  const { imports } = getApp();
+  const imports = getImports();
 
   let job = $state.raw<CheckJob | null>(null);
   let fault = $state<string | null>(null);

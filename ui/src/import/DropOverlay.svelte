@@ -1,14 +1,18 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection, getExports, getImports, getNotices } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import { FILES_MAX } from '../export/export.svelte';
   import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
   import { collect } from './uploads';
 
-  const app = getApp();
-  const { desktop } = app.backend;
+  const connection = getConnection();
+  const notices = getNotices();
+  const { selection, drag } = getBrowsing();
+  const imports = getImports();
+  const exports = getExports();
+  const { desktop } = connection.backend;
 
   /** The number of dragged items. Null if nothing is being dragged, 0 if the number is unknown. */
   let held = $state<number | null>(null);
@@ -19,7 +23,10 @@
 
   const title = $derived(held ? t('import.drop', { count: held }) : t('import.drop.unknown'));
   const where = $derived(
-    t('import.drop.where', { household: app.ledger?.household ?? '', device: app.ledger?.device.name ?? '' }),
+    t('import.drop.where', {
+      household: connection.ledger?.household ?? '',
+      device: connection.ledger?.device.name ?? '',
+    }),
   );
 
   /** The copies of the photos that were last dragged out of the window. They are not imported again. */
@@ -27,16 +34,16 @@
 
   async function dragOut() {
     try {
-      const ids = await app.exports.named(app.selection.which(), new AbortController().signal);
+      const ids = await exports.named(selection.which(), new AbortController().signal);
       if (ids) own = (await desktop?.dragOut(ids)) ?? [];
-      else app.notify(t('share.drag.many', { max: FILES_MAX }));
+      else notices.notify(t('share.drag.many', { max: FILES_MAX }));
     } catch (error) {
-      app.notify(t('share.failed', { reason: messageOf(error) }));
+      notices.notify(t('share.failed', { reason: messageOf(error) }));
     }
   }
 
   onMount(() => {
-    app.drag.onleave = desktop && (() => void dragOut());
+    drag.onleave = desktop && (() => void dragOut());
   });
 
   onMount(() =>
@@ -46,8 +53,8 @@
       else if (drop.type === 'leave') held = null;
       else if (drop.type === 'drop') {
         held = null;
-        if (app.imports.checking) app.imports.checking = drop.paths;
-        else void app.imports.startPaths(drop.paths);
+        if (imports.checking) imports.checking = drop.paths;
+        else void imports.startPaths(drop.paths);
       }
     }),
   );
@@ -80,13 +87,13 @@
     event.preventDefault();
     depth = 0;
     held = null;
-    await app.imports.startFiles(await collect(event.dataTransfer));
+    await imports.startFiles(await collect(event.dataTransfer));
   }
 </script>
 
 <svelte:window ondragenter={onEnter} ondragover={onOver} ondragleave={onLeave} ondrop={onDrop} />
 
-{#if held !== null && !app.imports.checking}
+{#if held !== null && !imports.checking}
   <div class="overlay" data-testid="drop-overlay" role="status">
     <div class="frame">
       <span class="disc"><Icon name="import" size={44} /></span>

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection, getImports } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
-  import { chooseFiles, chooseFolder } from './choose';
 
-  const app = getApp();
+  const connection = getConnection();
+  const imports = getImports();
 </script>
 
 <div class="empty" data-testid="empty-library">
@@ -27,13 +27,13 @@
       </g>
     </svg>
     <h2>{t('empty.title')}</h2>
-    <p>{t('empty.lead', { household: app.ledger?.household ?? t('app.name') })}</p>
+    <p>{t('empty.lead', { household: connection.ledger?.household ?? t('app.name') })}</p>
     <div class="doors">
-      <button class="button primary" data-testid="choose-folder" onclick={() => void chooseFolder(app)}>
+      <button class="button primary" data-testid="choose-folder" onclick={() => void imports.chooseFolder()}>
         <Icon name="folder" size={18} />
         {t('empty.folder')}
       </button>
-      <button class="button" data-testid="choose-files" onclick={() => void chooseFiles(app)}
+      <button class="button" data-testid="choose-files" onclick={() => void imports.chooseFiles()}
         >{t('empty.files')}</button
       >
     </div>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getNotices, getShell } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import type { Rejected } from '../backend/types';
   import { t, texts } from '../i18n/i18n';
@@ -13,8 +13,8 @@
 
   const { files, count = 0, testid }: Props = $props();
 
-  const app = getApp();
-  const { shell } = app;
+  const notices = getNotices();
+  const shell = getShell();
 
   const SHOWN_MAX = 1000;
   const more = $derived(count - Math.min(files.length, SHOWN_MAX));
@@ -24,7 +24,7 @@
     try {
       await shell?.desktop.showFile(path);
     } catch (error) {
-      app.notify(t('import.show.failed', { name: fileName(path), reason: messageOf(error) }));
+      notices.notify(t('import.show.failed', { name: fileName(path), reason: messageOf(error) }));
     }
   }
 

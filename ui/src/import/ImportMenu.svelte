@@ -1,39 +1,39 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection, getImports } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import Menu, { type MenuItem } from '../design/Menu.svelte';
   import { t } from '../i18n/i18n';
-  import { chooseFiles, chooseFolder } from './choose';
 
-  const app = getApp();
+  const { backend } = getConnection();
+  const imports = getImports();
 
   const items: MenuItem[] = [
     {
       label: t('import.folder'),
       icon: 'folder',
       testid: 'menu-choose-folder',
-      choose: () => void chooseFolder(app),
+      choose: () => void imports.chooseFolder(),
     },
     {
       label: t('import.files'),
       icon: 'files',
       testid: 'menu-choose-files',
-      choose: () => void chooseFiles(app),
+      choose: () => void imports.chooseFiles(),
     },
   ];
-  if (app.backend.desktop)
+  if (backend.desktop)
     items.push(
       {
         label: t('room.menu'),
         icon: 'folder',
         testid: 'menu-in-place',
-        choose: () => void chooseFolder(app, true),
+        choose: () => void imports.chooseFolder(true),
       },
       {
         label: t('check.menu'),
         icon: 'check',
         testid: 'menu-check',
-        choose: () => (app.imports.checking = []),
+        choose: () => (imports.checking = []),
       },
     );
 </script>

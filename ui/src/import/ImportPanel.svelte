@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection, getImports } from '../app/parts';
   import type { ImportJob } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -11,12 +11,13 @@
   import ReceiptSafety from './ReceiptSafety.svelte';
   import RoomDialog from './RoomDialog.svelte';
 
-  const app = getApp();
-  const { imports } = app;
-  const { desktop } = app.backend;
+  const { backend } = getConnection();
+  const browsing = getBrowsing();
+  const imports = getImports();
+  const { desktop } = backend;
 
   /** It would cover the viewer's controls, so it waits until that is closed. */
-  const aside = $derived(app.viewer.row !== null);
+  const aside = $derived(browsing.viewer.row !== null);
 
   const job = $derived(imports.job);
   const over = $derived(job !== null && isOver(job.state));
@@ -120,7 +121,7 @@
           <a
             data-testid="import-others"
             href={addressOf({ name: 'files' })}
-            onclick={(event) => app.follow(event, { name: 'files' })}
+            onclick={(event) => browsing.follow(event, { name: 'files' })}
             >{t('import.receipt.others', { count: job.other_files })}</a
           >
         </p>
@@ -196,7 +197,7 @@
             data-testid="import-tidy"
             onclick={() => {
               imports.minimised = true;
-              app.show({ name: 'tidy' });
+              browsing.show({ name: 'tidy' });
             }}>{t('import.tidy')}</button
           >{/if}
         {#if desktop && job.paths.length > 0 && !job.in_place}<button

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import type { ImportJob } from '../backend/types';
   import { t, texts } from '../i18n/i18n';
   import Files from './Files.svelte';
@@ -12,7 +12,7 @@
   }
 
   const { job, added }: Props = $props();
-  const { backend } = getApp();
+  const { backend } = getConnection();
 
   let chosen = $state<Tab | null>(null);
   let list: HTMLElement;

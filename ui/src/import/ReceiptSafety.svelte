@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection, getImports } from '../app/parts';
   import type { ImportJob } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
@@ -11,13 +11,17 @@
 
   const { job }: Props = $props();
 
-  const app = getApp();
+  const connection = getConnection();
+  const browsing = getBrowsing();
+  const imports = getImports();
   /** Counts that were requested before the import ended may lack its photos. */
-  const firstRequest = app.status.requested + 1;
+  const firstRequest = connection.status.requested + 1;
 
-  const isKnown = $derived(app.status.answered >= firstRequest && Boolean(app.ledger?.safety));
+  const isKnown = $derived(connection.status.answered >= firstRequest && Boolean(connection.ledger?.safety));
   /** Missing originals concern this import only if it brought some back. */
-  const risk = $derived(app.status.risks.findLast(({ query }) => query !== 'is:lost' || job.returned > 0));
+  const risk = $derived(
+    connection.status.risks.findLast(({ query }) => query !== 'is:lost' || job.returned > 0),
+  );
   const verdict = $derived.by(() => {
     if (!isKnown) return 'checking';
     if (!risk) return 'safe';
@@ -25,11 +29,11 @@
   });
   const ICONS = { checking: 'clock', copying: 'clock', safe: 'check', unsafe: 'warning' } as const;
 
-  onMount(() => void app.status.refresh());
+  onMount(() => void connection.status.refresh());
 
   function showRemedy() {
-    app.show({ name: 'household' });
-    app.imports.minimised = true;
+    browsing.show({ name: 'household' });
+    imports.minimised = true;
   }
 </script>
 

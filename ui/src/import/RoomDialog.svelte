@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getImports } from '../app/parts';
   import type { ImportRoom } from '../backend/types';
   import Dialog from '../design/Dialog.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -13,7 +13,7 @@
 
   const { paths, room, inPlace }: Props = $props();
 
-  const { imports } = getApp();
+  const imports = getImports();
 
   const choices = $derived([
     { name: 'copy', needed: room.needed },

@@ -1,6 +1,6 @@
 import { cleanup, render, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import type { CheckJob } from '../backend/types';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
@@ -20,7 +20,7 @@ async function check(result: Partial<CheckJob>): Promise<HTMLElement> {
   backend.native.startCheck.mockResolvedValue(job);
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   app.imports.checking = ['/media/CARD'];
   return screen.findByTestId('check-verdict');
 }

@@ -15,7 +15,7 @@ import {
   type Sample,
 } from './progress';
 import { listLines } from './receipt';
-import { uploadAll, type Found } from './uploads';
+import { fromList, uploadAll, type Found } from './uploads';
 
 /** Maximum number of thumbnails in the panel. */
 const SHOWN_MAX = 48;
@@ -64,6 +64,22 @@ export class ImportState {
     // Read `job` first: Svelte does not track changes of `jobs`.
     if (!this.running) return false;
     return shown([...this.jobs.values()]).some((job) => !isOver(job.state) && this.mayStop(job));
+  }
+
+  /** Asks what to import: in the system's dialog on the desktop, with a file input in the browser. */
+  async chooseFolder(inPlace = false): Promise<void> {
+    const { desktop } = this.backend;
+    if (!desktop) return this.chooseInBrowser(true);
+    await this.tryToChoose(async () => {
+      const path = await desktop.chooseFolder(t('import.folder.title'));
+      if (path !== null) await this.startPaths([path], inPlace);
+    });
+  }
+
+  async chooseFiles(): Promise<void> {
+    const { desktop } = this.backend;
+    if (!desktop) return this.chooseInBrowser(false);
+    await this.tryToChoose(async () => this.startPaths(await desktop.chooseFiles(t('import.files.title'))));
   }
 
   /** Starts a small import. The person first confirms a large one, and one that leaves its files `inPlace`. */
@@ -217,5 +233,22 @@ export class ImportState {
     this.room = null;
     this.jobs.set(job.id, whole);
     this.show();
+  }
+
+  private async tryToChoose(choose: () => Promise<void>): Promise<void> {
+    try {
+      await choose();
+    } catch (error) {
+      this.notice(t('import.start.failed', { reason: messageOf(error) }));
+    }
+  }
+
+  private chooseInBrowser(folder: boolean): void {
+    const input = document.createElement('input');
+    input.type = 'file';
+    input.multiple = true;
+    input.webkitdirectory = folder;
+    input.onchange = () => void this.startFiles(fromList(input.files ?? []));
+    input.click();
   }
 }

@@ -1,6 +1,6 @@
 import { cleanup, render, screen, waitFor } from '@testing-library/svelte';
 import { describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
 import type { ImportJob } from '../backend/types';
 import { Root } from '../test-app';
@@ -51,7 +51,7 @@ describe('an import', () => {
     const backend = scriptedBackend();
     const app = new App(backend);
     render(Root, { app });
-    await app.check();
+    await app.connection.check();
     await app.imports.startPaths(['/photos']);
     backend.setImport({ ...FINISHED_IMPORT, state: 'running', previews: 20, previews_done: 5 });
     await screen.findByText('Making previews');
@@ -67,7 +67,7 @@ describe('an import', () => {
     backend.native.importRoom.mockResolvedValue({ ...IMPORT_ROOM, ...room });
     const app = new App(backend);
     render(Root, { app });
-    await app.check();
+    await app.connection.check();
     await app.imports.startPaths(['/photos']);
     expect((await screen.findByTestId('room')).textContent).toContain('80 GB free');
     expect(backend.native.startImport).not.toHaveBeenCalled();
@@ -111,7 +111,7 @@ describe('the panel of an import that runs', () => {
   it('says when the pictures of what was added are shown', async () => {
     const app = new App(scriptCancellation(scriptedBackend({ photos: 10 })));
     render(Root, { app });
-    await app.check();
+    await app.connection.check();
     await app.imports.startPaths(['/photos']);
     app.imports.onEvent({ type: 'import', ...RUNNING_IMPORT, processed: 1, added: 1 });
     expect((await screen.findByTestId('import-added-later')).textContent).toContain(
@@ -132,7 +132,7 @@ describe('the panel', () => {
     backend.upload.mockRejectedValue(EMPTY_FILE);
     const app = new App(backend);
     render(Root, { app });
-    await app.check();
+    await app.connection.check();
     return app;
   }
 
@@ -172,7 +172,7 @@ describe('an import whose card was taken out', () => {
     const backend = scriptCancellation(scriptedBackend({ photos: 10 }));
     const app = new App(backend);
     render(Root, { app });
-    await app.check();
+    await app.connection.check();
     const waits = {
       ...RUNNING_IMPORT,
       id: 'elsewhere',
@@ -198,7 +198,7 @@ describe('an import whose card was taken out', () => {
     const backend = scriptedBackend({ photos: 10, desktop: false });
     const app = new App(backend);
     render(Root, { app });
-    await app.check();
+    await app.connection.check();
     const waits = { ...RUNNING_IMPORT, id: 'elsewhere', waiting_for: ['/media/CARD'] };
     app.imports.onEvent({ type: 'import', ...waits });
     const panel = await screen.findByTestId('import-panel');
@@ -218,7 +218,7 @@ describe('the receipt', () => {
   const shown = async (change: Partial<ImportJob>) => {
     const app = new App(scriptCancellation(scriptedBackend({ photos: 10 })));
     render(Root, { app });
-    await app.check();
+    await app.connection.check();
     await app.imports.startPaths(['/photos']);
     await app.imports.cancel();
     app.imports.job = {

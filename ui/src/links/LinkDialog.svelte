@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getEditing, getNotices } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import type { Album, LinkCreated, Links } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
@@ -16,8 +16,9 @@
   }
 
   const { album, onclose }: Props = $props();
-  const app = getApp();
-  const { backend } = app;
+  const { backend } = getConnection();
+  const notices = getNotices();
+  const { organise, actions } = getEditing();
 
   const DAYS = [1, 7, 30, 90, 365];
 
@@ -40,7 +41,7 @@
       await change();
       known = await backend.links.list();
       address = known.public_address ?? '';
-      await app.organise.load();
+      await organise.load();
     };
     void acting.run(andLoad, (error) => t('link.failed', { reason: messageOf(error) }));
   }
@@ -55,7 +56,7 @@
     event.preventDefault();
     act(async () => {
       const state = await backend.changeHouseholdSettings({ public_address: address.trim() || null });
-      if (state === 'pending') app.notify(t('device.waits'));
+      if (state === 'pending') notices.notify(t('device.waits'));
     });
   }
 
@@ -63,7 +64,7 @@
     const { query, name } = album;
     const { total } = await backend.albums.photos(name, { limit: 1 });
     onclose();
-    app.actions.ask('share', { which: { query }, count: total, row: null });
+    actions.ask('share', { which: { query }, count: total, row: null });
   }
 </script>
 

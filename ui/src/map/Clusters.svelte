@@ -1,18 +1,19 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
   import { sizeOf, type Placed } from './clusters';
 
-  const app = getApp();
-  const { map, backend } = app;
+  const connection = getConnection();
+  const { backend } = connection;
+  const { map } = getBrowsing();
 
   /** Pictures that failed to load. They are loaded again after a reconnect. */
   let failed = $state.raw<ReadonlySet<string>>(new Set());
 
   $effect(() => {
-    if (app.online) failed = new Set();
+    if (connection.online) failed = new Set();
   });
 
   const compact = { notation: 'compact', maximumFractionDigits: 1 } as const;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection } from '../app/parts';
   import type { Bounds } from '../backend/types';
   import { commandOf, keyName, type CommandId } from '../commands/keymap';
   import { t, texts } from '../i18n/i18n';
@@ -44,7 +44,8 @@
     discs = NOTHING,
     children,
   }: Props = $props();
-  const app = getApp();
+  const connection = getConnection();
+  const { preferences } = getBrowsing();
 
   let surface: HTMLElement;
   let canvas: HTMLCanvasElement;
@@ -62,7 +63,7 @@
     picked: onpick && ((at) => pick(at)),
   });
   let painter: Painter;
-  const tiles = new StreetTiles(app.backend);
+  const tiles = new StreetTiles(connection.backend);
 
   const view = $derived(viewport.view);
   const atlas = $derived(base.at(view.zoom));
@@ -70,7 +71,7 @@
 
   /** A canvas cannot read CSS variables, so take their computed values. */
   const colours = $derived.by((): Colours => {
-    void [looks, app.preferences.theme];
+    void [looks, preferences.theme];
     const of = (name: string) => {
       canvas.style.setProperty('color', `var(--map-${name})`);
       return getComputedStyle(canvas).color;
@@ -118,13 +119,13 @@
   $effect(() => tiles.need(view));
 
   $effect(() => {
-    if (app.online && !still) void tiles.open();
+    if (connection.online && !still) void tiles.open();
   });
 
   // The map data comes from the same server as the library. Load it again after a reconnect.
   let missed = false;
   $effect(() => {
-    if (!app.online) missed = true;
+    if (!connection.online) missed = true;
     else if (missed) {
       missed = false;
       if (base.fault !== null) void base.retry(view.zoom);

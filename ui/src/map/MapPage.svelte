@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import { commandOf, keyName } from '../commands/keymap';
   import Icon from '../design/Icon.svelte';
   import Page from '../design/Page.svelte';
@@ -16,8 +16,9 @@
   import PhotoPanel from './PhotoPanel.svelte';
   import ZoomButtons from './ZoomButtons.svelte';
 
-  const app = getApp();
-  const { map, actions, selection } = app;
+  const connection = getConnection();
+  const { map, selection } = getBrowsing();
+  const { actions } = getEditing();
   const { viewport } = map;
 
   let room: HTMLElement;
@@ -163,7 +164,7 @@
         <ZoomButtons {viewport} onall={() => void map.showAll()} />
       </MapCanvas>
     </div>
-    {#if map.fault && app.online}
+    {#if map.fault && connection.online}
       <div class="card fault" role="alert" data-testid="map-fault">
         <p>{t('map.failed', { reason: map.fault })}</p>
         <button class="button" onclick={() => map.reload()}>{t('app.retry')}</button>

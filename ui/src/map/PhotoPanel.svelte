@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import Icon from '../design/Icon.svelte';
   import { t, type Key } from '../i18n/i18n';
@@ -14,7 +14,7 @@
   }
 
   const { panel, onclose }: Props = $props();
-  const { map, search } = getApp();
+  const { map, search } = getBrowsing();
   const { found } = map;
 
   const TITLES: Record<Panel['kind'], Key> = {

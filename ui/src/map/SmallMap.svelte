@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing } from '../app/parts';
   import { t } from '../i18n/i18n';
   import type { Position } from './projection';
 
@@ -8,11 +8,11 @@
   }
 
   const { position }: Props = $props();
-  const app = getApp();
+  const browsing = getBrowsing();
 
   function open() {
-    app.map.lookAt(position);
-    app.show({ name: 'map' });
+    browsing.map.lookAt(position);
+    browsing.show({ name: 'map' });
   }
 </script>
 

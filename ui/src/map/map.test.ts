@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
 import type { Cluster } from '../backend/types';
 import { Root } from '../test-app';
@@ -58,9 +58,9 @@ async function open(clusters = EUROPE) {
   setClusters(backend, clusters);
   backend.results['-has:gps'] = somePhotos(UNPLACED);
   app = new App(backend);
-  app.navigation.go({ name: 'map' });
+  app.browsing.navigation.go({ name: 'map' });
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await screen.findByTestId('map-page');
   return backend;
 }
@@ -111,7 +111,7 @@ describe('the map', () => {
     await fireEvent.click(first as HTMLElement);
     expect((await screen.findByTestId('map-side')).querySelector('h3')?.textContent).toBe('Photos here');
     backend.facets = { ...NO_FACETS, places: [{ name: 'Vienna, Austria', count: 6 }] };
-    await app.map.found.retry();
+    await app.browsing.map.found.retry();
     await waitFor(() =>
       expect(screen.getByTestId('map-side').querySelector('h3')?.textContent).toBe('Vienna, Austria'),
     );
@@ -119,7 +119,7 @@ describe('the map', () => {
 
   it('zooms in with Enter on a cluster, with keys and with buttons', async () => {
     await open();
-    const zoom = () => app.map.viewport.view.zoom;
+    const zoom = () => app.browsing.map.viewport.view.zoom;
     const [first] = await clusters();
     const begun = zoom();
     await key('Enter', first as HTMLElement);
@@ -130,9 +130,9 @@ describe('the map', () => {
     expect(zoom()).toBeCloseTo(near + 1);
     await key('-', screen.getByTestId('map'));
     expect(zoom()).toBeCloseTo(near);
-    const { x } = app.map.viewport.view;
+    const { x } = app.browsing.map.viewport.view;
     await key('ArrowRight');
-    expect(app.map.viewport.view.x).toBeGreaterThan(x);
+    expect(app.browsing.map.viewport.view.x).toBeGreaterThan(x);
     await fireEvent.click(screen.getByTestId('map-world'));
     expect(zoom()).toBeLessThan(near);
     await fireEvent.click(screen.getByTestId('map-all'));
@@ -152,7 +152,7 @@ describe('the map', () => {
     await key('ArrowDown', field);
     await key('ArrowUp', field);
     await key('Enter', field);
-    const { view } = app.map.viewport;
+    const { view } = app.browsing.map.viewport;
     expect(toPosition(view)[0]).toBeCloseTo(37.98, 1);
     expect(view.zoom).toBeGreaterThanOrEqual(9);
     expect(document.activeElement).toBe(screen.getByTestId('map'));
@@ -176,7 +176,7 @@ describe('the map', () => {
     await fireEvent.input(field, { target: { value: '-33.87, 151.21' } });
     await key('Enter', field);
     await waitFor(() => expect(screen.queryByTestId('map-side')).toBeNull());
-    expect(toPosition(app.map.viewport.view)[1]).toBeCloseTo(151.21, 2);
+    expect(toPosition(app.browsing.map.viewport.view)[1]).toBeCloseTo(151.21, 2);
   });
 
   it('opens a cluster that zooming would not split', async () => {
@@ -189,14 +189,14 @@ describe('the map', () => {
   it('remembers its view on this device', async () => {
     await open();
     await clusters();
-    app.map.viewport.centre([-16.8, 179.9], 7);
+    app.browsing.map.viewport.centre([-16.8, 179.9], 7);
     await waitFor(() => expect(localStorage.getItem('kinfolio.map.view')).toContain('7'));
     app.stop();
     cleanup();
     await open([cluster(1, -16.8, 179.9)]);
     await clusters();
-    expect(app.map.viewport.view.zoom).toBeCloseTo(7);
-    expect(app.map.viewport.view.x).toBeCloseTo((179.9 + 180) / 360);
+    expect(app.browsing.map.viewport.view.zoom).toBeCloseTo(7);
+    expect(app.browsing.map.viewport.view.x).toBeCloseTo((179.9 + 180) / 360);
   });
 
   it('finds both sides of the date line', async () => {
@@ -204,7 +204,7 @@ describe('the map', () => {
     const backend = await open(sides);
     setFound(backend, 2);
     expect((await clusters()).map(count)).toEqual([1, 1]);
-    app.map.viewport.zoomBy(-5);
+    app.browsing.map.viewport.zoomBy(-5);
     await waitFor(async () => expect((await clusters()).map(count)).toEqual([2]));
     const [first] = await clusters();
     await fireEvent.click(first as HTMLElement);
@@ -246,7 +246,7 @@ describe('an area selection', () => {
     expect(screen.getByTestId('map-drawn')).toBeTruthy();
     expect(screen.getByTestId('map-draw').getAttribute('aria-pressed')).toBe('false');
     await fireEvent.click(screen.getByTestId('map-side-search'));
-    expect(app.search.text).toBe(side.dataset['query']);
+    expect(app.browsing.search.text).toBe(side.dataset['query']);
   });
 
   it('selects the visible area with Enter, and is cancelled by Escape', async () => {
@@ -270,15 +270,15 @@ describe('an area selection', () => {
   it('is drawn with Shift at any time; without it the map moves', async () => {
     await open();
     await clusters();
-    const { view } = app.map.viewport;
+    const { view } = app.browsing.map.viewport;
     await draw(true);
     expect(await screen.findByTestId('map-side')).toBeTruthy();
-    expect(app.map.viewport.view).toEqual(view);
+    expect(app.browsing.map.viewport.view).toEqual(view);
     const map = screen.getByTestId('map');
     await fireEvent.pointerDown(map, { clientX: 10, clientY: 10, button: 0 });
     await fireEvent.pointerMove(window, { clientX: 110, clientY: 10 });
     await fireEvent.pointerUp(window, { clientX: 110, clientY: 10 });
-    expect(app.map.viewport.view.x).not.toBe(view.x);
+    expect(app.browsing.map.viewport.view.x).not.toBe(view.x);
   });
 });
 
@@ -291,7 +291,7 @@ describe('photos without a place', () => {
     await waitFor(() => expect(within(side).getAllByTestId('photo-tile').length).toBeGreaterThan(2));
     const tiles = within(side).getAllByTestId('photo-tile');
     for (const tile of tiles.slice(0, selected)) await fireEvent.click(tile, { ctrlKey: true });
-    expect(app.selection.count).toBe(selected);
+    expect(app.browsing.selection.count).toBe(selected);
     // jsdom has no layout, so every position is on the map.
     document.elementFromPoint = () => screen.getByTestId('map');
     await fireEvent.pointerDown(tiles[0] as HTMLElement, { clientX: 1000, clientY: 300, button: 0 });
@@ -303,8 +303,8 @@ describe('photos without a place', () => {
     const backend = await open();
     await carry(2);
     expect(await screen.findByTestId('map-dropped')).toBeTruthy();
-    await waitFor(() => expect(app.selection.count).toBe(0));
-    const [lat = 0, lon = 0] = app.map.pinnedAt ?? [];
+    await waitFor(() => expect(app.browsing.selection.count).toBe(0));
+    const [lat = 0, lon = 0] = app.browsing.map.pinnedAt ?? [];
     await expectSent(backend.editMany, { ids: [0, 1].map(photoId) }, { position: [lat, lon] });
     backend.setResults('-has:gps', somePhotos(UNPLACED).slice(2));
     // The photos also disappear from the list.
@@ -315,8 +315,12 @@ describe('photos without a place', () => {
     const backend = await open();
     await carry(0);
     expect(await screen.findByTestId('map-dropped')).toBeTruthy();
-    await expectSent(backend.editMany, { ids: [photoId(0)] }, { position: [...(app.map.pinnedAt ?? [])] });
-    expect(app.selection.count).toBe(0);
+    await expectSent(
+      backend.editMany,
+      { ids: [photoId(0)] },
+      { position: [...(app.browsing.map.pinnedAt ?? [])] },
+    );
+    expect(app.browsing.selection.count).toBe(0);
   });
 
   it('stay unplaced if the edit fails, and the pin is removed', async () => {
@@ -324,7 +328,7 @@ describe('photos without a place', () => {
     backend.editMany.mockRejectedValue(DISK_FULL);
     await carry(2);
     expect(await screen.findByText(/The disk is full\./)).toBeTruthy();
-    expect(app.selection.count).toBe(2);
+    expect(app.browsing.selection.count).toBe(2);
     await waitFor(() => expect(screen.queryByTestId('map-dropped')).toBeNull());
   });
 
@@ -349,7 +353,7 @@ describe('error handling', () => {
     const backend = await open();
     const before = total(await clusters());
     backend.unreachable = true;
-    app.map.viewport.pan(40, 0);
+    app.browsing.map.viewport.pan(40, 0);
     expect(await screen.findByTestId('offline-banner')).toBeTruthy();
     expect(screen.queryByTestId('map-fault')).toBeNull();
     setClusters(backend, [...EUROPE, cluster(1, 42, 20)]);
@@ -361,7 +365,7 @@ describe('error handling', () => {
     const backend = await open();
     await clusters();
     backend.map.mockRejectedValue(new BackendError('internal', 'The index is gone.', { status: 500 }));
-    app.map.viewport.pan(40, 0);
+    app.browsing.map.viewport.pan(40, 0);
     const fault = await screen.findByTestId('map-fault');
     expect(fault.textContent).toContain('The index is gone.');
     setClusters(backend, EUROPE);

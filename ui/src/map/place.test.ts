@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import type { Bounds } from '../backend/types';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
@@ -30,14 +30,14 @@ async function ask(chosen: (photo: { position?: number[] | null }, index: number
   const backend = partlyPlaced();
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await screen.findAllByTestId('photo-tile');
   const photos = backend.photos.filter(chosen).slice(0, most);
   for (const { id } of photos) {
     const tile = document.querySelector(`[data-photo-id="${id}"]`);
     await fireEvent.click(tile as HTMLElement, { ctrlKey: true });
   }
-  expect(app.selection.count).toBe(most);
+  expect(app.browsing.selection.count).toBe(most);
   await fireEvent.click(screen.getByTestId('bulk-place'));
   const dialog = await screen.findByTestId('ask-place');
   return { backend, photos, dialog };
@@ -168,7 +168,7 @@ describe('the location dialog', () => {
     expect(buttons.filter((button) => button.type === 'submit')).toEqual([screen.getByTestId('ask-go')]);
     await fireEvent.click(within(dialog).getByTestId('map-zoom-in'));
     expect(screen.getByTestId('ask-place')).toBeTruthy();
-    expect(app.actions.changing).toBe(0);
+    expect(app.editing.actions.changing).toBe(0);
   });
 
   it('sets no pin where a drag ends', async () => {
@@ -187,7 +187,7 @@ describe('the small map', () => {
     const backend = partlyPlaced();
     app = new App(backend);
     render(Root, { app });
-    await app.check();
+    await app.connection.check();
     await screen.findAllByTestId('photo-tile');
     const photo = backend.photos.find(({ position }) => position);
     await fireEvent.click(document.querySelector(`[data-photo-id="${photo?.id}"]`) as HTMLElement);
@@ -196,7 +196,7 @@ describe('the small map', () => {
     await fireEvent.click(small);
     expect(screen.queryByTestId('viewer')).toBeNull();
     expect(await screen.findByTestId('map-page')).toBeTruthy();
-    const { x } = app.map.viewport.view;
+    const { x } = app.browsing.map.viewport.view;
     expect(x * 360 - 180).toBeCloseTo(photo?.position?.[1] ?? NaN, 4);
   });
 });

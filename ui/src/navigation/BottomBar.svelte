@@ -1,16 +1,18 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getEditing } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import Menu, { type MenuItem } from '../design/Menu.svelte';
   import { t, texts } from '../i18n/i18n';
   import { addressOf, linkOf, LINKED } from './pages';
 
-  const app = getApp();
-  const { search, saved, selection, conflicts } = app;
+  const browsing = getBrowsing();
+  const { search, saved, selection } = browsing;
+  const editing = getEditing();
+  const { conflicts } = editing;
 
   const shown = LINKED.filter(({ inBar }) => inBar);
   const others = LINKED.filter(({ inBar }) => !inBar);
-  const here = $derived(search.active ? null : linkOf(app.navigation.page));
+  const here = $derived(search.active ? null : linkOf(browsing.navigation.page));
 
   const more = $derived<MenuItem[]>([
     ...others.map(({ name, icon }) => ({
@@ -20,9 +22,9 @@
         : {}),
       icon,
       testid: `page-${name}`,
-      choose: () => app.show({ name }),
+      choose: () => browsing.show({ name }),
     })),
-    { label: t('command.undo'), icon: 'restore', testid: 'more-undo', choose: () => void app.undo() },
+    { label: t('command.undo'), icon: 'restore', testid: 'more-undo', choose: () => void editing.undo() },
     ...saved.list.map(({ name, query }) => ({
       label: name,
       icon: 'bookmark' as const,
@@ -44,7 +46,7 @@
       href={addressOf({ name })}
       data-testid="page-{name}"
       aria-current={here === name ? 'page' : undefined}
-      onclick={(event) => app.follow(event, { name })}
+      onclick={(event) => browsing.follow(event, { name })}
     >
       <Icon name={icon} size={22} />
       <span>{t(name === 'albums' ? 'organise.albums' : `page.${name}`)}</span>

@@ -1,14 +1,15 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getEditing } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { dropTarget } from '../selection/drag.svelte';
   import { t, texts } from '../i18n/i18n';
   import SavedList from '../search/SavedList.svelte';
   import { addressOf, linkOf, LINKED } from './pages';
 
-  const app = getApp();
+  const browsing = getBrowsing();
+  const { actions, conflicts } = getEditing();
 
-  const here = $derived(linkOf(app.navigation.page));
+  const here = $derived(linkOf(browsing.navigation.page));
 </script>
 
 {#snippet entry({ name, icon, drop }: (typeof LINKED)[number])}
@@ -16,21 +17,21 @@
     <a
       href={addressOf({ name })}
       data-testid="page-{name}"
-      aria-current={here === name && !app.search.active ? 'page' : undefined}
+      aria-current={here === name && !browsing.search.active ? 'page' : undefined}
       title={t(`page.${name}`)}
       draggable="false"
       use:dropTarget={{
         // Photos on the map can get another place.
         accepts: drop !== undefined && (name === 'map' || here !== name),
-        drop: () => void drop?.(app.actions),
+        drop: () => void drop?.(actions),
       }}
-      onclick={(event) => app.follow(event, { name })}
+      onclick={(event) => browsing.follow(event, { name })}
     >
       <Icon name={icon} size={20} />
       <span>{t(`page.${name}`)}</span>
-      {#if name === 'household' && app.conflicts.count}
-        <b aria-hidden="true" data-testid="conflicts-badge">{texts.number(app.conflicts.count)}</b>
-        <span class="visually-hidden">{t('household.conflicts.badge', { count: app.conflicts.count })}</span>
+      {#if name === 'household' && conflicts.count}
+        <b aria-hidden="true" data-testid="conflicts-badge">{texts.number(conflicts.count)}</b>
+        <span class="visually-hidden">{t('household.conflicts.badge', { count: conflicts.count })}</span>
       {/if}
     </a>
   </li>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection, getEditing } from '../app/parts';
   import type { Album } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import Menu from '../design/Menu.svelte';
@@ -16,8 +16,9 @@
   }
 
   const { album, onask }: Props = $props();
-  const app = getApp();
-  const { glances } = app.organise;
+  const connection = getConnection();
+  const { organise, actions } = getEditing();
+  const { glances } = organise;
 
   let seen = $state(false);
 
@@ -35,14 +36,14 @@
   // Runs again when the preview becomes stale and after a reconnect.
   $effect(() => {
     const wanted =
-      seen && app.online && (album.count > 0 || !!album.search) && (glance === null || glance.stale);
+      seen && connection.online && (album.count > 0 || !!album.search) && (glance === null || glance.stale);
     if (wanted) glances.want(query);
     return () => glances.forgo(query);
   });
 
   const onto = $derived({
     accepts: true,
-    drop: () => void app.actions.change({ add_albums: [album.name] }),
+    drop: () => void actions.change({ add_albums: [album.name] }),
   });
 </script>
 

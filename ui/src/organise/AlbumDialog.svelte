@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getEditing } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import type { Album, AlbumChange } from '../backend/types';
   import FormDialog from '../design/FormDialog.svelte';
@@ -13,7 +13,8 @@
   }
 
   const { album, onclose }: Props = $props();
-  const { organise, saved } = getApp();
+  const { saved } = getBrowsing();
+  const { organise } = getEditing();
   const id = $props.id();
 
   let folder = $state(untrack(() => album.folder ?? ''));

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getEditing } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
   import AlbumCard from './AlbumCard.svelte';
@@ -12,7 +12,7 @@
   }
 
   const { onask }: Props = $props();
-  const { organise } = getApp();
+  const { organise } = getEditing();
 
   /** The number of cards to add while scrolling. */
   const BATCH = 60;

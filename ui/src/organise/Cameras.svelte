@@ -1,26 +1,27 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection } from '../app/parts';
   import type { Counted } from '../backend/types';
   import { t, texts } from '../i18n/i18n';
   import { quoted } from '../navigation/pages';
 
-  const app = getApp();
+  const { backend, trouble } = getConnection();
+  const { search } = getBrowsing();
   const id = $props.id();
 
   let cameras = $state.raw<readonly Counted[]>([]);
 
   onMount(async () => {
     try {
-      cameras = await app.backend.cameras();
+      cameras = await backend.cameras();
     } catch (error) {
-      app.trouble(error);
+      trouble(error);
     }
   });
 
   function show(name: string) {
-    app.search.type(`camera:${quoted(name)}`);
-    app.search.enter();
+    search.type(`camera:${quoted(name)}`);
+    search.enter();
   }
 </script>
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection } from '../app/parts';
   import type { Album, Row } from '../backend/types';
   import Icon, { type IconName } from '../design/Icon.svelte';
   import { addressOf, type Page } from '../navigation/pages';
@@ -22,7 +22,8 @@
   }
 
   const { page, search, name, note, label, cover, icon, testid }: Props = $props();
-  const app = getApp();
+  const connection = getConnection();
+  const browsing = getBrowsing();
 
   let failed = $state(false);
 
@@ -31,7 +32,7 @@
   const blurred = $derived(shown && placeholder(shown.thumbhash));
 
   $effect(() => {
-    if (app.online && id) failed = false;
+    if (connection.online && id) failed = false;
   });
 </script>
 
@@ -42,15 +43,15 @@
   aria-label={label}
   title={name}
   onclick={(event) => {
-    if (search === undefined) return app.follow(event, page);
+    if (search === undefined) return browsing.follow(event, page);
     event.preventDefault();
-    app.search.type(search);
+    browsing.search.type(search);
   }}
 >
   <span class="cover" style:background-image={blurred ? `url("${blurred}")` : undefined}>
     {#if shown && shown.kind !== 'file'}
       <img
-        src={app.backend.thumbnailUrl(shown.id, 256, shown.adjusted)}
+        src={connection.backend.thumbnailUrl(shown.id, 256, shown.adjusted)}
         alt=""
         decoding="async"
         draggable="false"

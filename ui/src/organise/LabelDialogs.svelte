@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getEditing } from '../app/parts';
   import LinkDialog from '../links/LinkDialog.svelte';
   import AlbumDialog from './AlbumDialog.svelte';
   import type { Ask } from './menu';
@@ -14,7 +14,7 @@
   }
 
   const { ask, onclose, ondone }: Props = $props();
-  const { organise } = getApp();
+  const { organise } = getEditing();
 
   const album = $derived(organise.albums?.find(({ name }) => name === ask.name));
 </script>

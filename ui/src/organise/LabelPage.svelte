@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import { codeOf } from '../backend/backend';
   import type { SearchOptions, SearchPage } from '../backend/types';
   import Empty from '../design/Empty.svelte';
@@ -12,7 +12,6 @@
   import { Found } from '../search/found.svelte';
   import FoundGrid from '../search/FoundGrid.svelte';
   import { dropTarget } from '../selection/drag.svelte';
-  import { attempt } from './album-items';
   import LabelDialogs from './LabelDialogs.svelte';
   import { menuOf, type Ask } from './menu';
   import { collator } from './organise.svelte';
@@ -24,12 +23,14 @@
   }
 
   const { page }: Props = $props();
-  const app = getApp();
-  const { organise } = app;
+  const connection = getConnection();
+  const browsing = getBrowsing();
+  const editing = getEditing();
+  const { organise } = editing;
 
   const ORDERS = ['oldest', 'newest', 'name', 'manual'] as const;
 
-  const found = new Found({ search }, (error) => app.trouble(error));
+  const found = new Found({ search }, connection.trouble);
   let asking = $state.raw<Ask | null>(null);
 
   const list = $derived(page.name === 'album' ? 'albums' : 'tags');
@@ -64,7 +65,7 @@
   });
 
   onMount(() =>
-    app.listen((event) => {
+    connection.listen((event) => {
       // Another device may have moved photos.
       if (event.type === 'block' && order === 'manual')
         found.onEvent({ type: 'photos', height: event.height });
@@ -72,8 +73,8 @@
   );
 
   async function search(text: string, options: SearchOptions): Promise<SearchPage> {
-    if (page.name === 'tag') return app.backend.search(text, options);
-    return app.backend.albums.photos(label, options).catch((error: unknown) => {
+    if (page.name === 'tag') return connection.backend.search(text, options);
+    return connection.backend.albums.photos(label, options).catch((error: unknown) => {
       if (!['label_unknown', 'bad_label'].includes(codeOf(error))) throw error;
       return { total: 0, photos: [], next: null, facets: null };
     });
@@ -85,49 +86,49 @@
       ...(one === 'manual' && { hint: t('album.order.manual.hint') }),
       icon: one === order ? 'check' : 'blank',
       testid: `album-order-${one}`,
-      choose: () => attempt(app, () => organise.arrange(label, { order: one })),
+      choose: () => editing.attempt(() => organise.arrange(label, { order: one })),
     })),
   );
 
   const exportAll = $derived<MenuItem>({
-    label: t(app.backend.desktop ? 'export.all' : 'export.all.browser'),
+    label: t(connection.backend.desktop ? 'export.all' : 'export.all.browser'),
     icon: 'import',
     testid: 'label-export',
     disabled: found.total === 0,
-    choose: () => app.actions.ask('export', { which: { query }, count: found.total, row: null }),
+    choose: () => editing.actions.ask('export', { which: { query }, count: found.total, row: null }),
   });
 
   /** Moves the selected photos next to the one on which they are dropped. */
   function moveTo(x: number, y: number) {
     const tile = document.elementFromPoint(x, y)?.closest<HTMLElement>('[data-photo-id]');
-    const which = app.selection.which();
+    const which = browsing.selection.which();
     const target = tile?.dataset['photoId'];
     if (!tile || !target || !('ids' in which) || which.ids.includes(target)) return;
     const { left, width } = tile.getBoundingClientRect();
-    attempt(app, async () => {
+    editing.attempt(async () => {
       const before = x < left + width / 2 ? target : ((await found.grid.neighbour(target, 1))?.id ?? null);
       await organise.reorder(label, which.ids, before);
-      app.selection.clear();
+      browsing.selection.clear();
     });
   }
 
   /** Puts this page's query into the search box, so that the user can add words. */
   async function searchWithin() {
-    app.search.type(`${query} `);
-    app.search.focus();
+    browsing.search.type(`${query} `);
+    browsing.search.focus();
     await tick();
     const box = document.activeElement;
     if (box instanceof HTMLInputElement) box.setSelectionRange(box.value.length, box.value.length);
   }
 
   function onDone({ what }: Ask, name: string | null) {
-    if (name === null) app.show({ name: 'albums' });
-    else if (what === 'rename' || page.name === 'tag') app.show({ name: page.name, label: name });
+    if (name === null) browsing.show({ name: 'albums' });
+    else if (what === 'rename' || page.name === 'tag') browsing.show({ name: page.name, label: name });
   }
 
   const onto = (tag: string) => ({
     accepts: true,
-    drop: () => void app.actions.change({ add_tags: [tag] }),
+    drop: () => void editing.actions.change({ add_tags: [tag] }),
   });
 </script>
 
@@ -138,7 +139,7 @@
     href={addressOf({ name: 'albums' })}
     aria-label={t('organise.back')}
     title={t('organise.back')}
-    onclick={(event) => app.follow(event, { name: 'albums' })}><Icon name="back" size={22} /></a
+    onclick={(event) => browsing.follow(event, { name: 'albums' })}><Icon name="back" size={22} /></a
   >
   {#if path.length > 0}
     <nav aria-label={t('organise.path')}>
@@ -148,7 +149,7 @@
           href={addressOf({ name: 'tag', label: step })}
           dir="auto"
           title={step}
-          onclick={(event) => app.follow(event, { name: 'tag', label: step })}>{lastPart(step)}</a
+          onclick={(event) => browsing.follow(event, { name: 'tag', label: step })}>{lastPart(step)}</a
         >
         <span aria-hidden="true"><Icon name="forward" size={14} /></span>
       {/each}
@@ -189,7 +190,9 @@
   {#if known}
     <Empty testid="label-empty" icon={page.name} title={t(`organise.${page.name}.empty`)}>
       <p>{t(`organise.${page.name}.how`)}</p>
-      <button class="button" onclick={() => app.show({ name: 'photos' })}>{t('organise.to.photos')}</button>
+      <button class="button" onclick={() => browsing.show({ name: 'photos' })}
+        >{t('organise.to.photos')}</button
+      >
     </Empty>
   {:else}
     <Empty
@@ -198,7 +201,7 @@
       title={t(`organise.${page.name}.gone`, { name: texts.isolated(label) })}
     >
       <p>{t('organise.gone')}</p>
-      <button class="button" onclick={() => app.show({ name: 'albums' })}>{t('organise.back')}</button>
+      <button class="button" onclick={() => browsing.show({ name: 'albums' })}>{t('organise.back')}</button>
     </Empty>
   {/if}
 {/snippet}
@@ -215,7 +218,7 @@
               dir="auto"
               title={tag.path}
               draggable="false"
-              onclick={(event) => app.follow(event, { name: 'tag', label: tag.path })}>{tag.name}</a
+              onclick={(event) => browsing.follow(event, { name: 'tag', label: tag.path })}>{tag.name}</a
             >
           </li>
         {/each}

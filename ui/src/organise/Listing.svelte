@@ -9,7 +9,7 @@
 
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getEditing } from '../app/parts';
   import Empty from '../design/Empty.svelte';
   import { nearViewport } from '../design/near-viewport';
   import { t } from '../i18n/i18n';
@@ -32,7 +32,7 @@
   }
 
   let { list, typed = $bindable(), room = $bindable(), batch, found, onask, children }: Props = $props();
-  const { organise } = getApp();
+  const { organise } = getEditing();
 
   const id = $props.id();
   const labels = $derived(organise[list]);

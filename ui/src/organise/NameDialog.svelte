@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getEditing } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import FormDialog from '../design/FormDialog.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -18,8 +18,8 @@
   }
 
   const { list, from, begin, onclose, ondone }: Props = $props();
-  const app = getApp();
-  const { organise } = app;
+  const editing = getEditing();
+  const { organise } = editing;
 
   // The field starts with this text. Later changes of the property do not affect it.
   // svelte-ignore state_referenced_locally
@@ -59,7 +59,7 @@
       const text = isMerge
         ? t('organise.merged', { name: texts.isolated(target), count: done.photos })
         : t('organise.renamed', { from: texts.isolated(from), name: texts.isolated(target) });
-      app.undoable(text, done.state);
+      editing.undoable(text, done.state);
     }
     ondone(target);
   }

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getEditing } from '../app/parts';
   import Empty from '../design/Empty.svelte';
   import Page from '../design/Page.svelte';
   import { isUnfocused } from '../design/focus';
@@ -12,8 +12,8 @@
   import Tags from './Tags.svelte';
   import { above } from './tree';
 
-  const app = getApp();
-  const { organise } = app;
+  const browsing = getBrowsing();
+  const { organise } = getEditing();
 
   let asking = $state.raw<Ask | null>(null);
   let columns = $state<HTMLElement>();
@@ -36,7 +36,7 @@
   function onDone({ what, list }: Ask, name: string | null) {
     if (name === null) return;
     if (list === 'tags') for (const path of above(name)) organise.toggle(path, true);
-    if (what === 'make' && list === 'albums') app.show({ name: 'album', label: name });
+    if (what === 'make' && list === 'albums') browsing.show({ name: 'album', label: name });
   }
 </script>
 

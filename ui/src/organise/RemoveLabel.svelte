@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getEditing } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import Confirm from '../design/Confirm.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -13,8 +13,8 @@
   }
 
   const { list, name, onclose, ondone }: Props = $props();
-  const app = getApp();
-  const { organise } = app;
+  const editing = getEditing();
+  const { organise } = editing;
 
   const count = $derived(organise[list]?.find((one) => one.name === name)?.count ?? 0);
   const below = $derived(
@@ -23,7 +23,7 @@
 
   async function remove() {
     const done = await organise.remove(list, name);
-    app.undoable(t(`organise.${list}.removed`, { name: texts.isolated(name) }), done.state);
+    editing.undoable(t(`organise.${list}.removed`, { name: texts.isolated(name) }), done.state);
     ondone();
   }
 </script>

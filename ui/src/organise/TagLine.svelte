@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import Menu from '../design/Menu.svelte';
   import { nearViewport } from '../design/near-viewport';
@@ -19,8 +19,9 @@
   }
 
   const { line, reachable, onkey, onfocus, onask }: Props = $props();
-  const app = getApp();
-  const { organise } = app;
+  const connection = getConnection();
+  const browsing = getBrowsing();
+  const { organise, actions } = getEditing();
   const { glances } = organise;
 
   let seen = $state(false);
@@ -34,18 +35,18 @@
   const count = $derived(asks ? (glance?.value.total ?? null) : branch.own);
 
   $effect(() => {
-    if (seen && asks && app.online && (glance === null || glance.stale)) glances.want(query);
+    if (seen && asks && connection.online && (glance === null || glance.stale)) glances.want(query);
     return () => glances.forgo(query);
   });
 
   const onto = $derived({
     accepts: true,
-    drop: () => void app.actions.change({ add_tags: [branch.path] }),
+    drop: () => void actions.change({ add_tags: [branch.path] }),
   });
 
   function onClick(event: MouseEvent) {
     const within = event.target instanceof Element && event.target.closest('button, [role=menu]');
-    if (!within) app.show({ name: 'tag', label: branch.path });
+    if (!within) browsing.show({ name: 'tag', label: branch.path });
   }
 </script>
 

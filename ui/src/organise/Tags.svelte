@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getEditing } from '../app/parts';
   import { t } from '../i18n/i18n';
   import Listing from './Listing.svelte';
   import type { Ask } from './menu';
@@ -13,8 +13,8 @@
   }
 
   const { onask }: Props = $props();
-  const app = getApp();
-  const { organise } = app;
+  const browsing = getBrowsing();
+  const { organise } = getEditing();
 
   /** The number of rows to add while scrolling. */
   const BATCH = 150;
@@ -60,8 +60,8 @@
         if (open) organise.toggle(branch.path, false);
         else if (parent) void focusOn(lines.findIndex((one) => one.branch.path === parent));
       },
-      Enter: () => app.show({ name: 'tag', label: branch.path }),
-      ' ': () => app.show({ name: 'tag', label: branch.path }),
+      Enter: () => browsing.show({ name: 'tag', label: branch.path }),
+      ' ': () => browsing.show({ name: 'tag', label: branch.path }),
       F2: () => onask({ what: 'rename', list: 'tags', name: branch.path }),
       Delete: () => onask({ what: 'remove', list: 'tags', name: branch.path }),
     };

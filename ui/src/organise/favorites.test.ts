@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { Root } from '../test-app';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
 import { idsOf, photoId, somePhotos } from '../testing/fixtures';
@@ -17,7 +17,7 @@ async function open(favorites: number, photos = 6): Promise<string[]> {
   backend.setResults('is:favorite', backend.photos.slice(0, favorites));
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   for (const key of ['g', 'f']) await fireEvent.keyDown(document.body, { key });
   return ids;
 }
@@ -40,7 +40,7 @@ it('shows the favourites, the newest first, until they are unmarked', async () =
   backend.setResults('is:favorite', backend.photos.slice(1, 3));
   await waitFor(() => expect(shown()).toEqual(ids.slice(1)));
   await fireEvent.click(screen.getAllByTestId('photo-tile')[0] as HTMLElement);
-  expect(app.viewer.row?.id).toBe(ids[1]);
+  expect(app.browsing.viewer.row?.id).toBe(ids[1]);
 });
 
 it('says how to mark a favourite while there is none', async () => {
@@ -55,7 +55,7 @@ it('offers an import while there are no photos at all', async () => {
 
 it('takes photos that are dropped on its link', async () => {
   await open(0);
-  app.show({ name: 'photos' });
+  app.browsing.show({ name: 'photos' });
   const [tile] = await screen.findAllByTestId('photo-tile');
   await fireEvent.click(screen.getAllByTestId('tile-tick')[0] as HTMLElement);
   document.elementFromPoint = () => screen.getByTestId('page-favorites');

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import type { Page } from '../navigation/pages';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
@@ -45,9 +45,9 @@ async function open(page: Page, albums = ALBUMS, tags = TAGS): Promise<ScriptedB
     'camera:"Nikon Z 6"': somePhotos(4),
   };
   app = new App(backend);
-  app.show(page);
+  app.browsing.show(page);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   return backend;
 }
 
@@ -102,8 +102,8 @@ describe('the page of albums and tags', () => {
     const [button] = await screen.findAllByTestId('camera');
     expect(button?.textContent).toContain(first?.name);
     await fireEvent.click(button as HTMLElement);
-    expect(app?.search.text).toBe(`camera:"${first?.name}"`);
-    await waitFor(() => expect(app?.search.found.total).toBe(first?.count));
+    expect(app?.browsing.search.text).toBe(`camera:"${first?.name}"`);
+    await waitFor(() => expect(app?.browsing.search.found.total).toBe(first?.count));
   });
 
   it('creates and opens an album, or opens the existing one', async () => {
@@ -115,13 +115,13 @@ describe('the page of albums and tags', () => {
     await fireEvent.click(screen.getByTestId('label-go'));
     expect((await screen.findByTestId('label-empty')).textContent).toContain('press A');
     await expectSent(backend.makeLabel, 'albums', 'Our boat');
-    app?.show({ name: 'albums' });
+    app?.browsing.show({ name: 'albums' });
     const made = backend.makeLabel.mockClear();
     await fireEvent.click(await screen.findByTestId('new-album'));
     await typeName('our BOAT');
     expect(screen.getByTestId('label-hint').textContent).toMatch(/“.?Our boat.?” already exists/);
     await fireEvent.click(screen.getByTestId('label-go'));
-    await waitFor(() => expect(app?.navigation.page).toEqual({ name: 'album', label: 'Our boat' }));
+    await waitFor(() => expect(app?.browsing.navigation.page).toEqual({ name: 'album', label: 'Our boat' }));
     expect(made).not.toHaveBeenCalled();
   });
 
@@ -204,7 +204,7 @@ describe('the page of albums and tags', () => {
   it('says when it cannot be read, and recovers by itself', async () => {
     const backend = await open({ name: 'photos' });
     backend.unreachable = true;
-    app?.show({ name: 'albums' });
+    app?.browsing.show({ name: 'albums' });
     expect(await screen.findByTestId('organise-fault')).toBeTruthy();
     backend.unreachable = false;
     await waitFor(() => expect(screen.getAllByTestId('album-card').length).toBeGreaterThan(0));
@@ -246,14 +246,14 @@ describe('the page of one label', () => {
     await waitFor(() => expect(screen.getByTestId('label-page-note').textContent).toBe('5 photos'));
     expect(await faults()).toEqual([]);
     await fireEvent.click(await screen.findByTestId('tag-below'));
-    expect(app?.navigation.page).toEqual({ name: 'tag', label: 'holiday/greece' });
+    expect(app?.browsing.navigation.page).toEqual({ name: 'tag', label: 'holiday/greece' });
     await fireEvent.click(await screen.findByTestId('search-within'));
     expect(await screen.findByTestId('search-chip')).toBeTruthy();
-    expect(app?.search.text.trim()).toBe('tag:"holiday/greece"');
+    expect(app?.browsing.search.text.trim()).toBe('tag:"holiday/greece"');
     await waitFor(() => expect(document.activeElement).toBe(screen.getByTestId('search-input')));
-    app?.search.clear();
+    app?.browsing.search.clear();
     await fireEvent.click(await screen.findByTestId('tag-above'));
-    expect(app?.navigation.page).toEqual({ name: 'tag', label: 'holiday' });
+    expect(app?.browsing.navigation.page).toEqual({ name: 'tag', label: 'holiday' });
   });
 
   it('follows a renaming to the new name', async () => {
@@ -265,7 +265,7 @@ describe('the page of one label', () => {
     await typeName('At sea');
     await fireEvent.click(screen.getByTestId('label-go'));
     await expectSent(backend.renameLabel, 'albums', 'Summer 2024', 'At sea');
-    await waitFor(() => expect(app?.navigation.page).toEqual({ name: 'album', label: 'At sea' }));
+    await waitFor(() => expect(app?.browsing.navigation.page).toEqual({ name: 'album', label: 'At sea' }));
     expect((await screen.findAllByTestId('photo-tile')).length).toBeGreaterThan(0);
   });
 
@@ -273,10 +273,10 @@ describe('the page of one label', () => {
     await open({ name: 'album', label: 'Summer 2024' });
     await screen.findAllByTestId('photo-tile');
     await fireEvent.click(screen.getAllByTestId('tile-tick')[0] as HTMLElement);
-    expect(app?.selection.count).toBe(1);
-    app?.navigation.go({ name: 'album', label: 'Nothing' });
+    expect(app?.browsing.selection.count).toBe(1);
+    app?.browsing.navigation.go({ name: 'album', label: 'Nothing' });
     expect((await screen.findByTestId('label-gone')).textContent).toContain('Nothing');
-    expect(app?.selection.count).toBe(0);
+    expect(app?.browsing.selection.count).toBe(0);
     expect(await faults()).toEqual([]);
   });
 });

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { Root } from '../test-app';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
 import { anAlbum, aPage, idsOf } from '../testing/fixtures';
@@ -23,20 +23,22 @@ async function openAlbum(photo?: number): Promise<{ backend: ScriptedBackend; id
   history.replaceState(null, '', `#/album/All${photo === undefined ? '' : `?photo=${ids[photo]}`}`);
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await screen.findAllByTestId('photo-tile');
   return { backend, ids };
 }
 
 it('a photo beyond the first page has its neighbours after a reload', async () => {
   const { ids } = await openAlbum(650);
-  await waitFor(() => expect([app.viewer.previous?.id, app.viewer.next?.id]).toEqual([ids[649], ids[651]]));
+  await waitFor(() =>
+    expect([app.browsing.viewer.previous?.id, app.browsing.viewer.next?.id]).toEqual([ids[649], ids[651]]),
+  );
 });
 
 it('a search stays within the album', async () => {
   await openAlbum();
   await fireEvent.input(screen.getByTestId('search-input'), { target: { value: 'sea' } });
-  expect(app.search.text).toBe('album:"All" sea');
+  expect(app.browsing.search.text).toBe('album:"All" sea');
 });
 
 it('everything is selected without a keyboard', async () => {
@@ -57,8 +59,8 @@ it('an edit that changes nothing offers no undo', async () => {
 
 it('an undo after reordering does not silently undo an older change', async () => {
   const { backend } = await openAlbum();
-  await app.organise.arrange('All', { order: 'name' });
-  await app.undo();
+  await app.editing.organise.arrange('All', { order: 'name' });
+  await app.editing.undo();
   await screen.findByText(/cannot be undone/);
   expect(backend.undo).not.toHaveBeenCalled();
 });

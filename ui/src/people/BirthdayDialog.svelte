@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import FormDialog from '../design/FormDialog.svelte';
   import { t, texts } from '../i18n/i18n';
   import { today } from '../timeline/on-this-day.svelte';
@@ -13,7 +13,7 @@
   }
 
   const { name, birthday, ondone, onclose }: Props = $props();
-  const { backend } = getApp();
+  const { backend } = getConnection();
 
   // svelte-ignore state_referenced_locally
   let typed = $state(birthday ?? '');

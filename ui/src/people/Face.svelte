@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import type { FaceRef } from '../backend/types';
   import Icon from '../design/Icon.svelte';
 
@@ -11,7 +11,7 @@
   }
 
   const { face, size, square = false }: Props = $props();
-  const { backend } = getApp();
+  const { backend } = getConnection();
 
   let failed = $state('');
   const src = $derived(face ? backend.people.faceUrl(face) : '');

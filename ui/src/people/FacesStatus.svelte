@@ -1,17 +1,17 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { reason } from '../access/reason';
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import { AsyncAction } from '../design/async-action.svelte';
   import { t } from '../i18n/i18n';
   import JobState from './JobState.svelte';
   import ModelDownload from './ModelDownload.svelte';
   import { Live } from '../backend/live.svelte';
 
-  const app = getApp();
-  const { people } = app.backend;
+  const connection = getConnection();
+  const { people } = connection.backend;
 
-  const status = new Live(app, people.recognition);
+  const status = new Live(connection, people.recognition);
   const acting = new AsyncAction();
 
   const job = $derived(status.value?.jobs.find(({ job }) => job === 'faces'));

@@ -1,25 +1,24 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing } from '../app/parts';
   import type { Photo } from '../backend/types';
   import CopyField from '../design/CopyField.svelte';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
   import { written } from '../search/tokens';
-  import { searchFor } from './actions';
 
   interface Props {
     photo: Photo;
   }
 
   const { photo }: Props = $props();
-  const app = getApp();
+  const browsing = getBrowsing();
 
   const ROWS_MAX = 6;
 
   const things = $derived(photo.things ?? []);
 
   function search(field: string, value: string) {
-    searchFor(app, written({ not: false, field, value }));
+    browsing.searchFor(written({ not: false, field, value }));
   }
 </script>
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing } from '../app/parts';
   import type { FaceGroup } from '../backend/types';
   import { t } from '../i18n/i18n';
   import { addressOf, type PersonPage } from '../navigation/pages';
@@ -19,14 +19,14 @@
   }
 
   const { group, selected, selecting, ontoggle, onname, ontyping }: Props = $props();
-  const app = getApp();
+  const browsing = getBrowsing();
 
   const page = $derived<PersonPage>({ name: 'person', group: group.id });
   const photos = $derived(t('app.photos', { count: group.photos }));
   const label = $derived(t('people.card', { name: titleOf(group), photos }));
 
   function onClick(event: MouseEvent) {
-    if (!selecting) return app.follow(event, page);
+    if (!selecting) return browsing.follow(event, page);
     event.preventDefault();
     ontoggle();
   }

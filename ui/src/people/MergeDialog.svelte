@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getEditing } from '../app/parts';
   import type { FaceGroup } from '../backend/types';
   import FormDialog from '../design/FormDialog.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -17,11 +17,12 @@
   }
 
   const { group, ondone, onclose }: Props = $props();
-  const app = getApp();
+  const connection = getConnection();
+  const editing = getEditing();
 
   const OFFERED_MAX = 120;
 
-  const all = new Live(app, app.backend.people.groups);
+  const all = new Live(connection, connection.backend.people.groups);
   let typed = $state('');
   let chosen = $state('');
 
@@ -40,7 +41,7 @@
   onMount(() => void all.load());
 
   async function act() {
-    ondone((await decide(app, { action: 'merge', groups: [chosen, group.id] })).group);
+    ondone((await decide(editing, { action: 'merge', groups: [chosen, group.id] })).group);
   }
 </script>
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { reason } from '../access/reason';
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import type { ModelDownload } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -13,7 +13,7 @@
   }
 
   const { download, reload }: Props = $props();
-  const { people } = getApp().backend;
+  const { people } = getConnection().backend;
   const acting = new AsyncAction();
 
   const { problem, device } = $derived(download);

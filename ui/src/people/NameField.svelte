@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import type { Counted } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import OfferField from '../design/OfferField.svelte';
@@ -19,7 +19,7 @@
   }
 
   const { label, listed = false, except, onchoose, onleave }: Props = $props();
-  const { backend } = getApp();
+  const { backend } = getConnection();
 
   let known = $state.raw<readonly Counted[]>([]);
   let typed = $state('');

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { SvelteSet } from 'svelte/reactivity';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import type { FaceDecision, FaceGroup } from '../backend/types';
   import Confirm from '../design/Confirm.svelte';
   import Empty from '../design/Empty.svelte';
@@ -9,7 +9,7 @@
   import type { MenuItem } from '../design/Menu.svelte';
   import Page from '../design/Page.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { decide, searchFor, tryToDecide, unchanged } from './actions';
+  import { decide, tryToDecide, unchanged } from './actions';
   import { together } from './faces';
   import FacesStatus from './FacesStatus.svelte';
   import GroupCard from './GroupCard.svelte';
@@ -17,12 +17,14 @@
   import SelectionBar from './SelectionBar.svelte';
   import './people.css';
 
-  const app = getApp();
+  const connection = getConnection();
+  const browsing = getBrowsing();
+  const editing = getEditing();
 
   /** A large library has thousands of groups without a name. */
   const PAGE = 120;
 
-  const live = new Live(app, app.backend.people.groups);
+  const live = new Live(connection, connection.backend.people.groups);
   const selection = new SvelteSet<string>();
   /** The groups while a name is typed. New findings would move the field away. */
   let frozen = $state.raw<readonly FaceGroup[]>();
@@ -55,7 +57,7 @@
         icon: 'photo',
         testid: 'people-together',
         disabled: names.length < ids.length,
-        choose: () => searchFor(app, together(names)),
+        choose: () => browsing.searchFor(together(names)),
       },
       {
         label: t(`people.${action}`),
@@ -70,12 +72,12 @@
   onMount(() => live.follow());
 
   async function act(decision: FaceDecision) {
-    if (await tryToDecide(app, decision)) for (const id of decision.groups ?? []) selection.delete(id);
+    if (await tryToDecide(editing, decision)) for (const id of decision.groups ?? []) selection.delete(id);
     await live.load();
   }
 
   async function merge(groups: string[]) {
-    await decide(app, { action: 'merge', groups });
+    await decide(editing, { action: 'merge', groups });
     selection.clear();
     await live.load();
   }

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getEditing } from '../app/parts';
   import type { FaceBody, FaceDecision } from '../backend/types';
   import Choices from '../design/Choices.svelte';
   import Empty from '../design/Empty.svelte';
@@ -10,7 +10,7 @@
   import Page from '../design/Page.svelte';
   import { t, texts } from '../i18n/i18n';
   import { addressOf } from '../navigation/pages';
-  import { searchFor, tryToDecide } from './actions';
+  import { tryToDecide } from './actions';
   import AddName from './AddName.svelte';
   import BirthdayDialog from './BirthdayDialog.svelte';
   import Face from './Face.svelte';
@@ -30,10 +30,11 @@
   }
 
   const { id }: Props = $props();
-  const app = getApp();
+  const browsing = getBrowsing();
+  const editing = getEditing();
 
   // svelte-ignore state_referenced_locally
-  const shown = new GroupState(app, id);
+  const shown = new GroupState(editing, browsing, id);
   const { live } = shown;
   let asking = $state<'rename' | 'merge' | 'remove' | 'birthday' | 'move' | null>(null);
   let view = $state<'photos' | 'faces'>('photos');
@@ -54,7 +55,7 @@
     ] as const;
   });
   const selected = $derived(shown.selected);
-  const opened = $derived(app.viewer.row?.id);
+  const opened = $derived(browsing.viewer.row?.id);
   const isLoaded = $derived(group !== undefined);
   const onclose = () => (asking = null);
 
@@ -104,7 +105,7 @@
   });
 
   async function decideAll(action: FaceDecision['action'], name?: string) {
-    shown.moveTo((await tryToDecide(app, { action, groups: [id], name }))?.group);
+    shown.moveTo((await tryToDecide(editing, { action, groups: [id], name }))?.group);
     await live.load();
   }
 </script>
@@ -117,7 +118,7 @@
     aria-label={t('person.back')}
     title={t('person.back')}
     inert={selected.length > 0}
-    onclick={(event) => app.follow(event, { name: 'people' })}><Icon name="back" size={22} /></a
+    onclick={(event) => browsing.follow(event, { name: 'people' })}><Icon name="back" size={22} /></a
   >
 {/snippet}
 
@@ -149,7 +150,7 @@
             <button
               class="button"
               data-testid="person-photos"
-              onclick={() => searchFor(app, together([name]))}
+              onclick={() => browsing.searchFor(together([name]))}
             >
               <Icon name="photo" size={17} />{t('people.photos')}
             </button>
@@ -214,7 +215,7 @@
   {:else if live.value === null}
     <Empty testid="person-gone" icon="person" title={t('person.gone')}>
       <p>{t('person.gone.why')}</p>
-      <button class="button" onclick={() => app.show({ name: 'people' })}>{t('person.back')}</button>
+      <button class="button" onclick={() => browsing.show({ name: 'people' })}>{t('person.back')}</button>
     </Empty>
   {:else if live.fault}
     <Empty testid="person-fault" icon="warning" title={t('people.failed')}>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getEditing } from '../app/parts';
   import type { FaceBody, Photo } from '../backend/types';
   import { restoreFocus } from '../design/focus';
   import { t, texts } from '../i18n/i18n';
@@ -17,7 +17,8 @@
   }
 
   const { record, photo }: Props = $props();
-  const app = getApp();
+  const browsing = getBrowsing();
+  const editing = getEditing();
 
   /** A crowd would push the other details out of the panel. */
   const SHOWN_MAX = 8;
@@ -32,7 +33,7 @@
 
   /** Without a name, the face is not the person it is taken for. */
   async function decide(face: FaceBody, name?: string) {
-    await tryToDecide(app, { action: name ? 'name' : 'reject', faces: [face], name });
+    await tryToDecide(editing, { action: name ? 'name' : 'reject', faces: [face], name });
     await record.load();
     await restoreFocus();
   }
@@ -49,7 +50,7 @@
           href={addressOf(page)}
           class:named={name}
           draggable="false"
-          onclick={(event) => app.follow(event, page)}
+          onclick={(event) => browsing.follow(event, page)}
         >
           <Face {face} size={44} />
           {#if name}

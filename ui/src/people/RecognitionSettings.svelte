@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { reason } from '../access/reason';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getNotices } from '../app/parts';
   import type { Switch } from '../backend/people';
   import Confirm from '../design/Confirm.svelte';
   import { t } from '../i18n/i18n';
@@ -11,17 +11,18 @@
   import ModelDownload from './ModelDownload.svelte';
   import { Live } from '../backend/live.svelte';
 
-  const app = getApp();
-  const { people } = app.backend;
+  const connection = getConnection();
+  const notices = getNotices();
+  const { people } = connection.backend;
   const id = $props.id();
 
-  const status = new Live(app, people.recognition);
+  const status = new Live(connection, people.recognition);
   let stopping = $state<Switch | null>(null);
 
   onMount(() => status.follow());
 
   async function set(what: Switch, on: boolean) {
-    if ((await people.switchRecognition(what, on)) === 'pending') app.notify(t('undo.waits'), 'done');
+    if ((await people.switchRecognition(what, on)) === 'pending') notices.notify(t('undo.waits'), 'done');
     await status.load();
   }
 
@@ -29,7 +30,7 @@
   function toggle(box: HTMLInputElement, what: Switch, enabled: boolean) {
     box.checked = enabled;
     if (enabled) stopping = what;
-    else set(what, true).catch((error: unknown) => app.notify(reason(error)));
+    else set(what, true).catch((error: unknown) => notices.notify(reason(error)));
   }
 </script>
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import Confirm from '../design/Confirm.svelte';
   import { t, texts } from '../i18n/i18n';
   import { unchanged } from './actions';
@@ -10,12 +10,14 @@
   }
 
   const { name, onclose }: Props = $props();
-  const app = getApp();
+  const { backend } = getConnection();
+  const browsing = getBrowsing();
+  const editing = getEditing();
 
   async function remove() {
     const text = t('person.removed', { name: texts.isolated(name) });
-    app.undoable(text, (await app.backend.removeLabel('people', name)).state);
-    app.show({ name: 'people' });
+    editing.undoable(text, (await backend.removeLabel('people', name)).state);
+    browsing.show({ name: 'people' });
   }
 </script>
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getEditing } from '../app/parts';
   import type { Counted } from '../backend/types';
   import FormDialog from '../design/FormDialog.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -16,7 +16,8 @@
   }
 
   const { from, ondone, onclose }: Props = $props();
-  const app = getApp();
+  const { backend } = getConnection();
+  const editing = getEditing();
 
   // svelte-ignore state_referenced_locally
   let typed = $state(from);
@@ -29,14 +30,14 @@
   onMount(async () => {
     input.focus();
     input.select();
-    known = await app.backend.labels('people').catch(() => []);
+    known = await backend.labels('people').catch(() => []);
   });
 
   async function act() {
     const [old, to] = [from, twin?.name ?? name];
     if (to === old) return;
-    const { state } = await app.backend.renameLabel('people', old, to);
-    app.undoable(t('organise.renamed', { from: texts.isolated(old), name: texts.isolated(to) }), state);
+    const { state } = await backend.renameLabel('people', old, to);
+    editing.undoable(t('organise.renamed', { from: texts.isolated(old), name: texts.isolated(to) }), state);
     ondone(pageOfPerson(to).group);
   }
 </script>

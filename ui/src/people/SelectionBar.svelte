@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing } from '../app/parts';
   import { isTyping } from '../commands/keymap';
   import { restoreFocus } from '../design/focus';
   import Icon from '../design/Icon.svelte';
@@ -14,7 +14,7 @@
   }
 
   const { count, items, onclear }: Props = $props();
-  const { viewer } = getApp();
+  const { viewer } = getBrowsing();
 
   onDestroy(() => void restoreFocus());
 

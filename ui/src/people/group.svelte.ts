@@ -1,6 +1,7 @@
 /** The faces on the page of one person or group: loaded in pages, selected and decided about. */
 import { SvelteSet } from 'svelte/reactivity';
-import type { App } from '../app.svelte';
+import type { Browsing } from '../app/browsing.svelte';
+import type { Editing } from '../app/editing';
 import { codeOf } from '../backend/backend';
 import { rowOf } from '../backend/row';
 import type { FaceBody, FaceDecision, GroupFaces, Row } from '../backend/types';
@@ -17,17 +18,19 @@ export class GroupState {
   /** Keys of faces. */
   readonly selection = new SvelteSet<string>();
 
-  private readonly app: App;
+  private readonly editing: Editing;
+  private readonly browsing: Browsing;
   private readonly id: string;
   private pages = 1;
   private anchor: string | null = null;
   /** Faces that were decided about here. They do not tell where the rest of the group is. */
   private readonly moved = new Set<string>();
 
-  constructor(app: App, id: string) {
-    this.app = app;
+  constructor(editing: Editing, browsing: Browsing, id: string) {
+    this.editing = editing;
+    this.browsing = browsing;
     this.id = id;
-    this.live = new Live(app, () => this.read());
+    this.live = new Live(editing.connection, () => this.read());
   }
 
   get faces(): readonly FaceBody[] {
@@ -56,21 +59,21 @@ export class GroupState {
 
   async decide(action: FaceDecision['action'], faces: FaceBody[], name?: string): Promise<void> {
     for (const face of faces) this.moved.add(keyOf(face));
-    if (!(await tryToDecide(this.app, { action, faces, name }))) return;
+    if (!(await tryToDecide(this.editing, { action, faces, name }))) return;
     for (const face of faces) this.selection.delete(keyOf(face));
     await this.live.load();
   }
 
   /** Opens the page that the group has now, unless the user is elsewhere by then. */
   moveTo(group: string | null | undefined): void {
-    const { page } = this.app.navigation;
+    const { page } = this.browsing.navigation;
     if (group && group !== this.id && 'group' in page && page.group === this.id)
-      this.app.navigation.replace({ name: 'person', group });
+      this.browsing.navigation.replace({ name: 'person', group });
   }
 
   async open({ photo }: FaceBody): Promise<void> {
     const [row] = await this.rows([photo]);
-    if (row) this.app.viewer.open(row, gridOf([row]));
+    if (row) this.browsing.viewer.open(row, gridOf([row]));
   }
 
   /** Gives the viewer the photos before and after this one. A face has no row, so they are loaded at each step. */
@@ -79,20 +82,21 @@ export class GroupState {
     const at = photos.indexOf(photo);
     if (at < 0) return;
     const rows = await this.rows(photos.slice(Math.max(0, at - 1), at + 2));
-    if (this.app.viewer.row?.id === photo) this.app.viewer.findIn(gridOf(rows));
+    if (this.browsing.viewer.row?.id === photo) this.browsing.viewer.findIn(gridOf(rows));
   }
 
   private async rows(ids: string[]): Promise<Row[]> {
     try {
-      return await Promise.all(ids.map(async (id) => rowOf(await this.app.backend.photo(id))));
+      return await Promise.all(ids.map(async (id) => rowOf(await this.editing.connection.backend.photo(id))));
     } catch (error) {
-      this.app.trouble(error);
+      this.editing.connection.trouble(error);
       return [];
     }
   }
 
   private async read(): Promise<GroupFaces | null> {
-    const page = (number: number) => this.app.backend.people.group(this.id, number * PAGE, PAGE);
+    const page = (number: number) =>
+      this.editing.connection.backend.people.group(this.id, number * PAGE, PAGE);
     try {
       const first = await page(0);
       const faces = [...first.faces];
@@ -111,7 +115,7 @@ export class GroupState {
   private async successor(): Promise<string | undefined> {
     const known = this.faces.findLast((face) => !this.moved.has(keyOf(face)));
     if (!known) return undefined;
-    const photo = await this.app.backend.photo(known.photo).catch(() => null);
+    const photo = await this.editing.connection.backend.photo(known.photo).catch(() => null);
     return photo?.faces?.find((face) => keyOf(face) === keyOf(known))?.group;
   }
 }

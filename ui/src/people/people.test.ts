@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
 import type { FaceDecision, JobStatus } from '../backend/types';
 import { changeLine } from '../history/change-texts';
@@ -72,8 +72,8 @@ async function open(page: Page, prepare: () => unknown = () => undefined): Promi
   await prepare();
   app = new App(backend);
   render(Root, { app });
-  await app.check();
-  app.show(page);
+  await app.connection.check();
+  app.browsing.show(page);
   return app;
 }
 
@@ -102,13 +102,13 @@ afterEach(() => {
 
 describe('the People page', () => {
   it('names a group, and the notice undoes it', async () => {
-    const { notices } = await open({ name: 'people' }).then(async (app) => {
+    const notices = await open({ name: 'people' }).then(async (app) => {
       backend.decideFaces.mockResolvedValue({ ...COMMITTED, photos: 6, group: ANNA });
       afterDecision({ [ANNA]: a, b, c });
       await click('face-add-name');
       await typeName(' Anna ');
       await untilCards('person:Anna 6', 'b 5', 'c 5');
-      return app;
+      return app.notices.list;
     });
     expect(plain(notices[0]?.text)).toBe('Named Anna in 6 photos.');
     await expectDecision({ action: 'name', groups: ['a'], name: 'Anna' });
@@ -134,7 +134,8 @@ describe('the People page', () => {
   });
 
   it('finds two people together', async () => {
-    const { search } = await open({ name: 'people' }, () => setGroups({ [ANNA]: a, [BEN]: b, c }));
+    const app = await open({ name: 'people' }, () => setGroups({ [ANNA]: a, [BEN]: b, c }));
+    const { search } = app.browsing;
     for (const at of [0, 1]) await click('face-tick', at);
     backend.results['person:"Anna" person:"Ben"'] = somePhotos(2);
     await click('people-together');
@@ -173,7 +174,7 @@ describe('the People page', () => {
     backend.decideFaces.mockRejectedValue(new BackendError('disk_full', 'the disk is full'));
     await click('face-tick');
     await click('people-hide');
-    await waitFor(() => expect(app.notices[0]?.text).toBe('Nothing was changed: the disk is full'));
+    await waitFor(() => expect(app.notices.list[0]?.text).toBe('Nothing was changed: the disk is full'));
     expect(await said('face-selection')).toContain('1 selected');
   });
 
@@ -259,7 +260,7 @@ describe('the page of a person', () => {
     await expectSent(backend.renameLabel, 'people', 'Anna', 'Anne');
     await untilAt('person:Anne', 6);
     onNext(backend.undo, () => setGroups({ [ANNA]: a, b, c }));
-    await app.undo();
+    await app.editing.undo();
     await untilAt('person:Anna', 6);
     await click('person-menu');
     await click('person-merge');
@@ -278,7 +279,8 @@ describe('the page of a person', () => {
   });
 
   it('opens a photo, between the other photos of the group', async () => {
-    const { viewer } = await open({ name: 'person', group: 'c' });
+    const app = await open({ name: 'person', group: 'c' });
+    const { viewer } = app.browsing;
     await click('face-open', 3);
     await waitFor(() => expect([viewer.previous?.id, viewer.next?.id]).toEqual([ids[12], ids[14]]));
     viewer.step(1);
@@ -304,19 +306,18 @@ describe('the page of a person', () => {
     await enter(birthday);
     await expectSent(backend.people.setBirthday, 'Anna', birthday);
     await untilCount('birthday-dialog', 0);
-    app.show({ name: 'photos' });
-    app.onThisDay.enable(true);
+    app.browsing.show({ name: 'photos' });
+    app.browsing.onThisDay.enable(true);
     expect(await said('on-this-day-birthday')).toMatch(/Anna’s birthday\s+Born 8 years ago/);
     await click('on-this-day-birthday');
-    expect(app.navigation.page).toEqual(pageOfPerson('Anna'));
+    expect(app.browsing.navigation.page).toEqual(pageOfPerson('Anna'));
   });
 });
 
 describe('the viewer', () => {
   it('names a face and confirms a suggestion', async () => {
-    const { viewer } = await open({ name: 'photos' }, () =>
-      setGroups({ a, [BEN]: [30] }, { suggested: [30] }),
-    );
+    const app = await open({ name: 'photos' }, () => setGroups({ a, [BEN]: [30] }, { suggested: [30] }));
+    const { viewer } = app.browsing;
     await viewer.openAt(ids[0] ?? '');
     afterDecision({ a, [BEN]: [30] });
     await click('face-yes');
@@ -338,9 +339,8 @@ describe('the viewer', () => {
       text: 'Rechnung',
       comparable: true,
     };
-    const { viewer, search } = await open({ name: 'photos' }, () =>
-      backend.setPhotos([photoId(20)], findings),
-    );
+    const app = await open({ name: 'photos' }, () => backend.setPhotos([photoId(20)], findings));
+    const { viewer, search } = app.browsing;
     await viewer.openAt(ids[20] ?? '');
     expect(await said('person-chip')).toContain('4 years old');
     expect(within(screen.getByTestId('info-panel')).getByDisplayValue('Rechnung')).toBeTruthy();

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getEditing } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import type { OwnPlaceBody } from '../backend/types';
   import FormDialog from '../design/FormDialog.svelte';
@@ -23,8 +23,8 @@
   }
 
   const { place, query = 'has:gps', onclose }: Props = $props();
-  const app = getApp();
-  const { backend } = app;
+  const { backend } = getConnection();
+  const editing = getEditing();
 
   const RADII = [50, 100, 200, 500, 1000, 2000, 5000, 10_000, 25_000];
   const ZOOM = 13;
@@ -76,11 +76,11 @@
   async function act() {
     if (!position) return;
     const state = await backend.savePlace({ name, position: [...position], radius_m: radius }, before?.name);
-    app.undoable(t('places.saved', { name: texts.isolated(name.trim()) }), state);
+    editing.undoable(t('places.saved', { name: texts.isolated(name.trim()) }), state);
   }
 
   async function remove(old: string) {
-    app.undoable(t('places.removed', { name: texts.isolated(old) }), await backend.removePlace(old));
+    editing.undoable(t('places.removed', { name: texts.isolated(old) }), await backend.removePlace(old));
   }
 </script>
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import type { PlaceLevel } from '../backend/types';
   import { nearViewport } from '../design/near-viewport';
   import { t } from '../i18n/i18n';
@@ -13,7 +13,7 @@
   }
 
   const { place, previews }: Props = $props();
-  const app = getApp();
+  const connection = getConnection();
 
   let seen = $state(false);
 
@@ -23,7 +23,7 @@
   const period = $derived(years.length > 1 ? [`${years.at(-1)}–${years[0]}`] : years);
 
   $effect(() => {
-    if (seen && app.online && (preview === null || preview.stale)) previews.want(query);
+    if (seen && connection.online && (preview === null || preview.stale)) previews.want(query);
     return () => previews.forgo(query);
   });
 </script>

@@ -1,11 +1,12 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import type { PlaceReview } from '../backend/types';
   import { t, texts } from '../i18n/i18n';
-  import { attempt } from '../organise/album-items';
 
-  const app = getApp();
+  const connection = getConnection();
+  const browsing = getBrowsing();
+  const editing = getEditing();
 
   let reviews = $state.raw<readonly PlaceReview[]>([]);
   /** The running request and those that have been asked for since. One more request serves them all. */
@@ -14,15 +15,15 @@
   onMount(() => {
     void load();
     // A change of an own place names no photos.
-    return app.listen((event) => void (event.type === 'photos' && !event.ids && load()));
+    return connection.listen((event) => void (event.type === 'photos' && !event.ids && load()));
   });
 
   async function load() {
     if (++wanted > 1) return;
     try {
-      reviews = await app.backend.placeReviews();
+      reviews = await connection.backend.placeReviews();
     } catch (error) {
-      app.trouble(error);
+      connection.trouble(error);
     }
     const isOutdated = wanted > 1;
     wanted = 0;
@@ -30,10 +31,10 @@
   }
 
   function agree(album: string) {
-    attempt(app, async () => {
+    editing.attempt(async () => {
       // Somebody may have changed the search since it was listed.
-      const search = (await app.backend.placeReviews()).find(({ name }) => name === album)?.search;
-      if (search) await app.organise.arrange(album, { search });
+      const search = (await connection.backend.placeReviews()).find(({ name }) => name === album)?.search;
+      if (search) await editing.organise.arrange(album, { search });
       await load();
     });
   }
@@ -48,7 +49,7 @@
           {t('places.review', { name: texts.isolated(name) })}
           {#if waiting > 0}{t('places.review.waiting', { count: waiting })}{/if}
         </p>
-        <button class="button" onclick={() => app.show({ name: 'album', label: name })}
+        <button class="button" onclick={() => browsing.show({ name: 'album', label: name })}
           >{t('places.review.open')}</button
         >
         <button class="button" data-testid="place-review-agree" onclick={() => agree(name)}>

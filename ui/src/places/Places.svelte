@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection } from '../app/parts';
   import type { OwnPlaceBody } from '../backend/types';
   import Empty from '../design/Empty.svelte';
   import Icon from '../design/Icon.svelte';
@@ -16,13 +16,14 @@
   import PlaceReviews from './PlaceReviews.svelte';
   import { nameOf, parentOf, PlacesState } from './places-state.svelte';
 
-  const app = getApp();
-  const places = new PlacesState(app.backend, (error) => app.trouble(error));
-  const found = new Found(app.backend, (error) => app.trouble(error));
+  const connection = getConnection();
+  const browsing = getBrowsing();
+  const places = new PlacesState(connection.backend, connection.trouble);
+  const found = new Found(connection.backend, connection.trouble);
 
   let naming = $state.raw<{ place?: OwnPlaceBody; query?: string } | null>(null);
 
-  const page = $derived(app.navigation.page);
+  const page = $derived(browsing.navigation.page);
   const path = $derived('path' in page ? page.path : '');
   const here = $derived(places.all?.find((one) => one.path === path));
   const query = $derived(here?.query);
@@ -33,7 +34,7 @@
 
   onMount(() => {
     void places.load();
-    return app.listen((event) => places.onEvent(event));
+    return connection.listen((event) => places.onEvent(event));
   });
   onDestroy(() => places.stop());
 
@@ -53,14 +54,14 @@
       href={addressOf(above)}
       aria-label={t('places.back')}
       title={t('places.back')}
-      onclick={(event) => app.follow(event, above)}><Icon name="back" size={22} /></a
+      onclick={(event) => browsing.follow(event, above)}><Icon name="back" size={22} /></a
     >
   {/if}
 {/snippet}
 
 {#snippet actions()}
   {#if query && below.length > 0}
-    <button class="button" data-testid="places-all" onclick={() => app.search.type(query)}
+    <button class="button" data-testid="places-all" onclick={() => browsing.search.type(query)}
       >{t('map.all')}</button
     >
   {/if}
@@ -82,7 +83,7 @@
     </Empty>
   {:else if query && below.length === 0}
     <FoundGrid {found} {query} testid="place-photos" label={title} {empty} />
-  {:else if app.ledger?.indexing && below.length === 0}
+  {:else if connection.ledger?.indexing && below.length === 0}
     <Indexing />
   {:else if places.all}
     {#key path}
@@ -97,7 +98,7 @@
                   class="name"
                   data-testid="own-place"
                   dir="auto"
-                  onclick={() => app.search.type(`place:${quoted(place.name)}`)}>{place.name}</button
+                  onclick={() => browsing.search.type(`place:${quoted(place.name)}`)}>{place.name}</button
                 >
                 <button
                   class="icon-button"

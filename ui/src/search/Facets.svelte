@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
   import { iconOf } from './chips';
   import { entriesOf, FACET_FIELDS, type FacetEntry } from './facets';
 
-  const { search } = getApp();
+  const { search } = getBrowsing();
 
   /** The number of entries in a collapsed list. */
   const SHOWN = 6;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import Empty from '../design/Empty.svelte';
   import { t } from '../i18n/i18n';
@@ -19,17 +19,18 @@
   }
 
   const { found, query, testid, label, empty }: Props = $props();
-  const app = getApp();
+  const connection = getConnection();
+  const { selection } = getBrowsing();
 
   $effect(() => void found.search(query));
 
   onMount(() => {
-    const stop = app.listen((event) => found.onEvent(event));
+    const stop = connection.listen((event) => found.onEvent(event));
     return () => {
       stop();
       found.clear();
       // The selection belongs to this page.
-      app.selection.clear();
+      selection.clear();
     };
   });
 </script>
@@ -39,7 +40,7 @@
     <p role="alert">{messageOf(found.fault.error)}</p>
     <button class="button" onclick={() => void found.retry()}>{t('app.retry')}</button>
   </Empty>
-{:else if app.ledger?.indexing && found.total === 0}
+{:else if connection.ledger?.indexing && found.total === 0}
   <Indexing />
 {:else if found.answered !== null && found.total === 0}
   {@render empty()}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection } from '../app/parts';
   import { Live } from '../backend/live.svelte';
   import { t } from '../i18n/i18n';
   import ModelDownload from '../people/ModelDownload.svelte';
@@ -11,12 +11,13 @@
   }
 
   const { offers = false }: Props = $props();
-  const app = getApp();
-  const status = new Live(app, app.backend.people.recognition);
+  const connection = getConnection();
+  const { search } = getBrowsing();
+  const status = new Live(connection, connection.backend.people.recognition);
 
   const job = $derived(status.value?.jobs.find(({ job, enabled }) => job === 'scenes' && enabled));
   const download = $derived(status.value?.download);
-  const { fault } = $derived(app.search.found.guesses);
+  const { fault } = $derived(search.found.guesses);
 
   onMount(() => status.follow());
 </script>

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import Empty from '../design/Empty.svelte';
   import { sayIndexing } from '../household/status-text';
   import { t } from '../i18n/i18n';
 
-  const app = getApp();
-  const progress = $derived(app.ledger && sayIndexing(app.ledger, { t }));
+  const connection = getConnection();
+  const progress = $derived(connection.ledger && sayIndexing(connection.ledger, { t }));
 </script>
 
 <!-- Stands in for the content of a page that waits for the search index. -->

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
   import { chipOf } from './chips';
 
-  const { search } = getApp();
+  const { search } = getBrowsing();
 
   const phrases = $derived(search.fault ? [] : search.found.phrases);
   /** A name by itself needs no explanation. */

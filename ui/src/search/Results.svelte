@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection } from '../app/parts';
   import type { Sort } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { phone } from '../design/screen';
@@ -14,8 +14,8 @@
   import ShorterQueries from './ShorterQueries.svelte';
   import { hasWords, isRanked, normalised } from './tokens';
 
-  const app = getApp();
-  const { search } = app;
+  const connection = getConnection();
+  const { search } = getBrowsing();
   const { found } = search;
   const { guesses } = found;
 
@@ -29,7 +29,7 @@
 
   let width = $state(NARROW);
   const narrow = $derived(width < NARROW);
-  const waiting = $derived((app.ledger && sayIndexing(app.ledger, { t })) ?? t('search.busy'));
+  const waiting = $derived((connection.ledger && sayIndexing(connection.ledger, { t })) ?? t('search.busy'));
   const summary = $derived(found.answered === null ? waiting : counted());
   const unmatched = $derived(found.answered !== null && found.total === 0 && !search.fault);
   const nothing = $derived(unmatched && guesses.total === 0);

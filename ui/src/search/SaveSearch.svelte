@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import FormDialog from '../design/FormDialog.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -16,7 +16,8 @@
   }
 
   const { query, name, rename = false, onclose }: Props = $props();
-  const { saved, search, backend } = getApp();
+  const { backend } = getConnection();
+  const { saved, search } = getBrowsing();
 
   // The dialog is created again for each search.
   // svelte-ignore state_referenced_locally

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getEditing } from '../app/parts';
   import type { SavedSearch } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import Lazy from '../design/Lazy.svelte';
@@ -9,8 +9,9 @@
   import { makeSmartAlbum } from '../organise/smart-album';
   import { normalised } from './tokens';
 
-  const app = getApp();
-  const { saved, search, selection } = app;
+  const browsing = getBrowsing();
+  const { saved, search, selection } = browsing;
+  const editing = getEditing();
 
   const id = $props.id();
   let renaming = $state.raw<SavedSearch | null>(null);
@@ -41,7 +42,7 @@
         label: t('album.smart'),
         icon: 'album',
         testid: 'saved-album',
-        choose: () => makeSmartAlbum(app, one),
+        choose: () => makeSmartAlbum(editing, browsing, one),
       },
       {
         label: t('saved.forget'),

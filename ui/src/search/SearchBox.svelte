@@ -1,7 +1,7 @@
 <script lang="ts">
   import { phone } from '../design/screen';
   import { tick } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import Lazy from '../design/Lazy.svelte';
   import { t } from '../i18n/i18n';
@@ -14,15 +14,16 @@
   import type { Offer } from './suggest';
   import { normalised } from './tokens';
 
-  const app = getApp();
-  const { search, saved, backend } = app;
+  const connection = getConnection();
+  const { backend } = connection;
+  const { search, saved, navigation } = getBrowsing();
 
   const id = $props.id();
   const suggestions = new Suggestions({
     backend,
     recent: search.recent,
     saved: () => saved.list,
-    trouble: (error) => app.trouble(error),
+    trouble: connection.trouble,
   });
 
   let box: HTMLElement;
@@ -46,7 +47,7 @@
   function onInput() {
     const caret = input.selectionStart ?? input.value.length;
     const { value } = input;
-    const { page } = app.navigation;
+    const { page } = navigation;
     // A search that begins on the page of an album or tag stays within it.
     if ('label' in page && !search.active && value.trim() !== '') search.chips = [queryOf(page)];
     const after = search.edit(value, caret);

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing } from '../app/parts';
   import { t, texts } from '../i18n/i18n';
   import { readable } from './suggest';
 
-  const { search } = getApp();
+  const { search } = getBrowsing();
 </script>
 
 {#if search.found.shorter.length > 0}

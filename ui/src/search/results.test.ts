@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
@@ -31,15 +31,15 @@ async function open(): Promise<ScriptedBackend> {
   };
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await screen.findAllByTestId('photo-tile');
   return backend;
 }
 
 /** Searches and waits for the results. */
 async function search(query: string): Promise<void> {
-  app.search.type(query);
-  await waitFor(() => expect(app.search.found.answered).toBe(query));
+  app.browsing.search.type(query);
+  await waitFor(() => expect(app.browsing.search.found.answered).toBe(query));
 }
 
 afterEach(() => {
@@ -54,15 +54,15 @@ describe('facets', () => {
   it('are added to the search, counted again, and taken out again', async () => {
     await open();
     await search('dsc');
-    const all = app.search.found.total;
+    const all = app.browsing.search.found.total;
     const count = Number(facet('garden').querySelector('small')?.textContent);
     expect(await faults()).toEqual([]);
     await fireEvent.click(facet('garden'));
-    expect(app.search.text).toBe('tag:garden dsc');
-    await waitFor(() => expect(app.search.found.total).toBe(count));
+    expect(app.browsing.search.text).toBe('tag:garden dsc');
+    await waitFor(() => expect(app.browsing.search.found.total).toBe(count));
     expect(facet('garden').dataset['says']).toBe('with');
     await fireEvent.click(facet('garden'));
-    await waitFor(() => expect(app.search.found.total).toBe(all));
+    await waitFor(() => expect(app.browsing.search.found.total).toBe(all));
     expect(facet('garden').dataset['says']).toBeUndefined();
   });
 
@@ -73,11 +73,11 @@ describe('facets', () => {
     const row = facet('school').parentElement as HTMLElement;
     await fireEvent.click(within(row).getByTestId('facet-exclude'));
     await fireEvent.keyDown(facet('Nikon Z 6'), { key: '-' });
-    expect(app.search.chips).toEqual(['-tag:garden', '-tag:school', '-camera:"Nikon Z 6"']);
+    expect(app.browsing.search.chips).toEqual(['-tag:garden', '-tag:school', '-camera:"Nikon Z 6"']);
     await waitFor(() => expect(facet('garden').dataset['says']).toBe('without'));
     expect(await faults()).toEqual([]);
     await fireEvent.click(facet('garden'));
-    expect(app.search.chips).toEqual(['-tag:school', '-camera:"Nikon Z 6"']);
+    expect(app.browsing.search.chips).toEqual(['-tag:school', '-camera:"Nikon Z 6"']);
   });
 
   it('stay while the next answer is on its way, and when a search is wrong', async () => {
@@ -86,13 +86,13 @@ describe('facets', () => {
     const shown = () => screen.getAllByTestId('facet').map((entry) => entry.dataset['name']);
     const before = shown();
     const release = holdNext(backend.search);
-    app.search.type('tag:garden');
+    app.browsing.search.type('tag:garden');
     await expectSent(backend.search, 'tag:garden');
     expect(new Set(shown())).toEqual(new Set(before));
     release();
-    await waitFor(() => expect(app.search.found.answered).toBe('tag:garden'));
+    await waitFor(() => expect(app.browsing.search.found.answered).toBe('tag:garden'));
     const found = shown();
-    app.search.type('tag:garden people:x');
+    app.browsing.search.type('tag:garden people:x');
     await screen.findByTestId('search-error');
     expect(shown()).toEqual(found);
   });
@@ -113,7 +113,7 @@ describe('facets', () => {
     expect(toggle.getAttribute('aria-expanded')).toBe('true');
     await fireEvent.click(toggle);
     expect(screen.queryByTestId('facets')).toBeNull();
-    app.search.clear();
+    app.browsing.search.clear();
     await screen.findByTestId('timeline');
     await search('tag:garden');
     await screen.findByTestId('search-summary');
@@ -131,7 +131,7 @@ describe('a search that finds nothing', () => {
     expect(offer.textContent).toMatch(/Without “.school.”: 3 photos/);
     expect(await faults()).toEqual([]);
     await fireEvent.click(offer);
-    await waitFor(() => expect(app.search.found.answered?.trim()).toBe('tag:garden'));
+    await waitFor(() => expect(app.browsing.search.found.answered?.trim()).toBe('tag:garden'));
   });
 });
 
@@ -163,7 +163,7 @@ describe('saved searches', () => {
     await search('tag:garden');
     await fireEvent.click(screen.getByTestId('search-save'));
     expect(screen.getByTestId('save-search')).toBeTruthy();
-    app.show({ name: 'albums' });
+    app.browsing.show({ name: 'albums' });
     await waitFor(() => expect(screen.queryByTestId('save-search')).toBeNull());
     await search('tag:garden');
     expect(screen.queryByTestId('save-search')).toBeNull();
@@ -186,9 +186,9 @@ describe('saved searches', () => {
     await expectSent(backend.saveSearch, saved);
     await waitFor(() => expect(names()).toEqual(['Our garden']));
     expect(screen.getByTestId('search-save').getAttribute('aria-label')).toBe('Saved as “Our garden”');
-    app.show({ name: 'photos' });
+    app.browsing.show({ name: 'photos' });
     await fireEvent.click(screen.getByTestId('saved-search'));
-    expect(app.search.chips).toEqual(['tag:garden']);
+    expect(app.browsing.search.chips).toEqual(['tag:garden']);
     await waitFor(() => expect(screen.getByTestId('saved-search').getAttribute('aria-current')).toBe('true'));
 
     await fireEvent.click(screen.getByTestId('saved-menu'));
@@ -211,7 +211,7 @@ describe('saved searches', () => {
   it('replace another of the same name only when told to', async () => {
     const backend = await open();
     backend.searches.mockResolvedValue([{ name: 'Mine', query: 'is:video' }]);
-    await app.saved.load();
+    await app.browsing.saved.load();
     await search('tag:garden');
     await save('Mine');
     expect(screen.getByTestId('save-search-hint').textContent).toContain('Mine');

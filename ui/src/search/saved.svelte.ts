@@ -2,7 +2,7 @@
 import { messageOf, type Backend } from '../backend/backend';
 import type { BackendEvent, SavedSearch } from '../backend/types';
 import { t, texts } from '../i18n/i18n';
-import type { Notice } from '../app.svelte';
+import type { Notice } from '../app/notices.svelte';
 
 /** Blocks arrive in bursts. One request covers them all. */
 const REFRESH_MS = 600;

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
@@ -24,7 +24,7 @@ async function open(): Promise<ScriptedBackend> {
   );
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await screen.findAllByTestId('photo-tile');
   return backend;
 }
@@ -55,7 +55,7 @@ describe('chips', () => {
     await waitFor(() => expect(box().value).toBe(''));
     await type('-is:video sea');
     expect(chips()).toEqual(['tag:garden', '-is:video']);
-    expect(app.search.text).toBe('tag:garden -is:video sea');
+    expect(app.browsing.search.text).toBe('tag:garden -is:video sea');
     const [, not] = screen.getAllByTestId('search-chip');
     expect(not?.textContent).toMatch(/not\s*videos/);
     await waitFor(() => expect(box().value).toBe('sea'));
@@ -69,7 +69,7 @@ describe('chips', () => {
 
   it('are reached by arrow keys, and removed', async () => {
     await open();
-    app.search.type('tag:garden is:video has:gps');
+    app.browsing.search.type('tag:garden is:video has:gps');
     await waitFor(() => expect(chips()).toHaveLength(3));
     box().focus();
     box().setSelectionRange(0, 0);
@@ -93,14 +93,14 @@ describe('chips', () => {
     await open();
     await type('tag:garden ');
     await type('OR');
-    expect(app.search.text).toBe('tag:garden OR');
+    expect(app.browsing.search.text).toBe('tag:garden OR');
     await type('OR ');
     expect(chips()).toEqual([]);
     await waitFor(() => expect(box().value).toBe('tag:garden OR '));
     await type('tag:garden OR tag:school ');
     expect(chips()).toEqual([]);
-    app.search.add({ not: false, field: 'is', value: 'video' });
-    expect(app.search.text).toBe('is:video (tag:garden OR tag:school)');
+    app.browsing.search.add({ not: false, field: 'is', value: 'video' });
+    expect(app.browsing.search.text).toBe('is:video (tag:garden OR tag:school)');
     await type('(tag:garden) ');
     expect(chips()).toEqual(['is:video']);
   });
@@ -121,7 +121,7 @@ describe('chips', () => {
 
   it('are created from a query set from outside', async () => {
     await open();
-    app.search.type('in:48,16,49,17 sea');
+    app.browsing.search.type('in:48,16,49,17 sea');
     await waitFor(() => expect(chips()).toEqual(['in:48,16,49,17']));
     expect(screen.getByTestId('search-chip').textContent).toContain('Area on the map');
     expect(box().value).toBe('sea');
@@ -200,16 +200,16 @@ describe('suggestions', () => {
     await waitFor(() => expect(offered()).toContain('tag:garden'));
     await press('Escape');
     expect(offered()).toEqual([]);
-    expect(app.search.text).toBe('ga');
+    expect(app.browsing.search.text).toBe('ga');
     await press('Escape');
-    expect(app.search.text).toBe('');
+    expect(app.browsing.search.text).toBe('');
     expect(await screen.findByTestId('timeline')).toBeTruthy();
   });
 
   it('of an empty box are the last searches, the saved ones and where to begin', async () => {
     const backend = await open();
     backend.searches.mockResolvedValue([{ name: 'Our garden', query: 'tag:garden' }]);
-    await app.saved.load();
+    await app.browsing.saved.load();
     box().focus();
     await waitFor(() => expect(offered()).toContain('is:favorite'));
     expect(offered()).toContain('tag:garden');
@@ -222,7 +222,7 @@ describe('suggestions', () => {
     await press('ArrowDown');
     await press('Delete', { shiftKey: true });
     expect(offered()).not.toContain('tag:school');
-    expect(app.search.recent.list).toEqual([]);
+    expect(app.browsing.search.recent.list).toEqual([]);
     await fireEvent.click(screen.getByText('Our garden', { selector: '.label' }));
     expect(chips()).toEqual(['tag:garden']);
   });
@@ -231,11 +231,11 @@ describe('suggestions', () => {
 describe('recent searches', () => {
   it('are limited to eight, unique and persisted', async () => {
     await open();
-    for (let year = 2010; year < 2020; year += 1) app.search.recent.add(`taken:${year}`);
-    app.search.recent.add('taken:2015');
-    expect(app.search.recent.list).toHaveLength(8);
-    expect(app.search.recent.list.slice(0, 3)).toEqual(['taken:2015', 'taken:2019', 'taken:2018']);
-    expect(new App(scriptedBackend()).search.recent.list).toEqual(app.search.recent.list);
+    for (let year = 2010; year < 2020; year += 1) app.browsing.search.recent.add(`taken:${year}`);
+    app.browsing.search.recent.add('taken:2015');
+    expect(app.browsing.search.recent.list).toHaveLength(8);
+    expect(app.browsing.search.recent.list.slice(0, 3)).toEqual(['taken:2015', 'taken:2019', 'taken:2018']);
+    expect(new App(scriptedBackend()).browsing.search.recent.list).toEqual(app.browsing.search.recent.list);
   });
 });
 
@@ -243,7 +243,7 @@ describe('typed text', () => {
   it('searches only the complete terms while one is unfinished', async () => {
     await open();
     await type('tag:garden album:"Summer');
-    await waitFor(() => expect(app.search.found.answered).toBe('tag:garden'));
+    await waitFor(() => expect(app.browsing.search.found.answered).toBe('tag:garden'));
     expect(screen.queryByTestId('search-error')).toBeNull();
     await press('Enter');
     expect(await screen.findByTestId('search-error')).toBeTruthy();
@@ -254,10 +254,10 @@ describe('typed text', () => {
     const backend = await open();
     const searched = backend.search.mockClear();
     await type('garden has:conf');
-    await waitFor(() => expect(app.search.found.answered?.trim()).toBe('garden'));
+    await waitFor(() => expect(app.browsing.search.found.answered?.trim()).toBe('garden'));
     const asked = () => searched.mock.calls.map(([query]) => query);
     expect(asked()).toEqual(['garden ']);
-    expect(app.search.fault).toBeNull();
+    expect(app.browsing.search.fault).toBeNull();
     await press('Enter');
     await waitFor(() => expect(asked()).toContain('has:conf garden '));
   });
@@ -267,14 +267,14 @@ describe('typed text', () => {
     const asked = backend.search.mockClear();
     await type('dsc');
     await press('Enter');
-    await waitFor(() => expect(app.search.found.answered).toBe('dsc'));
+    await waitFor(() => expect(app.browsing.search.found.answered).toBe('dsc'));
     expect(asked.mock.calls.map(([query]) => query)).toEqual(['dsc']);
   });
 
   it('moves focus to the first result only on Enter', async () => {
     await open();
     await type('canon');
-    await waitFor(() => expect(app.search.found.answered).toBe('canon'));
+    await waitFor(() => expect(app.browsing.search.found.answered).toBe('canon'));
     await screen.findByTestId('results');
     expect(document.activeElement).toBe(box());
     await press('Enter');

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getEditing } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
   import { dropTarget } from './drag.svelte';
 
-  const { organise, actions } = getApp();
+  const { organise, actions } = getEditing();
 
   const SHOWN_MAX = 5;
 

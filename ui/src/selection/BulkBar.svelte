@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getEditing } from '../app/parts';
   import Icon, { type IconName } from '../design/Icon.svelte';
   import Menu, { type MenuItem } from '../design/Menu.svelte';
   import { phone } from '../design/screen';
@@ -8,10 +8,12 @@
   import { albumItems } from '../organise/album-items';
   import type { Question } from './actions.svelte';
 
-  const app = getApp();
-  const { selection, actions } = app;
+  const browsing = getBrowsing();
+  const { selection } = browsing;
+  const editing = getEditing();
+  const { actions } = editing;
 
-  const page = $derived(app.search.active ? null : app.navigation.page);
+  const page = $derived(browsing.search.active ? null : browsing.navigation.page);
   const busy = $derived(actions.changing > 0);
 
   const QUESTIONS: { question: Question; icon: IconName; label: string }[] = [
@@ -46,8 +48,8 @@
       testid: 'bulk-rotate-right',
       choose: () => void actions.rotate(90),
     },
-    ...visibilityItems(app),
-    ...(page?.name === 'album' ? albumItems(app, page.label) : []),
+    ...visibilityItems(actions, browsing),
+    ...(page?.name === 'album' ? albumItems(editing, selection, page.label) : []),
   ]);
 
   const favorites: MenuItem[] = [
@@ -104,7 +106,7 @@
     >{t('command.select.all')}</button
   >
   <div class="tools" role="toolbar" aria-label={t('bulk.label')}>
-    {#if app.showsTrash}
+    {#if browsing.showsTrash}
       <button class="tool" data-testid="bulk-restore" disabled={busy} onclick={() => void actions.restore()}>
         <Icon name="restore" size={19} /><span>{t('bulk.restore')}</span>
       </button>

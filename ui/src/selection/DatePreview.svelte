@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import type { Photo } from '../backend/types';
   import { t, texts, type CaptureTime } from '../i18n/i18n';
   import type { Subject } from './actions.svelte';
@@ -14,7 +14,7 @@
   }
 
   const { subject, result, onfirst }: Props = $props();
-  const { backend } = getApp();
+  const { backend } = getConnection();
 
   const SHOWN = 3;
   const STYLE = { dateStyle: 'medium', timeStyle: 'short' } as const;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getEditing } from '../app/parts';
   import Choices from '../design/Choices.svelte';
   import FormDialog from '../design/FormDialog.svelte';
   import { t, texts, type CaptureTime } from '../i18n/i18n';
@@ -12,7 +12,7 @@
   }
 
   const { subject }: Props = $props();
-  const { actions } = getApp();
+  const { actions } = getEditing();
 
   // For a single photo, the form starts with its current date.
   // svelte-ignore state_referenced_locally

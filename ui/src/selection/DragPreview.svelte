@@ -1,8 +1,9 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection } from '../app/parts';
   import { texts } from '../i18n/i18n';
 
-  const { drag, backend } = getApp();
+  const { backend } = getConnection();
+  const { drag } = getBrowsing();
 </script>
 
 <!-- Visual feedback for the mouse only. Keyboard users have the same actions in the selection bar. -->

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getEditing } from '../app/parts';
   import type { Counted, LabelList } from '../backend/types';
   import Combobox from '../design/Combobox.svelte';
   import FormDialog from '../design/FormDialog.svelte';
@@ -18,7 +18,8 @@
   }
 
   const { list, subject }: Props = $props();
-  const { backend, actions } = getApp();
+  const { backend } = getConnection();
+  const { actions } = getEditing();
 
   let known = $state.raw<readonly Counted[]>([]);
   let held = $state.raw<SharedLabels | null>(null);

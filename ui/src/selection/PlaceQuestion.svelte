@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import FormDialog from '../design/FormDialog.svelte';
   import { t } from '../i18n/i18n';
@@ -20,7 +20,9 @@
   }
 
   const { subject }: Props = $props();
-  const { actions, map, backend } = getApp();
+  const { backend } = getConnection();
+  const { map } = getBrowsing();
+  const { actions } = getEditing();
 
   /** The zoom for an existing place and for typed coordinates. */
   const NEAR = 6;

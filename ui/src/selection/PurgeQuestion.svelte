@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getEditing } from '../app/parts';
   import Dialog from '../design/Dialog.svelte';
   import Icon from '../design/Icon.svelte';
   import { awayFrom } from '../household/copies';
@@ -15,8 +15,9 @@
   }
 
   const { subject }: Props = $props();
-  const app = getApp();
-  const { backend, actions } = app;
+  const connection = getConnection();
+  const { backend } = connection;
+  const { actions } = getEditing();
 
   /** The number of last copies to add per click. */
   const BATCH = 60;
@@ -38,7 +39,7 @@
 
   const { count } = $derived(subject);
   /** Changes on these devices are not known here yet. */
-  const away = $derived(awayFrom(app.ledger).map(({ name }) => texts.isolated(shortName(name, 60))));
+  const away = $derived(awayFrom(connection.ledger).map(({ name }) => texts.isolated(shortName(name, 60))));
   const last = $derived(purging.last.length);
   const ready = $derived(!purging.busy && (purging.stage === 'ask' || agreed));
 

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getEditing, getNotices } from '../app/parts';
   import Lazy from '../design/Lazy.svelte';
   import { t } from '../i18n/i18n';
   import { lazyPages } from '../lazy-pages';
   import ConsentDialog from '../links/ConsentDialog.svelte';
 
-  const app = getApp();
-  const { actions } = app;
+  const notices = getNotices();
+  const { actions } = getEditing();
 
   const question = $derived(actions.asking?.question);
   const subject = $derived(actions.asked);
@@ -15,7 +15,7 @@
   $effect(() => {
     if (!question || subject) return;
     actions.dismiss();
-    app.notify(t('ask.gone'));
+    notices.notify(t('ask.gone'));
   });
 
   function withdraw() {

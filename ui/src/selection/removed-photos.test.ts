@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { rowOf } from '../backend/row';
 import { Root } from '../test-app';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
@@ -16,7 +16,7 @@ async function open(): Promise<ScriptedBackend> {
   const backend = scriptedBackend();
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await screen.findAllByTestId('photo-tile');
   return backend;
 }

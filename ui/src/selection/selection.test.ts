@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import type { Row } from '../backend/types';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
@@ -157,7 +157,7 @@ async function open(): Promise<ScriptedBackend> {
   backend.results['-is:archived -is:file'] = backend.photos;
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await screen.findAllByTestId('photo-tile');
   return backend;
 }
@@ -274,7 +274,7 @@ describe('the selection bar', () => {
     const backend = await open();
     const press = async () => {
       await fireEvent.keyDown(document.body, { key: 'f' });
-      await waitFor(() => expect(app?.actions.changing).toBe(0));
+      await waitFor(() => expect(app?.editing.actions.changing).toBe(0));
     };
     await fireEvent.keyDown(document.body, { key: 'a', ctrlKey: true });
     await press();
@@ -378,7 +378,7 @@ describe('the selection bar', () => {
     const id = tile(0).dataset['photoId'] ?? '';
     await fireEvent.click(tile(0), { detail: 1 });
     await screen.findByTestId('viewer');
-    app?.actions.ask('date');
+    app?.editing.actions.ask('date');
     const day = await screen.findByTestId('ask-day');
     expect((day as HTMLInputElement).value).toBe((await backend.photo(id)).taken_at.slice(0, 10));
     await fireEvent.input(day, { target: { value: '2011-02-03' } });
@@ -400,7 +400,7 @@ describe('a slow library', () => {
     await fireEvent.keyDown(document.body, { key: '3' });
     expect(asked()).toEqual([{ favorite: true }, { rating: 3 }]);
     answerSecond();
-    await waitFor(() => expect(app?.actions.changing).toBe(1));
+    await waitFor(() => expect(app?.editing.actions.changing).toBe(1));
     // The finished action can be repeated.
     await fireEvent.keyDown(document.body, { key: '3' });
     expect(asked()).toHaveLength(3);

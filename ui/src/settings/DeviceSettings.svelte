@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection, getHousehold } from '../app/parts';
   import Choices from '../design/Choices.svelte';
   import { isTooLong, NAME_CHARS_MAX, NAME_TYPED_MAX } from '../household/device';
   import { mayChange, whyNot } from '../household/household-state.svelte';
@@ -8,8 +8,9 @@
   import Row from './Row.svelte';
   import Section from './Section.svelte';
 
-  const app = getApp();
-  const { preferences, zoom } = app;
+  const connection = getConnection();
+  const { preferences, zoom, onThisDay } = getBrowsing();
+  const household = getHousehold();
   const id = $props.id();
 
   /** The typed name. Null if it is unchanged. */
@@ -19,7 +20,7 @@
   /** The new name, while it waits until enough devices are online. */
   let pendingUpdate = $state<string | null>(null);
 
-  const device = $derived(app.ledger?.device);
+  const device = $derived(connection.ledger?.device);
   const name = $derived(typed ?? device?.name ?? '');
   const changed = $derived(typed !== null && typed.trim() !== '' && typed.trim() !== device?.name);
   const long = $derived(isTooLong(name) ? t('name.long', { max: NAME_CHARS_MAX }) : null);
@@ -31,7 +32,7 @@
     fault = null;
     try {
       const update = name.trim();
-      const state = await app.household.change(device.id, { name: update });
+      const state = await household.change(device.id, { name: update });
       pendingUpdate = state === 'pending' ? update : null;
       typed = null;
     } catch (error) {
@@ -43,7 +44,7 @@
 </script>
 
 <Section testid="settings-device" title={t('prefs.device')}>
-  {#if !app.phone.about}
+  {#if !connection.phone.about}
     <Row
       title={t('prefs.name')}
       id="{id}-name"
@@ -64,7 +65,7 @@
           autocomplete="off"
           maxlength={NAME_TYPED_MAX}
           aria-invalid={long !== null}
-          disabled={!app.ledger || !mayChange(app.ledger)}
+          disabled={!connection.ledger || !mayChange(connection.ledger)}
           value={name}
           oninput={(event) => (typed = event.currentTarget.value)}
           onkeydown={(event) => event.key === 'Escape' && (typed = null)}
@@ -116,8 +117,8 @@
       type="checkbox"
       data-testid="prefs-day"
       aria-labelledby="{id}-day"
-      checked={app.onThisDay.enabled}
-      onchange={(event) => app.onThisDay.enable(event.currentTarget.checked)}
+      checked={onThisDay.enabled}
+      onchange={(event) => onThisDay.enable(event.currentTarget.checked)}
     />
   </Row>
 </Section>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getNotices } from '../app/parts';
   import type { OwnField } from '../backend/types';
   import FormDialog from '../design/FormDialog.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -15,7 +15,7 @@
   }
 
   const { state: own, field, onclose }: Props = $props();
-  const app = getApp();
+  const notices = getNotices();
 
   // The form starts with the field's values. Later changes of the field do not affect it.
   // svelte-ignore state_referenced_locally
@@ -51,7 +51,7 @@
 
   async function act() {
     const state = await own.define(draft, field !== null);
-    if (state === 'pending') app.notify(t('device.waits'), 'done');
+    if (state === 'pending') notices.notify(t('device.waits'), 'done');
   }
 </script>
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection, getNotices } from '../app/parts';
   import type { OwnField } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import Menu, { type MenuItem } from '../design/Menu.svelte';
@@ -10,8 +10,9 @@
   import RemoveField from './RemoveField.svelte';
   import Section from './Section.svelte';
 
-  const app = getApp();
-  const own = new FieldsState(app.backend, (error) => app.trouble(error));
+  const connection = getConnection();
+  const notices = getNotices();
+  const own = new FieldsState(connection.backend, connection.trouble);
 
   let asking = $state.raw<
     { what: 'make' } | { what: 'change'; field: OwnField } | { what: 'remove'; field: OwnField } | null
@@ -19,7 +20,7 @@
 
   onMount(() => {
     void own.load();
-    const stop = app.listen((event) => own.onEvent(event));
+    const stop = connection.listen((event) => own.onEvent(event));
     return () => {
       stop();
       own.stop();
@@ -28,9 +29,9 @@
 
   async function define(field: OwnField) {
     try {
-      if ((await own.define(field, false)) === 'pending') app.notify(t('device.waits'), 'done');
+      if ((await own.define(field, false)) === 'pending') notices.notify(t('device.waits'), 'done');
     } catch (error) {
-      app.notify(t('organise.unchanged', { reason: whyNot(error) }));
+      notices.notify(t('organise.unchanged', { reason: whyNot(error) }));
     }
   }
 

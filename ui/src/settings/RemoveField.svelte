@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getNotices } from '../app/parts';
   import type { OwnField } from '../backend/types';
   import Confirm from '../design/Confirm.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -12,12 +12,12 @@
   }
 
   const { state: own, field, onclose }: Props = $props();
-  const app = getApp();
+  const notices = getNotices();
 
   async function remove() {
     const state = await own.remove(field.name);
     const removed = t('fields.removed', { name: texts.isolated(field.name) });
-    app.notify(state === 'pending' ? `${removed} ${t('undo.waits')}` : removed, 'done');
+    notices.notify(state === 'pending' ? `${removed} ${t('undo.waits')}` : removed, 'done');
   }
 </script>
 

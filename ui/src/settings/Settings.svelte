@@ -1,7 +1,7 @@
 <script lang="ts">
   import { version } from '../../package.json';
   import AccessSettings from '../access/AccessSettings.svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection, getShell } from '../app/parts';
   import MovingIn from '../arrivals/MovingIn.svelte';
   import PhoneSettings from '../arrivals/PhoneSettings.svelte';
   import WatchedSettings from '../arrivals/WatchedSettings.svelte';
@@ -18,7 +18,9 @@
   import Section from './Section.svelte';
   import StreetSettings from './StreetSettings.svelte';
 
-  const app = getApp();
+  const { backend } = getConnection();
+  const browsing = getBrowsing();
+  const shell = getShell();
 
   /** Included data and their licences. The names are the same in every language. */
   const DATA = [
@@ -30,12 +32,12 @@
 
 <Page testid="settings" title={t('page.settings')} column={760}>
   <DeviceSettings />
-  {#if app.shell}
+  {#if shell}
     <ShellSettings />
   {/if}
   <PhoneSettings />
-  {#if app.backend.desktop}
-    <LibraryFolderSettings desktop={app.backend.desktop} />
+  {#if backend.desktop}
+    <LibraryFolderSettings desktop={backend.desktop} />
     <WatchedSettings />
     <UpdatedSettings />
     <MovingIn />
@@ -46,12 +48,16 @@
   <AccessSettings />
   <Section testid="settings-more" title={t('prefs.more')}>
     <Row title={t('prefs.storage')} lead={t('prefs.storage.lead')}>
-      <button class="button" data-testid="settings-household" onclick={() => app.show({ name: 'household' })}>
+      <button
+        class="button"
+        data-testid="settings-household"
+        onclick={() => browsing.show({ name: 'household' })}
+      >
         <Icon name="devices" size={18} />{t('prefs.storage.open')}
       </button>
     </Row>
     <Row title={t('keys.title')} lead={t('prefs.keys.lead')}>
-      <button class="button" data-testid="settings-keys" onclick={() => (app.keysShown = true)}>
+      <button class="button" data-testid="settings-keys" onclick={() => (browsing.keysShown = true)}>
         <Icon name="keyboard" size={18} />{t('prefs.keys.open')}
       </button>
     </Row>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import type { StreetMap } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
@@ -8,7 +8,7 @@
   import Row from './Row.svelte';
   import Section from './Section.svelte';
 
-  const { backend } = getApp();
+  const { backend } = getConnection();
 
   const acting = new AsyncAction();
   let maps = $state.raw<readonly StreetMap[]>([]);

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
 import type { OwnField } from '../backend/types';
 import { Root } from '../test-app';
@@ -17,9 +17,9 @@ async function open(options: BackendOptions = {}): Promise<ScriptedBackend> {
   const backend = scriptedBackend(options);
   backend.offeredFields.mockResolvedValue([BOX]);
   app = new App(backend);
-  app.show({ name: 'settings' });
+  app.browsing.show({ name: 'settings' });
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await screen.findByTestId('settings-about');
   return backend;
 }
@@ -86,9 +86,9 @@ describe('the settings of this device', () => {
   it('make the photos of all grids larger or smaller', async () => {
     await open();
     await fireEvent.input(screen.getByTestId('prefs-size'), { target: { value: '6' } });
-    expect(app?.zoom.scale).toBe(2.4);
+    expect(app?.browsing.zoom.scale).toBe(2.4);
     await fireEvent.input(screen.getByTestId('prefs-size'), { target: { value: '0' } });
-    expect(app?.zoom.scale).toBe(0.4);
+    expect(app?.browsing.zoom.scale).toBe(0.4);
   });
 });
 
@@ -147,7 +147,7 @@ describe("the household's own fields", () => {
   it('show a specific error if they are invalid', async () => {
     const backend = await open();
     backend.fields.mockResolvedValue([BOX]);
-    app?.trouble(new BackendError('unreachable', 'gone'));
+    app?.connection.trouble(new BackendError('unreachable', 'gone'));
     await waitFor(() => expect(fieldNames()).toEqual(['Box']));
     await fireEvent.click(screen.getByTestId('new-field'));
     await type('field-name', 'box');
@@ -165,8 +165,8 @@ describe('the rest of the settings', () => {
     await open();
     expect(screen.getByTestId('settings-about').textContent).toMatch(/Natural Earth.*GeoNames.*ODbL/s);
     await fireEvent.click(screen.getByTestId('settings-keys'));
-    expect(app?.keysShown).toBe(true);
+    expect(app?.browsing.keysShown).toBe(true);
     await fireEvent.click(screen.getByTestId('settings-household'));
-    expect(app?.navigation.page).toEqual({ name: 'household' });
+    expect(app?.browsing.navigation.page).toEqual({ name: 'household' });
   });
 });

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getShell } from '../app/parts';
   import Dialog from '../design/Dialog.svelte';
   import Mark from '../design/Mark.svelte';
   import { t } from '../i18n/i18n';
@@ -10,7 +10,7 @@
 
   const { onclose }: Props = $props();
 
-  const { shell } = getApp();
+  const shell = getShell();
 </script>
 
 <Dialog testid="about" title={t('about.title')} {onclose}>

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection, getImports, getNotices } from '../app/parts';
   import { offerCards } from '../arrivals/cards';
+  import type { CommandId } from '../commands/keymap';
   import { t, texts } from '../i18n/i18n';
   import About from './About.svelte';
   import { chooseInMenu, chooseInTray } from './choose';
@@ -13,20 +14,25 @@
 
   interface Props {
     shell: ShellState;
+    /** Returns false if the command does not work everywhere. */
+    runEverywhere: (command: CommandId) => boolean;
   }
 
-  const { shell }: Props = $props();
+  const { shell, runEverywhere }: Props = $props();
 
-  const app = getApp();
-  const { imports } = app;
+  const connection = getConnection();
+  const notices = getNotices();
+  const { onThisDay } = getBrowsing();
+  const imports = getImports();
 
-  const ready = $derived(app.phase === 'ready');
-  const household = $derived(ready ? (app.ledger?.household ?? '') : '');
+  const host = $derived({ shell, connection, runEverywhere });
+  const ready = $derived(connection.phase === 'ready');
+  const household = $derived(ready ? (connection.ledger?.household ?? '') : '');
 
   const state = $derived.by(() => {
-    if (app.phase === 'first-start') return t('tray.first');
-    if (!app.online || app.phase === 'failed') return t('tray.offline');
-    return app.status.line && ready ? app.status.line.sentence : t('tray.opening');
+    if (connection.phase === 'first-start') return t('tray.first');
+    if (!connection.online || connection.phase === 'failed') return t('tray.offline');
+    return connection.status.line && ready ? connection.status.line.sentence : t('tray.opening');
   });
 
   // The shell is created once, with the app.
@@ -39,12 +45,12 @@
     };
   });
 
-  onMount(() => offerCards(app));
+  onMount(() => offerCards(connection, notices, imports));
 
   // Compute the tray's content here, not in the queue, so that Svelte tracks its dependencies.
   $effect(() => {
     const groups = menu(texts, ready);
-    shell.show(() => shell.desktop.showMenu(groups, (id) => chooseInMenu(app, id as Choice)));
+    shell.show(() => shell.desktop.showMenu(groups, (id) => chooseInMenu(host, id as Choice)));
   });
 
   $effect(() => {
@@ -54,7 +60,7 @@
 
   $effect(() => {
     const face = trayFace(state, imports.job, ready, texts);
-    untrack(() => shell.showInTray(face, (id) => chooseInTray(app, id as TrayChoice)));
+    untrack(() => shell.showInTray(face, (id) => chooseInTray(host, id as TrayChoice)));
   });
 
   // Import files that were opened before there was a library.
@@ -68,13 +74,13 @@
   });
 
   $effect(() => {
-    const { ledger } = app;
+    const { ledger } = connection;
     if (!ledger || !ready || !shell.notices) return;
     untrack(() => void shell.onProblems(householdProblems(ledger, texts), ledger.device.id));
   });
 
   $effect(() => {
-    const { day, years, born, checks } = app.onThisDay;
+    const { day, years, born, checks } = onThisDay;
     if (checks > 0) untrack(() => void shell.onThisDay(day, years, born));
   });
 

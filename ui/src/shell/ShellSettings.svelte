@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getShell } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import type { DesktopIntegrationChange } from '../backend/shell';
   import { t } from '../i18n/i18n';
 
-  const { shell } = getApp();
+  const shell = getShell();
 
   type Setting = 'login' | 'tray' | 'notices' | 'day' | 'offer';
 

@@ -1,27 +1,33 @@
 /** Runs what was chosen from the window's menu or the tray, like its keyboard shortcut. */
-import type { App } from '../app.svelte';
+import type { Connection } from '../app/connection.svelte';
 import { sendMenuCommand } from '../commands/menu-commands';
-import { isTyping } from '../commands/keymap';
-import { runEverywhere } from '../commands/run';
+import { isTyping, type CommandId } from '../commands/keymap';
 import { isOfWindow, type Choice } from './menu';
+import type { ShellState } from './shell-state.svelte';
 import type { TrayChoice } from './tray';
 
-export function chooseInMenu(app: App, choice: Choice): void {
+interface MenuHost {
+  shell: ShellState;
+  connection: Connection;
+  runEverywhere: (command: CommandId) => boolean;
+}
+
+export function chooseInMenu(host: MenuHost, choice: Choice): void {
   if (choice === 'about') {
-    if (app.shell) app.shell.aboutShown = true;
+    host.shell.aboutShown = true;
     return;
   }
   if (!isOfWindow(choice)) {
-    if (app.phase !== 'ready' || document.querySelector('dialog[open]')) return;
+    if (host.connection.phase !== 'ready' || document.querySelector('dialog[open]')) return;
     if (inField(choice)) return;
   }
-  if (!runEverywhere(app, choice)) sendMenuCommand(choice);
+  if (!host.runEverywhere(choice)) sendMenuCommand(choice);
 }
 
-export function chooseInTray(app: App, choice: TrayChoice): void {
-  if (choice === 'window.quit') return chooseInMenu(app, choice);
-  void app.shell?.raise().then(() => {
-    if (choice === 'import.files') chooseInMenu(app, choice);
+export function chooseInTray(host: MenuHost, choice: TrayChoice): void {
+  if (choice === 'window.quit') return chooseInMenu(host, choice);
+  void host.shell.raise().then(() => {
+    if (choice === 'import.files') chooseInMenu(host, choice);
   });
 }
 

@@ -1,7 +1,8 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { App, setApp } from '../app.svelte';
+import { App } from '../app/app';
+import { setShell } from '../app/parts';
 import { BackendError } from '../backend/backend';
 import type { DesktopIntegration } from '../backend/shell';
 import { Root } from '../test-app';
@@ -38,7 +39,7 @@ async function open(
   setIntegration(backend, integration);
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   return backend;
 }
 
@@ -68,19 +69,19 @@ describe('the menu', () => {
     const { shell } = await open();
     await screen.findAllByTestId('photo-tile');
     choose(shell, 'select.all');
-    await waitFor(() => expect(app?.selection.count).toBe(12));
+    await waitFor(() => expect(app?.browsing.selection.count).toBe(12));
     choose(shell, 'select.none');
-    await waitFor(() => expect(app?.selection.count).toBe(0));
+    await waitFor(() => expect(app?.browsing.selection.count).toBe(0));
   });
 
   it('makes photos larger and smaller', async () => {
     const { shell } = await open();
     await screen.findAllByTestId('photo-tile');
-    const before = app?.zoom.scale ?? 0;
+    const before = app?.browsing.zoom.scale ?? 0;
     choose(shell, 'grid.larger');
-    expect(app?.zoom.scale).toBeGreaterThan(before);
+    expect(app?.browsing.zoom.scale).toBeGreaterThan(before);
     choose(shell, 'grid.smaller');
-    expect(app?.zoom.scale).toBe(before);
+    expect(app?.browsing.zoom.scale).toBe(before);
   });
 
   it('acts on the text while a text field has focus', async () => {
@@ -91,7 +92,7 @@ describe('the menu', () => {
     await fireEvent.input(field, { target: { value: 'tag:sea' } });
     choose(shell, 'select.all');
     expect([field.selectionStart, field.selectionEnd]).toEqual([0, 7]);
-    expect(app?.selection.count).toBe(0);
+    expect(app?.browsing.selection.count).toBe(0);
   });
 
   it('leaves a dialog alone', async () => {
@@ -99,7 +100,7 @@ describe('the menu', () => {
     choose(shell, 'keys');
     await screen.findByTestId('keys');
     choose(shell, 'go.household');
-    expect(app?.navigation.page.name).toBe('photos');
+    expect(app?.browsing.navigation.page.name).toBe('photos');
   });
 
   it('shows the version', async () => {
@@ -116,7 +117,7 @@ describe('the menu', () => {
         .flatMap(({ lines }) => lines)
         .find((line) => line !== 'separator' && line.id === 'undo');
     await waitFor(() => expect(undo()).toMatchObject({ enabled: false }));
-    await app?.startHousehold('The Millers', 'Study PC');
+    await app?.connection.startHousehold('The Millers', 'Study PC');
     await waitFor(() => expect(undo()).toMatchObject({ enabled: true }));
   });
 });
@@ -125,7 +126,7 @@ describe('the window', () => {
   it('has the household name as its title', async () => {
     const { shell } = await open({ library: false });
     await expectSent(shell.setTitle, 'Kinfolio');
-    await app?.startHousehold('The Millers', 'Study PC');
+    await app?.connection.startHousehold('The Millers', 'Study PC');
     await expectSent(shell.setTitle, 'The Millers – Kinfolio');
   });
 
@@ -257,7 +258,7 @@ describe('notifications', () => {
     backend.shell.isFocused.mockResolvedValue(false);
     backend.setDevice(1, { disk_full: true });
     await imported(backend, 'second');
-    await waitFor(() => expect(app?.ledger?.members[1]?.disk_full).toBe(true));
+    await waitFor(() => expect(app?.connection.ledger?.members[1]?.disk_full).toBe(true));
     expect(backend.shell.notify.mock.calls).toEqual([]);
   });
 
@@ -266,12 +267,12 @@ describe('notifications', () => {
     const titles = () => backend.shell.notify.mock.calls.map(([title]) => title);
     const full = async (disk_full: boolean) => {
       backend.setDevice(1, { disk_full });
-      await waitFor(() => expect(app?.ledger?.members[1]?.disk_full).toBe(disk_full));
+      await waitFor(() => expect(app?.connection.ledger?.members[1]?.disk_full).toBe(disk_full));
     };
     await full(true);
     await waitFor(() => expect(titles()).toEqual(['The disk of ⁨Kitchen laptop⁩ is full']));
     backend.setDevice(1, { free_bytes: 12 });
-    await waitFor(() => expect(app?.ledger?.members[1]?.free_bytes).toBe(12));
+    await waitFor(() => expect(app?.connection.ledger?.members[1]?.free_bytes).toBe(12));
     expect(titles()).toHaveLength(1);
     await full(false);
     await full(true);
@@ -284,7 +285,7 @@ describe('files opened with the app', () => {
     const backend = await open({ library: false });
     handOver(backend, ['/home/anna/Pictures']);
     expect(backend.native.startImport).not.toHaveBeenCalled();
-    await app?.startHousehold('The Millers', 'Study PC');
+    await app?.connection.startHousehold('The Millers', 'Study PC');
     await expectSent(backend.native.startImport, ['/home/anna/Pictures']);
     backend.setImport(FINISHED_IMPORT);
     const receipt = await screen.findByTestId('import-receipt');
@@ -296,7 +297,7 @@ describe('files opened with the app', () => {
     const missing = ['/a.jpg', '/b.jpg', '/c.jpg', '/d.jpg', '/e.jpg'];
     handOver(backend, ['/home/anna/Pictures'], missing);
     await screen.findByTestId('import-panel');
-    expect(app?.notices.map(({ text }) => text)).toEqual([
+    expect(app?.notices.list.map(({ text }) => text)).toEqual([
       '5 items were not imported because they no longer exist: ⁨/a.jpg⁩, ⁨/b.jpg⁩, ⁨/c.jpg⁩, and 2 more',
     ]);
   });
@@ -308,9 +309,9 @@ describe('the settings', () => {
     setIntegration(backend, integration);
     app = new App(backend);
     app.shell?.start();
-    const made = app;
+    const { shell } = app;
     const Within = (...[anchor]: Parameters<typeof ShellSettings>) => {
-      setApp(made);
+      setShell(shell);
       return ShellSettings(anchor, {});
     };
     render(Within as typeof ShellSettings);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getEditing } from '../app/parts';
   import type { CardName, ProposalBody, ProposedPhoto, TidyAnswer } from '../backend/types';
   import { restoreFocus } from '../design/focus';
   import { t, texts } from '../i18n/i18n';
@@ -15,7 +15,7 @@
   }
 
   const { card, proposal, tidy }: Props = $props();
-  const { actions } = getApp();
+  const { actions } = getEditing();
 
   /** The photos in the dialog, which is open while there are any. */
   let photos = $state.raw<readonly ProposedPhoto[]>([]);

@@ -1,14 +1,16 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import Empty from '../design/Empty.svelte';
   import Page from '../design/Page.svelte';
   import { t } from '../i18n/i18n';
   import Card from './Card.svelte';
   import { TidyState } from './tidy-state.svelte';
 
-  const app = getApp();
-  const tidy = new TidyState(app);
+  const { status } = getConnection();
+  const browsing = getBrowsing();
+  const editing = getEditing();
+  const tidy = new TidyState(editing);
   const { cards } = tidy;
 
   onMount(() => cards.follow());
@@ -24,12 +26,12 @@
   {:else if cards.value.length === 0}
     <Empty testid="tidy-empty" icon="check" title={t('tidy.empty')}>
       <p>{t('tidy.empty.hint')}</p>
-      <button class="button" onclick={() => app.show({ name: 'alike' })}>{t('tidy.alike')}</button>
-      {#if app.status.risks.some(({ tone }) => tone !== 'waiting')}
+      <button class="button" onclick={() => browsing.show({ name: 'alike' })}>{t('tidy.alike')}</button>
+      {#if status.risks.some(({ tone }) => tone !== 'waiting')}
         <button
           class="button primary"
           data-testid="tidy-make-safe"
-          onclick={() => app.show({ name: 'household' })}>{t('tidy.make-safe')}</button
+          onclick={() => browsing.show({ name: 'household' })}>{t('tidy.make-safe')}</button
         >
       {/if}
     </Empty>

@@ -1,5 +1,5 @@
 /** The proposals while the page Tidy up is open, and the answers to them. */
-import type { App } from '../app.svelte';
+import type { Editing } from '../app/editing';
 import { codeOf, messageOf } from '../backend/backend';
 import { Live } from '../backend/live.svelte';
 import type { CardName, ProposalBody, ProposedPhoto, TidyBody, TidyCard } from '../backend/types';
@@ -23,13 +23,13 @@ export class TidyState {
   /** Set until the cards show the result of an answer, so that nobody answers what is already gone. */
   busy = $state(false);
 
-  private readonly app: App;
+  private readonly editing: Editing;
   private readonly limits: Partial<Record<CardName, number>> = {};
 
-  constructor(app: App) {
-    this.app = app;
-    this.cards = new Live(app, async () => {
-      const cards = await app.backend.proposals({
+  constructor(editing: Editing) {
+    this.editing = editing;
+    this.cards = new Live(editing.connection, async () => {
+      const cards = await editing.connection.backend.proposals({
         limit: Math.max(FIRST, ...Object.values(this.limits)),
         photos: PREVIEWS,
       });
@@ -48,10 +48,10 @@ export class TidyState {
   /** All photos of a proposal. There are none if it has changed, or after an error, which a notice shows. */
   async photosOf(card: CardName, { id, count }: ProposalBody): Promise<ProposedPhoto[]> {
     try {
-      const [found] = await this.app.backend.proposals({ card, proposal: id, photos: count });
+      const [found] = await this.editing.connection.backend.proposals({ card, proposal: id, photos: count });
       return found?.proposals[0]?.photos ?? [];
     } catch (error) {
-      this.app.notify(messageOf(error));
+      this.editing.notices.notify(messageOf(error));
       return [];
     }
   }
@@ -61,16 +61,22 @@ export class TidyState {
     if (this.busy) return;
     this.busy = true;
     try {
-      const { photos: count, state, stayed = [] } = await this.app.backend.answerProposals(body);
+      const {
+        photos: count,
+        state,
+        stayed = [],
+      } = await this.editing.connection.backend.answerProposals(body);
       if (count > 0)
-        this.app.undoable(
+        this.editing.undoable(
           t(`tidy.done.${body.answer === 'dismiss' ? 'dismiss' : 'accept'}.${unitOf(body.card)}`, { count }),
           state,
         );
-      if (stayed.length > 0) this.app.notify(t('tidy.stayed', { count: stayed.length }));
+      if (stayed.length > 0) this.editing.notices.notify(t('tidy.stayed', { count: stayed.length }));
     } catch (error) {
-      this.app.notify(codeOf(error) === 'proposals_changed' ? messageOf(error) : whyUnchanged(error));
-      this.app.trouble(error);
+      this.editing.notices.notify(
+        codeOf(error) === 'proposals_changed' ? messageOf(error) : whyUnchanged(error),
+      );
+      this.editing.connection.trouble(error);
     }
     await this.cards.load();
     this.busy = false;

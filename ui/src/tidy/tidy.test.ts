@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
 import Root from '../Root.svelte';
 import { scriptedBackend } from '../testing/backend';
@@ -25,8 +25,8 @@ async function openTidyUp(acceptable = true) {
   ]);
   app = new App(backend);
   render(Root, { app });
-  await app.check();
-  app.show({ name: 'tidy' });
+  await app.connection.check();
+  app.browsing.show({ name: 'tidy' });
   await screen.findByTestId('proposal');
   return { backend, ids };
 }
@@ -50,8 +50,8 @@ it('leads to the backup when nothing is left to tidy up and photos are not safe'
   backend.setStatus({ safety: { photos: 12, safe: 0, one_copy: 12, lost: 0 }, only_here: 12 });
   app = new App(backend);
   render(Root, { app });
-  await app.check();
-  app.show({ name: 'tidy' });
+  await app.connection.check();
+  app.browsing.show({ name: 'tidy' });
   await fireEvent.click(await screen.findByText('Make your photos safe'));
   await screen.findByTestId('household-settings');
 });

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
   import type { GridState } from './grid-state.svelte';
@@ -16,7 +16,7 @@
   }
 
   const { day, place, grid, section }: Props = $props();
-  const { selection } = getApp();
+  const { selection } = getBrowsing();
 
   const date = $derived(
     isDay(day.day)

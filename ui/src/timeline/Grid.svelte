@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getEditing } from '../app/parts';
   import type { Row } from '../backend/types';
   import { onMenuCommand } from '../commands/menu-commands';
   import { commandOf, isTyping, keyName, type CommandId } from '../commands/keymap';
@@ -31,7 +31,8 @@
   }
 
   const { grid, testid, label, query, total, dated = false, carries = false, placeOf }: Props = $props();
-  const { viewer, selection, drag, actions, zoom } = getApp();
+  const { viewer, selection, drag, zoom } = getBrowsing();
+  const { actions } = getEditing();
 
   let scroller: HTMLElement;
   let space: HTMLElement;

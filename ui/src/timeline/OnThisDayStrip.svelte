@@ -1,12 +1,13 @@
 <script lang="ts">
   import { SvelteSet } from 'svelte/reactivity';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
   import { pageOfPerson } from '../navigation/pages';
 
-  const app = getApp();
-  const { backend, onThisDay, search, selection } = app;
+  const { backend } = getConnection();
+  const browsing = getBrowsing();
+  const { onThisDay, search, selection } = browsing;
   const id = $props.id();
   /** Photos without a preview. */
   const unshown = new SvelteSet<string>();
@@ -30,7 +31,7 @@
   <ul>
     {#each onThisDay.born as { name, years } (name)}
       <li>
-        <button data-testid="on-this-day-birthday" onclick={() => app.show(pageOfPerson(name))}>
+        <button data-testid="on-this-day-birthday" onclick={() => browsing.show(pageOfPerson(name))}>
           <span class="cake"><Icon name="cake" size={30} /></span>
           <span>
             <strong>{t('day.birthday', { name: texts.isolated(name) })}</strong>

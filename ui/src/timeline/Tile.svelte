@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import type { Row } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -33,8 +33,8 @@
 
   const { row, stack, box, fast, reachable, selected, previewed, onopen, ontick, onover, ontoggle }: Props =
     $props();
-  const app = getApp();
-  const { backend } = app;
+  const connection = getConnection();
+  const { backend } = connection;
 
   /** The small preview is scaled up to this size. Larger tiles load the large preview. */
   const SMALL = 256 * 1.15;
@@ -106,7 +106,7 @@
   // Load failed pictures again after a reconnect, and when the real preview has arrived.
   $effect(() => {
     void undrawn;
-    if (app.online) failed = false;
+    if (connection.online) failed = false;
   });
 
   $effect(() => {

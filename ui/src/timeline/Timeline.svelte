@@ -1,18 +1,18 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection } from '../app/parts';
   import { t } from '../i18n/i18n';
   import PlaceReviews from '../places/PlaceReviews.svelte';
   import Grid from './Grid.svelte';
   import OnThisDayStrip from './OnThisDayStrip.svelte';
   import Scrubber from './Scrubber.svelte';
 
-  const app = getApp();
-  const { timeline, onThisDay } = app;
+  const connection = getConnection();
+  const { timeline, onThisDay } = getBrowsing();
 </script>
 
 <div class="page">
   <!-- Its request waits until the first photos are shown. -->
-  {#if app.ledger}<PlaceReviews />{/if}
+  {#if connection.ledger}<PlaceReviews />{/if}
   {#if onThisDay.visible}<OnThisDayStrip />{/if}
   <div class="timeline">
     {#if timeline.ready || !timeline.fault}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import { UNDATED } from '../backend/row';
   import type { MonthCount, Row } from '../backend/types';
   import { t } from '../i18n/i18n';
@@ -13,7 +13,7 @@
   }
 
   const { year, months }: Props = $props();
-  const app = getApp();
+  const { backend, trouble } = getConnection();
 
   let cover = $state.raw<Row | null>(null);
 
@@ -22,10 +22,9 @@
   // The cover is from the middle of the month with the most photos.
   $effect(() => {
     const fullest = months.reduce((most, month) => (month.count > most.count ? month : most));
-    app.backend.month(fullest.month, fullest.count >> 1, 1).then(
-      ({ rows }) => (cover = rows[0] ?? null),
-      (error) => app.trouble(error),
-    );
+    backend
+      .month(fullest.month, fullest.count >> 1, 1)
+      .then(({ rows }) => (cover = rows[0] ?? null), trouble);
   });
 </script>
 

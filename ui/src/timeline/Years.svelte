@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing } from '../app/parts';
   import { UNDATED } from '../backend/row';
   import Page from '../design/Page.svelte';
   import { t } from '../i18n/i18n';
   import Year from './Year.svelte';
 
-  const { timeline } = getApp();
+  const { timeline } = getBrowsing();
 
   const years = $derived(
     new Set(timeline.months.map(({ month }) => (month === UNDATED ? month : month.slice(0, 4)))),

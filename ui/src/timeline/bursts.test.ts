@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { rowOf } from '../backend/row';
 import type { Row } from '../backend/types';
 import { Root } from '../test-app';
@@ -123,7 +123,7 @@ describe('a burst on the page', () => {
     backend.month.mockResolvedValue({ month: MONTH, height: CHAIN.height, rows });
     app = new App(backend);
     render(Root, { app });
-    await app.check();
+    await app.connection.check();
     badge = (await screen.findAllByTestId('burst-badge'))[0] as HTMLElement;
   });
 
@@ -144,7 +144,7 @@ describe('a burst on the page', () => {
     expect(shown().filter((id) => photos.includes(id))).toEqual([cover()]);
     expect(badge.getAttribute('aria-expanded')).toBe('false');
     expect(await faults()).toEqual([]);
-    app.timeline.grid.focused = cover();
+    app.browsing.timeline.grid.focused = cover();
     await fireEvent.keyDown(stack, { key: 's' });
     await waitFor(() => expect(document.activeElement).toBe(tileOf(photos[0])));
     await waitFor(() => expect(shown().filter((id) => photos.includes(id))).toEqual(photos));
@@ -171,7 +171,7 @@ describe('a burst on the page', () => {
     expect(viewer.dataset['photoId']).toBe(cover());
     const seen = new Set([cover()]);
     const step = async (key: string, to: string) => {
-      const beside = () => (key === 'ArrowLeft' ? app.viewer.previous : app.viewer.next);
+      const beside = () => (key === 'ArrowLeft' ? app.browsing.viewer.previous : app.browsing.viewer.next);
       await waitFor(() => expect(beside()?.id).toBe(to));
       await fireEvent.keyDown(viewer, { key });
       expect(viewer.dataset['photoId']).toBe(to);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection, getEditing } from '../app/parts';
   import Empty from '../design/Empty.svelte';
   import Explained from '../design/Explained.svelte';
   import Icon from '../design/Icon.svelte';
@@ -9,12 +9,12 @@
   import FoundGrid from '../search/FoundGrid.svelte';
   import type { Subject } from '../selection/actions.svelte';
 
-  const app = getApp();
-  const { actions } = app;
+  const { backend, trouble } = getConnection();
+  const { actions } = getEditing();
 
   const QUERY = 'is:trashed';
 
-  const found = new Found(app.backend, (error) => app.trouble(error));
+  const found = new Found(backend, trouble);
 
   const some = $derived(found.answered !== null && found.total > 0 && !found.fault);
   const note = $derived(some ? t('app.photos', { count: found.total }) : undefined);

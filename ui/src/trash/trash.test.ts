@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
@@ -18,9 +18,9 @@ async function open(trashed: number, options: BackendOptions = {}): Promise<[Scr
   backend.setPhotos(ids, { trashed: true });
   backend.setResults('is:trashed', backend.photos.slice(0, trashed));
   app = new App(backend);
-  app.show({ name: 'trash' });
+  app.browsing.show({ name: 'trash' });
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   if (trashed > 0) await screen.findAllByTestId('photo-tile');
   return [backend, ids];
 }
@@ -68,10 +68,10 @@ describe('the trash', () => {
     await fireEvent.keyDown(tile, { key: 'Delete' });
     expect((await screen.findByTestId('ask-purge')).textContent).toContain('Permanently delete 1 original');
     await fireEvent.click(screen.getByTestId('purge-cancel'));
-    app?.selection.clear();
+    app?.browsing.selection.clear();
     await fireEvent.click(screen.getAllByTestId('photo-tile')[1] as HTMLElement);
     await screen.findByTestId('info-position');
-    await app?.actions.trash();
+    await app?.editing.actions.trash();
     expect(await screen.findByTestId('ask-purge')).toBeTruthy();
     expect(backend.purge).not.toHaveBeenCalled();
     expect(backend.editMany).not.toHaveBeenCalled();
@@ -82,7 +82,7 @@ describe('permanent deletion', () => {
   it('is done once it was confirmed where there are other copies', async () => {
     const [backend, ids] = await open(4, { devices: 3 });
     const safe = ids.slice(1);
-    app?.actions.ask('purge', { which: { ids: safe }, count: safe.length, row: null });
+    app?.editing.actions.ask('purge', { which: { ids: safe }, count: safe.length, row: null });
     expect((await screen.findByTestId('ask-purge')).textContent).toContain('can’t undo this');
     expect(document.activeElement).not.toBe(screen.getByTestId('purge-go'));
     expect(await faults()).toEqual([]);
@@ -108,7 +108,7 @@ describe('permanent deletion', () => {
     await screen.findByTestId('ask-purge');
     expect(screen.queryByTestId('purge-away')).toBeNull();
     backend.setDevice(1, { reachable: false });
-    await app?.check();
+    await app?.connection.check();
     const { name } = aMember(1);
     expect((await screen.findByTestId('purge-away')).textContent).toMatch(
       new RegExp(`${name}.* is offline.*it comes back`, 's'),
@@ -139,7 +139,7 @@ describe('permanent deletion', () => {
     const [first = '', ...rest] = ids;
     backend.purge.mockRejectedValueOnce(LAST_COPY);
     const which = { query: 'is:trashed', except: [first] };
-    app?.actions.ask('purge', { which, count: 3, row: null });
+    app?.editing.actions.ask('purge', { which, count: 3, row: null });
     await fireEvent.click(await screen.findByTestId('purge-go'));
     expect(await screen.findAllByTestId('last-copy')).toHaveLength(3);
     await fireEvent.click(screen.getByTestId('purge-agree'));

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import type { Photo } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -13,7 +13,7 @@
   }
 
   const { photo, original }: Props = $props();
-  const app = getApp();
+  const connection = getConnection();
 
   /** The radius of the progress ring. */
   const RADIUS = 8;
@@ -22,7 +22,7 @@
   const state = $derived(original.state);
   const slow = $derived((state.is === 'loading' || state.is === 'fetching') && state.slow);
   const share = $derived(state.is === 'fetching' ? state.share : null);
-  const from = $derived(sourceNames(photo, app.ledger, true)[0]);
+  const from = $derived(sourceNames(photo, connection.ledger, true)[0]);
   const words = $derived(
     state.is === 'fetching' && from ? t('original.fetching', { device: from }) : t('original.loading'),
   );
@@ -54,10 +54,10 @@
     <p>{words}</p>
     {#if percent}<span>{percent}</span>{/if}
   </Pill>
-{:else if state.is === 'failed' && app.online}
+{:else if state.is === 'failed' && connection.online}
   <Pill role="status" data-testid="original-failed" data-code={state.code}>
     <Icon name="info" size={20} />
-    <p>{originalFault(state, photo, app.ledger)} {t('original.preview')}</p>
+    <p>{originalFault(state, photo, connection.ledger)} {t('original.preview')}</p>
     {#if state.code !== 'undrawn' && state.code !== 'purged'}
       <button class="button" data-testid="original-retry" onclick={() => original.retry()}>
         {t('app.retry')}

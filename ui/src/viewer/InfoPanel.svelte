@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getEditing } from '../app/parts';
   import type { Question } from '../selection/actions.svelte';
   import Icon, { type IconName } from '../design/Icon.svelte';
   import Conflict from '../history/Conflict.svelte';
@@ -23,7 +23,8 @@
   }
 
   const { record }: Props = $props();
-  const { actions, viewer } = getApp();
+  const { viewer } = getBrowsing();
+  const { actions } = getEditing();
 
   const photo = $derived(record.photo);
   const withFace = $derived(photo?.faces?.flatMap(({ person }) => person ?? []) ?? []);

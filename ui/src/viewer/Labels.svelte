@@ -7,7 +7,7 @@
 
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import type { Counted } from '../backend/types';
   import Combobox from '../design/Combobox.svelte';
   import Icon from '../design/Icon.svelte';
@@ -28,7 +28,7 @@
   }
 
   const { record, list, open = false, except = [], note, children }: Props = $props();
-  const { backend } = getApp();
+  const { backend } = getConnection();
 
   let known = $state.raw<readonly Counted[]>([]);
   let finding = $state(false);

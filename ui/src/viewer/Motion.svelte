@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import type { Row } from '../backend/types';
   import { t } from '../i18n/i18n';
   import Pill from './Pill.svelte';
@@ -15,7 +15,7 @@
   }
 
   const { row, motion, hovered = false, onended }: Props = $props();
-  const { backend } = getApp();
+  const { backend } = getConnection();
 
   /** The delay before a video is loaded for a pointer that may only pass. */
   const HOVER_MS = 250;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection, getEditing } from '../app/parts';
   import type { Photo } from '../backend/types';
   import { t, texts } from '../i18n/i18n';
 
@@ -8,7 +8,8 @@
   }
 
   const { photo }: Props = $props();
-  const { actions, backend } = getApp();
+  const { backend } = getConnection();
+  const { actions } = getEditing();
 
   const withoutPreview = $state<string[]>([]);
   const files = $derived(photo.files ?? []);

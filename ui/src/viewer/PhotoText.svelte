@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import { t } from '../i18n/i18n';
   import type { PhotoRecord, TextField } from './record.svelte';
 
@@ -10,7 +10,7 @@
   }
 
   const { record, name }: Props = $props();
-  const app = getApp();
+  const connection = getConnection();
 
   let editing = $state(false);
   let draft = $state('');
@@ -46,7 +46,7 @@
 
   // Saves a waiting text after a reconnect. While the user is typing, leaving the field saves it.
   $effect(() => {
-    if (app.online && status.waits && document.activeElement !== field) untrack(() => void end());
+    if (connection.online && status.waits && document.activeElement !== field) untrack(() => void end());
   });
 </script>
 

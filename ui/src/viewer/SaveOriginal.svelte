@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection, getEditing, getNotices } from '../app/parts';
   import { codeOf, messageOf } from '../backend/backend';
   import type { Photo } from '../backend/types';
   import Icon from '../design/Icon.svelte';
@@ -12,8 +12,10 @@
   }
 
   const { photo }: Props = $props();
-  const app = getApp();
-  const { backend, actions } = app;
+  const connection = getConnection();
+  const { backend } = connection;
+  const notices = getNotices();
+  const { actions } = getEditing();
 
   /** Checks for errors first, because a failed download link does not report any. */
   async function save(event: MouseEvent) {
@@ -22,8 +24,10 @@
     try {
       await download(backend, photo.id, signal);
     } catch (error) {
-      app.notify(originalFault({ code: codeOf(error), reason: messageOf(error) }, photo, app.ledger));
-      app.trouble(error);
+      notices.notify(
+        originalFault({ code: codeOf(error), reason: messageOf(error) }, photo, connection.ledger),
+      );
+      connection.trouble(error);
     }
   }
 </script>

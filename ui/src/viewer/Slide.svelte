@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import { t } from '../i18n/i18n';
   import { Playback } from './playback.svelte';
   import type { Shown } from './slides';
@@ -14,7 +14,7 @@
   }
 
   const { slide, show, current }: Props = $props();
-  const { backend } = getApp();
+  const { backend } = getConnection();
 
   let shown = $state(false);
   /** Whether the browser plays nothing without a click. */

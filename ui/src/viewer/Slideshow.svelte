@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import { commandOf, keyName, type CommandId } from '../commands/keymap';
   import { withKey } from '../commands/key-labels';
   import Icon from '../design/Icon.svelte';
@@ -15,8 +15,8 @@
   }
 
   const { show }: Props = $props();
-  const app = getApp();
-  const { backend } = app;
+  const connection = getConnection();
+  const { backend } = connection;
 
   const id = $props.id();
   let element: HTMLElement;
@@ -36,7 +36,7 @@
   $effect(() => {
     const { row } = show;
     let current = true;
-    void slideOf(row, backend, app.ledger).then((slide) => {
+    void slideOf(row, backend, connection.ledger).then((slide) => {
       if (current && layers.at(-1)?.row.id !== row.id) layers = [...layers.slice(-1), slide];
     });
     return () => (current = false);
@@ -45,7 +45,7 @@
   // Preload the next photo.
   $effect(() => {
     if (!show.next) return;
-    void slideOf(show.next, backend, app.ledger).then((slide) => (new Image().src = slide.picture));
+    void slideOf(show.next, backend, connection.ledger).then((slide) => (new Image().src = slide.picture));
   });
 
   onMount(() => {

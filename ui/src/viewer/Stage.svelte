@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import type { Row } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
@@ -24,8 +24,10 @@
   }
 
   const { row, record, original, screens }: Props = $props();
-  const app = getApp();
-  const { backend, viewer } = app;
+  const connection = getConnection();
+  const { backend } = connection;
+  const { viewer } = getBrowsing();
+  const { actions } = getEditing();
 
   /** The delay before the original is loaded. Previews are enough for browsing quickly. */
   const LINGER_MS = 250;
@@ -93,7 +95,7 @@
     if (photo.adjusted || !isShown) {
       // The picture for the screen is enough until somebody zooms.
       if (view.scale > 1 && photo.kind !== 'video') original.wantPicture();
-    } else if (app.ledger) original.want(photo, app.ledger.device.id);
+    } else if (connection.ledger) original.want(photo, connection.ledger.device.id);
   });
 
   $effect(() => {
@@ -105,7 +107,7 @@
 
   // Load failed pictures again after a reconnect.
   $effect(() => {
-    if (viewer.returns >= 0 && app.online) previewFailed = false;
+    if (viewer.returns >= 0 && connection.online) previewFailed = false;
   });
 
   export function zoomBy(factor: number, at = { x: 0, y: 0 }) {
@@ -275,11 +277,7 @@
       <Pill role="status" data-testid="viewer-trashed">
         <Icon name="trash" size={20} />
         <p>{t('viewer.trashed')}</p>
-        <button
-          class="button"
-          data-testid="viewer-trashed-restore"
-          onclick={() => void app.actions.restore()}
-        >
+        <button class="button" data-testid="viewer-trashed-restore" onclick={() => void actions.restore()}>
           {t('bulk.restore')}
         </button>
       </Pill>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import type { Photo } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { ago, shortName } from '../household/device';
@@ -11,10 +11,10 @@
   }
 
   const { photo }: Props = $props();
-  const app = getApp();
+  const connection = getConnection();
 
-  const held = $derived(holders(photo.replicas, app.ledger));
-  const here = $derived(app.ledger?.device);
+  const held = $derived(holders(photo.replicas, connection.ledger));
+  const here = $derived(connection.ledger?.device);
   const inPlace = $derived(photo.in_place_on ?? []);
   const away = $derived(
     here !== undefined &&
@@ -24,7 +24,7 @@
   );
 
   const warning = $derived.by(() => {
-    const bucket = app.ledger?.bucket;
+    const bucket = connection.ledger?.bucket;
     if (held.length < 2 && inPlace.length > 0) return t('where.in.place.unsafe');
     if (held.length === 0) return t('where.lost');
     if (held.length === 1)
@@ -32,7 +32,7 @@
     return bucket?.on_library_disk && held.every(({ is }) => is !== 'device') ? t('bucket.same.disk') : null;
   });
 
-  const adder = $derived(nameOf(photo.added_by, app.ledger));
+  const adder = $derived(nameOf(photo.added_by, connection.ledger));
   const named = $derived(texts.isolated(shortName(adder, NAME_MAX)));
 
   const moment = (at: string) => texts.moment(at, { dateStyle: 'long', timeStyle: 'short' });
@@ -52,7 +52,7 @@
         </li>
       {/if}
       {#each inPlace as device (device)}
-        {@const name = nameOf(device, app.ledger)}
+        {@const name = nameOf(device, connection.ledger)}
         <li data-testid="where-in-place">
           <Icon name="folder" size={18} />
           <span class="name" dir="auto" title={name}>{name}</span>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getEditing } from '../app/parts';
   import { withKey } from '../commands/key-labels';
   import type { CommandId } from '../commands/keymap';
   import Icon, { type IconName } from '../design/Icon.svelte';
@@ -12,8 +12,9 @@
   }
 
   const { run }: Props = $props();
-  const app = getApp();
-  const { viewer, actions } = app;
+  const browsing = getBrowsing();
+  const { viewer } = browsing;
+  const { actions } = getEditing();
 
   const row = $derived(viewer.row);
   const record = $derived(viewer.record);
@@ -31,7 +32,7 @@
     testid: 'viewer-more-slideshow',
     choose: () => run('viewer.slideshow'),
   };
-  const more = $derived([...visibilityItems(app), slideshow]);
+  const more = $derived([...visibilityItems(actions, browsing), slideshow]);
 
   const ratings: MenuItem[] = [5, 4, 3, 2, 1, 0].map((count) => ({
     label: count === 0 ? t('bulk.rating.none') : t('value.stars', { count }),

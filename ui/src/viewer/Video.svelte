@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getApp } from '../app.svelte';
+  import { getConnection } from '../app/parts';
   import type { Photo, Row } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
@@ -15,8 +15,8 @@
   }
 
   const { row, photo }: Props = $props();
-  const app = getApp();
-  const { backend } = app;
+  const connection = getConnection();
+  const { backend } = connection;
 
   let playback = $state.raw<Playback | null>(null);
   /** Whether the original is on no device that is online. */
@@ -27,7 +27,7 @@
 
   /** The row is replaced whenever the record is loaded again, which must not start the video again. */
   const id = $derived(row.id);
-  const reachable = $derived(withinReach(photo, app.ledger));
+  const reachable = $derived(withinReach(photo, connection.ledger));
   const fault = $derived(away ? 'away' : (playback?.fault?.code ?? null));
 
   // The app's window opens an address for the video only when it is played.
@@ -38,7 +38,7 @@
 
   // Try again when a device with the video comes online or after a reconnect.
   $effect(() => {
-    if (away && reachable && app.online) again();
+    if (away && reachable && connection.online) again();
   });
 
   function start() {
@@ -68,7 +68,7 @@
   }
 
   function onFault() {
-    if (reachable && app.online) void playback?.onUnplayable();
+    if (reachable && connection.online) void playback?.onUnplayable();
     else away = true;
   }
 
@@ -104,7 +104,7 @@
     <img src={backend.thumbnailUrl(row.id, 1080)} alt={photo.caption || photo.name} draggable="false" />
     {#if fault === 'away'}
       <Pill role="status" data-testid="video-fault" data-fault={fault}>
-        <p>{originalFault({ code: 'original_unreachable', reason: '' }, photo, app.ledger)}</p>
+        <p>{originalFault({ code: 'original_unreachable', reason: '' }, photo, connection.ledger)}</p>
         <button class="button" onclick={again}>{t('app.retry')}</button>
       </Pill>
     {:else if fault === 'unplayable'}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
-  import { getApp } from '../app.svelte';
+  import { getBrowsing, getConnection, getEditing, getNotices } from '../app/parts';
   import { commandOf, isTyping, keyName, type CommandId } from '../commands/keymap';
   import { withKey } from '../commands/key-labels';
   import Icon from '../design/Icon.svelte';
@@ -12,8 +12,11 @@
   import Stage from './Stage.svelte';
   import Toolbar from './Toolbar.svelte';
 
-  const app = getApp();
-  const { viewer, backend, actions } = app;
+  const connection = getConnection();
+  const { backend } = connection;
+  const notices = getNotices();
+  const { viewer } = getBrowsing();
+  const { actions } = getEditing();
 
   /** Commands that repeat while their key is held. */
   const REPEATED: readonly CommandId[] = [
@@ -72,7 +75,7 @@
     const { record } = viewer;
     if (!record) return;
     await change(record);
-    if (record.markFault && (!viewer.info || viewer.record !== record)) app.notify(record.markFault);
+    if (record.markFault && (!viewer.info || viewer.record !== record)) notices.notify(record.markFault);
   }
 
   /** Handles keys regardless of the focus, which may be lost after a photo changed. */
@@ -111,7 +114,7 @@
   bind:this={dialog}
   class="viewer"
   class:informed={viewer.info}
-  class:offline={!app.online}
+  class:offline={!connection.online}
   data-testid="viewer"
   data-photo-id={row?.id}
   role="dialog"

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { rowOf } from '../backend/row';
 import type { OtherFile, Photo, Row } from '../backend/types';
 import { Root } from '../test-app';
@@ -16,7 +16,7 @@ beforeEach(async () => {
   backend = scriptedBackend({ photos: 2 });
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await screen.findAllByTestId('photo-tile');
   photo = aPhoto(0);
   row = rowOf(photo);
@@ -29,7 +29,7 @@ afterEach(() => {
 
 async function open(motion: string | undefined, files: OtherFile[] = []) {
   backend.photo.mockResolvedValue({ ...photo, files, motion });
-  app.viewer.open({ ...row, motion }, app.timeline.grid);
+  app.browsing.viewer.open({ ...row, motion }, app.browsing.timeline.grid);
   await screen.findByTestId('info-position');
 }
 

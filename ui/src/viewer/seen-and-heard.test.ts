@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { rowOf } from '../backend/row';
 import type { Photo } from '../backend/types';
 import { Root } from '../test-app';
@@ -15,9 +15,9 @@ async function open(photo: Partial<Photo>) {
   backend.setPhotos([photoId(0)], { replicas: copiesOn(0), ...photo });
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await screen.findAllByTestId('photo-tile');
-  app.viewer.open(rowOf(aPhoto(0, photo)), app.timeline.grid);
+  app.browsing.viewer.open(rowOf(aPhoto(0, photo)), app.browsing.timeline.grid);
 }
 
 afterEach(() => {
@@ -75,7 +75,7 @@ describe('a video whose picture plays', () => {
     backend.videoSound.mockResolvedValue('rare');
     await load();
     backend.setPhotos([photoId(0)], { favorite: true });
-    await app.viewer.record?.load();
+    await app.browsing.viewer.record?.load();
     await vi.advanceTimersByTimeAsync(100);
     expect(isConverted()).toBe(true);
   });

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
@@ -13,7 +13,7 @@ async function open() {
   backend = scriptedBackend({ photos: 4 });
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   const tiles = await screen.findAllByTestId('photo-tile');
   await fireEvent.click(tiles[0] as HTMLElement);
   await screen.findByTestId('viewer');
@@ -30,7 +30,7 @@ const key = (name: string) => fireEvent.keyDown(document.body, { key: name });
 describe('the slideshow', () => {
   it('starts and stops by keyboard, and leaves its last photo open', async () => {
     await open();
-    await waitFor(() => expect(app.viewer.next).not.toBeNull());
+    await waitFor(() => expect(app.browsing.viewer.next).not.toBeNull());
     const first = openId();
     await key('o');
     const show = await screen.findByTestId('slideshow');
@@ -55,13 +55,13 @@ describe('the slideshow', () => {
     await open();
     await fireEvent.click(screen.getByTestId('viewer-slideshow'));
     vi.spyOn(backend, 'originalUrl').mockReturnValue('data:,original');
-    app.viewer.slideshow?.toggle();
+    app.browsing.viewer.slideshow?.toggle();
     await key('ArrowRight');
     await waitFor(() => expect(screen.getAllByTestId('slide').length).toBe(2));
     const picture = await screen.findByTestId('slide-image');
     expect(picture.getAttribute('src')).toBe('data:,original');
     await fireEvent.error(picture);
-    const id = app.viewer.slideshow?.row.id ?? '';
+    const id = app.browsing.viewer.slideshow?.row.id ?? '';
     expect(screen.getByTestId('slide-image').getAttribute('src')).toBe(backend.thumbnailUrl(id, 1080));
     await fireEvent.error(screen.getByTestId('slide-image'));
     expect(await screen.findByText('This photo could not be displayed.')).toBeTruthy();
@@ -75,7 +75,7 @@ describe('the slideshow', () => {
     await open();
     await fireEvent.click(screen.getByTestId('viewer-slideshow'));
     await screen.findByTestId('slideshow');
-    app.notify('Exported.');
+    app.notices.notify('Exported.');
     await waitFor(() => expect(full.mock.contexts[0]?.contains(screen.getByText('Exported.'))).toBe(true));
     Reflect.deleteProperty(HTMLElement.prototype, 'requestFullscreen');
   });

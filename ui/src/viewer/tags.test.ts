@@ -1,6 +1,6 @@
 import { fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import type { Photo } from '../backend/types';
 import { Root } from '../test-app';
 import { offers } from '../design/offers';
@@ -37,7 +37,7 @@ describe('tags in the viewer', () => {
     backend.labels.mockResolvedValue([{ name: 'garden', count: 3 }]);
     app = new App(backend);
     render(Root, { app });
-    await app.check();
+    await app.connection.check();
     const [tile] = await screen.findAllByTestId('photo-tile');
     await fireEvent.click(tile as HTMLElement);
     await screen.findByTestId('tag-input');

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
-import { App } from '../app.svelte';
+import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
 import { rowOf } from '../backend/row';
 import type { Change, Photo } from '../backend/types';
@@ -22,9 +22,9 @@ async function open(options: BackendOptions = {}, photo: Partial<Photo> = {}, pr
   prepare?.();
   app = new App(backend);
   render(Root, { app });
-  await app.check();
+  await app.connection.check();
   await screen.findAllByTestId('photo-tile');
-  app.viewer.open(rowOf(aPhoto(0, photo)), app.timeline.grid);
+  app.browsing.viewer.open(rowOf(aPhoto(0, photo)), app.browsing.timeline.grid);
   await screen.findByTestId('viewer');
 }
 
@@ -85,7 +85,7 @@ describe('keys in the viewer', () => {
     await key('f');
     await key('ArrowRight');
     expect(pressed('viewer-favorite')).toBe('false');
-    app.actions.dismiss();
+    app.editing.actions.dismiss();
     await waitFor(() => expect(screen.queryByTestId('ask-albums')).toBeNull());
     await key('d');
     expect(await screen.findByTestId('ask-date')).toBeTruthy();
@@ -105,7 +105,7 @@ describe('keys in the viewer', () => {
 
   it('focus the tag box of a photo that is still loading', async () => {
     await open();
-    await waitFor(() => expect(app.viewer.next).not.toBeNull());
+    await waitFor(() => expect(app.browsing.viewer.next).not.toBeNull());
     const arrive = holdNext(backend.photo);
     await key('ArrowRight');
     await key('t');
@@ -126,9 +126,9 @@ describe('keys in the viewer', () => {
 
   it('go on to the next photo after the trash, and the undo brings it back', async () => {
     await open();
-    await waitFor(() => expect(app.viewer.next).not.toBeNull());
+    await waitFor(() => expect(app.browsing.viewer.next).not.toBeNull());
     const id = openId();
-    const next = app.viewer.next?.id;
+    const next = app.browsing.viewer.next?.id;
     await key('Delete');
     await waitFor(() => expect(openId()).toBe(next));
     await expectTrash(id, true);
@@ -147,7 +147,7 @@ describe('a photo in the trash', () => {
     await key('Delete');
     expect(await screen.findByTestId('ask-purge')).toBeTruthy();
     expect(backend.purge).not.toHaveBeenCalled();
-    app.actions.dismiss();
+    app.editing.actions.dismiss();
     await fireEvent.click(restore);
     await expectTrash(id, false);
   });
@@ -244,7 +244,7 @@ describe('the information panel', () => {
     await shown();
     expect(screen.queryByTestId('own-field')).toBeNull();
     backend.fields.mockResolvedValue([{ name: 'Box', type: 'text' }]);
-    app.viewer.onReturn();
+    app.browsing.viewer.onReturn();
     expect((await screen.findByTestId('own-field')).dataset['field']).toBe('Box');
   });
 });
@@ -276,7 +276,7 @@ describe('the list of copies', () => {
 describe('an original on another device', () => {
   it('is reported as unreachable, and loads when the device returns', async () => {
     await open();
-    await waitFor(() => expect(app.viewer.next).not.toBeNull());
+    await waitFor(() => expect(app.browsing.viewer.next).not.toBeNull());
     backend.setPhotos([photoId(1)], { replicas: copiesOn(1) });
     backend.original.mockRejectedValue(ORIGINAL_UNREACHABLE);
     for (const number of [1, 2]) backend.setDevice(number, { reachable: false });
@@ -289,7 +289,7 @@ describe('an original on another device', () => {
     expect(await faults()).toEqual([]);
     backend.original.mockReset();
     for (const number of [1, 2]) backend.setDevice(number, { reachable: true });
-    await waitFor(() => expect(app.viewer.original?.state.is).toBe('loading'));
+    await waitFor(() => expect(app.browsing.viewer.original?.state.is).toBe('loading'));
     const original = document.querySelector('img.original');
     expect(original?.getAttribute('src')).toMatch(/^blob:/);
     await fireEvent.load(original as Element);
@@ -334,7 +334,7 @@ describe('error handling in the viewer', () => {
   it('reports an unknown photo until the library has it', async () => {
     await open();
     backend.photo.mockRejectedValue(new BackendError('photo_unknown', 'No such photo.', { status: 404 }));
-    await app.viewer.record?.load();
+    await app.browsing.viewer.record?.load();
     expect(await screen.findByTestId('viewer-gone')).toBeTruthy();
     backend.photo.mockReset();
     backend.setPhotos([openId()], { rating: 1 });
@@ -344,7 +344,7 @@ describe('error handling in the viewer', () => {
   it('recovers automatically from an unreachable backend', async () => {
     await open();
     await shown();
-    await waitFor(() => expect(app.viewer.next).not.toBeNull());
+    await waitFor(() => expect(app.browsing.viewer.next).not.toBeNull());
     backend.unreachable = true;
     await key('ArrowRight');
     expect(await screen.findByTestId('offline-banner')).toBeTruthy();
@@ -358,7 +358,7 @@ describe('error handling in the viewer', () => {
 
   it('offers to retry a failed request', async () => {
     await open();
-    await waitFor(() => expect(app.viewer.next).not.toBeNull());
+    await waitFor(() => expect(app.browsing.viewer.next).not.toBeNull());
     backend.photo.mockRejectedValue(new BackendError('internal', 'It broke.', { status: 500 }));
     await key('ArrowRight');
     expect(await screen.findByText('This photo could not be loaded: It broke.')).toBeTruthy();
@@ -409,12 +409,12 @@ describe('error handling in the viewer', () => {
     await screen.findByTestId('viewer-video');
     backend.setPhotos([openId()], { replicas: copiesOn(1, 2) });
     for (const number of [1, 2]) backend.setDevice(number, { reachable: false });
-    await app.viewer.record?.load();
-    await app.check();
+    await app.browsing.viewer.record?.load();
+    await app.connection.check();
     await fireEvent.error(screen.getByTestId('viewer-video'));
     expect((await screen.findByTestId('video-fault')).dataset['fault']).toBe('away');
     for (const number of [1, 2]) backend.setDevice(number, { reachable: true });
-    await app.check();
+    await app.connection.check();
     expect(await screen.findByTestId('viewer-video')).toBeTruthy();
   });
 });

@@ -1,0 +1,196 @@
+/**
+ * The connection to the library: whether it answers, who may use it, its status and its events. It knows no page, and
+ * tells its host when there is something to load.
+ */
+import { FamilyPhone } from '../access/family-phone.svelte';
+import { codeOf, messageOf, BackendError, type Backend } from '../backend/backend';
+import type { BackendEvent, Ledger } from '../backend/types';
+import { outdated } from '../design/version';
+import { LedgerState } from '../household/ledger.svelte';
+import { t } from '../i18n/i18n';
+import type { Notices } from './notices.svelte';
+
+export type Phase = 'loading' | 'sign-in' | 'first-start' | 'ready' | 'failed';
+
+const RETRY_FIRST_MS = 700;
+const RETRY_MAX_MS = 5000;
+
+interface ConnectionHost {
+  /** Loads the first photos. Calls `open` as soon as the library can be shown. */
+  loadFirst: (open: () => void) => Promise<void>;
+  /** Loads everything, at the start and when the library answers again. Calls `open` in the same way. */
+  loadAll: (open: () => void) => Promise<void>;
+  /** Called when the phase becomes `ready`. */
+  opened: () => void;
+  /** Called when events arrive again after some were missed. */
+  catchUp: () => void;
+  onEvent: (event: BackendEvent) => void;
+  onLedger: (before: Ledger, now: Ledger) => void;
+}
+
+export class Connection {
+  readonly backend: Backend;
+  readonly status: LedgerState;
+  readonly phone: FamilyPhone;
+
+  phase = $state<Phase>('loading');
+  /** False after a request got no response, until one succeeds again. */
+  online = $state(true);
+  suggestedDevice = $state<string | null>(null);
+  /** Whether a restore was started here and did not finish. */
+  halfRestored = $state(false);
+  failure = $state<string | null>(null);
+
+  private readonly notices: Notices;
+  private readonly host: ConnectionHost;
+  private unsubscribe: (() => void) | null = null;
+  private readonly listeners = new Set<(event: BackendEvent) => void>();
+  private retry: ReturnType<typeof setTimeout> | undefined;
+  private retryMs = RETRY_FIRST_MS;
+  private missesEvents = false;
+
+  constructor(backend: Backend, notices: Notices, host: ConnectionHost) {
+    this.backend = backend;
+    this.notices = notices;
+    this.host = host;
+    const { trouble } = this;
+    this.status = new LedgerState(backend, { trouble, changed: host.onLedger });
+    this.phone = new FamilyPhone(backend, { trouble, answered: () => void (this.online || this.check()) });
+  }
+
+  get ledger(): Ledger | null {
+    return this.status.ledger;
+  }
+
+  /** Reads the status of the library and opens the matching page. */
+  async check(): Promise<void> {
+    clearTimeout(this.retry);
+    this.retry = undefined;
+    try {
+      if (this.phase === 'loading') await this.host.loadFirst(() => this.openFirst());
+      await this.status.load();
+      await this.enter();
+    } catch (error) {
+      this.turnedAway(error);
+    }
+  }
+
+  /** Creates the household and opens its library. Throws on failure. */
+  async startHousehold(household: string, device: string): Promise<void> {
+    await this.backend.welcome.startHousehold(household, device);
+    await this.check();
+  }
+
+  /** Signs in with the password or a token. */
+  async signIn(secret: string): Promise<void> {
+    await this.backend.access.signIn({ token: secret, password: secret });
+    await this.check();
+  }
+
+  /** Handles errors that concern the whole app: no connection, or an expired session. */
+  readonly trouble = (error: unknown): void => {
+    const code = codeOf(error);
+    if (code === 'unauthorized') this.phase = 'sign-in';
+    if (code !== 'unreachable' || this.retry !== undefined) return;
+    this.online = false;
+    this.retryMs = RETRY_FIRST_MS;
+    this.retry = setTimeout(() => void this.check(), this.retryMs);
+  };
+
+  /** Subscribes a page to the library's events, including possibly missed ones. Returns a function to unsubscribe. */
+  listen(listener: (event: BackendEvent) => void): () => void {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  }
+
+  /** Passes an event on to the pages that listen. */
+  tell(event: BackendEvent): void {
+    for (const listener of this.listeners) listener(event);
+  }
+
+  stop(): void {
+    this.unsubscribe?.();
+    this.unsubscribe = null;
+    clearTimeout(this.retry);
+    this.status.stop();
+    this.phone.stop();
+  }
+
+  private openFirst(): void {
+    this.online = true;
+    this.failure = null;
+    this.open();
+  }
+
+  private open(): void {
+    if (this.phase === 'ready') return;
+    this.phase = 'ready';
+    this.host.opened();
+  }
+
+  private async enter(): Promise<void> {
+    const returning = !this.online || this.phase !== 'ready' || this.unsubscribe === null;
+    const again = !this.online && this.phase === 'ready' && this.unsubscribe !== null;
+    this.online = true;
+    this.failure = null;
+    this.retryMs = RETRY_FIRST_MS;
+    if (!returning) return;
+    void this.phone.start();
+    this.unsubscribe?.();
+    this.unsubscribe = this.backend.subscribe((event) => this.onEvent(event));
+    await this.host.loadAll(() => {
+      if (this.online) this.open();
+    });
+    if (again) await this.askVersion();
+  }
+
+  /** Kinfolio may have been updated while it was offline. This page is then out of date. */
+  private async askVersion(): Promise<void> {
+    const reload = { label: t('app.reload'), run: () => location.reload() };
+    if (await outdated().catch(() => false)) this.notices.notify(t('app.outdated'), 'warning', reload);
+  }
+
+  private turnedAway(error: unknown): void {
+    const code = codeOf(error);
+    if (code === 'unreachable') {
+      this.online = false;
+      this.retry = setTimeout(() => void this.check(), this.retryMs);
+      this.retryMs = Math.min(RETRY_MAX_MS, this.retryMs * 1.6);
+      return;
+    }
+    this.online = true;
+    if (code === 'unauthorized') this.phase = 'sign-in';
+    else if (code === 'no_library') {
+      this.suggestedDevice = error instanceof BackendError ? error.device : null;
+      this.halfRestored = error instanceof BackendError && error.restoring;
+      this.phase = 'first-start';
+    } else {
+      this.failure = messageOf(error);
+      this.phase = 'failed';
+    }
+  }
+
+  private onEvent(event: BackendEvent): void {
+    if (event.type === 'block' && this.ledger) {
+      this.status.ledger = { ...this.ledger, height: event.height, tip: event.tip };
+    }
+    // Changes that wait for other devices arrive without a block.
+    if (event.type === 'block' || event.type === 'photos' || event.type === 'changing')
+      this.status.refreshSoon();
+    if (event.type === 'devices') this.status.refreshSoon();
+    this.host.onEvent(event);
+    if (event.type === 'connection') this.onConnection(event.open);
+  }
+
+  /** Reads everything again after a reconnect, because events were missed. */
+  private onConnection(open: boolean): void {
+    if (!open) {
+      this.missesEvents = true;
+      if (this.online) void this.check();
+    } else if (this.missesEvents) {
+      this.missesEvents = false;
+      this.host.catchUp();
+      void this.status.refresh();
+    }
+  }
+}

@@ -1,0 +1,138 @@
+/** Changes to photos, albums and tags, and undoing them. */
+import { codeOf, messageOf } from '../backend/backend';
+import type { EditState } from '../backend/types';
+import { redoneLine, undoneLine } from '../history/change-texts';
+import { Conflicts } from '../household/conflicts.svelte';
+import { t, texts } from '../i18n/i18n';
+import { Organise } from '../organise/organise.svelte';
+import { PhotoActions, whyUnchanged } from '../selection/actions.svelte';
+import { RemovedPhotos } from '../selection/removed-photos';
+import type { Browsing } from './browsing.svelte';
+import type { Connection } from './connection.svelte';
+import type { Notices } from './notices.svelte';
+
+export class Editing {
+  /** Where changes are sent. */
+  readonly connection: Connection;
+  /** Where their results are reported. */
+  readonly notices: Notices;
+  readonly actions: PhotoActions;
+  readonly organise: Organise;
+  readonly conflicts: Conflicts;
+  readonly removed: RemovedPhotos;
+
+  private readonly isLastAction: () => boolean;
+
+  /** `isLastAction` says whether an undo would revert the action that has just finished. */
+  constructor(connection: Connection, notices: Notices, browsing: Browsing, isLastAction: () => boolean) {
+    this.connection = connection;
+    this.notices = notices;
+    this.isLastAction = isLastAction;
+    const { backend, trouble } = connection;
+    const { selection, viewer } = browsing;
+    this.conflicts = new Conflicts(backend, trouble);
+    this.organise = new Organise(backend, trouble);
+    this.removed = new RemovedPhotos(backend, {
+      selection,
+      inTrash: () => browsing.showsTrash,
+      busy: () => this.actions.changing > 0,
+      dropped: (count) => {
+        // If the open question was only about these photos, it shows its own message.
+        if (!this.actions.asking || this.actions.asked) notices.notify(t('selection.vanished', { count }));
+      },
+    });
+    this.actions = new PhotoActions(backend, {
+      selection,
+      opened: () => viewer.row,
+      inTrash: () => browsing.inTrash,
+      left: (opened) => void (opened && viewer.moveOn(opened)),
+      notify: (text, tone, action) => notices.notify(text, tone, action),
+      undoable: (text, state) => this.undoable(text, state),
+      trouble,
+    });
+  }
+
+  /** Runs a change, and shows its error in a notice. */
+  attempt(change: () => Promise<void>): void {
+    change().catch((error: unknown) => this.notices.notify(whyUnchanged(error)));
+  }
+
+  /** Reports a finished change and whether it is still pending. Offers to undo it while it is the last one. */
+  undoable(text: string, state: EditState): void {
+    const waits = state === 'pending' ? ` ${t('undo.waits')}` : '';
+    const offered = this.isLastAction();
+    const undo = { label: t('command.undo'), run: () => void this.undo() };
+    this.notices.notify(text + waits, 'done', offered ? undo : null, offered);
+  }
+
+  /** Undoes the last action: the one that a notice offers to undo, or else the last one of this device. */
+  async takeBack(): Promise<void> {
+    const offer = this.notices.list.findLast(({ action }) => action?.undoes);
+    if (!offer) return this.undo();
+    this.notices.dismiss(offer.id);
+    offer.action?.run();
+  }
+
+  /** Undoes the last action of this device for the whole household, and reports what was undone. */
+  async undo(agreed = false): Promise<void> {
+    if (this.organise.isArrangedLast) {
+      this.organise.isArrangedLast = false;
+      return this.notices.notify(t('undo.arrangement'));
+    }
+    if (!agreed && (await this.asksFirst())) return;
+    try {
+      const undone = undoneLine(await this.connection.backend.undo());
+      // Their text is no longer true.
+      this.notices.dismissDone();
+      this.notices.notify(undone, 'done', { label: t('command.redo'), run: () => void this.redo() }, true);
+    } catch (error) {
+      if (codeOf(error) === 'nothing_to_undo') this.notices.notify(t('undo.nothing'), 'done');
+      else {
+        this.notices.notify(t('undo.failed', { reason: messageOf(error) }));
+        this.connection.trouble(error);
+      }
+    }
+  }
+
+  /** Repeats what was undone last, and reports it. */
+  async redo(): Promise<void> {
+    try {
+      const done = await this.connection.backend.redo();
+      // Their text is no longer true.
+      this.notices.dismissDone();
+      if (done.undone === 0 && !done.label) this.notices.notify(t('redo.none'), 'done');
+      else this.undoable(redoneLine(done), done.state);
+    } catch (error) {
+      if (codeOf(error) === 'nothing_to_redo') this.notices.notify(t('redo.nothing'), 'done');
+      else this.notices.notify(t('redo.failed', { reason: messageOf(error) }));
+      this.connection.trouble(error);
+    }
+  }
+
+  /** Called before every action, which then is the last one. */
+  onAction(): void {
+    this.notices.withdrawUndo();
+    this.organise.isArrangedLast = false;
+  }
+
+  stop(): void {
+    this.conflicts.stop();
+    this.removed.stop();
+  }
+
+  /**
+   * Whether the user has to confirm the undo: it would bring back photos without their files, or revert something that
+   * nobody here did. A phone shares the last action with the person at the computer.
+   */
+  private async asksFirst(): Promise<boolean> {
+    // If this fails, so does the undo itself, which reports the error.
+    const foreseen = await this.connection.backend.undoing().catch(() => null);
+    if (!foreseen || !(foreseen.gone || foreseen.reread || this.connection.phone.about)) return false;
+    const names = texts.list(foreseen.gone_names.map(texts.isolated), 'conjunction');
+    const text = foreseen.gone
+      ? t('undo.gone', { count: foreseen.gone, names })
+      : t(foreseen.reread ? 'undo.reread.ask' : 'phones.undo', { count: foreseen.photos });
+    this.notices.notify(text, 'warning', { label: t('undo.gone.go'), run: () => void this.undo(true) });
+    return true;
+  }
+}
