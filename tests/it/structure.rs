@@ -93,11 +93,11 @@ const WITH_CYCLES: [&str; 11] = [
     "stores",
 ];
 
-/// Packages under `tests/`, which may use all crates.
+/// Packages under `tests/` and `bench/`, which may use all crates.
 const TESTS: [&str; 4] = [
     "kinfolio-tests",
     "kinfolio-sim",
-    "kinfolio-peers",
+    "kinfolio-bench",
     "kinfolio-fuzz",
 ];
 
@@ -492,7 +492,7 @@ fn no_module_is_forgotten() {
         let folder = path.parent().unwrap();
         let is_root = matches!(name, "main" | "lib" | "build" | "mod")
             || folder.ends_with("examples")
-            || folder.ends_with("benches")
+            || folder.ends_with("src/bin")
             || (folder.ends_with("tests") && folder.parent().unwrap().join("Cargo.toml").exists());
         if is_root {
             continue;
@@ -525,7 +525,7 @@ fn no_module_is_forgotten() {
 /// Every Rust source of the project.
 pub(crate) fn sources() -> Vec<PathBuf> {
     let mut found = Vec::new();
-    for folder in ["src-tauri", "tests"] {
+    for folder in ["bench", "src-tauri", "tests"] {
         collect(&root().join(folder), &mut found);
     }
     found.sort();

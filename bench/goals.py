@@ -1,0 +1,150 @@
+"""The beginning of the report: each figure beside its row in the table "Goals" of the documentation."""
+
+import math
+import re
+from collections.abc import Callable
+from pathlib import Path
+from typing import NamedTuple
+
+from bench.support.results import Json, document, table, three_digits, verdict
+
+DOCUMENTATION = Path("docs/performance.md")
+# Runs on one machine differ by up to this share.
+NOISE = 0.2
+
+
+class Figure(NamedTuple):
+    value: float
+    beside: str = ""
+
+
+def ratio(own: float, other: float, unit: str) -> Figure:
+    return Figure(own / other, f"{three_digits(own)} against {three_digits(other)} {unit}")
+
+
+def beside(own: float, peer: str, other: float) -> Figure:
+    return Figure(own, f"{peer} {three_digits(other)}")
+
+
+def writes(part: Json, clients: int) -> Figure:
+    load = next(load for load in part["beside"] if load["clients"] == clients)
+    return ratio(load["kinfolio"]["ops_per_s"], load["etcd"]["ops_per_s"], "writes/s")
+
+
+def imported(part: Json, peer: str = "vipsthumbnail") -> Figure:
+    return ratio(part["photos_per_s"]["kinfolio"], part["photos_per_s"][peer], "photos/s")
+
+
+def transferred(part: Json, work: str) -> Figure:
+    """The first row of each work is that of large files without delay."""
+    first = next(row for row in part if row["work"] == work)
+    return ratio(first["mb_s"], first["peer_mb_s"], "MB/s")
+
+
+def tagged(part: Json) -> Figure:
+    work = next(work for work in part["works"] if work["name"] == "tag all")
+    return Figure(work["shown_s"], f"found after {three_digits(work['found_s'])} s")
+
+
+def longest_pause(part: Json) -> Figure:
+    return beside(max(part["gaps_ms"]["kinfolio"]), "etcd", max(part["gaps_ms"]["etcd"]))
+
+
+def replayed(part: Json) -> Figure:
+    return beside(part["made"]["records_per_s"], "SQLite", part["sqlite"]["records_per_s"])
+
+
+def slowest_search(part: Json) -> Figure:
+    def slowest(engine: str) -> float:
+        return max(kind[engine]["p95_ms"] for kind in part["kinds"] if kind[engine])
+
+    return beside(slowest("kinfolio"), "SQLite", slowest("sqlite"))
+
+
+def memory_growth(part: Json) -> Figure:
+    return ratio(part["sizes"][-1]["own_mb"], part["sizes"][0]["own_mb"], "MB")
+
+
+def idle(part: Json, name: str) -> Figure:
+    return beside(part["connected"][name], "etcd", part["etcd"][name])
+
+
+def slowest_heic(part: Json) -> Figure:
+    return beside(part["heic"]["max_ms"], "JPEG", part["jpeg"]["max_ms"])
+
+
+# The first column in the documentation, the part that measures it, and where its figure is in that part's result.
+GOALS: list[tuple[str, str, Callable[[Json], Figure]]] = [
+    ("ledger with 256 clients, × etcd", "ledger", lambda part: writes(part, 256)),
+    ("ledger with 1 client, × etcd", "ledger", lambda part: writes(part, 1)),
+    ("import, × sharp", "import", lambda part: imported(part, "sharp")),
+    ("import, × vipsthumbnail", "import", imported),
+    ("import of camera JPEGs, × vipsthumbnail", "jpeg", imported),
+    ("import of HEIC photos, × vipsthumbnail", "heic", imported),
+    ("HEIC photos stored and on the timeline, per second", "heic", lambda part: Figure(part["timeline_per_s"])),
+    ("1 GB to a new device, × Syncthing", "transfers", lambda part: transferred(part, "sync")),
+    ("1 GB into an encrypted folder and read back, × restic", "transfers", lambda part: transferred(part, "backup")),
+    ("search during import, sync and backup, p95 ms", "household", lambda part: Figure(part[-1]["search p95 ms"])),
+    ("one tag on 100,000 photos, s", "tagging", tagged),
+    ("one tag on a million photos, s", "crowd", tagged),
+    ("longest pause when one of three nodes is killed, ms", "ledger", longest_pause),
+    ("replay of a million edits, records/s", "search", replayed),
+    ("slowest kind of search in a million photos, p95 ms", "search", slowest_search),
+    ("memory of `reindex`, 100,000 ÷ 10,000 photos", "reindex", memory_growth),
+    ("window with 100,000 photos until the first thumbnail, s", "window", lambda part: Figure(part["script_s"])),
+    ("one of three idle devices, % of a core", "idle", lambda part: idle(part, "cpu_percent")),
+    ("one of three idle devices, wake-ups a second", "idle", lambda part: idle(part, "wakeups_per_s")),
+    ("originals at 1 and 10 Mbit/s, × plain TCP", "network", lambda part: Figure(min(row["ratio"] for row in part))),
+    ("start of a ZIP of 5 GB, s", "copies", lambda part: Figure(part["zip"]["start_s"])),
+    ("more memory for that ZIP, MB", "copies", lambda part: Figure(part["zip"]["more_mb"])),
+    ("slowest HEIC photo until it is sharp, ms", "copies", slowest_heic),
+    ("slowest edit meanwhile, s", "network", lambda part: Figure(max(row["edit_s"] for row in part))),
+]
+
+
+def markdown(parts: dict[str, Json]) -> str:
+    rows = [goal_row(work, figure_of(parts[part]) if part in parts else None) for work, part, figure_of in GOALS]
+    return document(
+        "# Goals",
+        f'"same" is within {NOISE * 100:.0f} % of the documented figure. '
+        "That holds only for its machine and for the default sizes.",
+        table(["work", "now", "beside", "goal", "documented", ""], rows),
+    )
+
+
+def goal_row(work: str, figure: Figure | None) -> list[str]:
+    goal, documented = documented_cells(work)
+    if figure is None:
+        return [work, "not run", "", goal, documented, ""]
+
+    def gain(other: float) -> float:
+        """Above 1 if the figure is better than the other one."""
+        if goal.startswith("≥"):
+            return figure.value / other
+        return other / figure.value if figure.value else math.inf
+
+    limit = number_in(goal)
+    before = number_in(documented)
+    judged_goal = f"{goal}: {verdict(gain(limit) >= 1)}" if limit else goal
+    change = trend(gain(before)) if before else ""
+    return [work, three_digits(figure.value), figure.beside, judged_goal, documented, change]
+
+
+def trend(gain: float) -> str:
+    if gain < 1 - NOISE:
+        return "**WORSE**"
+    return "better" if gain > 1 + NOISE else "same"
+
+
+def documented_cells(work: str) -> tuple[str, str]:
+    """The goal and the measured figure."""
+    for line in DOCUMENTATION.read_text().splitlines():
+        match [cell.strip() for cell in line.split("|")]:
+            case ["", name, goal, measured, ""] if name == work:
+                return goal, measured
+    raise LookupError(f'{DOCUMENTATION} has no goal for "{work}"')
+
+
+def number_in(cell: str) -> float | None:
+    found = re.search(r"\d[\d,.]*", cell)
+    return float(found[0].replace(",", "")) if found else None

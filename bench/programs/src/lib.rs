@@ -1,0 +1,5 @@
+//! What the benchmarks' programs in `bin/` share. `docs/benchmarks.md` lists them.
+
+pub mod clients;
+pub mod photo;
+pub mod prng;
