@@ -3,7 +3,7 @@
 use std::fmt;
 use std::path::PathBuf;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
@@ -11,13 +11,16 @@ use futures_util::{StreamExt, TryStreamExt};
 use object_store::memory::InMemory;
 use object_store::path::Path;
 use object_store::{ObjectStore, ObjectStoreExt, PutMode, PutPayload};
+use parking_lot::Mutex;
+use tokio::sync::OnceCell;
 
 use crate::address::Address;
 use crate::cloud::Cloud;
+use crate::credentials::Variables;
 use crate::encryption::{Seal, SealError};
 use crate::error::BucketError;
-use crate::mark::Guard;
-use crate::probe::Abilities;
+use crate::guard::Guard;
+use crate::opening;
 
 /// A bucket. Clones share its connections.
 #[derive(Clone, derive_more::Display)]
@@ -42,6 +45,21 @@ pub struct Bucket {
     pub(crate) abilities: Arc<Abilities>,
 }
 
+/// What is known of a store. Each part is found out when it is first needed.
+#[derive(Debug, Default)]
+pub(crate) struct Abilities {
+    /// Whether it creates an object only if that does not exist.
+    pub(crate) conditional: OnceCell<bool>,
+    /// Whether the bucket had the marker of `unconditional` when it was first asked.
+    pub(crate) has_marker: OnceCell<bool>,
+    /// Set once this device has made sure of that marker.
+    pub(crate) marker_written: OnceCell<()>,
+    /// Whether it is a folder on a disk without hard links.
+    pub(crate) lacks_links: AtomicBool,
+    /// The object of the probe, as long as it could not be deleted.
+    pub(crate) leftover: Mutex<Option<Path>>,
+}
+
 /// Number of buckets that this process has opened.
 static OPENED: AtomicU64 = AtomicU64::new(0);
 
@@ -64,7 +82,7 @@ impl Bucket {
         address: &Address,
         variables: impl IntoIterator<Item = (String, String)>,
     ) -> Result<Self, BucketError> {
-        let (store, cloud) = address.open(variables)?;
+        let (store, cloud) = opening::open(address, &Variables::new(variables))?;
         Ok(Self {
             store,
             cloud,
@@ -113,6 +131,18 @@ impl Bucket {
         self.household_seal = Some(seal);
         self.abilities = Arc::default();
         self
+    }
+
+    /// The number of requests that this opening has sent to a cloud, with retries.
+    pub fn requests(&self) -> u64 {
+        let cloud = self.cloud.as_ref();
+        cloud.map_or(0, |cloud| cloud.observed.requests.load(Ordering::Relaxed))
+    }
+
+    /// Whether the last listing has shown the object with this stored name in an archive class.
+    pub(crate) fn is_listed_as_archived(&self, at: &Path) -> bool {
+        let cloud = self.cloud.as_ref();
+        cloud.is_some_and(|cloud| cloud.observed.archived.lock().contains(at.as_ref()))
     }
 
     /// Whether its contents are encrypted on this device.

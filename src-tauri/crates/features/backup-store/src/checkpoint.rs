@@ -13,8 +13,7 @@ use object_store::path::Path;
 
 use crate::bucket::Bucket;
 use crate::error::BucketError;
-use crate::fixed::ContentObject;
-use crate::range::Verified;
+use crate::fixed::{ContentObject, Verified};
 
 /// Identifies the content of a checkpoint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,15 +1,14 @@
-//! What a cloud does beyond storing objects, and how many requests it has got.
+//! What a bucket in a cloud has besides its store: what its answers have shown, and its unfinished uploads.
 
 use std::sync::Arc;
-use std::sync::atomic::Ordering::Relaxed;
 use std::time::{Duration, SystemTime};
 
+use object_store::aws::AmazonS3;
+use object_store::client::{HttpClient, HttpRequest, HttpRequestBody};
 use object_store::path::Path;
+use object_store::signer::{Method, SignedUrlOptions, Signer};
 
-use crate::bucket::Bucket;
 use crate::connection::Observed;
-use crate::error::BucketError;
-use crate::unfinished::Uploads;
 
 /// The cloud behind one opening of a bucket.
 #[derive(derive_more::Debug)]
@@ -20,95 +19,48 @@ pub(crate) struct Cloud {
     pub(crate) uploads: Option<Uploads>,
 }
 
-/// Something that a cloud does, and that people should know.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Remark {
-    /// What it is about.
-    pub kind: RemarkKind,
-    /// What it means, and what to do.
-    pub text: String,
+/// The uploads in an S3 bucket.
+pub(crate) struct Uploads {
+    pub(crate) store: AmazonS3,
+    /// The store's connections. `object_store` has no request that lists uploads.
+    pub(crate) client: HttpClient,
+    /// The prefix of all objects.
+    pub(crate) prefix: Path,
 }
 
-/// What a [`Remark`] is about.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RemarkKind {
-    /// A deleted object stays as an earlier version.
-    KeepsVersions,
-    /// The credentials or a lock prevent deletions.
-    RefusesDeletion,
-    /// The credentials do not allow to list or abort unfinished uploads.
-    KeepsUnfinishedUploads,
-    /// The SAS token has an end.
-    TokenExpires {
-        /// In Unix milliseconds.
-        at_ms: i64,
-    },
-}
-
-impl Bucket {
-    /// The number of requests that this opening has sent to a cloud, with retries.
-    pub fn requests(&self) -> u64 {
-        let cloud = self.cloud.as_ref();
-        cloud.map_or(0, |cloud| cloud.observed.requests.load(Relaxed))
-    }
-
-    /// Finds out what the cloud does. It writes and deletes a small object, and aborts uploads that were abandoned.
-    /// There is nothing to find out about a folder.
-    ///
-    /// # Errors
-    /// The problem with the bucket.
-    pub async fn examine(&self) -> Result<Vec<Remark>, BucketError> {
-        let Some(cloud) = &self.cloud else {
-            return Ok(Vec::new());
-        };
-        let mut remarks = Vec::new();
-        let mut remark = |kind, text| remarks.push(Remark { kind, text });
-        match self.probe_deletion().await {
-            Ok(has_version) if has_version || cloud.observed.deletes_softly.load(Relaxed) => {
-                remark(
-                    RemarkKind::KeepsVersions,
-                    format!(
-                        "the backup {self} keeps earlier versions of deleted files, so purged photos stay there until \
-                    your provider deletes those: make sure that a lifecycle rule or a retention period does that"
-                    ),
-                );
-            }
-            Ok(_) => {}
-            Err(error @ (BucketError::DeleteDenied { .. } | BucketError::Locked { .. })) => {
-                remark(RemarkKind::RefusesDeletion, error.to_string());
-            }
-            Err(error) => return Err(error),
+impl Uploads {
+    /// The store's answer to `ListMultipartUploads`.
+    pub(crate) async fn list(&self, under: &Path) -> object_store::Result<String> {
+        let prefix: Path = self.prefix.parts().chain(under.parts()).collect();
+        let query = [("uploads", ""), ("prefix", prefix.as_ref())];
+        let options = SignedUrlOptions::new().with_query(query);
+        let whole_bucket = Path::default();
+        let url = self
+            .store
+            .signed_url_opts(Method::GET, &whole_bucket, SIGNED_FOR, &options);
+        let mut request = HttpRequest::new(HttpRequestBody::empty());
+        *request.uri_mut() = url.await?.as_str().parse().map_err(generic)?;
+        let response = self.client.execute(request).await.map_err(generic)?;
+        let status = response.status();
+        let body = response.into_body().bytes().await.map_err(generic)?;
+        let body = String::from_utf8_lossy(&body).into_owned();
+        if status.is_success() {
+            Ok(body)
+        } else {
+            Err(generic(format!("status code: {status}: {body}")))
         }
-        // Other errors mean that the store does not know these requests, or the next examination repeats them.
-        if let Err(BucketError::Denied { .. }) = self.abort_abandoned_uploads().await {
-            remark(
-                RemarkKind::KeepsUnfinishedUploads,
-                format!(
-                    "the backup {self} does not let this device abort unfinished uploads, and their parts cost \
-                    money: allow s3:ListBucketMultipartUploads and s3:AbortMultipartUpload, or add a lifecycle rule"
-                ),
-            );
-        }
-        if let Some(end) = cloud.observed.token_end {
-            let since_1970 = end.duration_since(SystemTime::UNIX_EPOCH);
-            let at_ms = since_1970.unwrap_or(Duration::ZERO).as_millis() as i64;
-            let end = humantime::format_rfc3339_seconds(end);
-            remark(
-                RemarkKind::TokenExpires { at_ms },
-                format!(
-                    "this device's SAS token for the backup {self} expires at {end}: enter a new one before then"
-                ),
-            );
-        }
-        Ok(remarks)
-    }
-
-    /// Whether the last listing has shown the object with this stored name in an archive class.
-    pub(crate) fn is_listed_as_archived(&self, at: &Path) -> bool {
-        let cloud = self.cloud.as_ref();
-        cloud.is_some_and(|cloud| cloud.observed.archived.lock().contains(at.as_ref()))
     }
 }
+
+fn generic(error: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> object_store::Error {
+    object_store::Error::Generic {
+        store: "S3",
+        source: error.into(),
+    }
+}
+
+/// How long the signature of a request is valid. It allows for a clock that is behind.
+const SIGNED_FOR: Duration = Duration::from_mins(20);
 
 /// When a SAS token ends. Azure accepts a date, and a time with or without seconds, in UTC.
 pub(crate) fn token_end(token: &str) -> Option<SystemTime> {

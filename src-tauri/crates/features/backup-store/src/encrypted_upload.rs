@@ -7,7 +7,7 @@ use object_store::path::Path;
 use crate::bucket::Bucket;
 use crate::encryption::{self, Cipher};
 use crate::error::BucketError;
-use crate::sums::CHUNK_BYTES;
+use crate::layout::CHUNK_BYTES;
 
 /// An object that is being encrypted.
 pub(crate) struct Sealing {

@@ -28,7 +28,7 @@ use object_store::path::Path;
 use parking_lot::RwLock;
 use sha2::Sha256;
 
-use crate::sums::CHUNK_BYTES;
+use crate::layout::CHUNK_BYTES;
 
 const MARK: &[u8; 8] = b"kinfolio";
 const TELL_BYTES: usize = 8;

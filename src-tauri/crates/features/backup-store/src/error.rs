@@ -10,7 +10,9 @@ use std::io;
 
 use kinfolio_common::files::is_disk_full;
 use object_store::client::{HttpError, HttpErrorKind};
+use url::Url;
 
+use crate::folder_url::{folder_at, is_of_other_system};
 use answers::{code, status};
 pub(crate) use answers::{is_cap, is_not_implemented};
 
@@ -255,10 +257,8 @@ const WHERE_IT_WAS_GIVEN: &str =
 
 /// What to do if the bucket does not exist.
 fn repair(bucket: &str) -> String {
-    if bucket
-        .parse()
-        .is_ok_and(|address: crate::Address| address.is_of_other_system())
-    {
+    let url = Url::parse(bucket);
+    if url.is_ok_and(|url| url.scheme() == "file" && is_of_other_system(&folder_at(&url))) {
         return " or is not mounted: connect its disk. It has another path on this PC, so you may have to choose the \
             same folder here once, in the app or with `kinfolio household --bucket`".to_owned();
     }

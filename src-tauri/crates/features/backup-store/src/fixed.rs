@@ -4,6 +4,7 @@
 use std::io;
 
 use bytes::Bytes;
+use futures_util::stream::BoxStream;
 use futures_util::{Stream, StreamExt, TryStreamExt};
 use object_store::path::Path;
 use object_store::{ObjectStoreExt, WriteMultipart};
@@ -12,7 +13,6 @@ use ring::digest::{Context, SHA256};
 use crate::bucket::Bucket;
 use crate::encrypted_upload::Sealing;
 use crate::error::BucketError;
-use crate::range::Verified;
 
 /// Size of a part of a large object. Objects up to this size are uploaded in one request.
 const PART_BYTES: usize = 8 << 20;
@@ -20,6 +20,9 @@ const PART_BYTES: usize = 8 << 20;
 /// Parts of one object uploaded in parallel. Together with the part being filled, this is all that
 /// is in memory.
 const PARTS_AT_ONCE: usize = 2;
+
+/// Verified bytes, piece by piece.
+pub type Verified = BoxStream<'static, Result<Bytes, BucketError>>;
 
 /// An object and its expected content.
 #[derive(Clone, Debug)]

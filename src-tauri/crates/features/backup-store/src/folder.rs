@@ -1,8 +1,6 @@
 //! Creates a file in a folder only if it does not exist. `object_store` does that with a hard link.
 //! On a disk without hard links, such as one with exFAT, writers take turns by a lock instead.
 
-pub(crate) mod store;
-
 use std::fs::{self, File};
 use std::io;
 use std::path::Path as Folder;
@@ -14,6 +12,7 @@ use object_store::path::Path;
 
 use crate::bucket::Bucket;
 use crate::error::{self, BucketError};
+use crate::folder_store::store_error;
 
 /// The file that a writer locks.
 const LOCK: &str = "kinfolio-lock";
@@ -56,7 +55,7 @@ impl Bucket {
     }
 
     fn of_system(&self, path: &Path, error: io::Error) -> BucketError {
-        self.error_writing(path, &store::store_error(error))
+        self.error_writing(path, &store_error(error))
     }
 }
 

@@ -10,7 +10,7 @@ use object_store::path::Path;
 use crate::bucket::Bucket;
 use crate::encryption;
 use crate::error::BucketError;
-use crate::original::{OriginalId, named};
+use crate::layout::{OriginalId, named};
 
 /// The names and lengths of a bucket's originals at one time.
 #[derive(Debug)]

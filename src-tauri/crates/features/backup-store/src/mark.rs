@@ -4,7 +4,6 @@
 //! A removed disk leaves an empty folder, and another disk may be mounted there. So both files are
 //! checked before each write, and after each write that counts. Clouds do not need this.
 
-use std::path::PathBuf;
 use std::sync::Arc;
 
 use bytes::Bytes;
@@ -14,43 +13,11 @@ use parking_lot::Mutex;
 
 use crate::bucket::Bucket;
 use crate::error::BucketError;
-use crate::segment::segment;
-use crate::unconditional::OWN;
+use crate::guard::Guard;
+use crate::layout::segment;
 
 /// The name of the marker file.
 pub(crate) const MARK: &str = "kinfolio-backup";
-
-/// What a folder must contain to be the one that was opened.
-#[derive(Debug)]
-pub(crate) struct Guard {
-    /// The path of the marker file.
-    mark: PathBuf,
-    /// Its content as stored. `None` if it does not exist.
-    bytes: Option<Bytes>,
-    /// Whether the marker identifies the backup.
-    is_marked: bool,
-    newest: Mutex<Option<PathBuf>>,
-    /// Each original that is being written or verified holds a clone.
-    users: Arc<()>,
-}
-
-impl Guard {
-    fn holds(&self) -> bool {
-        let newest = self.newest.lock().clone();
-        let is_there = newest.as_deref();
-        let is_there = is_there.is_none_or(|one| one.exists() || one.with_extension(OWN).exists());
-        is_there
-            && match &self.bytes {
-                Some(bytes) => std::fs::read(&self.mark).is_ok_and(|found| found == *bytes),
-                None => true,
-            }
-    }
-
-    /// Whether a marker was written since.
-    fn is_outdated(&self) -> bool {
-        self.bytes.is_none() && block_in_place(|| self.mark.exists())
-    }
-}
 
 impl Bucket {
     /// The content of the marker. `None` if there is none.

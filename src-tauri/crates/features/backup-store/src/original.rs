@@ -4,7 +4,6 @@
 //! If a deleted original is stored again, it gets another name. So a late request from before the
 //! deletion cannot delete the new copy.
 
-use std::fmt;
 use std::io;
 
 use bytes::Bytes;
@@ -16,49 +15,9 @@ use crate::bucket::Bucket;
 use crate::connection::InArchive;
 use crate::encryption;
 use crate::error::BucketError;
-use crate::fixed::ContentObject;
-use crate::range::{self, Verified};
-use crate::sums::Sums;
-
-/// The SHA-256 of an original's bytes, and its generation.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, derive_more::Debug)]
-#[debug("OriginalId({self})")]
-pub struct OriginalId {
-    pub(crate) sha256: [u8; 32],
-    generation: u64,
-}
-
-impl OriginalId {
-    /// The original with this hash when it is stored for the first time.
-    pub const fn new(sha256: [u8; 32]) -> Self {
-        Self {
-            sha256,
-            generation: 0,
-        }
-    }
-
-    /// The same original in another generation: any number except 0. A number must not be used
-    /// again after the original was deleted.
-    #[must_use]
-    pub const fn with_generation(self, generation: u64) -> Self {
-        Self { generation, ..self }
-    }
-
-    /// Its generation.
-    pub const fn generation(self) -> u64 {
-        self.generation
-    }
-}
-
-impl fmt::Display for OriginalId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&hex::encode(self.sha256))?;
-        match self.generation {
-            0 => Ok(()),
-            generation => write!(f, "-{generation}"),
-        }
-    }
-}
+use crate::fixed::{ContentObject, Verified};
+use crate::layout::{OriginalId, named};
+use crate::sums::{Sums, WHOLE_BYTES_MAX};
 
 /// Whether an original was already in the bucket. In both cases it was read back and is correct.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -118,7 +77,7 @@ impl Bucket {
     pub async fn verify_original(&self, id: OriginalId, size: u64) -> Result<(), BucketError> {
         let _busy = self.keep_busy();
         // Encrypted chunks authenticate themselves.
-        let mut sums = (size > range::WHOLE_BYTES_MAX && self.seal.is_none()).then(Sums::new);
+        let mut sums = (size > WHOLE_BYTES_MAX && self.seal.is_none()).then(Sums::new);
         let mut bytes = self.original(id, size).await?;
         while let Some(piece) = bytes.try_next().await? {
             if let Some(sums) = &mut sums {
@@ -210,10 +169,4 @@ pub(crate) fn fixed(id: OriginalId, size: u64) -> ContentObject {
         sha256: id.sha256,
         size,
     }
-}
-
-/// The name of an object that belongs to an original.
-pub(crate) fn named(kind: &str, id: OriginalId) -> Path {
-    let hex = id.to_string();
-    Path::from(format!("{kind}/{}/{}/{hex}", &hex[0..2], &hex[2..4]))
 }

@@ -1,32 +1,13 @@
 //! Finds out what a store can do: whether it respects the condition of a write, and whether this
 //! device may delete there.
 
-use std::sync::atomic::AtomicBool;
-
 use bytes::Bytes;
 use kinfolio_environment::random;
 use object_store::ObjectStoreExt;
 use object_store::path::Path;
-use parking_lot::Mutex;
-use tokio::sync::OnceCell;
 
 use crate::bucket::Bucket;
 use crate::error::{BucketError, is_not_implemented};
-
-/// What is known of a store. Each part is found out when it is first needed.
-#[derive(Debug, Default)]
-pub(crate) struct Abilities {
-    /// Whether it creates an object only if that does not exist.
-    pub(crate) conditional: OnceCell<bool>,
-    /// Whether the bucket had the marker of `unconditional` when it was first asked.
-    pub(crate) has_marker: OnceCell<bool>,
-    /// Set once this device has made sure of that marker.
-    pub(crate) marker_written: OnceCell<()>,
-    /// Whether it is a folder on a disk without hard links.
-    pub(crate) lacks_links: AtomicBool,
-    /// The object of the probe, as long as it could not be deleted.
-    leftover: Mutex<Option<Path>>,
-}
 
 impl Bucket {
     /// Whether the store creates an object only if it does not exist. Some refuse this condition,

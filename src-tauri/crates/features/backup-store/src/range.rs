@@ -5,7 +5,6 @@
 use std::ops::Range;
 
 use bytes::{Bytes, BytesMut};
-use futures_util::stream::BoxStream;
 use futures_util::{StreamExt, TryStreamExt};
 use object_store::path::Path;
 use object_store::{GetOptions, GetRange, ObjectStore, ObjectStoreExt};
@@ -14,16 +13,10 @@ use ring::digest::{SHA256, digest};
 use crate::bucket::Bucket;
 use crate::encryption::{self, Cipher, Seal};
 use crate::error::BucketError;
-use crate::fixed::ContentObject;
-use crate::original::{self, OriginalId};
-use crate::sums::{self, CHUNK_BYTES};
-
-/// Longest original that is downloaded completely to read a part of it, in bytes. It is kept in
-/// memory.
-pub(crate) const WHOLE_BYTES_MAX: u64 = 16 << 20;
-
-/// Verified bytes, piece by piece.
-pub type Verified = BoxStream<'static, Result<Bytes, BucketError>>;
+use crate::fixed::{ContentObject, Verified};
+use crate::layout::{CHUNK_BYTES, OriginalId};
+use crate::original;
+use crate::sums::{self, WHOLE_BYTES_MAX};
 
 impl Bucket {
     /// Reads the bytes `range` of the original `id` of `size` bytes. Returns only verified bytes.

@@ -15,9 +15,7 @@ use ring::digest::{Context, SHA256};
 use crate::bucket::Bucket;
 use crate::encryption::{HEAD_BYTES, SEALED, Seal, TAG_BYTES};
 use crate::error::BucketError;
-use crate::original::{OriginalId, named};
-use crate::spare::LedgerFile;
-use crate::sums::CHUNK_BYTES;
+use crate::layout::{CHUNK_BYTES, LedgerFile, OriginalId, named};
 
 /// How segments and votes begin.
 const LEDGER_MARK: &[u8] = b"kinfolio";

@@ -8,11 +8,10 @@
 //! In a store without conditional writes, one number can have several objects: see `unconditional`.
 
 use bytes::Bytes;
-use object_store::path::Path;
 
 use crate::bucket::Bucket;
 use crate::error::BucketError;
-use crate::spare::LedgerFile;
+use crate::layout::{LedgerFile, segment};
 
 /// The result of storing a segment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -88,11 +87,4 @@ impl Bucket {
         self.is_mounted()?;
         self.read_all(&LedgerFile::Epoch(number).path()).await
     }
-}
-
-pub(crate) fn segment(line: Option<&str>, number: u64) -> Path {
-    Path::from(match line {
-        None => format!("ledger/{number:020}"),
-        Some(line) => format!("ledger/{line}/{number:020}"),
-    })
 }

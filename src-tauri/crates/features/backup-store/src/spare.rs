@@ -7,20 +7,9 @@ use object_store::path::Path;
 
 use crate::bucket::Bucket;
 use crate::error::BucketError;
-use crate::segment::segment;
+use crate::layout::LedgerFile;
 
-/// A file of the ledger.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LedgerFile<'a> {
-    /// The segment with this number on a branch. `None` is the first branch.
-    Segment(Option<&'a str>, u64),
-    /// An entry about an epoch.
-    Epoch(u64),
-    /// An entry about a device whose blocks differ from those that its branch already has here.
-    Fork(u64),
-}
-
-/// One stored copy of such a file.
+/// One stored copy of a [`LedgerFile`].
 #[derive(Clone, Debug)]
 pub struct StoredCopy {
     /// Its content. `None` if it cannot be read or decrypted.
@@ -29,21 +18,6 @@ pub struct StoredCopy {
     pub is_unreadable: bool,
     real: Path,
     at: Path,
-}
-
-impl LedgerFile<'_> {
-    /// Its name, without the encryption.
-    pub fn path(self) -> Path {
-        match self {
-            Self::Segment(line, number) => segment(line, number),
-            Self::Epoch(number) => Path::from(format!("epochs/{number:020}")),
-            Self::Fork(number) => Path::from(format!("forks/{number:020}")),
-        }
-    }
-
-    pub(crate) fn spare(self) -> Path {
-        Path::from(format!("spare/{}", self.path()))
-    }
 }
 
 /// Methods fail with the problem of the bucket, and with [`BucketError::WrongKey`]. Damage is no failure.

@@ -11,10 +11,11 @@ use sha2::{Digest, Sha256};
 
 use crate::bucket::Bucket;
 use crate::error::BucketError;
-use crate::original::{self, OriginalId};
+use crate::layout::{CHUNK_BYTES, OriginalId, named};
 
-/// Length of a chunk of an original. The last one may be shorter.
-pub(crate) const CHUNK_BYTES: u64 = 1 << 20;
+/// Longest original that is downloaded completely to read a part of it, in bytes. It is kept in
+/// memory.
+pub(crate) const WHOLE_BYTES_MAX: u64 = 16 << 20;
 
 const SUM_BYTES: usize = 32;
 
@@ -80,7 +81,7 @@ pub(crate) fn sum(sums: &[u8], chunk: u64) -> Option<&[u8]> {
 impl Bucket {
     /// Stores the sums of an original, unless they exist.
     pub(crate) async fn keep_sums(&self, id: OriginalId, sums: Bytes) -> Result<(), BucketError> {
-        let path = original::named("sums", id);
+        let path = named("sums", id);
         match self.read(&path).await {
             Ok(there) if there == sums => Ok(()),
             Ok(_) | Err(BucketError::Missing { .. }) => self.replace(&path, sums).await,
@@ -90,7 +91,7 @@ impl Bucket {
 
     /// Reads the sums of an original of `size` bytes.
     pub(crate) async fn sums(&self, id: OriginalId, size: u64) -> Result<Bytes, BucketError> {
-        let path = original::named("sums", id);
+        let path = named("sums", id);
         let found = self.read(&path).await?;
         let chunks = size.div_ceil(CHUNK_BYTES);
         self.check_length(&path, found.len() as u64, (chunks + 1) * SUM_BYTES as u64)?;

@@ -16,12 +16,10 @@ use object_store::path::Path;
 
 use crate::bucket::Bucket;
 use crate::error::BucketError;
+use crate::layout::OWN;
 
 /// The name of the marker.
 pub(crate) const MARKER: &str = "unconditional";
-
-/// The extension of the folder with the devices' own objects.
-pub(crate) const OWN: &str = "own";
 
 impl Bucket {
     /// Whether each device writes its own segments here, so that one number can have several.

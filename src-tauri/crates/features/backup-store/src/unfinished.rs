@@ -5,11 +5,8 @@
 
 use std::time::{Duration, SystemTime};
 
-use object_store::aws::AmazonS3;
-use object_store::client::{HttpClient, HttpRequest, HttpRequestBody};
 use object_store::multipart::MultipartStore;
 use object_store::path::Path;
-use object_store::signer::{Method, SignedUrlOptions, Signer};
 
 use crate::bucket::Bucket;
 use crate::error::BucketError;
@@ -20,18 +17,6 @@ const ABANDONED_AFTER: Duration = Duration::from_hours(7 * 24);
 
 /// The folders with large objects. Uploads into others are not Kinfolio's.
 const FOLDERS: [&str; 3] = ["originals", "catalogues", "sealed"];
-
-/// How long the signature of a request is valid. It allows for a clock that is behind.
-const SIGNED_FOR: Duration = Duration::from_mins(20);
-
-/// The uploads in an S3 bucket.
-pub(crate) struct Uploads {
-    pub(crate) store: AmazonS3,
-    /// The store's connections. `object_store` has no request that lists uploads.
-    pub(crate) client: HttpClient,
-    /// The prefix of all objects.
-    pub(crate) prefix: Path,
-}
 
 impl Bucket {
     /// Aborts the uploads that began a long time ago.
@@ -77,36 +62,5 @@ impl Bucket {
             }
         }
         Ok(())
-    }
-}
-
-impl Uploads {
-    /// The store's answer to `ListMultipartUploads`.
-    async fn list(&self, under: &Path) -> object_store::Result<String> {
-        let prefix: Path = self.prefix.parts().chain(under.parts()).collect();
-        let query = [("uploads", ""), ("prefix", prefix.as_ref())];
-        let options = SignedUrlOptions::new().with_query(query);
-        let whole_bucket = Path::default();
-        let url = self
-            .store
-            .signed_url_opts(Method::GET, &whole_bucket, SIGNED_FOR, &options);
-        let mut request = HttpRequest::new(HttpRequestBody::empty());
-        *request.uri_mut() = url.await?.as_str().parse().map_err(generic)?;
-        let response = self.client.execute(request).await.map_err(generic)?;
-        let status = response.status();
-        let body = response.into_body().bytes().await.map_err(generic)?;
-        let body = String::from_utf8_lossy(&body).into_owned();
-        if status.is_success() {
-            Ok(body)
-        } else {
-            Err(generic(format!("status code: {status}: {body}")))
-        }
-    }
-}
-
-fn generic(error: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> object_store::Error {
-    object_store::Error::Generic {
-        store: "S3",
-        source: error.into(),
     }
 }

@@ -134,7 +134,7 @@ impl Destination {
     }
 }
 
-pub(super) fn store_error(error: io::Error) -> object_store::Error {
+pub(crate) fn store_error(error: io::Error) -> object_store::Error {
     object_store::Error::Generic {
         store: "folder",
         source: error.into(),

@@ -1,0 +1,85 @@
+//! Finds out what a cloud does beyond storing objects, and says what people should know about it.
+
+use std::sync::atomic::Ordering::Relaxed;
+use std::time::{Duration, SystemTime};
+
+use crate::bucket::Bucket;
+use crate::error::BucketError;
+
+/// Something that a cloud does, and that people should know.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Remark {
+    /// What it is about.
+    pub kind: RemarkKind,
+    /// What it means, and what to do.
+    pub text: String,
+}
+
+/// What a [`Remark`] is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RemarkKind {
+    /// A deleted object stays as an earlier version.
+    KeepsVersions,
+    /// The credentials or a lock prevent deletions.
+    RefusesDeletion,
+    /// The credentials do not allow to list or abort unfinished uploads.
+    KeepsUnfinishedUploads,
+    /// The SAS token has an end.
+    TokenExpires {
+        /// In Unix milliseconds.
+        at_ms: i64,
+    },
+}
+
+impl Bucket {
+    /// Finds out what the cloud does. It writes and deletes a small object, and aborts uploads that were abandoned.
+    /// There is nothing to find out about a folder.
+    ///
+    /// # Errors
+    /// The problem with the bucket.
+    pub async fn examine(&self) -> Result<Vec<Remark>, BucketError> {
+        let Some(cloud) = &self.cloud else {
+            return Ok(Vec::new());
+        };
+        let mut remarks = Vec::new();
+        let mut remark = |kind, text| remarks.push(Remark { kind, text });
+        match self.probe_deletion().await {
+            Ok(has_version) if has_version || cloud.observed.deletes_softly.load(Relaxed) => {
+                remark(
+                    RemarkKind::KeepsVersions,
+                    format!(
+                        "the backup {self} keeps earlier versions of deleted files, so purged photos stay there until \
+                    your provider deletes those: make sure that a lifecycle rule or a retention period does that"
+                    ),
+                );
+            }
+            Ok(_) => {}
+            Err(error @ (BucketError::DeleteDenied { .. } | BucketError::Locked { .. })) => {
+                remark(RemarkKind::RefusesDeletion, error.to_string());
+            }
+            Err(error) => return Err(error),
+        }
+        // Other errors mean that the store does not know these requests, or the next examination repeats them.
+        if let Err(BucketError::Denied { .. }) = self.abort_abandoned_uploads().await {
+            remark(
+                RemarkKind::KeepsUnfinishedUploads,
+                format!(
+                    "the backup {self} does not let this device abort unfinished uploads, and their parts cost \
+                    money: allow s3:ListBucketMultipartUploads and s3:AbortMultipartUpload, or add a lifecycle rule"
+                ),
+            );
+        }
+        if let Some(end) = cloud.observed.token_end {
+            let since_1970 = end.duration_since(SystemTime::UNIX_EPOCH);
+            let at_ms = since_1970.unwrap_or(Duration::ZERO).as_millis() as i64;
+            let end = humantime::format_rfc3339_seconds(end);
+            remark(
+                RemarkKind::TokenExpires { at_ms },
+                format!(
+                    "this device's SAS token for the backup {self} expires at {end}: enter a new one before then"
+                ),
+            );
+        }
+        Ok(remarks)
+    }
+}
