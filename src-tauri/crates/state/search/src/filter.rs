@@ -3,6 +3,7 @@
 //! Each part yields a whole [`DocSet`], and parts are combined 64 documents at a time. tantivy's own combinations go
 //! from one document to the next. That suits a search for the best few, but every search here counts all matches.
 
+use std::any::Any;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
@@ -70,14 +71,14 @@ impl Filter {
         searcher: &Searcher,
         collector: &C,
     ) -> Result<C::Fruit> {
-        let collect = |(number, segment)| {
+        let fruits = map_segments(searcher, &|(number, segment)| {
             let mut child = collector.for_segment(number, segment)?;
             let matches = self.matches(segment, DocSet::alive(segment))?;
             matches.for_each(|document| child.collect(document, 0.0));
-            Ok(child.harvest())
-        };
-        let segments = (0..).zip(searcher.segment_readers());
-        collector.merge_fruits(searcher.index().search_executor().map(collect, segments)?)
+            Ok(Box::new(child.harvest()))
+        })?;
+        let unboxed = |fruit: AnyFruit| *fruit.downcast().expect("it was boxed above");
+        collector.merge_fruits(fruits.into_iter().map(unboxed).collect())
     }
 
     /// The candidates that match.
@@ -255,4 +256,17 @@ fn in_range(
         found.extend(&hits);
     }
     Ok(found.and(&candidates))
+}
+
+/// What a collector has found in one segment.
+type AnyFruit = Box<dyn Any + Send>;
+
+/// Calls `collect` for each segment, on the index's threads. This is not generic, because the executor's channels and
+/// jobs would be compiled again for every collector.
+fn map_segments(
+    searcher: &Searcher,
+    collect: &(dyn Fn((u32, &SegmentReader)) -> Result<AnyFruit> + Sync),
+) -> Result<Vec<AnyFruit>> {
+    let segments = (0..).zip(searcher.segment_readers());
+    searcher.index().search_executor().map(collect, segments)
 }

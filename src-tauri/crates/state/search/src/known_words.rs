@@ -8,7 +8,7 @@ use kinfolio_catalog::{CatalogError, LabelKind, View};
 use crate::fold;
 use crate::forms::is_typo;
 use crate::place_names::NAME_WORDS_MAX;
-use crate::query::{TypedWord, tokens_of};
+use crate::typed_word::{TypedWord, tokens_of};
 
 /// A word of a query that is spelled right.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -25,6 +25,7 @@ mod place_terms;
 pub mod query;
 mod rows;
 mod schema;
+mod typed_word;
 mod vocabulary;
 mod words;
 

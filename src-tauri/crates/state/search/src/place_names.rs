@@ -11,7 +11,7 @@ use std::sync::Arc;
 use kinfolio_places::{Kind, is_well_known};
 
 use crate::forms::is_typo;
-use crate::query::{TypedWord, tokens_of};
+use crate::typed_word::{TypedWord, tokens_of};
 use crate::{fold, place_terms};
 
 /// Most words of a name.

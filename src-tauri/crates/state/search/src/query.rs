@@ -25,6 +25,7 @@ use crate::geo::{Circle, Rectangle};
 use crate::known_words::KnownWord;
 use crate::own::Between;
 use crate::place_names::NAME_WORDS_MAX;
+use crate::typed_word::{TypedWord, tokens_of};
 pub use phrases::Meaning;
 pub use recognised::{Asked, Pattern, Searchable};
 pub use sentence::Understood;
@@ -50,17 +51,6 @@ pub struct Query {
     understood: Understood,
     /// Whether it is from [`Query::guesses`].
     is_guessing: bool,
-}
-
-/// A word without quotes, or such a value of `place:`.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct TypedWord {
-    /// Its position in the query, in characters.
-    pub(crate) at: Range<usize>,
-    pub(crate) text: String,
-    pub(crate) tokens: Vec<String>,
-    /// Whether the query ends in it, so that it may be incomplete.
-    pub(crate) is_open: bool,
 }
 
 /// Everyday words in a query that have a meaning, such as `june 2011` or `5 stars`.
@@ -395,10 +385,6 @@ impl Query {
         let trash = |node: &Node| *node == Node::Flag(Flag::Trashed);
         self.root.as_ref().is_some_and(|root| root.any(&trash))
     }
-}
-
-pub(crate) fn tokens_of(row: &[TypedWord]) -> Vec<String> {
-    row.iter().flat_map(|word| word.tokens.clone()).collect()
 }
 
 impl Node {

@@ -1,26 +1,19 @@
 //! The index schema: the words, tags and numbers of a photo, but not its record.
 
-use std::collections::BTreeSet;
-use std::rc::Rc;
+mod document;
 
-use jiff::civil::Date;
-use kinfolio_catalog::{Kind, Naming, Photo, PhotoId, Position};
+use kinfolio_catalog::PhotoId;
+use tantivy::Term;
 use tantivy::schema::{
     BytesOptions, FAST, Field, INDEXED, IndexRecordOption, STRING, Schema, TextFieldIndexing,
     TextOptions,
 };
-use tantivy::{TantivyDocument, Term};
 
 use crate::query::Flag;
-use crate::rows::{self, rows};
-use crate::words::{self, WordCache, Words};
-use crate::{calendar, cameras, fold, geo, own, place_terms};
+use crate::rows;
 
-/// Version of the schema, of [`fold`] and of the ids of areas. An index with another version is rebuilt.
+/// Version of the schema, of [`crate::fold`] and of the ids of areas. An index with another version is rebuilt.
 pub(crate) const FORMAT: u64 = 18 << 32 | kinfolio_places::DATA_VERSION as u64;
-
-/// These bits are flipped in the perceptual hash of a video, so that it looks only like other videos.
-const VIDEO_LIKENESS: u64 = 0x9e37_79b9_7f4a_7c15;
 
 /// Names of columns.
 pub(crate) const TAKEN: &str = "taken";
@@ -61,11 +54,11 @@ pub(crate) struct Fields {
     pub(crate) folders: Field,
     /// The paths of all its folders, and of those above them.
     pub(crate) folder_path: Field,
-    /// See [`place_terms`].
+    /// See [`crate::place_terms`].
     pub(crate) area: Field,
     pub(crate) place_path: Field,
     place_leaf: Field,
-    /// Names of places that are no areas: those that a person typed, and those of [`Naming::Former`].
+    /// Names of places that are no areas: those that a person typed, and those of `Naming::Former`.
     pub(crate) place_words: Field,
     /// Normalised tags, with all their parent tags.
     pub(crate) tag: Field,
@@ -78,7 +71,7 @@ pub(crate) struct Fields {
     person_name: Field,
     /// Words in custom fields, each prefixed with the field's name.
     pub(crate) own: Field,
-    /// The names of custom fields, alone and with numbers and dates, see [`own`].
+    /// The names of custom fields, alone and with numbers and dates, see [`crate::own`].
     pub(crate) own_values: Field,
     camera_name: Field,
     place_name: Field,
@@ -92,7 +85,7 @@ pub(crate) struct Fields {
     pub(crate) taken: Field,
     /// The last moment at which it may have been taken; later than `taken` if only the day, month or year is known.
     pub(crate) taken_last: Field,
-    /// The days of `taken` and `taken_last`, see [`calendar::day_number`].
+    /// The days of `taken` and `taken_last`, see [`crate::calendar::day_number`].
     pub(crate) day: Field,
     pub(crate) day_last: Field,
     year: Field,
@@ -105,7 +98,7 @@ pub(crate) struct Fields {
     lat: Field,
     lon: Field,
     likeness: Field,
-    /// See [`geo::cells_of`].
+    /// See [`crate::geo::cells_of`].
     pub(crate) cell: Field,
 }
 
@@ -171,203 +164,6 @@ impl Fields {
     pub(crate) fn id_term(&self, id: &PhotoId) -> Term {
         Term::from_field_bytes(self.id, short_id(id))
     }
-
-    /// The document of a file within its item.
-    pub(crate) fn document_in_item(
-        &self,
-        photo: &Photo,
-        is_part: bool,
-        parts: &[Photo],
-        naming: Naming,
-        cache: &mut WordCache,
-    ) -> TantivyDocument {
-        let mut document = self.document(photo, cache);
-        if let Some(position) = photo.position {
-            self.add_place(&mut document, photo, position, naming, cache);
-        }
-        if is_part {
-            document.add_text(self.flag, PART);
-        }
-        // A Live Photo is no video, but a photo with a RAW file is also found as that.
-        let kinds = parts.iter().flat_map(kinds);
-        let kinds: BTreeSet<_> = kinds.filter(|kind| kind != "video").collect();
-        for kind in kinds {
-            document.add_text(self.kind_of_parts, kind);
-        }
-        document
-    }
-
-    /// The document of a file, without its place and its item.
-    pub(crate) fn document(&self, photo: &Photo, cache: &mut WordCache) -> TantivyDocument {
-        let mut document = TantivyDocument::default();
-        document.add_bytes(self.id, short_id(&photo.id));
-        for (field, part) in self.id_parts.into_iter().zip(photo.id.0.chunks_exact(8)) {
-            document.add_u64(
-                field,
-                part.iter().fold(0, |n, &byte| n << 8 | u64::from(byte)),
-            );
-        }
-        self.add_words(&mut document, photo, cache);
-        for tag in &photo.tags {
-            document.add_text(self.tag_name, tag);
-        }
-        let mut above: Vec<_> = photo
-            .tags
-            .iter()
-            .flat_map(|tag| fold::path_and_above(tag))
-            .collect();
-        above.sort_unstable();
-        above.dedup();
-        for path in above {
-            document.add_text(self.tag, path);
-        }
-        for album in &photo.albums {
-            document.add_text(self.album, fold::path(album));
-            document.add_text(self.album_name, album);
-        }
-        for person in &photo.people {
-            document.add_text(self.person_name, person);
-        }
-        for (name, value) in &photo.fields {
-            for token in own::values(name, value) {
-                document.add_text(self.own_values, token);
-            }
-        }
-        for flag in flags(photo) {
-            document.add_text(self.flag, flag.token());
-        }
-        for kind in kinds(photo) {
-            document.add_text(self.kind, kind);
-        }
-        document.add_text(self.device, photo.added_by.to_string());
-        document.add_i64(self.taken, photo.taken_at.wall_ms);
-        document.add_i64(self.taken_last, photo.taken_at.possible_ms().end - 1);
-        document.add_i64(self.year, photo.taken_at.month().year.into());
-        let (first, last) = days(photo);
-        document.add_u64(self.day, calendar::day_number(first));
-        document.add_u64(self.day_last, calendar::day_number(last));
-        document.add_u64(self.bytes, photo.size);
-        let (width, height) = size(photo);
-        if width * height > 0 {
-            document.add_u64(self.width, width);
-            document.add_u64(self.height, height);
-            document.add_u64(self.pixels, width * height);
-        }
-        document.add_u64(self.rating, photo.rating.into());
-        if let Some(iso) = photo.metadata.exposure.iso {
-            document.add_u64(self.iso, iso.into());
-        }
-        if let Some(likeness) = photo.metadata.likeness {
-            let is_video = photo.metadata.kind == kinfolio_catalog::Kind::Video;
-            document.add_u64(
-                self.likeness,
-                if is_video {
-                    likeness ^ VIDEO_LIKENESS
-                } else {
-                    likeness
-                },
-            );
-        }
-        if let Some(position) = photo.position {
-            document.add_f64(self.lat, position.lat);
-            document.add_f64(self.lon, position.lon);
-            for cell in geo::cells_of(position.lat, position.lon) {
-                document.add_u64(self.cell, cell);
-            }
-        }
-        document
-    }
-
-    fn add_place(
-        &self,
-        document: &mut TantivyDocument,
-        photo: &Photo,
-        Position { lat, lon }: Position,
-        naming: Naming,
-        cache: &mut WordCache,
-    ) {
-        for own in &photo.own_places {
-            document.add_text(self.area, place_terms::of_own(own));
-        }
-        if naming == Naming::Former {
-            let names: Vec<_> = kinfolio_places::former_names(lat, lon)
-                .iter()
-                .map(|name| cache.words(name))
-                .collect();
-            document.add_text(self.text, whole(&names));
-            document.add_text(self.place_words, whole(&names));
-            return document.add_text(self.beginning, words::beginnings(names.iter()));
-        }
-        let place = kinfolio_places::place(lat, lon);
-        let own = photo.own_place();
-        for area in &place.areas {
-            document.add_text(self.area, area.id.to_string());
-        }
-        for path in place_terms::levels(&place.path(own)) {
-            document.add_text(self.place_path, path);
-        }
-        if let Some(name) = place.name(own) {
-            document.add_text(self.place_name, name);
-            document.add_text(self.place_leaf, place_terms::leaf(&place, own));
-        }
-    }
-
-    fn add_words(&self, document: &mut TantivyDocument, photo: &Photo, cache: &mut WordCache) {
-        let metadata = &photo.metadata;
-        let camera = metadata.camera_name();
-        let common_name =
-            cameras::common_name(&metadata.camera_make, &metadata.camera_model).unwrap_or_default();
-        let cameras = [&*camera, &metadata.camera_make, &common_name].map(|text| cache.words(text));
-        let lens = [cache.words(&metadata.lens)];
-        let described = photo
-            .tags
-            .iter()
-            .chain(&photo.albums)
-            .chain([&photo.caption, &photo.title]);
-        document.add_text(self.described, cache.described(described));
-        let people: Vec<_> = photo.people.iter().map(|name| cache.words(name)).collect();
-        for (name, value) in &photo.fields {
-            let named =
-                |tokens: Vec<String>| tokens.iter().map(|token| own::word(name, token)).collect();
-            document.add_text(
-                self.own,
-                rows(fold::spellings(value).into_iter().map(named)),
-            );
-        }
-        let values = photo.fields.iter().map(|(_, value)| value);
-        let texts = [&photo.name, &photo.caption, &photo.title]
-            .into_iter()
-            .chain(&photo.tags)
-            .chain(&photo.albums)
-            .chain(values);
-        let mut texts: Vec<_> = texts.map(|text| cache.words(text)).collect();
-        texts.extend(cameras.iter().chain(&lens).cloned());
-        if let Some(names) = photo.typed_place() {
-            let names = [cache.words(names)];
-            document.add_text(self.place_words, whole(&names));
-            texts.extend(names);
-        }
-        // Names of people have no parts: Johanna is not Anna.
-        let people_text = whole(&people);
-        document.add_text(self.text, whole_and_parts(&texts) + &people_text);
-        document.add_text(
-            self.beginning,
-            words::beginnings(texts.iter().chain(&people)),
-        );
-        document.add_text(self.person, people_text);
-        document.add_text(self.camera, whole_and_parts(&cameras));
-        document.add_text(self.lens, whole_and_parts(&lens));
-        document.add_text(self.folder, whole_and_parts(&[cache.words(&photo.folder)]));
-        for folder in photo.folders() {
-            document.add_text(self.folders, whole_and_parts(&[cache.words(folder)]));
-            for (end, _) in folder.match_indices('/').chain([(folder.len(), "")]) {
-                document.add_text(self.folder_path, &folder[..end]);
-            }
-        }
-        if !camera.is_empty() {
-            document.add_text(self.camera_name, camera);
-        }
-    }
 }
 
 impl Flag {
@@ -400,85 +196,4 @@ impl Flag {
 /// Ids are hashes, so half their length is unique. Each further byte makes the dictionary larger and slower to build.
 fn short_id(id: &PhotoId) -> &[u8] {
     &id.0[..16]
-}
-
-/// The first and the last day on which it may have been taken.
-fn days(photo: &Photo) -> (Date, Date) {
-    let possible = photo.taken_at.possible_ms();
-    (
-        calendar::date_of(possible.start),
-        calendar::date_of(possible.end - 1),
-    )
-}
-
-fn size(photo: &Photo) -> (u64, u64) {
-    let (width, height) = photo.shown_size();
-    (width.into(), height.into())
-}
-
-fn flags(photo: &Photo) -> impl Iterator<Item = Flag> {
-    let (width, height) = size(photo);
-    let (first, last) = days(photo);
-    let easter = calendar::easter(first.year());
-    let flags = [
-        (Flag::Favorite, photo.favorite),
-        (Flag::Trashed, photo.trashed),
-        (Flag::Hidden, photo.hidden),
-        (Flag::Archived, photo.archived),
-        (Flag::Gps, photo.position.is_some()),
-        (Flag::Date, photo.has_date),
-        (Flag::OtherFile, photo.metadata.kind == Kind::File),
-        (Flag::Caption, !photo.caption.is_empty()),
-        (Flag::Conflict, !photo.conflicts.is_empty()),
-        (Flag::Tags, !photo.tags.is_empty()),
-        (Flag::Albums, !photo.albums.is_empty()),
-        (Flag::People, !photo.people.is_empty()),
-        (Flag::Video, photo.metadata.kind == Kind::Video),
-        (Flag::Pending, photo.pending),
-        (Flag::Portrait, width < height),
-        (Flag::Landscape, width > height),
-        (Flag::Square, width == height && width > 0),
-        // The screens of phones, and so their screenshots, are up to 21:9.
-        (Flag::Panorama, width * 5 >= height * 12 && height > 0),
-        (
-            Flag::Easter,
-            easter.is_some_and(|(friday, monday)| friday <= first && last <= monday),
-        ),
-    ];
-    flags
-        .into_iter()
-        .filter_map(|(flag, set)| set.then_some(flag))
-}
-
-/// All values of `type:` that match the photo.
-fn kinds(photo: &Photo) -> Vec<String> {
-    let kind = match photo.metadata.kind {
-        Kind::Photo => "photo",
-        Kind::Raw => "raw",
-        Kind::Video => "video",
-        Kind::File => "file",
-    };
-    let mut kinds = vec![kind.to_owned()];
-    let mime = fold::fold(&photo.metadata.mime);
-    if let Some((_, subtype)) = mime.split_once('/') {
-        kinds.push(subtype.to_owned());
-        kinds.push(mime);
-    }
-    if let Some((_, extension)) = photo.name.rsplit_once('.') {
-        kinds.push(fold::fold(extension));
-    }
-    kinds.sort_unstable();
-    kinds.dedup();
-    kinds
-}
-
-fn whole(texts: &[Rc<Words>]) -> String {
-    texts.iter().map(|words| words.whole.as_str()).collect()
-}
-
-fn whole_and_parts(texts: &[Rc<Words>]) -> String {
-    texts
-        .iter()
-        .flat_map(|words| [words.whole.as_str(), &words.parts])
-        .collect()
 }

@@ -10,7 +10,8 @@ use crate::forms::{TYPO_CHARS_MIN, is_typo};
 use crate::known_words::KnownWord;
 use crate::parts::{self, ENDING_CHARS_MIN};
 use crate::place_names::{Fits, InRow};
-use crate::query::{Words, tokens_of};
+use crate::query::Words;
+use crate::typed_word::tokens_of;
 use crate::words::BEGINNING_CHARS_MAX;
 
 const SCORE_EXACT: Score = 4.0;

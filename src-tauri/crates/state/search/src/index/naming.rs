@@ -6,7 +6,8 @@ use tantivy::collector::Count;
 
 use super::{Index, IndexError};
 use crate::known_words::LabelWords;
-use crate::query::{Name, Named, Names, Query, TypedWord};
+use crate::query::{Name, Named, Names, Query};
+use crate::typed_word::TypedWord;
 
 impl Index {
     /// What only hidden photos have is no name, because the search would give it away.

@@ -7,6 +7,7 @@ use crate::fold;
 use crate::forms::is_typo;
 use crate::known_words::{Alternative, LabelWords};
 use crate::query::{Names, Query};
+use crate::typed_word::TypedWord;
 
 const ALTERNATIVES_MAX: usize = 5;
 
@@ -53,8 +54,7 @@ impl Index {
         text: &str,
     ) -> Result<Vec<Alternative>, IndexError> {
         let mut found = Vec::new();
-        let is_plain =
-            |typed: &&crate::query::TypedWord| typed.at.len() == typed.text.chars().count();
+        let is_plain = |typed: &&TypedWord| typed.at.len() == typed.text.chars().count();
         for typed in query.rows.iter().flatten().filter(is_plain) {
             let Some(known) = query
                 .known

@@ -1,7 +1,7 @@
 //! Notes the words that follow each other, because a row of them can spell the name of a place.
 
 use super::Parser;
-use crate::query::{TypedWord, tokens_of};
+use crate::typed_word::{TypedWord, tokens_of};
 use crate::{fold, place_names};
 
 impl Parser<'_, '_> {
