@@ -10,13 +10,13 @@ use std::mem::discriminant;
 use kinfolio_chain::DeviceId;
 use serde::{Deserialize, Serialize};
 
-use crate::label::{LabelKind, LabelRename};
-use crate::merge::{Author, Stamp, Writer, supersede};
+pub use crate::author::Renames;
+use crate::author::{Author, Stamp};
+use crate::label::LabelKind;
 use crate::photo_id::PhotoId;
-use crate::settings::{SEARCH_CHARS_MAX, SettingsError};
-
-/// Maximum number of photos that can be put in order by hand.
-pub const SEQUENCE_MAX: usize = 10_000;
+pub use crate::settings_error::SEQUENCE_MAX;
+use crate::settings_error::{SEARCH_CHARS_MAX, SettingsError};
+use crate::writer::{Writer, supersede};
 
 /// Maximum length of a password's hash in bytes.
 const PASSWORD_HASH_BYTES_MAX: usize = 200;
@@ -153,9 +153,6 @@ struct Entry {
     album: String,
     setting: AlbumSetting,
 }
-
-/// The renames and removals of labels that were not undone, in chain order.
-pub type Renames = [(Stamp, LabelRename)];
 
 impl Entry {
     /// The album's current name; `None` if it was removed.

@@ -3,7 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::photo::FieldValue;
+use crate::conflict::FieldValue;
 
 /// A value that nobody has measured or entered.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]

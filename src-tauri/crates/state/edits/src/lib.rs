@@ -4,7 +4,9 @@
 //! Everything here is pure, and gives the same result on every device. `kinfolio-catalog` keeps the results in tables.
 
 pub mod album;
+mod author;
 pub mod burst;
+mod conflict;
 pub mod field;
 pub mod guess;
 pub mod item;
@@ -16,8 +18,12 @@ pub mod payload;
 pub mod people;
 pub mod photo;
 pub mod photo_id;
+mod register;
 pub mod settings;
+mod settings_error;
+mod span;
 pub mod upload_note;
+mod writer;
 
 pub use kinfolio_chain::{DeviceId, Edit, EditId, Height};
 pub use kinfolio_metadata::{

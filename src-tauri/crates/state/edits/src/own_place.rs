@@ -8,14 +8,13 @@ use std::collections::BTreeMap;
 use kinfolio_metadata::Position;
 use serde::{Deserialize, Serialize};
 
+use crate::author::{Author, Stamp};
 use crate::label::LabelKind;
-use crate::merge::{Author, Stamp, Writer};
-use crate::settings::SettingsError;
+use crate::settings_error::{RADIUS_M_MAX, RADIUS_M_MIN, SettingsError};
+use crate::writer::Writer;
 
 /// Most own places of a household.
 pub const OWN_PLACES_MAX: usize = 500;
-pub(crate) const RADIUS_M_MIN: u32 = 10;
-pub(crate) const RADIUS_M_MAX: u32 = 100_000;
 
 /// Mean radius of the Earth in metres (IUGG).
 pub const EARTH_RADIUS_M: f64 = 6_371_008.8;

@@ -16,6 +16,7 @@ use kinfolio_metadata::{Drawing, Metadata};
 use crate::label::{LabelKind, LabelRename};
 use crate::level::FeatureLevel;
 use crate::own_place::PlaceChange;
+pub use crate::photo_id::ActionName;
 use crate::photo_id::{ActionId, ImportId, PhotoId};
 use crate::settings::SettingsChange;
 use crate::upload_note::{SenderId, UploadNote};
@@ -168,15 +169,6 @@ pub struct BackupFolder {
     pub address: String,
     /// Whether that device's originals are on the same file system.
     pub is_on_own_disk: bool,
-}
-
-/// An action's id, with its device.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct ActionName {
-    /// The device that performed the action.
-    pub device: DeviceId,
-    /// The id among that device's actions.
-    pub action: ActionId,
 }
 
 /// The context in which an edit was written.

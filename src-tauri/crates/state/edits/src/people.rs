@@ -12,10 +12,10 @@ use kinfolio_chain::Height;
 use kinfolio_metadata::{FaceMark, Precision, WallTime};
 use serde::{Deserialize, Serialize};
 
-use crate::album::Renames;
+use crate::author::{Author, Renames, Stamp};
 use crate::label::LabelKind;
-use crate::merge::{Author, Stamp, Writer, supersede};
-use crate::settings::SettingsError;
+use crate::settings_error::SettingsError;
+use crate::writer::{Writer, supersede};
 
 /// Most decisions that one photo keeps. Beyond that the oldest are dropped.
 pub(crate) const MARKS_MAX: usize = 2_000;

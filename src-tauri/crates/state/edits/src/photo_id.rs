@@ -2,6 +2,7 @@
 //!
 //! An id is the same on every device, because the file is. This module does not access files.
 
+use kinfolio_chain::DeviceId;
 use kinfolio_common::hex_id;
 pub use kinfolio_metadata::PhotoId;
 
@@ -14,6 +15,15 @@ hex_id!(
     /// The random id of an action, shared by all edits of one user action.
     ActionId, 8, "an action id"
 );
+
+/// An action's id, with its device.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct ActionName {
+    /// The device that performed the action.
+    pub device: DeviceId,
+    /// The id among that device's actions.
+    pub action: ActionId,
+}
 
 #[cfg(test)]
 mod tests {

@@ -9,12 +9,12 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 
 use super::labels::LabelState;
-use super::register::Register;
 use super::{Annotations, Stamp};
+use crate::conflict::FieldValue;
 use crate::guess::Guess;
 use crate::label::LabelKind;
 use crate::payload::Change;
-use crate::photo::FieldValue;
+use crate::register::Register;
 use kinfolio_metadata::{Adjustments, Position, WallTime};
 
 /// The previous values of the fields and labels that an edit wrote.

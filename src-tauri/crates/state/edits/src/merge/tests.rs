@@ -1,9 +1,12 @@
 //! Tests of the merge rules: small scenarios, and tags compared with a model that keeps every edit.
 
+use kinfolio_chain::{DeviceId, EditId, Height, Incarnation};
 use proptest::prelude::{Strategy, prop};
 use proptest::{prop_assert_eq, proptest};
 
 use super::*;
+use crate::conflict::FieldValue;
+use crate::level::FeatureLevel;
 
 /// Edit number `seq` of device `device`, in block `height`, whose author had seen `base`.
 fn author(device: u8, seq: u64, height: Height, base: Height) -> Author {

@@ -3,10 +3,10 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::register::{Entry, Register};
 use super::{Annotations, Author, Effect, Names, PreviousValues, Stamp};
 use crate::level::FeatureLevel;
 use crate::payload::Change;
+use crate::register::{Entry, Register};
 
 /// The last edit of a photo by each device, the latest one first.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]

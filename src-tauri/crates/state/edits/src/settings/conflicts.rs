@@ -7,9 +7,10 @@ use kinfolio_chain::{DeviceId, EditId};
 use serde::{Deserialize, Serialize};
 
 use super::{SettingsChange, Span, TokenHash};
+use crate::author::Author;
+use crate::conflict::{Conflict, Field, FieldValue, Written};
 use crate::field::FieldType;
-use crate::merge::{Author, Register};
-use crate::photo::{Conflict, Field, FieldValue, Written};
+use crate::register::Register;
 
 /// A setting of the household.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use crate::settings_error::TOKEN_NAME_CHARS_MAX;
+
 /// Maximum number of tokens.
 pub const TOKENS_MAX: usize = 200;
-/// Maximum length of a token's name in characters.
-pub const TOKEN_NAME_CHARS_MAX: usize = 60;
 
 /// The SHA-256 of a token.
 pub type TokenHash = [u8; 32];

@@ -5,7 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Author, Seen, Stamp};
+use crate::author::{Author, Seen, Stamp};
 
 /// Who wrote a value, when, and knowing what.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -15,7 +15,7 @@ pub struct Writer {
     /// What its author had seen.
     pub seen: Seen,
     /// As [`Author::written_ms`].
-    pub(super) written_ms: Option<i64>,
+    pub(crate) written_ms: Option<i64>,
 }
 
 impl Writer {
@@ -36,12 +36,12 @@ impl Writer {
         }
     }
 
-    pub(super) fn has_seen(&self, other: &Self) -> bool {
+    pub(crate) fn has_seen(&self, other: &Self) -> bool {
         self.stamp.has_seen(&self.seen, &other.stamp)
     }
 
     /// Of values that do not replace each other, the one with the highest rank counts.
-    pub(super) fn rank(&self) -> Option<impl Ord + use<>> {
+    pub(crate) fn rank(&self) -> Option<impl Ord + use<>> {
         let Stamp {
             device,
             counter,

@@ -1,10 +1,11 @@
-//! A value with several writers. The [later one](super::writer) counts, and each other value is kept until an author
+//! A value with several writers. The [later one](crate::writer) counts, and each other value is kept until an author
 //! who has seen it writes again.
 
 use serde::{Deserialize, Serialize};
 
-use super::{Author, Seen, Stamp, Writer};
-use crate::photo::{Conflict, Field, FieldValue, Written};
+use crate::author::{Author, Seen, Stamp};
+use crate::conflict::{Conflict, Field, FieldValue, Written};
+use crate::writer::Writer;
 
 /// Maximum number of replaced values in a register; the photo's history keeps all of them.
 const REPLACED_MAX: usize = 16;
@@ -20,7 +21,7 @@ pub struct Entry<T> {
 
 impl<T> Entry<T> {
     /// A value that loses against any with a time.
-    pub(super) fn untimed(value: T, stamp: Stamp) -> Self {
+    pub(crate) fn untimed(value: T, stamp: Stamp) -> Self {
         let by = Writer {
             stamp,
             seen: Seen::new(0, &[]),
@@ -132,7 +133,7 @@ impl<T: Clone + PartialEq + Into<FieldValue>> Register<T> {
 
     /// Undoes the edit `stamp`, which had found `before`; returns whether its value was still here. With `forgets`,
     /// that includes a value that is only kept beside the current one.
-    pub(super) fn take_back(&mut self, stamp: &Stamp, before: Self, forgets: bool) -> bool {
+    pub(crate) fn take_back(&mut self, stamp: &Stamp, before: Self, forgets: bool) -> bool {
         let mut writers = self
             .last
             .iter()
@@ -190,7 +191,7 @@ impl<T: Clone + PartialEq + Into<FieldValue>> Register<T> {
     }
 
     /// The value that an edit wrote, if it counts or is kept beside the one that does.
-    pub(super) fn value_by(&self, stamp: &Stamp) -> Option<&T> {
+    pub(crate) fn value_by(&self, stamp: &Stamp) -> Option<&T> {
         self.last
             .iter()
             .chain(&self.replaced)
@@ -226,5 +227,15 @@ impl<T: Clone + PartialEq + Into<FieldValue>> Register<T> {
             kept: kept.into(),
             replaced: self.differing().map(Written::from).collect(),
         })
+    }
+}
+
+impl<T: Into<FieldValue> + Clone> From<&Entry<T>> for Written {
+    fn from(entry: &Entry<T>) -> Written {
+        Written {
+            value: entry.value.clone().into(),
+            edit: entry.by.stamp.edit(),
+            height: entry.by.stamp.block(),
+        }
     }
 }

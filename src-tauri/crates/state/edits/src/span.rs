@@ -19,12 +19,12 @@ pub struct Span(u64);
 
 impl Span {
     /// A span of days.
-    pub(super) const fn days(days: u64) -> Span {
+    pub(crate) const fn days(days: u64) -> Span {
         Span(days * DAY)
     }
 
     /// A span of hours.
-    pub(super) const fn hours(hours: u64) -> Span {
+    pub(crate) const fn hours(hours: u64) -> Span {
         Span(hours * HOUR)
     }
 
@@ -46,7 +46,7 @@ impl Span {
     }
 
     #[cfg(test)]
-    pub(super) const fn seconds(seconds: u64) -> Span {
+    pub(crate) const fn seconds(seconds: u64) -> Span {
         Span(seconds)
     }
 }
