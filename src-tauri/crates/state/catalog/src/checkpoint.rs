@@ -5,7 +5,7 @@
 //!
 //! Encoding: the mark, the format and the next height. Then each row with the number of its table, the lengths of its
 //! key and value, and both. At the end [`END`], the number of rows, and the SHA-256 of everything before. Numbers are
-//! big-endian.
+//! big-endian. Keys and values have the form of `storage/portable.rs`.
 
 use std::fs;
 use std::io;
@@ -16,10 +16,10 @@ use bytes::{Buf, Bytes, BytesMut};
 use kinfolio_chain::Height;
 use kinfolio_common::files;
 use kinfolio_edits::level::FeatureLevel;
-use redb::{Database, Key, ReadTransaction, ReadableTable, Table, TableDefinition, Value};
+use redb::Database;
 use sha2::{Digest, Sha256};
 
-use crate::{CatalogError, FILE, Snapshot, open_sound, tables};
+use crate::{CatalogError, FILE, Snapshot, open_sound, storage, tables};
 
 /// The format of checkpoints that this version reads and writes. It identifies the tables and the merge rules. Later
 /// versions have higher numbers.
@@ -81,14 +81,12 @@ impl Snapshot {
         giver.put(MARK);
         giver.put(&CHECKPOINT_FORMAT.to_be_bytes());
         giver.put(&self.next.to_be_bytes());
-        macro_rules! give {
-            ($number:literal, $table:ident) => {
-                if !giver.table(&self.transaction.transaction, $number, tables::$table)? {
-                    return Ok(());
-                }
-            };
+        let transaction = &self.transaction.transaction;
+        for (number, table) in (0..).zip(tables::ALL) {
+            if !table.visit(transaction, |key, value| giver.row(number, key, value))? {
+                return Ok(());
+            }
         }
-        tables::for_each_table!(give);
         let rows = giver.rows;
         giver.put(&[END]);
         giver.put(&rows.to_be_bytes());
@@ -109,30 +107,14 @@ struct CheckpointSender<'a> {
 
 impl CheckpointSender<'_> {
     /// Returns false if `take` wants no more.
-    fn table<K: Key + 'static, V: Value + 'static>(
-        &mut self,
-        transaction: &ReadTransaction,
-        number: u8,
-        definition: TableDefinition<'_, K, V>,
-    ) -> Result<bool, CatalogError> {
-        let rows = transaction.open_table(definition)?;
-        for row in rows.iter()? {
-            let (key, value) = row?;
-            let key = key.value();
-            let value = value.value();
-            let key = K::as_bytes(&key);
-            let value = V::as_bytes(&value);
-            self.put(&[number]);
-            self.put(&length(key.as_ref()));
-            self.put(&length(value.as_ref()));
-            self.put(key.as_ref());
-            self.put(value.as_ref());
-            self.rows += 1;
-            if self.piece.len() >= PIECE_BYTES && !self.hand_over() {
-                return Ok(false);
-            }
-        }
-        Ok(true)
+    fn row(&mut self, table: u8, key: &[u8], value: &[u8]) -> bool {
+        self.put(&[table]);
+        self.put(&length(key));
+        self.put(&length(value));
+        self.put(key);
+        self.put(value);
+        self.rows += 1;
+        self.piece.len() < PIECE_BYTES || self.hand_over()
     }
 
     fn put(&mut self, bytes: &[u8]) {
@@ -231,19 +213,15 @@ fn write(database: &Database, mut reader: Reader<'_>) -> Result<Height, Checkpoi
     transaction.set_quick_repair(true);
     let mut rows = 0_u64;
     let mut row = reader.row()?;
-    macro_rules! fill {
-        ($number:literal, $table:ident) => {
-            let table = transaction.open_table(tables::$table);
-            let mut table = table.map_err(CatalogError::from)?;
-            while let Some((_, key, value)) = row.take_if(|(of, _, _)| *of == $number) {
-                insert(&mut table, &key, &value)?;
-                rows += 1;
-                row = reader.row()?;
-            }
-            drop(table);
-        };
+    storage::write_header(&transaction)?;
+    for (number, table) in (0..).zip(tables::ALL) {
+        let mut table = table.create(&transaction).map_err(CatalogError::from)?;
+        while let Some((_, key, value)) = row.take_if(|(of, _, _)| *of == number) {
+            table.insert(&key, &value)?;
+            rows += 1;
+            row = reader.row()?;
+        }
     }
-    tables::for_each_table!(fill);
     if row.is_some() {
         return Err(CheckpointError::Damaged("a row is out of order"));
     }
@@ -257,18 +235,9 @@ fn write(database: &Database, mut reader: Reader<'_>) -> Result<Height, Checkpoi
     transaction.commit().map_err(CatalogError::from)?;
     let read = redb::ReadableDatabase::begin_read(database).map_err(CatalogError::from)?;
     match tables::format_and_next(&read)? {
-        Some((tables::FORMAT, written)) if written == next => Ok(next),
+        (tables::FORMAT, written) if written == next => Ok(next),
         _ => Err(CheckpointError::Damaged("it is inconsistent")),
     }
-}
-
-fn insert<K: Key + 'static, V: Value + 'static>(
-    table: &mut Table<'_, K, V>,
-    key: &[u8],
-    value: &[u8],
-) -> Result<(), CheckpointError> {
-    table.insert(K::from_bytes(key), V::from_bytes(value))?;
-    Ok(())
 }
 
 /// A row: the number of its table, its key, its value.

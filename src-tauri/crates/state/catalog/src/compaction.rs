@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use kinfolio_common::files;
 use redb::{CompactionError, Database};
 
-use crate::replay::WORKING_MAX;
+use crate::working::WORKING_MAX;
 
 /// Requests a compaction if one transaction has changed a large share of many photos.
 pub(super) fn consider(catalog: &Path, changed: usize, photos: u64) {

@@ -8,14 +8,11 @@ use kinfolio_edits::photo::HistoryEvent;
 use kinfolio_edits::photo_id::PhotoId;
 use kinfolio_metadata::{Kind, WallTime};
 
-use crate::items::ReadItems;
-use crate::layers::{ReadTable, ReadableTable};
+use crate::items::{ReadItems, parts};
 use crate::row::PhotoRow;
-use crate::writing::parts;
+use crate::storage::{ReadTable, ReadableTable};
+use crate::tables::{Device, Id};
 use crate::{CatalogError, Snapshot, household, row, tables};
-
-type Id = &'static [u8; 32];
-type Device = &'static [u8; 16];
 
 /// An original that is not purged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -201,7 +198,7 @@ pub(super) fn stored_in(
         if *found != id.0 {
             break;
         }
-        buckets.push((bucket.to_owned(), verified_ms.value()));
+        buckets.push((bucket.into_owned(), verified_ms.value()));
     }
     Ok(buckets)
 }
@@ -223,9 +220,9 @@ impl Snapshot {
             let (_, bucket) = key.value();
             let rest = bucket.strip_prefix(address);
             if rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('#')) {
-                match counts.get_mut(bucket) {
+                match counts.get_mut(&*bucket) {
                     Some(count) => *count += 1,
-                    None => drop(counts.insert(bucket.to_owned(), 1)),
+                    None => drop(counts.insert(bucket.into_owned(), 1)),
                 }
             }
         }

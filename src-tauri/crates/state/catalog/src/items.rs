@@ -12,8 +12,10 @@ use kinfolio_metadata::Variant;
 
 use crate::CatalogError;
 use crate::listing::{Counts, Listing};
-use crate::replay::Working;
 use crate::row::{PhotoRow, Standing};
+use crate::storage::ReadableTable;
+use crate::tables::Id;
+use crate::working::Working;
 
 /// Each file belongs to one with an earlier role or variant, or that is not put aside, so no chain is longer.
 pub(super) const CHAIN_MAX: usize = (Role::File as usize + 1) * (Variant::Notes as usize + 1) * 2;
@@ -227,4 +229,24 @@ pub(super) trait WriteItems: ReadItems {
         }
         Ok(affected)
     }
+}
+
+/// The first `limit` files with a key.
+pub(super) fn found(
+    clues: &impl ReadableTable<(u64, Id), ()>,
+    key: u64,
+    limit: usize,
+) -> Result<BTreeSet<PhotoId>, CatalogError> {
+    let all = (key, &[0; 32])..=(key, &[255; 32]);
+    let rows = clues.range(all)?.take(limit);
+    rows.map(|row| Ok(PhotoId(*row?.0.value().1))).collect()
+}
+
+/// The files that belong directly to this one.
+pub(super) fn parts(
+    parts: &impl ReadableTable<(Id, Id), ()>,
+    id: &PhotoId,
+) -> Result<Vec<PhotoId>, CatalogError> {
+    let rows = parts.range((&id.0, &[0; 32])..=(&id.0, &[255; 32]))?;
+    rows.map(|row| Ok(PhotoId(*row?.0.value().1))).collect()
 }

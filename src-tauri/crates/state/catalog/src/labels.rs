@@ -12,12 +12,12 @@ use kinfolio_edits::merge::Stamp;
 use kinfolio_edits::photo::LabelCount;
 use kinfolio_edits::photo_id::PhotoId;
 
-use crate::layers::{ReadableTable, Table, Writer};
 use crate::row::{self, PhotoRow, RelabelRow};
 use crate::state::{EditPosition, Moved};
+use crate::storage::{ReadableTable, Table, Writer};
+use crate::tables::Id;
 use crate::{CatalogError, Snapshot, tables};
 
-type Id = &'static [u8; 32];
 type Label = &'static str;
 
 /// The tables of labels within one transaction.
@@ -139,7 +139,7 @@ impl Snapshot {
         let withheld = self.withheld_labels(list, false)?;
         for row in counts.range(all())? {
             let (key, count) = row?;
-            let name = key.value().1.to_owned();
+            let name = key.value().1.into_owned();
             let count = count
                 .value()
                 .saturating_sub(*withheld.get(&name).unwrap_or(&0));
@@ -148,8 +148,8 @@ impl Snapshot {
         for row in made.range(all())? {
             let (key, _) = row?;
             let name = key.value().1;
-            if let Err(at) = labels.binary_search_by(|one| one.name.as_str().cmp(name)) {
-                let name = name.to_owned();
+            if let Err(at) = labels.binary_search_by(|one| one.name.as_str().cmp(&name)) {
+                let name = name.into_owned();
                 let count = 0;
                 labels.insert(at, LabelCount { name, count });
             }
@@ -213,7 +213,7 @@ fn made(
     let number = moved.list.number();
     let mut labels = Vec::new();
     for row in table.range((number, moved.from.as_str())..(number + 1, ""))? {
-        let label = row?.0.value().1.to_owned();
+        let label = row?.0.value().1.into_owned();
         if !label.starts_with(&moved.from) {
             break;
         }
@@ -248,7 +248,7 @@ fn moves_above(
 ) -> Result<Vec<Moved>, CatalogError> {
     let mut moves = Vec::new();
     let above = (Bound::Excluded((height, u32::MAX)), Bound::Unbounded);
-    for row in table.range::<(u64, u32)>(above)? {
+    for row in table.range(above)? {
         let (at, row) = row?;
         let row: RelabelRow = row::decode(row.value(), "relabels")?;
         moves.extend(row.moved.map(|moved| (at.value(), row.by, moved)));

@@ -13,26 +13,24 @@ mod checkpoint;
 mod compaction;
 mod copies;
 mod hash;
-mod history;
 mod household;
 mod items;
 mod labels;
-mod layers;
 mod listing;
 mod pending;
 mod photo_rows;
-mod previews;
-mod removal;
 mod replay;
 mod rights;
 mod row;
 mod snapshot;
 mod state;
+mod storage;
 mod tables;
 mod unlisted;
 mod update;
 mod upload_notes;
 mod view;
+mod working;
 mod writing;
 
 use std::fs;
@@ -49,9 +47,9 @@ use redb::{Database, DatabaseError, ReadableDatabase, StorageError};
 pub use checkpoint::{CHECKPOINT_FORMAT, CheckpointError, CheckpointReceiver};
 pub use copies::{CopyLocations, Leftovers, ListedOriginal, RecordedCopies, Safety};
 pub use kinfolio_edits::*;
-pub use snapshot::Snapshot;
+pub use snapshot::{BlockMark, Snapshot};
 pub use update::Update;
-pub use view::{BlockMark, Cursor, Divided, Extent, Naming, PlaceConsent, Privacy, Revision, View};
+pub use view::{Cursor, Divided, Extent, Naming, PlaceConsent, Privacy, Revision, View};
 
 /// Name of the file in the catalogue's folder.
 const FILE: &str = "catalog.redb";
@@ -221,19 +219,7 @@ impl Catalog {
         path: &Path,
         supports: FeatureLevel,
     ) -> Result<Height, CatalogError> {
-        if let Some((format, next)) = tables::format_and_next(&database.begin_read()?)? {
-            let why = if format == tables::FORMAT {
-                Snapshot::new(database.begin_read()?)?.outdated_for(supports)?
-            } else {
-                Some(format!(
-                    "it has format {format}, this version reads {}",
-                    tables::FORMAT
-                ))
-            };
-            if let Some(why) = why {
-                let path = path.to_owned();
-                return Err(CatalogError::Rebuild { path, why });
-            }
+        if let Some(next) = Self::check_version(database, path, supports)? {
             let mut transaction = database.begin_write()?;
             transaction.set_quick_repair(true);
             tables::note_support(&transaction, supports)?;
@@ -245,6 +231,34 @@ impl Catalog {
         tables::create(&transaction)?;
         transaction.commit()?;
         Ok(0)
+    }
+
+    /// Checks that this version would have written the same file. Returns its next height; `None` if it is new.
+    fn check_version(
+        database: &Database,
+        path: &Path,
+        supports: FeatureLevel,
+    ) -> Result<Option<Height>, CatalogError> {
+        let rebuild = |why| CatalogError::Rebuild {
+            path: path.to_owned(),
+            why,
+        };
+        let other_format =
+            |found, read| rebuild(format!("it has format {found}, this version reads {read}"));
+        let transaction = database.begin_read()?;
+        match storage::file_format(&transaction)? {
+            None => return Ok(None),
+            Some(storage::FILE_FORMAT) => {}
+            Some(format) => return Err(other_format(format, storage::FILE_FORMAT)),
+        }
+        let (format, next) = tables::format_and_next(&transaction)?;
+        if format != tables::FORMAT {
+            return Err(other_format(format, tables::FORMAT));
+        }
+        match Snapshot::new(transaction)?.outdated_for(supports)? {
+            Some(why) => Err(rebuild(why)),
+            None => Ok(Some(next)),
+        }
     }
 
     /// The height of the last block applied; `None` before the founding block.
@@ -282,6 +296,7 @@ impl Catalog {
     pub fn begin_again(&self) -> Result<(), CatalogError> {
         let mut transaction = self.inner.database.begin_write()?;
         transaction.set_quick_repair(true);
+        pending::clear(&transaction)?;
         tables::clear(&transaction)?;
         transaction.commit()?;
         self.inner.next.store(0, Ordering::Release);

@@ -4,12 +4,12 @@
 use kinfolio_chain::Height;
 use kinfolio_edits::photo_id::PhotoId;
 
-use crate::layers::{ReadTable, ReadableTable, Table, Writer};
-use crate::replay::WORKING_MAX;
 use crate::row::{self, PhotoRow};
+use crate::storage::{ReadTable, ReadableTable, Table, Writer};
+use crate::tables::Id;
+use crate::working::WORKING_MAX;
 use crate::{CatalogError, Snapshot, tables};
 
-type Id = &'static [u8; 32];
 type Encoded = &'static [u8];
 
 /// [`tables::FIRST_HEIGHTS`] and [`tables::PHOTOS`].

@@ -1,8 +1,9 @@
 //! Applies edits to photos in sequence.
 //!
-//! Changed photos are kept in a working set, which goes to the state when it is full and at the end. This module does
-//! not depend on blocks or counts.
+//! Changed photos are kept in a working set, which goes to the state when it is full and at the end. Only [`blocks`]
+//! knows of blocks, and nothing here depends on counts.
 
+mod blocks;
 mod labels;
 mod originals;
 mod removal;
@@ -23,11 +24,9 @@ use crate::CatalogError;
 use crate::rights::Rights;
 use crate::row::{HistoryKind, HistoryRow, PhotoRow, UnseenRow};
 use crate::state::{EditPosition, Verified};
+use crate::working::{WORKING_MAX, Working};
 use crate::writing::Tables;
-
-/// Most photos, and most history rows, that are kept before they go to the state. One edit can change a million. Tests
-/// use a tiny limit, to show that the result does not depend on it.
-pub(super) const WORKING_MAX: usize = if cfg!(test) { 3 } else { 20_000 };
+pub(super) use blocks::BlockReplay;
 
 /// A state, with the photos that are being changed.
 pub(super) struct Replay<'t> {
@@ -45,12 +44,6 @@ pub(super) struct Replay<'t> {
     pub(super) newer: u64,
     /// Whether an edit could affect photos that it does not name.
     pub(super) was_wide: bool,
-}
-
-/// A photo in the working set. It is boxed there, because a map moves its values.
-pub(super) struct Working {
-    pub(super) before: Option<PhotoRow>,
-    pub(super) now: PhotoRow,
 }
 
 /// An edit's position, author and context.

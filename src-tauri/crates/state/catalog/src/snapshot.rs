@@ -1,25 +1,29 @@
 //! Reads of the catalogue, all at one height.
 
+mod history;
+mod household;
+mod previews;
+mod records;
+mod removal;
+mod unlisted;
+
 use std::collections::BTreeSet;
 use std::ops::Bound;
 
 use kinfolio_chain::{BlockHash, DeviceId, EditId, Height};
 use kinfolio_edits::label::LabelKind;
-use kinfolio_edits::merge::{PENDING, Visibility};
-use kinfolio_edits::own_place::OwnPlace;
 use kinfolio_edits::payload::{ActionName, LibraryEdit, PhotoAdded};
-use kinfolio_edits::photo::{
-    HistoryEntry, HistoryEvent, LabelCount, MonthCount, Photo, TimelineRow, Undone,
-};
+use kinfolio_edits::photo::{HistoryEntry, LabelCount, MonthCount, Photo, TimelineRow, Undone};
 use kinfolio_edits::photo_id::{ActionId, ImportId, PhotoId};
-use kinfolio_metadata::{Metadata, YearMonth};
+use kinfolio_metadata::YearMonth;
 use redb::ReadTransaction;
 
-use crate::layers::{ReadableTable, Reader};
-use crate::row::{self, HistoryKind, HistoryRow, PhotoRow};
+use crate::row;
 use crate::state::{EditPosition, Step};
+use crate::storage::{ReadableTable, Reader, StoredValue};
 use crate::unlisted::{ALL_DAYS, Apart, visibility};
-use crate::{BlockMark, Catalog, CatalogError, hash, tables};
+use crate::{Catalog, CatalogError, hash, tables};
+use records::record;
 
 /// The catalogue at one height. All methods fail only if the file cannot be read.
 #[derive(Clone)]
@@ -30,9 +34,25 @@ pub struct Snapshot {
     pub(super) shows_hidden: bool,
 }
 
+/// A block, with enough of its hash to tell it from the block of another history.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct BlockMark {
+    /// Its height.
+    pub height: Height,
+    /// The beginning of its hash.
+    pub mark: u64,
+}
+
+impl BlockMark {
+    /// Whether it is the block with this hash.
+    pub fn is(self, block: BlockHash) -> bool {
+        self.mark == tables::mark(block)
+    }
+}
+
 impl Snapshot {
     pub(super) fn new(transaction: ReadTransaction) -> Result<Snapshot, CatalogError> {
-        let (_, next) = tables::format_and_next(&transaction)?.ok_or(CatalogError::Row("meta"))?;
+        let (_, next) = tables::format_and_next(&transaction)?;
         let transaction = Reader {
             transaction: transaction.into(),
             has_pending: false,
@@ -82,7 +102,7 @@ impl Snapshot {
             };
             let words = |at| edits.get(at)?.ok_or(CatalogError::Row("edits"));
             let reread = row.reread.map(words).transpose()?;
-            let reread = reread.as_ref().map(redb::AccessGuard::value);
+            let reread = reread.as_ref().map(StoredValue::value);
             let mut photo = record(words(row.facts)?.value(), reread, &row, visibility, &places)?;
             if let Some(at) = row.drawn {
                 let Ok(LibraryEdit::Drawn(_, drawing)) = LibraryEdit::decode(words(at)?.value())
@@ -216,7 +236,7 @@ impl Snapshot {
             Some(id) => Bound::Excluded(&id.0),
             None => Bound::Unbounded,
         };
-        let rows = outdated.range::<&[u8; 32]>((from, Bound::Unbounded))?;
+        let rows = outdated.range((from, Bound::Unbounded))?;
         let ids = rows.take(limit).map(|row| Ok(PhotoId(*row?.0.value())));
         ids.collect()
     }
@@ -338,138 +358,4 @@ impl Catalog {
     pub fn state_hash(&self) -> Result<[u8; 32], CatalogError> {
         self.snapshot()?.state_hash()
     }
-}
-
-/// Converts a history row; `words` is the payload of a change.
-pub(super) fn entry(
-    row: HistoryRow,
-    words: impl FnOnce() -> Result<Option<Vec<u8>>, CatalogError>,
-) -> Result<HistoryEntry, CatalogError> {
-    let what = match row.what {
-        HistoryKind::Added => HistoryEvent::Added,
-        HistoryKind::AddedAgain(_) => HistoryEvent::AddedAgain,
-        HistoryKind::Undone(edit) => HistoryEvent::Undone { edit: edit.edit() },
-        HistoryKind::Purged => HistoryEvent::Purged,
-        HistoryKind::Relabelled(_) => {
-            let raw = words()?.ok_or(CatalogError::Row("edits"))?;
-            let Ok(LibraryEdit::LabelMoved(moved)) = LibraryEdit::decode(&raw) else {
-                return Err(CatalogError::Row("edits"));
-            };
-            HistoryEvent::Relabelled(moved)
-        }
-        HistoryKind::Found(_) => {
-            let raw = words()?.ok_or(CatalogError::Row("edits"))?;
-            let Ok(LibraryEdit::Found { change, .. }) = LibraryEdit::decode(&raw) else {
-                return Err(CatalogError::Row("edits"));
-            };
-            HistoryEvent::Found(Box::new(change))
-        }
-        HistoryKind::Reread(_) => {
-            let raw = words()?.ok_or(CatalogError::Row("edits"))?;
-            HistoryEvent::Reread(Box::new(reread_metadata(&raw)?))
-        }
-        HistoryKind::Changed { unseen, .. } => {
-            let raw = words()?.ok_or(CatalogError::Row("edits"))?;
-            let Ok(LibraryEdit::Change { change, .. }) = LibraryEdit::decode(&raw) else {
-                return Err(CatalogError::Row("edits"));
-            };
-            let unseen = unseen.into_iter().map(row::UnseenRow::written).collect();
-            let change = Box::new(change);
-            HistoryEvent::Changed { change, unseen }
-        }
-    };
-    Ok(HistoryEntry {
-        edit: row.by.edit(),
-        height: row.by.block(),
-        block_time_ms: row.block_time_ms,
-        written_ms: row.written_ms,
-        what,
-    })
-}
-
-/// What a later version read from a file, from the payload of its edit.
-fn reread_metadata(words: &[u8]) -> Result<Metadata, CatalogError> {
-    match LibraryEdit::decode(words) {
-        Ok(LibraryEdit::Reread {
-            metadata: Some(metadata),
-            ..
-        }) => Ok(*metadata),
-        _ => Err(CatalogError::Row("edits")),
-    }
-}
-
-/// Combines the payload that added a photo with later changes. `reread` is the payload of the edit that has read the
-/// file again.
-fn record(
-    facts: &[u8],
-    reread: Option<&[u8]>,
-    row: &PhotoRow,
-    visibility: Visibility,
-    places: &[OwnPlace],
-) -> Result<Photo, CatalogError> {
-    let Ok(LibraryEdit::PhotoAdded(facts)) = LibraryEdit::decode(facts) else {
-        return Err(CatalogError::Row("edits"));
-    };
-    let mut facts = *facts;
-    if let Some(words) = reread {
-        let mut metadata = reread_metadata(words)?;
-        if metadata.exif.is_empty() {
-            metadata.exif = facts.metadata.exif;
-        }
-        facts.metadata = metadata;
-    }
-    let annotations = &row.annotations;
-    let labels = |list| {
-        annotations
-            .labels(list)
-            .names()
-            .map(str::to_owned)
-            .collect()
-    };
-    let fields = annotations.fields();
-    let fields = fields.map(|(name, value)| (name.to_owned(), value.to_owned()));
-    let given = annotations.position().or(facts.metadata.position.map(Some));
-    let guessed = annotations
-        .guessed_position
-        .value()
-        .filter(|_| given.is_none());
-    let position = given.unwrap_or(guessed.map(|guess| guess.value));
-    let other_folders = row.folders.iter().filter(|other| **other != facts.folder);
-    Ok(Photo {
-        other_folders: other_folders.cloned().collect(),
-        id: facts.id,
-        import: facts.import,
-        name: facts.name,
-        folder: facts.folder,
-        size: facts.size,
-        taken_at: row.taken_at(),
-        taken_by_hand: annotations.taken_at().is_some(),
-        position,
-        taken_guess: row.guessed_time().map(|guess| guess.source),
-        has_date: row.has_date(),
-        position_by_hand: annotations.position().is_some(),
-        position_guess: guessed.map(|guess| guess.source),
-        answers: annotations.answers().collect(),
-        own_places: OwnPlace::around(places, position),
-        title: annotations.title().unwrap_or(&facts.metadata.title).clone(),
-        metadata: facts.metadata,
-        tags: labels(LabelKind::Tags),
-        albums: labels(LabelKind::Albums),
-        people: labels(LabelKind::People),
-        fields: fields.collect(),
-        caption: annotations.caption().to_owned(),
-        rating: annotations.rating(),
-        favorite: annotations.favorite(),
-        trashed: annotations.trashed(),
-        hidden: visibility.hidden,
-        archived: visibility.archived,
-        adjustments: annotations.adjustments(),
-        purged: row.purged.is_some(),
-        conflicts: annotations.conflicts(),
-        added_by: row.added.edit().device,
-        block: row.added.block(),
-        added_ms: row.added_ms,
-        changed: (row.changed < PENDING).then_some(row.changed),
-        pending: row.changed >= PENDING,
-    })
 }

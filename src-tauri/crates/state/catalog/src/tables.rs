@@ -6,120 +6,106 @@
 use kinfolio_chain::{BlockHash, EditId, Height};
 use kinfolio_edits::level::FeatureLevel;
 use kinfolio_edits::photo_id::PhotoId;
-use redb::{ReadTransaction, TableDefinition, TableError, WriteTransaction};
+use redb::{ReadTransaction, WriteTransaction};
 
 use crate::CatalogError;
-use crate::layers::{self, ReadableTable as _};
 use crate::listing::Day;
+use crate::storage::{self, AnyTable, Key, ReadableTable as _, Table, TableDefinition, table};
 
-/// The version of the tables and rows. Catalogues with another version are rebuilt.
+/// The version of the tables and rows. Catalogues with another version are rebuilt. Unlike
+/// [`storage::FILE_FORMAT`], it is a part of checkpoints and of the state hash.
 pub(super) const FORMAT: u64 = 32;
 
-type Id = &'static [u8; 32];
-type Device = &'static [u8; 16];
-type Action = &'static [u8; 8];
+pub(super) type Id = &'static [u8; 32];
+pub(super) type Device = &'static [u8; 16];
+pub(super) type Action = &'static [u8; 8];
 
 /// Photo → the height at which it was added first.
-pub(super) const FIRST_HEIGHTS: TableDefinition<'_, Id, u64> =
-    TableDefinition::new("first_heights");
+pub(super) const FIRST_HEIGHTS: TableDefinition<Id, u64> = table!("first_heights");
 /// (Photo's first height, photo) → [`super::row::PhotoRow`].
-pub(super) const PHOTOS: TableDefinition<'_, (u64, Id), &[u8]> = TableDefinition::new("photos");
+pub(super) const PHOTOS: TableDefinition<(u64, Id), &[u8]> = table!("photos");
 /// (Local time in ms, photo) → [`super::row::TimelineValue`], without the trash.
-pub(super) const BY_TIME: TableDefinition<'_, (i64, Id), &[u8]> = TableDefinition::new("by_time");
+pub(super) const BY_TIME: TableDefinition<(i64, Id), &[u8]> = table!("by_time");
 /// Day → number of photos, without the trash; never 0.
-pub(super) const DAYS: TableDefinition<'_, Day, u64> = TableDefinition::new("days");
+pub(super) const DAYS: TableDefinition<Day, u64> = table!("days");
 /// (List, label) → number of photos, without the trash; never 0.
-pub(super) const LABELS: TableDefinition<'_, (u8, &str), u64> = TableDefinition::new("labels");
+pub(super) const LABELS: TableDefinition<(u8, &str), u64> = table!("labels");
 /// (List, label): labels that were created explicitly, with or without photos.
-pub(super) const MADE: TableDefinition<'_, (u8, &str), ()> = TableDefinition::new("made");
+pub(super) const MADE: TableDefinition<(u8, &str), ()> = table!("made");
 /// (List, label, photo's first height, photo), including the trash.
-pub(super) const LABELLED: TableDefinition<'_, (u8, &str, u64, Id), ()> =
-    TableDefinition::new("labelled");
+pub(super) const LABELLED: TableDefinition<(u8, &str, u64, Id), ()> = table!("labelled");
 /// (Height, position of the edit in its block) → [`super::row::RelabelRow`], without undone edits.
-pub(super) const RELABELS: TableDefinition<'_, (u64, u32), &[u8]> =
-    TableDefinition::new("relabels");
+pub(super) const RELABELS: TableDefinition<(u64, u32), &[u8]> = table!("relabels");
 /// (Height, position in the block, photo): the photos whose labels the edit changed.
-pub(super) const RELABELLED: TableDefinition<'_, (u64, u32, Id), ()> =
-    TableDefinition::new("relabelled");
+pub(super) const RELABELLED: TableDefinition<(u64, u32, Id), ()> = table!("relabelled");
 /// (Photo's first height, photo, height, position of the edit in its block) → [`super::row::HistoryRow`].
-pub(super) const HISTORY: TableDefinition<'_, (u64, Id, u64, u32), &[u8]> =
-    TableDefinition::new("history");
+pub(super) const HISTORY: TableDefinition<(u64, Id, u64, u32), &[u8]> = table!("history");
 /// (Height, position in the block) → payload of an edit that added a photo, changed photos, or renamed a label. Each
 /// payload is stored once, however many photos it affects. Keys are in chain order, so that new rows are appended.
-pub(super) const EDITS: TableDefinition<'_, (u64, u32), &[u8]> = TableDefinition::new("edits");
+pub(super) const EDITS: TableDefinition<(u64, u32), &[u8]> = table!("edits");
 /// (Device, action, height, position in the block) → the photo that this edit of the action added, or no bytes if it
 /// changed photos. Without undone actions.
-pub(super) const STEPS: TableDefinition<'_, (Device, Action, u64, u32), &[u8]> =
-    TableDefinition::new("steps");
+pub(super) const STEPS: TableDefinition<(Device, Action, u64, u32), &[u8]> = table!("steps");
 /// (Device, height and position of an action's last edit) → the action, without undone ones.
-pub(super) const ACTIONS: TableDefinition<'_, (Device, u64, u32), Action> =
-    TableDefinition::new("actions");
+pub(super) const ACTIONS: TableDefinition<(Device, u64, u32), Action> = table!("actions");
 /// An undo (device, counter and nonce of its incarnation, number of the edit) → [`kinfolio_edits::photo::Undone`].
-pub(super) const UNDONE: TableDefinition<'_, (Device, u64, u64, u64), &[u8]> =
-    TableDefinition::new("undone");
+pub(super) const UNDONE: TableDefinition<(Device, u64, u64, u64), &[u8]> = table!("undone");
 /// (Height of a photo's last change, photo), used to update the search index.
-pub(super) const CHANGED: TableDefinition<'_, (u64, Id), ()> = TableDefinition::new("changed");
+pub(super) const CHANGED: TableDefinition<(u64, Id), ()> = table!("changed");
 /// Photos whose files this version has to read again, without purged ones.
-pub(super) const OUTDATED: TableDefinition<'_, Id, ()> = TableDefinition::new("outdated");
+pub(super) const OUTDATED: TableDefinition<Id, ()> = table!("outdated");
 /// (Device that added it, photo): photos whose pictures are not decoded yet, without purged ones.
-pub(super) const UNDRAWN: TableDefinition<'_, (Device, Id), ()> = TableDefinition::new("undrawn");
+pub(super) const UNDRAWN: TableDefinition<(Device, Id), ()> = table!("undrawn");
 /// (Photo, bucket's address) → when the bucket's copy of its original was last verified, in Unix milliseconds.
-pub(super) const STORED: TableDefinition<'_, (Id, &str), i64> = TableDefinition::new("stored");
+pub(super) const STORED: TableDefinition<(Id, &str), i64> = table!("stored");
 /// (Bucket's address, photo, its generation) → the height since which the bucket may still hold a purged original.
-pub(super) const LEFTOVERS: TableDefinition<'_, (&str, Id, u64), u64> =
-    TableDefinition::new("leftovers");
+pub(super) const LEFTOVERS: TableDefinition<(&str, Id, u64), u64> = table!("leftovers");
 /// (Device, first block) → the last block of a range whose originals the device has hashed, and when, in Unix
 /// milliseconds.
-pub(super) const VERIFIED: TableDefinition<'_, (Device, u64), (u64, i64)> =
-    TableDefinition::new("verified");
+pub(super) const VERIFIED: TableDefinition<(Device, u64), (u64, i64)> = table!("verified");
 /// (Device, photo): originals of which the device has no good copy → whether it reads them from a person's folder.
-pub(super) const ABSENT: TableDefinition<'_, (Device, Id), bool> = TableDefinition::new("absent");
+pub(super) const ABSENT: TableDefinition<(Device, Id), bool> = table!("absent");
 /// (Device, photo) → when the device downloaded and hashed the original, in Unix milliseconds. Takes precedence over
 /// [`VERIFIED`].
-pub(super) const HELD: TableDefinition<'_, (Device, Id), i64> = TableDefinition::new("held");
+pub(super) const HELD: TableDefinition<(Device, Id), i64> = table!("held");
 /// (Height of the purge, photo).
-pub(super) const PURGED: TableDefinition<'_, (u64, Id), ()> = TableDefinition::new("purged");
+pub(super) const PURGED: TableDefinition<(u64, Id), ()> = table!("purged");
 /// (Photo, bucket's address) → how often the bucket's copy of its original was reported missing or damaged.
-pub(super) const LOSSES: TableDefinition<'_, (Id, &str), u64> = TableDefinition::new("losses");
+pub(super) const LOSSES: TableDefinition<(Id, &str), u64> = table!("losses");
 /// [`SETTINGS_KEY`] → [`kinfolio_edits::settings::Settings`], absent while all have their defaults; [`LEVELS_KEY`] →
 /// [`kinfolio_edits::level::Levels`]; [`WRITERS_KEY`] → the last writer of each setting; [`ALBUMS_KEY`] →
 /// [`kinfolio_edits::album::AlbumLog`]; [`FOLDERS_KEY`] → the [`crate::BackupFolder`] of each device.
-pub(super) const SETTINGS: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("settings");
+pub(super) const SETTINGS: TableDefinition<&str, &[u8]> = table!("settings");
 /// The members of the household.
-pub(super) const MEMBERS: TableDefinition<'_, Device, ()> = TableDefinition::new("members");
+pub(super) const MEMBERS: TableDefinition<Device, ()> = table!("members");
 /// Device → its name.
-pub(super) const DEVICES: TableDefinition<'_, &[u8; 16], &str> = TableDefinition::new("devices");
+pub(super) const DEVICES: TableDefinition<&[u8; 16], &str> = table!("devices");
 /// Number of an epoch → the last height that it shares with the previous epoch.
-pub(super) const FORKS: TableDefinition<'_, u32, u64> = TableDefinition::new("forks");
+pub(super) const FORKS: TableDefinition<u32, u64> = table!("forks");
 /// (Key, photo): what files that belong together have in common, see [`kinfolio_edits::item`].
-pub(super) const CLUES: TableDefinition<'_, (u64, Id), ()> = TableDefinition::new("clues");
+pub(super) const CLUES: TableDefinition<(u64, Id), ()> = table!("clues");
 /// A file → the one to which it belongs; itself, if it is never shown on its own and belongs to none.
-pub(super) const HEADS: TableDefinition<'_, Id, Id> = TableDefinition::new("heads");
+pub(super) const HEADS: TableDefinition<Id, Id> = table!("heads");
 /// (File, another one that belongs to it).
-pub(super) const PARTS: TableDefinition<'_, (Id, Id), ()> = TableDefinition::new("parts");
+pub(super) const PARTS: TableDefinition<(Id, Id), ()> = table!("parts");
 /// As [`DAYS`], but only files in [`HEADS`].
-pub(super) const PART_DAYS: TableDefinition<'_, Day, u64> = TableDefinition::new("part_days");
+pub(super) const PART_DAYS: TableDefinition<Day, u64> = table!("part_days");
 /// As [`LABELS`], but only files in [`HEADS`].
-pub(super) const PART_LABELS: TableDefinition<'_, (u8, &str), u64> =
-    TableDefinition::new("part_labels");
+pub(super) const PART_LABELS: TableDefinition<(u8, &str), u64> = table!("part_labels");
 /// A file that a timeline may leave out → its entry in [`super::unlisted`], including the trash and purged files.
-pub(super) const UNLISTED: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("unlisted");
+pub(super) const UNLISTED: TableDefinition<Id, &[u8]> = table!("unlisted");
 /// The hidden ones among them.
-pub(super) const HIDDEN: TableDefinition<'_, Id, ()> = TableDefinition::new("hidden");
+pub(super) const HIDDEN: TableDefinition<Id, ()> = table!("hidden");
 /// (Day, why they are left out, whether they are in [`HEADS`]) → the share of these files in [`DAYS`].
-pub(super) const UNLISTED_DAYS: TableDefinition<'_, (Day, u8, bool), u64> =
-    TableDefinition::new("unlisted_days");
+pub(super) const UNLISTED_DAYS: TableDefinition<(Day, u8, bool), u64> = table!("unlisted_days");
 /// (List, label, whether they are in [`HEADS`]) → the share of hidden files in [`LABELS`].
-pub(super) const HIDDEN_LABELS: TableDefinition<'_, (u8, &str, bool), u64> =
-    TableDefinition::new("hidden_labels");
+pub(super) const HIDDEN_LABELS: TableDefinition<(u8, &str, bool), u64> = table!("hidden_labels");
 /// The keys and values of [`super::upload_notes`].
-pub(super) const UPLOAD_NOTES: TableDefinition<'_, &[u8], &[u8]> =
-    TableDefinition::new("upload_notes");
+pub(super) const UPLOAD_NOTES: TableDefinition<&[u8], &[u8]> = table!("upload_notes");
 /// The first edit of each batch that was applied as an adopted copy.
-pub(super) const ADOPTED: TableDefinition<'_, (Device, u64, u64, u64), ()> =
-    TableDefinition::new("adopted");
+pub(super) const ADOPTED: TableDefinition<(Device, u64, u64, u64), ()> = table!("adopted");
 /// The numbers listed below.
-pub(super) const META: TableDefinition<'_, &str, u64> = TableDefinition::new("meta");
+pub(super) const META: TableDefinition<&str, u64> = table!("meta");
 
 /// Keys of [`SETTINGS`].
 pub(super) const SETTINGS_KEY: &str = "household";
@@ -148,62 +134,57 @@ pub(super) const META_NEWER: &str = "newer";
 /// The highest feature level supported by the version that wrote the rows.
 pub(super) const META_SUPPORTS: &str = "supports";
 
-/// Calls `$visit!(number, TABLE)` for each table, always in this order.
-macro_rules! for_each_table {
-    ($visit:ident) => {
-        $visit!(0, PHOTOS);
-        $visit!(1, BY_TIME);
-        $visit!(2, DAYS);
-        $visit!(3, LABELS);
-        $visit!(4, HISTORY);
-        $visit!(5, EDITS);
-        $visit!(6, STEPS);
-        $visit!(7, ACTIONS);
-        $visit!(8, UNDONE);
-        $visit!(9, CHANGED);
-        $visit!(10, STORED);
-        $visit!(11, VERIFIED);
-        $visit!(12, ABSENT);
-        $visit!(13, HELD);
-        $visit!(14, PURGED);
-        $visit!(15, SETTINGS);
-        $visit!(16, MEMBERS);
-        $visit!(17, DEVICES);
-        $visit!(18, FORKS);
-        $visit!(19, LEFTOVERS);
-        $visit!(20, LOSSES);
-        $visit!(21, MADE);
-        $visit!(22, LABELLED);
-        $visit!(23, RELABELS);
-        $visit!(24, RELABELLED);
-        $visit!(25, OUTDATED);
-        $visit!(26, CLUES);
-        $visit!(27, HEADS);
-        $visit!(28, PARTS);
-        $visit!(29, PART_DAYS);
-        $visit!(30, PART_LABELS);
-        $visit!(31, UPLOAD_NOTES);
-        $visit!(32, ADOPTED);
-        $visit!(33, UNLISTED);
-        $visit!(34, HIDDEN);
-        $visit!(35, UNLISTED_DAYS);
-        $visit!(36, HIDDEN_LABELS);
-        $visit!(37, FIRST_HEIGHTS);
-        $visit!(38, UNDRAWN);
-        $visit!(39, META);
-    };
-}
-pub(super) use for_each_table;
+/// All tables. The state hash has them in this order, and a checkpoint names them by their positions.
+pub(super) static ALL: &[AnyTable] = &[
+    PHOTOS.untyped(),
+    BY_TIME.untyped(),
+    DAYS.untyped(),
+    LABELS.untyped(),
+    HISTORY.untyped(),
+    EDITS.untyped(),
+    STEPS.untyped(),
+    ACTIONS.untyped(),
+    UNDONE.untyped(),
+    CHANGED.untyped(),
+    STORED.untyped(),
+    VERIFIED.untyped(),
+    ABSENT.untyped(),
+    HELD.untyped(),
+    PURGED.untyped(),
+    SETTINGS.untyped(),
+    MEMBERS.untyped(),
+    DEVICES.untyped(),
+    FORKS.untyped(),
+    LEFTOVERS.untyped(),
+    LOSSES.untyped(),
+    MADE.untyped(),
+    LABELLED.untyped(),
+    RELABELS.untyped(),
+    RELABELLED.untyped(),
+    OUTDATED.untyped(),
+    CLUES.untyped(),
+    HEADS.untyped(),
+    PARTS.untyped(),
+    PART_DAYS.untyped(),
+    PART_LABELS.untyped(),
+    UPLOAD_NOTES.untyped(),
+    ADOPTED.untyped(),
+    UNLISTED.untyped(),
+    HIDDEN.untyped(),
+    UNLISTED_DAYS.untyped(),
+    HIDDEN_LABELS.untyped(),
+    FIRST_HEIGHTS.untyped(),
+    UNDRAWN.untyped(),
+    META.untyped(),
+];
 
 /// Creates every table, so that reads never find one missing.
 pub(super) fn create(transaction: &WriteTransaction) -> Result<(), CatalogError> {
-    macro_rules! open {
-        ($number:literal, $table:ident) => {
-            transaction.open_table($table)?;
-        };
+    storage::write_header(transaction)?;
+    for table in ALL {
+        table.create(transaction)?;
     }
-    for_each_table!(open);
-    let mut meta = transaction.open_table(META)?;
+    let mut meta = META.write(transaction)?;
     meta.insert(META_FORMAT, FORMAT)?;
     meta.insert(META_NEXT, 0)?;
     Ok(())
@@ -214,36 +195,28 @@ pub(super) fn note_support(
     transaction: &WriteTransaction,
     supports: FeatureLevel,
 ) -> Result<(), CatalogError> {
-    let mut meta = transaction.open_table(META)?;
+    let mut meta = META.write(transaction)?;
     meta.insert(META_SUPPORTS, u64::from(supports.0))?;
     Ok(())
 }
 
-/// Deletes every row.
+/// Deletes every decided row.
 pub(super) fn clear(transaction: &WriteTransaction) -> Result<(), CatalogError> {
-    macro_rules! delete {
-        ($number:literal, $table:ident) => {
-            transaction.delete_table($table)?;
-        };
+    for table in ALL {
+        table.delete(transaction)?;
     }
-    for_each_table!(delete);
-    super::pending::clear(transaction)?;
     create(transaction)
 }
 
-/// The version and the next height; `None` in a new file.
+/// The version of the rows, and the next height.
 pub(super) fn format_and_next(
     transaction: &ReadTransaction,
-) -> Result<Option<(u64, Height)>, CatalogError> {
-    let meta = match transaction.open_table(META) {
-        Ok(meta) => meta,
-        Err(TableError::TableDoesNotExist(_)) => return Ok(None),
-        Err(error) => return Err(error.into()),
-    };
+) -> Result<(u64, Height), CatalogError> {
+    let meta = META.read(transaction)?;
     let number = |key| meta.get(key).map(|found| found.map(|guard| guard.value()));
     let format = number(META_FORMAT)?.ok_or(CatalogError::Row("meta"))?;
     let next = number(META_NEXT)?.ok_or(CatalogError::Row("meta"))?;
-    Ok(Some((format, next)))
+    Ok((format, next))
 }
 
 /// The part of a block's hash that [`META_TIP`] stores, enough to distinguish two chains.
@@ -273,15 +246,15 @@ pub(super) fn edit_key(edit: &EditId) -> (&[u8; 16], u64, u64, u64) {
 }
 
 /// Changes a count, and removes it at zero.
-pub(super) fn adjust<'k, K: redb::Key + 'static>(
-    table: &mut layers::Table<'_, K, u64>,
-    key: impl std::borrow::Borrow<K::SelfType<'k>>,
+pub(super) fn adjust<'k, K: Key<SelfType<'k>: Copy>>(
+    table: &mut Table<'_, K, u64>,
+    key: K::SelfType<'k>,
     by: i64,
 ) -> Result<(), CatalogError> {
-    let before = table.get(key.borrow())?.map_or(0, |guard| guard.value());
+    let before = table.get(key)?.map_or(0, |guard| guard.value());
     match before.saturating_add_signed(by) {
-        0 => table.remove(key.borrow())?,
-        now => table.insert(key.borrow(), now)?,
+        0 => table.remove(key)?,
+        now => table.insert(key, now)?,
     };
     Ok(())
 }

@@ -9,6 +9,7 @@ mod later;
 mod levels;
 mod model;
 mod random;
+mod released;
 mod reread;
 mod together;
 mod undo;
@@ -389,8 +390,8 @@ fn an_invalid_catalogue_file_requires_a_rebuild() {
     let catalog = open(&dir);
     let mut transaction = catalog.inner.database.begin_write().unwrap();
     transaction.set_quick_repair(true);
-    transaction
-        .open_table(super::tables::META)
+    super::tables::META
+        .write(&transaction)
         .unwrap()
         .insert("format", 99)
         .unwrap();

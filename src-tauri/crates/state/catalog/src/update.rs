@@ -4,11 +4,12 @@ use std::sync::atomic::Ordering;
 
 use kinfolio_chain::{Batch, Block, DeviceId, Height, Summary};
 use kinfolio_edits::photo_id::PhotoId;
-use redb::{Durability, ReadableTableMetadata, WriteTransaction};
+use redb::{Durability, WriteTransaction};
 
-use crate::layers::Layers;
+use crate::replay::BlockReplay;
 use crate::rights::Rights;
-use crate::writing::Writing;
+use crate::storage::{Layers, ReadableTable};
+use crate::writing::Tables;
 use crate::{Applied, Catalog, CatalogError, Inner, compaction, pending, tables};
 
 /// Maximum number of edits or transactions that a crash can undo, and that must be replayed afterwards.
@@ -53,11 +54,11 @@ impl Update<'_> {
     /// Drops the pending edits, and applies the next blocks.
     pub fn blocks(&mut self, blocks: &[Block]) -> Result<(), CatalogError> {
         self.drop_pending()?;
-        let mut writing = self.writing(false)?;
+        let mut replay = self.replay(false)?;
         let mut next = self.next;
         if let Some(first) = blocks.first()
             && first.height() == next
-            && !writing.is_continued_by(first)?
+            && !replay.is_continued_by(first)?
         {
             return Err(CatalogError::Rebuild {
                 path: self.catalog.path.clone(),
@@ -71,10 +72,10 @@ impl Update<'_> {
                     found: block.height(),
                 });
             }
-            writing.block(block)?;
+            replay.block(block)?;
             next += 1;
         }
-        let changed = writing.finish(next)?;
+        let changed = replay.finish(next)?;
         self.changed.extend(changed);
         self.edits += blocks.iter().map(Block::edit_count).sum::<u64>();
         self.next = next;
@@ -91,7 +92,7 @@ impl Update<'_> {
         if batches.is_empty() {
             return Ok(());
         }
-        let mut writing = self.writing(true)?;
+        let mut replay = self.replay(true)?;
         for batch in batches {
             let last = Summary::of(batch).range.last();
             let rights = if last.device == here {
@@ -100,11 +101,11 @@ impl Update<'_> {
                 Rights::Carried
             };
             pending::push(&self.transaction, self.next, last, |height| {
-                writing.batch(batch, (height, 0), None, rights)?;
-                Ok(writing.take_was_wide())
+                replay.batch(batch, (height, 0), None, rights)?;
+                Ok(replay.take_was_wide())
             })?;
         }
-        let changed = writing.finish(self.next)?;
+        let changed = replay.finish(self.next)?;
         self.changed.extend(changed);
         self.edits += batches
             .iter()
@@ -128,7 +129,7 @@ impl Update<'_> {
         } else {
             self.transaction.set_durability(Durability::None)?;
         }
-        let photos = self.transaction.open_table(tables::PHOTOS)?.len()?;
+        let photos = tables::PHOTOS.write(&self.transaction)?.len()?;
         self.transaction.commit()?;
         compaction::consider(&catalog.path, self.changed.len(), photos);
         catalog.next.store(self.next, Ordering::Release);
@@ -140,11 +141,12 @@ impl Update<'_> {
         })
     }
 
-    fn writing(&self, has_pending: bool) -> Result<Writing<'_>, CatalogError> {
+    fn replay(&self, has_pending: bool) -> Result<BlockReplay<'_>, CatalogError> {
         let layers = Layers {
             transaction: &self.transaction,
             has_pending,
         };
-        Writing::open(layers, self.catalog.supports, &self.catalog.photos_changed)
+        let tables = Tables::open(layers, self.catalog.supports, &self.catalog.photos_changed)?;
+        Ok(BlockReplay::on(tables))
     }
 }

@@ -6,7 +6,7 @@ use kinfolio_chain::Height;
 use kinfolio_edits::photo_id::PhotoId;
 use kinfolio_edits::upload_note::{InboxFile, SenderId, Sha1, UploadNote};
 
-use crate::layers::ReadableTable;
+use crate::storage::ReadableTable;
 use crate::view::View;
 use crate::{CatalogError, tables};
 

@@ -8,6 +8,7 @@ mod changes;
 mod content;
 mod items;
 mod month;
+mod pending;
 mod people;
 mod place_consent;
 mod undoing;
@@ -23,12 +24,12 @@ use kinfolio_edits::photo_id::PhotoId;
 use kinfolio_edits::settings::{NamedToken, TokenHash};
 use kinfolio_metadata::Adjustments;
 
-use crate::layers::ReadableTable;
-use crate::pending::{self, BatchRow};
+use crate::pending::{BatchRow, last_batch};
+use crate::storage::ReadableTable;
 use crate::unlisted::Apart;
 use crate::{Catalog, CatalogError, Snapshot, tables};
 pub use adoption::{Divided, Extent, Privacy};
-pub use changes::{BlockMark, Cursor};
+pub use changes::Cursor;
 pub use place_consent::{Naming, PlaceConsent};
 
 /// Counts the changes of the view, by blocks and by pending edits; 0 is before the first.
@@ -40,7 +41,7 @@ pub struct View {
     #[deref]
     shown: Snapshot,
     decided: Snapshot,
-    pub(super) last_batch: Option<BatchRow>,
+    last_batch: Option<BatchRow>,
     revision: Revision,
     /// What its months leave out.
     left_out: &'static [Apart],
@@ -48,7 +49,7 @@ pub struct View {
 
 impl View {
     pub(super) fn of(decided: Snapshot) -> Result<View, CatalogError> {
-        let last_batch = pending::last(&decided.transaction.transaction)?;
+        let last_batch = last_batch(&decided.transaction.transaction)?;
         let mut shown = decided.clone();
         shown.transaction.has_pending = last_batch.is_some();
         Ok(View {
@@ -156,7 +157,7 @@ impl View {
                 .range(rest)?
                 .next()
                 .transpose()?
-                .map(|(key, _)| key.value().1.to_owned());
+                .map(|(key, _)| key.value().1.into_owned());
             let Some(name) = next else {
                 return Ok(names);
             };

@@ -1,38 +1,32 @@
-//! Writes blocks or pending batches to the tables, within one transaction. Counts change by the difference between
+//! Writes the effects of a replay to the tables, within one transaction. Counts change by the difference between
 //! before and after, so the result does not depend on how a chain is split into calls.
 
 mod copies;
 mod household;
 mod items;
 mod photos;
+mod unlisted;
 
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicU64;
 
-use kinfolio_chain::{Batch, Block, DeviceId, EditId, Height, Payload, Summary};
+use kinfolio_chain::{Batch, DeviceId, EditId, Height};
 use kinfolio_edits::level::{FeatureLevel, Levels};
-use kinfolio_edits::merge::{Author, Seen, Stamp};
-use kinfolio_edits::payload::{ActionName, EditContext};
+use kinfolio_edits::payload::ActionName;
 
 use crate::copies::Copies;
 use crate::household::read_levels;
 use crate::labels::Labels;
-use crate::layers::{ReadableTable, Table, Writer};
 use crate::listing::Day;
 use crate::photo_rows::WritableRows;
-use crate::replay::{EditOrigin, Replay};
-use crate::rights::Rights;
 use crate::row::{self, HistoryRow, PhotoRow};
 use crate::state::{EditPosition, Step};
-use crate::unlisted::Unlisted;
+use crate::storage::{ReadableTable, Table, Writer};
+use crate::tables::{Action, Device, Id};
 use crate::{CatalogError, tables};
 use crate::{PhotoId, Undone};
 use items::ItemTables;
-pub(super) use items::{found, parts};
-
-type Id = &'static [u8; 32];
-type Device = &'static [u8; 16];
-type Action = &'static [u8; 8];
+use unlisted::Unlisted;
 
 /// The tables that record where originals are.
 type CopyTables<'t> = Copies<
@@ -42,6 +36,7 @@ type CopyTables<'t> = Copies<
     Table<'t, (Id, &'static str), i64>,
 >;
 
+/// All tables, opened for writing.
 pub(super) struct Tables<'t> {
     pub(super) photos: WritableRows<'t>,
     by_time: Table<'t, (i64, Id), &'static [u8]>,
@@ -61,7 +56,7 @@ pub(super) struct Tables<'t> {
     leftovers: Table<'t, (&'static str, Id, u64), u64>,
     purged: Table<'t, (u64, Id), ()>,
     items: ItemTables<'t>,
-    pub(super) unlisted: Unlisted<'t>,
+    unlisted: Unlisted<'t>,
     losses: Table<'t, (Id, &'static str), u64>,
     settings: Table<'t, &'static str, &'static [u8]>,
     members: Table<'t, Device, ()>,
@@ -70,28 +65,22 @@ pub(super) struct Tables<'t> {
     meta: Table<'t, &'static str, u64>,
     upload_notes: Table<'t, &'static [u8], &'static [u8]>,
     adopted: Table<'t, (Device, u64, u64, u64), ()>,
-    levels: Levels,
+    pub(super) levels: Levels,
     /// See [`tables::HEARD_KEY`].
-    heard: BTreeMap<[u8; 16], Height>,
-    supports: FeatureLevel,
+    pub(super) heard: BTreeMap<[u8; 16], Height>,
+    pub(super) supports: FeatureLevel,
     /// See [`Catalog::photos_changed`](super::Catalog::photos_changed).
     photos_changed: &'t AtomicU64,
 }
 
-pub(super) struct Writing<'t> {
-    replay: Replay<'t>,
-    /// The mark of the last block, see `tables::mark`.
-    tip: Option<u64>,
-}
-
-impl<'t> Writing<'t> {
+impl<'t> Tables<'t> {
     pub(super) fn open(
         transaction: Writer<'t>,
         supports: FeatureLevel,
         photos_changed: &'t AtomicU64,
-    ) -> Result<Writing<'t>, CatalogError> {
+    ) -> Result<Self, CatalogError> {
         let settings = transaction.open_table(tables::SETTINGS)?;
-        let replay = Replay::on(Tables {
+        Ok(Tables {
             levels: read_levels(&settings)?,
             heard: super::household::read_or_default(&settings, tables::HEARD_KEY)?,
             supports,
@@ -127,156 +116,60 @@ impl<'t> Writing<'t> {
             adopted: transaction.open_table(tables::ADOPTED)?,
             meta: transaction.open_table(tables::META)?,
             upload_notes: transaction.open_table(tables::UPLOAD_NOTES)?,
-        });
-        Ok(Writing { replay, tip: None })
+        })
     }
 
-    pub(super) fn block(&mut self, block: &Block) -> Result<(), CatalogError> {
-        let height = block.height();
-        self.tip = Some(tables::mark(block.hash()));
-        let header = block.header();
-        // A membership edit without effect is void.
-        let membership = block
-            .membership()
-            .filter(|_| header.config_hash_next != header.config_hash);
-        if let Some(membership) = membership {
-            self.replay.state.member_changes(&membership.change)?;
-        }
-        let mut index = 0;
-        for batch in block.batches() {
-            self.batch(
-                batch,
-                (height, index),
-                Some(header.timestamp_ms),
-                Rights::All,
-            )?;
-            index += batch.payloads.len() as u32;
-        }
-        self.replay.state.levels.end_block();
-        Ok(())
-    }
-
-    /// Applies a batch whose first edit has this position. A pending one has no time.
-    pub(super) fn batch(
-        &mut self,
-        batch: &Batch,
-        (height, first_index): EditPosition,
-        block_time_ms: Option<i64>,
-        rights: Rights,
+    /// Writes what was kept in memory, with the next height and the mark of the last block, if one was applied.
+    /// `counted` is added to these numbers in [`tables::META`].
+    pub(super) fn finish(
+        mut self,
+        next: Height,
+        tip: Option<u64>,
+        counted: [(&str, u64); 2],
     ) -> Result<(), CatalogError> {
-        let Summary {
-            range,
-            seen,
-            is_copy,
-            ..
-        } = Summary::of(batch);
-        let state = &mut self.replay.state;
-        let first = range.first();
-        let was_adopted = if is_copy {
-            state.adopted.insert(tables::edit_key(&first), ())?
-        } else {
-            state.adopted.get(tables::edit_key(&first))?.is_some()
-        };
-        let rights = match (is_copy, was_adopted, rights) {
-            (true, true, _) | (false, true, Rights::Carried) => return Ok(()),
-            (true, false, _) => Rights::Adopted,
-            (false, true, _) => Rights::Remainder,
-            (false, false, rights) => rights,
-        };
-        // An author names pending edits only if all voters support that, even if no block says so yet.
-        let needed = if seen.is_empty() {
-            FeatureLevel::FIRST
-        } else {
-            FeatureLevel::SEEN_PENDING
-        };
-        let level = state.levels.level().max(needed).min(state.supports);
-        let seen = Seen::new(state.base_of(batch)?, &seen);
-        state.heard.insert(range.author.device.0, seen.height);
-        for ((index, seq), payload) in (first_index..)
-            .zip(range.start..=range.last().seq.max(range.start))
-            .zip(&batch.payloads)
-        {
-            let stamp = Stamp::new(EditId::new(range.author, seq), height).at(index);
-            let place = EditOrigin {
-                author: Author {
-                    stamp,
-                    seen: seen.clone(),
-                    level,
-                    written_ms: None,
-                },
-                rights,
-                block_time_ms,
-                context: EditContext::default(),
-            };
-            match payload {
-                Payload::Founding(founding) => {
-                    self.replay.state.levels.found(&founding.members);
-                    for member in &founding.members {
-                        let state = &mut self.replay.state;
-                        state.devices.insert(&member.id.0, member.name.as_str())?;
-                        state.members.insert(&member.id.0, ())?;
-                    }
-                }
-                Payload::Epoch(epoch) => self.replay.state.epoch_begins(epoch, height)?,
-                // The block records whether the edit takes effect.
-                Payload::Membership(_) => {}
-                Payload::Task(_) => {}
-                Payload::Opaque(payload) => self.replay.edit(place, payload)?,
-                Payload::Newer { .. } => {
-                    self.replay.unknown += 1;
-                    self.replay.newer += 1;
-                }
-            }
+        for (key, more) in counted {
+            let before = self.meta.get(key)?.map_or(0, |guard| guard.value());
+            self.meta.insert(key, before + more)?;
+        }
+        self.write_levels()?;
+        self.settings.insert(
+            tables::HEARD_KEY,
+            row::encode(&self.heard, "settings")?.as_slice(),
+        )?;
+        self.meta
+            .insert(tables::META_SUPPORTS, u64::from(self.supports.0))?;
+        self.meta.insert(tables::META_NEXT, next)?;
+        if let Some(tip) = tip {
+            self.meta.insert(tables::META_TIP, tip)?;
         }
         Ok(())
     }
 
-    /// Whether an edit since the last call could affect photos that it does not name.
-    pub(super) fn take_was_wide(&mut self) -> bool {
-        std::mem::take(&mut self.replay.was_wide)
+    /// See [`tables::META_TIP`].
+    pub(super) fn tip(&self) -> Result<Option<u64>, CatalogError> {
+        Ok(self.meta.get(tables::META_TIP)?.map(|tip| tip.value()))
     }
 
-    pub(super) fn is_continued_by(&self, block: &Block) -> Result<bool, CatalogError> {
-        let meta = &self.replay.state.meta;
-        let tip = meta.get(tables::META_TIP)?.map(|tip| tip.value());
-        Ok(tip.is_none_or(|tip| tip == tables::mark(block.header().prev)))
+    /// Records the batch with this first edit, if it is an adopted copy. Returns whether a copy was applied before.
+    pub(super) fn note_batch(
+        &mut self,
+        first: &EditId,
+        is_copy: bool,
+    ) -> Result<bool, CatalogError> {
+        let key = tables::edit_key(first);
+        Ok(if is_copy {
+            self.adopted.insert(key, ())?
+        } else {
+            self.adopted.get(key)?.is_some()
+        })
     }
 
-    /// Writes the photos and the height; returns the changed photos.
-    pub(super) fn finish(self, next: Height) -> Result<Vec<PhotoId>, CatalogError> {
-        let counted = [
-            (tables::META_UNKNOWN, self.replay.unknown),
-            (tables::META_NEWER, self.replay.newer),
-        ];
-        let (mut to, changed) = self.replay.finish()?;
-        for (key, more) in counted {
-            let before = to.meta.get(key)?.map_or(0, |guard| guard.value());
-            to.meta.insert(key, before + more)?;
-        }
-        to.write_levels()?;
-        to.settings.insert(
-            tables::HEARD_KEY,
-            row::encode(&to.heard, "settings")?.as_slice(),
-        )?;
-        to.meta
-            .insert(tables::META_SUPPORTS, u64::from(to.supports.0))?;
-        to.meta.insert(tables::META_NEXT, next)?;
-        if let Some(tip) = self.tip {
-            to.meta.insert(tables::META_TIP, tip)?;
-        }
-        Ok(changed)
-    }
-}
-
-impl Tables<'_> {
     /// The height that the author of `batch` had seen, see `kinfolio_chain::ChainState::base_of`.
-    fn base_of(&self, batch: &Batch) -> Result<Height, CatalogError> {
+    pub(super) fn base_of(&self, batch: &Batch) -> Result<Height, CatalogError> {
         let fork = self.forks.get(batch.branch.saturating_add(1))?;
         Ok(fork.map_or(batch.base, |fork| batch.base.min(fork.value())))
     }
-}
 
-impl Tables<'_> {
     /// Writes or removes a row of the notes about uploads.
     pub(super) fn put_upload_note(
         &mut self,

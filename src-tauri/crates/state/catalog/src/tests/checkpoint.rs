@@ -151,13 +151,7 @@ fn a_checkpoint_with_invalid_rows_is_rejected() {
     check(&[(1, &[1; 40], b""), (0, &[1; 32], b"")], "out of order");
     check(&[(200, b"", b"")], "out of order");
     check(&[], "meta");
-    let mut last = 0;
-    macro_rules! note {
-        ($number:literal, $table:ident) => {
-            last = last.max($number);
-        };
-    }
-    super::super::tables::for_each_table!(note);
+    let last = u8::try_from(crate::tables::ALL.len() - 1).unwrap();
     check(
         &[(last, b"format", &[9; 8]), (last, b"next", &[9; 8])],
         "it is inconsistent",

@@ -1,11 +1,11 @@
 //! Lets a reader follow the photos that change, by blocks and by pending edits.
 
-use kinfolio_chain::{BlockHash, Height};
+use kinfolio_chain::Height;
 use kinfolio_edits::merge::PENDING;
 use kinfolio_edits::photo_id::PhotoId;
 
 use super::View;
-use crate::{CatalogError, tables};
+use crate::CatalogError;
 
 /// How far a reader has come. It stays valid across restarts. The default is before everything.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -14,22 +14,6 @@ pub struct Cursor {
     pub height: Option<Height>,
     /// The last pending batch on top of that block: its position, and a hash of everything up to it.
     pub pending: Option<(Height, u64)>,
-}
-
-/// A block, with enough of its hash to tell it from the block of another history.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct BlockMark {
-    /// Its height.
-    pub height: Height,
-    /// The beginning of its hash.
-    pub mark: u64,
-}
-
-impl BlockMark {
-    /// Whether it is the block with this hash.
-    pub fn is(self, block: BlockHash) -> bool {
-        self.mark == tables::mark(block)
-    }
 }
 
 impl View {

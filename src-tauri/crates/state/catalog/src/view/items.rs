@@ -10,11 +10,10 @@ use kinfolio_edits::photo::{LabelCount, Part};
 use kinfolio_edits::photo_id::PhotoId;
 
 use super::View;
-use crate::items::{CHAIN_MAX, ReadItems};
-use crate::layers::ReadableTable;
+use crate::items::{CHAIN_MAX, ReadItems, found, parts};
 use crate::row::{PhotoRow, Standing};
 use crate::snapshot::Snapshot;
-use crate::writing::{found, parts};
+use crate::storage::ReadableTable;
 use crate::{CatalogError, tables};
 
 /// What some edits set for a file, as far as it matters for its item.

@@ -7,12 +7,11 @@ use std::ops::Range;
 use kinfolio_edits::photo::{MonthCount, TimelineRow};
 use kinfolio_edits::photo_id::PhotoId;
 use kinfolio_metadata::YearMonth;
-use redb::TableDefinition;
 
 use super::View;
-use crate::layers::ReadableTable;
 use crate::listing::{DAY_MS, Day};
 use crate::row::{self, TimelineValue};
+use crate::storage::{ReadableTable, TableDefinition};
 use crate::unlisted::{ALL_DAYS, Apart};
 use crate::{CatalogError, tables};
 
@@ -119,7 +118,7 @@ impl View {
 
     fn counts(
         &self,
-        table: TableDefinition<'_, Day, u64>,
+        table: TableDefinition<Day, u64>,
         days: Range<Day>,
     ) -> Result<DayCounts, CatalogError> {
         let table = self.transaction.open_table(table)?;

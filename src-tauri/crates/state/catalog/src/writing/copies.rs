@@ -7,9 +7,9 @@ use super::Tables;
 use crate::CatalogError;
 use crate::copies::{read_members, stored_in};
 use crate::household::read_settings;
-use crate::layers::ReadableTable;
 use crate::row::PhotoRow;
 use crate::state::Verified;
+use crate::storage::ReadableTable;
 
 impl Tables<'_> {
     /// Records that these originals were verified in a bucket at that time, in Unix milliseconds.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use kinfolio_chain::edit::Change as MemberChange;
-use kinfolio_chain::{DeviceId, Epoch, EpochAuthor, Height};
+use kinfolio_chain::{DeviceId, Epoch, EpochAuthor, Height, Member};
 use kinfolio_edits::merge::{Author, Stamp};
 use kinfolio_edits::own_place::PlaceLog;
 use kinfolio_edits::payload::BackupFolder;
@@ -12,11 +12,20 @@ use kinfolio_edits::settings::{Settings, SettingsChange};
 use super::Tables;
 use crate::copies::read_members;
 use crate::household::{read_albums, read_or_default, read_settings, read_writers};
-use crate::layers::ReadableTable;
+use crate::storage::ReadableTable;
 use crate::{CatalogError, row, tables};
 
 impl Tables<'_> {
-    pub(super) fn epoch_begins(
+    pub(crate) fn put_founders(&mut self, members: &[Member]) -> Result<(), CatalogError> {
+        self.levels.found(members);
+        for member in members {
+            self.devices.insert(&member.id.0, member.name.as_str())?;
+            self.members.insert(&member.id.0, ())?;
+        }
+        Ok(())
+    }
+
+    pub(crate) fn epoch_begins(
         &mut self,
         epoch: &Epoch,
         height: Height,
@@ -39,7 +48,7 @@ impl Tables<'_> {
         Ok(())
     }
 
-    pub(super) fn member_changes(&mut self, change: &MemberChange) -> Result<(), CatalogError> {
+    pub(crate) fn member_changes(&mut self, change: &MemberChange) -> Result<(), CatalogError> {
         self.levels.change(change);
         match change {
             MemberChange::Join { member, .. } => {

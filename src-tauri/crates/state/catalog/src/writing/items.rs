@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use kinfolio_edits::photo_id::PhotoId;
 
 use super::{Id, Tables};
-use crate::items::{ReadItems, WriteItems};
-use crate::layers::{ReadableTable, Table, Writer};
+use crate::items::{ReadItems, WriteItems, found, parts};
 use crate::listing::{Counts, Day};
 use crate::row::PhotoRow;
+use crate::storage::{ReadableTable, Table, Writer};
 use crate::tables::adjust;
 use crate::{CatalogError, tables};
 
@@ -40,26 +40,6 @@ impl<'t> ItemTables<'t> {
         }
         Ok(())
     }
-}
-
-/// The first `limit` files with a key.
-pub(crate) fn found(
-    clues: &impl ReadableTable<(u64, Id), ()>,
-    key: u64,
-    limit: usize,
-) -> Result<BTreeSet<PhotoId>, CatalogError> {
-    let all = (key, &[0; 32])..=(key, &[255; 32]);
-    let rows = clues.range(all)?.take(limit);
-    rows.map(|row| Ok(PhotoId(*row?.0.value().1))).collect()
-}
-
-/// The files that belong directly to this one.
-pub(crate) fn parts(
-    parts: &impl ReadableTable<(Id, Id), ()>,
-    id: &PhotoId,
-) -> Result<Vec<PhotoId>, CatalogError> {
-    let rows = parts.range((&id.0, &[0; 32])..=(&id.0, &[255; 32]))?;
-    rows.map(|row| Ok(PhotoId(*row?.0.value().1))).collect()
 }
 
 impl ReadItems for Tables<'_> {

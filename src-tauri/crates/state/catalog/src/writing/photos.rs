@@ -7,8 +7,8 @@ use super::Tables;
 use crate::PhotoId;
 use crate::items::WriteItems;
 use crate::listing::{Counts, Listing};
-use crate::replay::Working;
 use crate::row::{self, PhotoRow};
+use crate::working::Working;
 use crate::{CatalogError, tables};
 
 impl Tables<'_> {

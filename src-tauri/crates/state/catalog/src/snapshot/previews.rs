@@ -3,7 +3,7 @@
 use kinfolio_chain::{DeviceId, Height};
 use kinfolio_edits::photo_id::PhotoId;
 
-use crate::layers::ReadableTable;
+use crate::storage::ReadableTable;
 use crate::{CatalogError, Snapshot, tables};
 
 /// Methods fail only if the file cannot be read.

@@ -4,10 +4,11 @@ use kinfolio_chain::EditId;
 use kinfolio_edits::photo::HistoryEntry;
 use kinfolio_edits::photo_id::PhotoId;
 
-use crate::layers::ReadableTable;
+use super::Snapshot;
+use super::records::entry;
 use crate::row::{self, HistoryRow};
-use crate::snapshot::{Snapshot, entry};
 use crate::state::EditPosition;
+use crate::storage::ReadableTable;
 use crate::{CatalogError, tables};
 
 const FIRST: EditPosition = (0, 0);
@@ -22,7 +23,7 @@ impl Snapshot {
     }
 
     /// The effect of an edit on a photo.
-    pub(super) fn history_at(
+    pub(crate) fn history_at(
         &self,
         id: &PhotoId,
         at: EditPosition,
@@ -31,7 +32,7 @@ impl Snapshot {
     }
 
     /// The edits in a photo's history, in chain order.
-    pub(super) fn editors(&self, id: &PhotoId) -> Result<Vec<EditId>, CatalogError> {
+    pub(crate) fn editors(&self, id: &PhotoId) -> Result<Vec<EditId>, CatalogError> {
         let rows = self.history_rows(id, FIRST, LAST)?;
         Ok(rows.iter().map(|(_, row)| row.by.edit()).collect())
     }

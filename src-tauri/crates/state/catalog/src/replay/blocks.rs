@@ -1,0 +1,139 @@
+//! Takes blocks and pending batches apart, and replays each edit with what its author had seen and may do.
+
+use kinfolio_chain::{Batch, Block, EditId, Height, Payload, Summary};
+use kinfolio_edits::level::FeatureLevel;
+use kinfolio_edits::merge::{Author, Seen, Stamp};
+use kinfolio_edits::payload::EditContext;
+
+use super::{EditOrigin, Replay};
+use crate::PhotoId;
+use crate::rights::Rights;
+use crate::state::EditPosition;
+use crate::writing::Tables;
+use crate::{CatalogError, tables};
+
+/// A [`Replay`] of whole blocks or batches, within one transaction.
+pub(crate) struct BlockReplay<'t> {
+    replay: Replay<'t>,
+    /// The mark of the last block, see `tables::mark`.
+    tip: Option<u64>,
+}
+
+impl<'t> BlockReplay<'t> {
+    pub(crate) fn on(tables: Tables<'t>) -> Self {
+        Self {
+            replay: Replay::on(tables),
+            tip: None,
+        }
+    }
+
+    pub(crate) fn block(&mut self, block: &Block) -> Result<(), CatalogError> {
+        let height = block.height();
+        self.tip = Some(tables::mark(block.hash()));
+        let header = block.header();
+        // A membership edit without effect is void.
+        let membership = block
+            .membership()
+            .filter(|_| header.config_hash_next != header.config_hash);
+        if let Some(membership) = membership {
+            self.replay.state.member_changes(&membership.change)?;
+        }
+        let mut index = 0;
+        for batch in block.batches() {
+            self.batch(
+                batch,
+                (height, index),
+                Some(header.timestamp_ms),
+                Rights::All,
+            )?;
+            index += batch.payloads.len() as u32;
+        }
+        self.replay.state.levels.end_block();
+        Ok(())
+    }
+
+    /// Applies a batch whose first edit has this position. A pending one has no time.
+    pub(crate) fn batch(
+        &mut self,
+        batch: &Batch,
+        (height, first_index): EditPosition,
+        block_time_ms: Option<i64>,
+        rights: Rights,
+    ) -> Result<(), CatalogError> {
+        let Summary {
+            range,
+            seen,
+            is_copy,
+            ..
+        } = Summary::of(batch);
+        let state = &mut self.replay.state;
+        let first = range.first();
+        let was_adopted = state.note_batch(&first, is_copy)?;
+        let rights = match (is_copy, was_adopted, rights) {
+            (true, true, _) | (false, true, Rights::Carried) => return Ok(()),
+            (true, false, _) => Rights::Adopted,
+            (false, true, _) => Rights::Remainder,
+            (false, false, rights) => rights,
+        };
+        // An author names pending edits only if all voters support that, even if no block says so yet.
+        let needed = if seen.is_empty() {
+            FeatureLevel::FIRST
+        } else {
+            FeatureLevel::SEEN_PENDING
+        };
+        let level = state.levels.level().max(needed).min(state.supports);
+        let seen = Seen::new(state.base_of(batch)?, &seen);
+        state.heard.insert(range.author.device.0, seen.height);
+        for ((index, seq), payload) in (first_index..)
+            .zip(range.start..=range.last().seq.max(range.start))
+            .zip(&batch.payloads)
+        {
+            let stamp = Stamp::new(EditId::new(range.author, seq), height).at(index);
+            let place = EditOrigin {
+                author: Author {
+                    stamp,
+                    seen: seen.clone(),
+                    level,
+                    written_ms: None,
+                },
+                rights,
+                block_time_ms,
+                context: EditContext::default(),
+            };
+            match payload {
+                Payload::Founding(founding) => self.replay.state.put_founders(&founding.members)?,
+                Payload::Epoch(epoch) => self.replay.state.epoch_begins(epoch, height)?,
+                // The block records whether the edit takes effect.
+                Payload::Membership(_) => {}
+                Payload::Task(_) => {}
+                Payload::Opaque(payload) => self.replay.edit(place, payload)?,
+                Payload::Newer { .. } => {
+                    self.replay.unknown += 1;
+                    self.replay.newer += 1;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether an edit since the last call could affect photos that it does not name.
+    pub(crate) fn take_was_wide(&mut self) -> bool {
+        std::mem::take(&mut self.replay.was_wide)
+    }
+
+    pub(crate) fn is_continued_by(&self, block: &Block) -> Result<bool, CatalogError> {
+        let tip = self.replay.state.tip()?;
+        Ok(tip.is_none_or(|tip| tip == tables::mark(block.header().prev)))
+    }
+
+    /// Writes the photos and the height; returns the changed photos.
+    pub(crate) fn finish(self, next: Height) -> Result<Vec<PhotoId>, CatalogError> {
+        let counted = [
+            (tables::META_UNKNOWN, self.replay.unknown),
+            (tables::META_NEWER, self.replay.newer),
+        ];
+        let (tables, changed) = self.replay.finish()?;
+        tables.finish(next, self.tip, counted)?;
+        Ok(changed)
+    }
+}

@@ -1,0 +1,89 @@
+//! Reads of the household's settings and feature levels.
+
+use std::collections::BTreeMap;
+
+use kinfolio_chain::DeviceId;
+use kinfolio_edits::album::{AlbumLog, LinkHash};
+use kinfolio_edits::level::{FeatureLevel, Levels};
+use kinfolio_edits::own_place::OwnPlace;
+use kinfolio_edits::payload::BackupFolder;
+use kinfolio_edits::settings::{SettingConflict, Settings, TokenHash};
+
+use crate::household::{read_albums, read_levels, read_or_default, read_settings, read_writers};
+use crate::storage::ReadableTable;
+use crate::{CatalogError, Snapshot, tables};
+
+/// Methods fail only if the file cannot be read.
+impl Snapshot {
+    /// The household's settings.
+    pub fn settings(&self) -> Result<Settings, CatalogError> {
+        read_settings(&self.transaction.open_table(tables::SETTINGS)?)
+    }
+
+    /// The folder in which each device has last found the backup.
+    pub fn backup_folders(&self) -> Result<BTreeMap<[u8; 16], BackupFolder>, CatalogError> {
+        read_or_default(
+            &self.transaction.open_table(tables::SETTINGS)?,
+            tables::FOLDERS_KEY,
+        )
+    }
+
+    /// The household's own places, the smallest first.
+    pub fn own_places(&self) -> Result<Vec<OwnPlace>, CatalogError> {
+        read_or_default(
+            &self.transaction.open_table(tables::SETTINGS)?,
+            tables::PLACES_KEY,
+        )
+    }
+
+    pub(crate) fn album_log(&self) -> Result<AlbumLog, CatalogError> {
+        read_albums(&self.transaction.open_table(tables::SETTINGS)?)
+    }
+
+    /// The tokens that were made on a device, with their names.
+    pub fn tokens_made_on(
+        &self,
+        device: DeviceId,
+    ) -> Result<Vec<(String, TokenHash)>, CatalogError> {
+        let makers = read_writers(&self.transaction.open_table(tables::SETTINGS)?)?.tokens;
+        let tokens = self.settings()?.tokens.into_iter();
+        let own = tokens.filter(|(hash, _)| makers.get(hash) == Some(&device.0));
+        Ok(own.map(|(hash, token)| (token.name, hash)).collect())
+    }
+
+    /// The links that were made on a device, with the names that their albums had then. Those of removed albums are
+    /// included, because an undo brings them back.
+    pub fn links_made_on(&self, device: DeviceId) -> Result<Vec<(String, LinkHash)>, CatalogError> {
+        Ok(self.album_log()?.links_made_on(device))
+    }
+
+    /// Settings that two devices changed without knowing of each other's change.
+    pub fn setting_conflicts(&self) -> Result<Vec<SettingConflict>, CatalogError> {
+        let settings = self.transaction.open_table(tables::SETTINGS)?;
+        Ok(read_writers(&settings)?.conflicts())
+    }
+
+    /// The reason why a version with this feature level would have written other rows for the same chain; `None` if
+    /// it would not.
+    pub(crate) fn outdated_for(
+        &self,
+        supports: FeatureLevel,
+    ) -> Result<Option<String>, CatalogError> {
+        let meta = self.transaction.open_table(tables::META)?;
+        let Some(written) = meta.get(tables::META_SUPPORTS)? else {
+            return Ok(None);
+        };
+        let written = written.value();
+        let now = u64::from(supports.0);
+        let used = u64::from(self.levels()?.level().0);
+        let same = written == now || (used <= written.min(now) && self.newer_edits()? == 0);
+        Ok((!same).then(|| {
+            format!("it was made by a version with feature level {written}; this version has level {now}")
+        }))
+    }
+
+    /// The household's feature level, and the levels of its devices.
+    pub fn levels(&self) -> Result<Levels, CatalogError> {
+        read_levels(&self.transaction.open_table(tables::SETTINGS)?)
+    }
+}

@@ -1,0 +1,145 @@
+//! Builds the records of photos and of their history from rows and the payloads of edits.
+
+use kinfolio_edits::label::LabelKind;
+use kinfolio_edits::merge::{PENDING, Visibility};
+use kinfolio_edits::own_place::OwnPlace;
+use kinfolio_edits::payload::LibraryEdit;
+use kinfolio_edits::photo::{HistoryEntry, HistoryEvent, Photo};
+use kinfolio_metadata::Metadata;
+
+use crate::CatalogError;
+use crate::row::{self, HistoryKind, HistoryRow, PhotoRow};
+
+/// Combines the payload that added a photo with later changes. `reread` is the payload of the edit that has read the
+/// file again.
+pub(super) fn record(
+    facts: &[u8],
+    reread: Option<&[u8]>,
+    row: &PhotoRow,
+    visibility: Visibility,
+    places: &[OwnPlace],
+) -> Result<Photo, CatalogError> {
+    let Ok(LibraryEdit::PhotoAdded(facts)) = LibraryEdit::decode(facts) else {
+        return Err(CatalogError::Row("edits"));
+    };
+    let mut facts = *facts;
+    if let Some(words) = reread {
+        let mut metadata = reread_metadata(words)?;
+        if metadata.exif.is_empty() {
+            metadata.exif = facts.metadata.exif;
+        }
+        facts.metadata = metadata;
+    }
+    let annotations = &row.annotations;
+    let labels = |list| {
+        annotations
+            .labels(list)
+            .names()
+            .map(str::to_owned)
+            .collect()
+    };
+    let fields = annotations.fields();
+    let fields = fields.map(|(name, value)| (name.to_owned(), value.to_owned()));
+    let given = annotations.position().or(facts.metadata.position.map(Some));
+    let guessed = annotations
+        .guessed_position
+        .value()
+        .filter(|_| given.is_none());
+    let position = given.unwrap_or(guessed.map(|guess| guess.value));
+    let other_folders = row.folders.iter().filter(|other| **other != facts.folder);
+    Ok(Photo {
+        other_folders: other_folders.cloned().collect(),
+        id: facts.id,
+        import: facts.import,
+        name: facts.name,
+        folder: facts.folder,
+        size: facts.size,
+        taken_at: row.taken_at(),
+        taken_by_hand: annotations.taken_at().is_some(),
+        position,
+        taken_guess: row.guessed_time().map(|guess| guess.source),
+        has_date: row.has_date(),
+        position_by_hand: annotations.position().is_some(),
+        position_guess: guessed.map(|guess| guess.source),
+        answers: annotations.answers().collect(),
+        own_places: OwnPlace::around(places, position),
+        title: annotations.title().unwrap_or(&facts.metadata.title).clone(),
+        metadata: facts.metadata,
+        tags: labels(LabelKind::Tags),
+        albums: labels(LabelKind::Albums),
+        people: labels(LabelKind::People),
+        fields: fields.collect(),
+        caption: annotations.caption().to_owned(),
+        rating: annotations.rating(),
+        favorite: annotations.favorite(),
+        trashed: annotations.trashed(),
+        hidden: visibility.hidden,
+        archived: visibility.archived,
+        adjustments: annotations.adjustments(),
+        purged: row.purged.is_some(),
+        conflicts: annotations.conflicts(),
+        added_by: row.added.edit().device,
+        block: row.added.block(),
+        added_ms: row.added_ms,
+        changed: (row.changed < PENDING).then_some(row.changed),
+        pending: row.changed >= PENDING,
+    })
+}
+
+/// Converts a history row; `words` is the payload of a change.
+pub(super) fn entry(
+    row: HistoryRow,
+    words: impl FnOnce() -> Result<Option<Vec<u8>>, CatalogError>,
+) -> Result<HistoryEntry, CatalogError> {
+    let what = match row.what {
+        HistoryKind::Added => HistoryEvent::Added,
+        HistoryKind::AddedAgain(_) => HistoryEvent::AddedAgain,
+        HistoryKind::Undone(edit) => HistoryEvent::Undone { edit: edit.edit() },
+        HistoryKind::Purged => HistoryEvent::Purged,
+        HistoryKind::Relabelled(_) => {
+            let raw = words()?.ok_or(CatalogError::Row("edits"))?;
+            let Ok(LibraryEdit::LabelMoved(moved)) = LibraryEdit::decode(&raw) else {
+                return Err(CatalogError::Row("edits"));
+            };
+            HistoryEvent::Relabelled(moved)
+        }
+        HistoryKind::Found(_) => {
+            let raw = words()?.ok_or(CatalogError::Row("edits"))?;
+            let Ok(LibraryEdit::Found { change, .. }) = LibraryEdit::decode(&raw) else {
+                return Err(CatalogError::Row("edits"));
+            };
+            HistoryEvent::Found(Box::new(change))
+        }
+        HistoryKind::Reread(_) => {
+            let raw = words()?.ok_or(CatalogError::Row("edits"))?;
+            HistoryEvent::Reread(Box::new(reread_metadata(&raw)?))
+        }
+        HistoryKind::Changed { unseen, .. } => {
+            let raw = words()?.ok_or(CatalogError::Row("edits"))?;
+            let Ok(LibraryEdit::Change { change, .. }) = LibraryEdit::decode(&raw) else {
+                return Err(CatalogError::Row("edits"));
+            };
+            let unseen = unseen.into_iter().map(row::UnseenRow::written).collect();
+            let change = Box::new(change);
+            HistoryEvent::Changed { change, unseen }
+        }
+    };
+    Ok(HistoryEntry {
+        edit: row.by.edit(),
+        height: row.by.block(),
+        block_time_ms: row.block_time_ms,
+        written_ms: row.written_ms,
+        what,
+    })
+}
+
+/// What a later version read from a file, from the payload of its edit.
+fn reread_metadata(words: &[u8]) -> Result<Metadata, CatalogError> {
+    match LibraryEdit::decode(words) {
+        Ok(LibraryEdit::Reread {
+            metadata: Some(metadata),
+            ..
+        }) => Ok(*metadata),
+        _ => Err(CatalogError::Row("edits")),
+    }
+}

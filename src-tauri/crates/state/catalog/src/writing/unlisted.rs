@@ -1,0 +1,106 @@
+//! Keeps the tables of the files that a timeline may leave out up to date, see [`crate::unlisted`].
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kinfolio_edits::merge::Visibility;
+use kinfolio_edits::photo_id::PhotoId;
+
+use super::Tables;
+use crate::items::ReadItems;
+use crate::listing::Day;
+use crate::row;
+use crate::storage::{ReadableTable, Table, Writer};
+use crate::tables::Id;
+use crate::unlisted::{Apart, Entry};
+use crate::working::Working;
+use crate::{CatalogError, tables};
+
+/// The tables within one transaction.
+pub(super) struct Unlisted<'t> {
+    entries: Table<'t, Id, &'static [u8]>,
+    hidden: Table<'t, Id, ()>,
+    days: Table<'t, (Day, u8, bool), u64>,
+    labels: Table<'t, (u8, &'static str, bool), u64>,
+    /// Files whose items have gained or lost one since the last update.
+    pub(super) regrouped: BTreeSet<PhotoId>,
+}
+
+impl<'t> Unlisted<'t> {
+    pub(super) fn open(transaction: Writer<'t>) -> Result<Self, CatalogError> {
+        Ok(Self {
+            entries: transaction.open_table(tables::UNLISTED)?,
+            hidden: transaction.open_table(tables::HIDDEN)?,
+            days: transaction.open_table(tables::UNLISTED_DAYS)?,
+            labels: transaction.open_table(tables::HIDDEN_LABELS)?,
+            regrouped: BTreeSet::new(),
+        })
+    }
+
+    fn put(&mut self, id: &PhotoId, now: Option<Entry>) -> Result<(), CatalogError> {
+        let before = Entry::read(&self.entries, id)?;
+        if before == now {
+            return Ok(());
+        }
+        if let Some(before) = before {
+            self.count(&before, -1)?;
+            self.entries.remove(&id.0)?;
+            self.hidden.remove(&id.0)?;
+        }
+        if let Some(now) = now {
+            self.count(&now, 1)?;
+            self.entries
+                .insert(&id.0, &*row::encode(&now, "unlisted")?)?;
+            if now.visibility.hidden {
+                self.hidden.insert(&id.0, ())?;
+            }
+        }
+        Ok(())
+    }
+
+    fn count(&mut self, entry: &Entry, by: i64) -> Result<(), CatalogError> {
+        if let Some(day) = entry.day {
+            tables::adjust(&mut self.days, (day, entry.apart as u8, entry.is_part), by)?;
+        }
+        for (list, label) in &entry.labels {
+            tables::adjust(
+                &mut self.labels,
+                (list.number(), label.as_str(), entry.is_part),
+                by,
+            )?;
+        }
+        Ok(())
+    }
+}
+
+impl Tables<'_> {
+    /// Updates the tables after these photos and their items were stored.
+    pub(super) fn follow_visibility(
+        &mut self,
+        changed: &BTreeMap<PhotoId, Box<Working>>,
+    ) -> Result<(), CatalogError> {
+        let mut open = std::mem::take(&mut self.unlisted.regrouped);
+        for (id, photo) in changed {
+            if Apart::of(photo.now.annotations.visibility(), &photo.now).is_some()
+                || self.unlisted.entries.get(&id.0)?.is_some()
+            {
+                open.insert(*id);
+            }
+        }
+        while let Some(id) = open.pop_first() {
+            let mut files = Vec::new();
+            let mut visibility = Visibility::default();
+            for file in self.item(&id)? {
+                let row = self.file(&file)?.ok_or(CatalogError::Row("parts"))?;
+                visibility.hidden |= row.annotations.visibility().hidden;
+                visibility.archived |= row.annotations.visibility().archived;
+                files.push((file, row));
+            }
+            for (file, row) in files {
+                open.remove(&file);
+                let entry = Entry::new(visibility, self.head(&file)?.is_some(), &row);
+                self.unlisted.put(&file, entry)?;
+            }
+        }
+        Ok(())
+    }
+}
