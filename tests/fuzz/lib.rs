@@ -5,7 +5,7 @@ use kinfolio_chain::store::Record;
 use kinfolio_chain::store::record::{HEAD_BYTES, TAIL_BYTES};
 use kinfolio_search::Query;
 
-pub use kinfolio_formats::described::fuzzing::{containers, tiff, xmp};
+pub use kinfolio_formats::fuzzing::{containers, tiff, xmp};
 pub use kinfolio_ingest_pipeline::fuzzing::takeout;
 
 /// A query, as programs send it and as people type it. An error points into the text.

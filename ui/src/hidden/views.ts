@@ -1,6 +1,6 @@
 /** What the page Hidden can show. Each query has `is:hidden`, so that its requests carry the key. */
 
-/** The tag that `formats/described.rs` gives. */
+/** The tag that `formats/details.rs` gives. */
 export const UNDECIDED_TAG = 'Possibly hidden';
 export const UNDECIDED = `is:hidden tag:"${UNDECIDED_TAG}"`;
 

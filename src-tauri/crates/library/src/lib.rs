@@ -71,7 +71,7 @@ pub use kinfolio_core::{
     wrong_clock,
 };
 pub use kinfolio_export as export;
-pub use kinfolio_formats::described::LibraryEntry;
+pub use kinfolio_formats::details::LibraryEntry;
 pub use kinfolio_ingest::{Origin, check, delivered, file_list, import, upload, watched};
 pub use kinfolio_node as node;
 pub use kinfolio_recognition as recognition;

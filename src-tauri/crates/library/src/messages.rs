@@ -12,7 +12,7 @@ kinfolio_messages::messages! {
 pub fn of_all_crates() -> impl Iterator<Item = MessageText> {
     let below = [
         kinfolio_search::messages::ALL,
-        kinfolio_ingest_pipeline::pipeline::messages::ALL,
+        kinfolio_ingest_pipeline::messages::ALL,
         kinfolio_formats::messages::ALL,
         kinfolio_core::messages::ALL,
         kinfolio_ingest::messages::ALL,

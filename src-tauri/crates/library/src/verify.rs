@@ -12,7 +12,8 @@ use kinfolio_core::in_place;
 use kinfolio_core::layout::Layout;
 use kinfolio_formats::names::escaped_path;
 use kinfolio_node::{Block, DeviceId, Payload};
-use kinfolio_stores::original_check::{self, Expected, OriginalFault};
+use kinfolio_stores::file_check::{self, OriginalFault};
+use kinfolio_stores::original_check::{self, Expected};
 use kinfolio_stores::preview_store;
 
 use index::IndexCheck;
@@ -73,9 +74,9 @@ pub fn verify(root: &Path, deep: bool) -> Result<Report> {
     }
     let check = |path: &Path, id, size| {
         if deep {
-            original_check::check(path, id, size)
+            file_check::check(path, id, size)
         } else {
-            original_check::length_fault(path, id, size)
+            file_check::length_fault(path, id, size)
         }
     };
     let faults: Vec<_> = if deep {

@@ -15,10 +15,9 @@ use kinfolio_catalog::{Taken, TakenSource};
 use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 use kinfolio_core::error::Result;
 use kinfolio_core::past::Past;
-use kinfolio_formats::described::{
-    AlbumPlace, CurrentDetails, Described, FaceRegions, Removed, checksum, face_regions, kept,
-    merged_sidecar, new_sidecar,
-};
+use kinfolio_formats::details::{AlbumPlace, Described, Removed};
+use kinfolio_formats::xmp::writer::{CurrentDetails, FaceRegions, merged_sidecar, new_sidecar};
+use kinfolio_formats::xmp::{checksum, face_regions, packed};
 use kinfolio_vision::groups::named_areas;
 use parking_lot::Mutex;
 
@@ -82,7 +81,7 @@ impl Details {
                 album_places(&photo, &here.state.albums.of(&here.shown().view())?);
             Ok(Self {
                 now,
-                sidecar: past.sidecar().and_then(kept::unpack),
+                sidecar: past.sidecar().and_then(packed::unpack),
                 is_caption_replaced: past
                     .said_by_files()
                     .flat_map(|by| &by.caption)

@@ -4,7 +4,7 @@ use bytes::Bytes;
 use kinfolio_catalog::{Adjustments, Kind, Photo};
 use kinfolio_core::error::{IoContext, LibraryError, Result, preview_error};
 use kinfolio_environment::PerProcess;
-use kinfolio_formats::described::{embed, for_drawn_copy};
+use kinfolio_formats::embedded::{embed, for_drawn_copy};
 use kinfolio_formats::{exif, frames};
 use kinfolio_pixels::preview::{Rendering, Size, jpeg_size};
 use tokio::sync::Semaphore;

@@ -7,8 +7,9 @@ use std::path::Path;
 
 use kinfolio_catalog::PhotoId;
 use kinfolio_common::limits::SIDECAR_BYTES_MAX;
-use kinfolio_formats::described::{embed, is_of_other};
-use kinfolio_stores::original_check::hash;
+use kinfolio_formats::embedded::embed;
+use kinfolio_formats::xmp::writer::is_of_other;
+use kinfolio_stores::file_check::hash;
 
 use crate::Request;
 use crate::copy::{Content, PhotoCopy};

@@ -6,7 +6,7 @@ use std::io::{self, Read, Seek, SeekFrom};
 use std::path::Path;
 
 use kinfolio_formats::containers::{jpeg, length};
-use kinfolio_formats::described::{MOVIES, PICTURES};
+use kinfolio_formats::endings::has_media_name;
 use kinfolio_formats::ignored_paths::is_passed_over;
 use kinfolio_formats::names::escaped;
 use kinfolio_formats::sniff::{Format, sniff};
@@ -14,7 +14,7 @@ use kinfolio_messages::Message;
 use kinfolio_metadata::Kind;
 use memchr::memmem::find;
 
-use crate::pipeline::messages;
+use crate::messages;
 
 /// What browsers, sync programs and editors append to a name until the file is complete.
 const TEMPORARY_ENDINGS: [&str; 14] = [
@@ -76,16 +76,6 @@ fn lowercase_name(path: &Path) -> String {
         .unwrap_or_default()
         .to_string_lossy()
         .to_lowercase()
-}
-
-/// Whether a name ends like that of a photo or a video.
-pub fn has_media_name(path: &Path) -> bool {
-    path.extension().is_some_and(|ending| {
-        PICTURES
-            .iter()
-            .chain(&MOVIES)
-            .any(|known| ending.eq_ignore_ascii_case(known))
-    })
 }
 
 /// Whether a file is a list that says which of the photos beside it are hidden.

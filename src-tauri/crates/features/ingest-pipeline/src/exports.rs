@@ -16,13 +16,13 @@ use kinfolio_common::budget::{Budget, Excess};
 use kinfolio_common::limits::{
     EXPORT_DETAILS_BYTES_MAX, EXPORT_FILE_DETAILS_BYTES_MAX, EXPORT_PARSING_BYTES_MAX,
 };
-use kinfolio_formats::described::LibraryEntry;
-use kinfolio_formats::described::words;
+use kinfolio_formats::details::LibraryEntry;
+use kinfolio_formats::details::words;
 use kinfolio_formats::position::json_number as number;
 use kinfolio_messages::Message;
 use serde_json::Value;
 
-use crate::pipeline::messages;
+use crate::messages;
 pub(crate) use files::{Files, OnDisk};
 pub(crate) use icloud::has_name_of_details;
 
@@ -231,7 +231,7 @@ fn decoded(bytes: &[u8]) -> String {
 
 /// The last part of a path, in lower case.
 fn name(path: &Path) -> String {
-    kinfolio_formats::described::sidecar_finder::folded(
+    kinfolio_formats::takeout::names::folded(
         &path.file_name().unwrap_or_default().to_string_lossy(),
     )
 }

@@ -20,6 +20,6 @@ pub fn takeout(bytes: &[u8]) {
             &mut visit,
         )),
         [0x1f, 0x8b, ..] => drop(reading::tgz(bytes, bytes.len() as u64, &mut visit)),
-        _ => kinfolio_formats::described::fuzzing::takeout(bytes),
+        _ => kinfolio_formats::fuzzing::takeout(bytes),
     }
 }

@@ -8,7 +8,10 @@ pub mod arriving;
 mod exports;
 #[doc(hidden)]
 pub mod fuzzing;
+pub mod late_json;
+pub mod messages;
 pub mod other_libraries;
 pub mod pipeline;
+mod sidecar_finder;
 
 pub use pipeline::{ImportError, Outcome, Pipeline, PipelineOptions, Prepared, Progress, Summary};

@@ -16,11 +16,11 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use kinfolio_common::limits::DATABASE_TIME_MAX;
-use kinfolio_formats::described::LibraryEntry;
+use kinfolio_formats::details::LibraryEntry;
 use kinfolio_formats::names::escaped_path;
 use kinfolio_messages::Message;
 
-use crate::pipeline::messages;
+use crate::messages;
 use database::Database;
 use tag_tree::TagTree;
 

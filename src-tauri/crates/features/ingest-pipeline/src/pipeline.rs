@@ -15,7 +15,6 @@ mod earlier;
 #[cfg(test)]
 mod growth;
 pub mod inventory;
-pub mod messages;
 pub mod room;
 mod scan;
 pub mod upload_plan;
@@ -27,12 +26,12 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::SystemTime;
 
+use crate::{late_json, messages};
 use jiff::tz::TimeZone;
 use kinfolio_common::limits::TRACK_BYTES_MAX;
-use kinfolio_formats::described::Described;
-use kinfolio_formats::described::LibraryEntry;
-use kinfolio_formats::described::late_json;
-use kinfolio_formats::described::sidecar_finder::SidecarDetails;
+use kinfolio_formats::details::Described;
+use kinfolio_formats::details::LibraryEntry;
+use kinfolio_formats::sidecars::SidecarDetails;
 use kinfolio_formats::taken::FileDates;
 use kinfolio_messages::Message;
 use kinfolio_metadata::{Kind, Metadata, PhotoId, TakenSource};

@@ -6,7 +6,7 @@ use kinfolio_catalog::album::{AlbumOrder, AlbumSetting, SEQUENCE_MAX};
 use kinfolio_catalog::{FeatureLevel, LabelKind, PhotoId, SettingsChange, View};
 use kinfolio_core::error::Result;
 use kinfolio_core::{features, submit};
-use kinfolio_formats::described::AlbumPlace;
+use kinfolio_formats::details::AlbumPlace;
 
 use crate::Ingest;
 

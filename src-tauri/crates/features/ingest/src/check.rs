@@ -13,10 +13,8 @@ use kinfolio_core::safety::{Absent, Safety};
 use kinfolio_core::services::BackupCopies;
 use kinfolio_environment::{activity, random};
 use kinfolio_formats::names::escaped_path;
+use kinfolio_ingest_pipeline::messages::{DELETED_HERE, DENIED, EMPTY, MISSING, UNREADABLE};
 use kinfolio_ingest_pipeline::pipeline::inventory::Content;
-use kinfolio_ingest_pipeline::pipeline::messages::{
-    DELETED_HERE, DENIED, EMPTY, MISSING, UNREADABLE,
-};
 use kinfolio_messages::Message;
 use kinfolio_stores::{Cancel, original_check};
 use tokio::sync::watch;

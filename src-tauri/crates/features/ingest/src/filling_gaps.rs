@@ -16,7 +16,7 @@ use kinfolio_core::error::Result;
 use kinfolio_core::past::Past;
 use kinfolio_core::settings::settings;
 use kinfolio_formats::Described;
-use kinfolio_formats::described::kept;
+use kinfolio_formats::xmp::packed;
 use kinfolio_messages::Message;
 
 use crate::record::{own_fields, united};
@@ -70,7 +70,7 @@ pub(crate) fn change_of(ingest: &Ingest, described: Described) -> Change {
         // Kinfolio's own sidecars say nothing that the ledger does not know.
         sidecar: described
             .sidecar
-            .filter(|packed| !kept::is_own(packed))
+            .filter(|packed| !packed::is_own(packed))
             .map(Vec::from),
         ..Change::default()
     }

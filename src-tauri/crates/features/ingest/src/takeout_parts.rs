@@ -7,7 +7,7 @@ use kinfolio_catalog::{Photo, PhotoId, Precision, View, WallTime};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::file_names::{named, phrase};
 use kinfolio_core::query::SEARCH_LIMIT_MAX;
-use kinfolio_formats::described::late_json::{
+use kinfolio_ingest_pipeline::late_json::{
     DescribedPhoto, EarlierJsons, LateJson, folder_name, is_edited_copy,
 };
 use kinfolio_ingest_pipeline::pipeline::{EarlierJson, EarlierParts};

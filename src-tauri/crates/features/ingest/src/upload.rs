@@ -14,7 +14,7 @@ use kinfolio_common::limits::{UPLOAD_NAME_BYTES_MAX, UPLOAD_PATH_BYTES_MAX};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::submit::CommitState;
 use kinfolio_environment::{now_ms, random};
-use kinfolio_formats::described::LibraryEntry;
+use kinfolio_formats::details::LibraryEntry;
 use kinfolio_ingest_pipeline::Pipeline;
 use kinfolio_ingest_pipeline::pipeline::dropped::lists;
 use kinfolio_ingest_pipeline::pipeline::upload_plan::{self, PlannedUpload};

@@ -12,7 +12,7 @@ use kinfolio_core::background::{Errors, Next, Worker};
 use kinfolio_core::error::Result;
 use kinfolio_core::files::StateFile;
 use kinfolio_core::past::Past;
-use kinfolio_formats::described::{face_regions, kept};
+use kinfolio_formats::xmp::{face_regions, packed};
 use kinfolio_vision::groups::{Groups, PhotoFaces};
 use kinfolio_vision::{Clusters, Job};
 use parking_lot::Mutex;
@@ -256,7 +256,7 @@ fn people(view: &View, photo: &PhotoId) -> Result<Option<Arc<PeopleInPhoto>>> {
         return Ok(Some(people.into()));
     }
     let past = Past::of(view, photo)?;
-    if let Some(sidecar) = past.sidecar().and_then(kept::unpack) {
+    if let Some(sidecar) = past.sidecar().and_then(packed::unpack) {
         let orientation = view
             .photo(photo)?
             .map_or(1, |photo| photo.metadata.orientation);

@@ -15,7 +15,8 @@ use kinfolio_core::pending;
 use kinfolio_core::purge_conflict::{self, Fate, add_again, fate};
 use kinfolio_core::submit::send;
 use kinfolio_node::MemberStatus;
-use kinfolio_stores::original_check::{self, OriginalFault};
+use kinfolio_stores::file_check::OriginalFault;
+use kinfolio_stores::original_check;
 
 use crate::Replication;
 

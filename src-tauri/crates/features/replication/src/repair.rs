@@ -10,7 +10,8 @@ use kinfolio_catalog::{Photo, PhotoId};
 use kinfolio_core::error::Result;
 use kinfolio_environment::activity;
 use kinfolio_formats::hash::Hash;
-use kinfolio_stores::original_check::{self, OriginalFault};
+use kinfolio_stores::file_check::OriginalFault;
+use kinfolio_stores::original_check;
 
 use crate::Replication;
 use crate::error::RepairError;

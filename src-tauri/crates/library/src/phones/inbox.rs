@@ -17,6 +17,7 @@ use kinfolio_common::platform::System;
 use kinfolio_core::error::{Code, LibraryError};
 use kinfolio_core::safety::Places;
 use kinfolio_core::submit::send;
+use kinfolio_formats::endings::has_media_name;
 use kinfolio_formats::names::escaped_path;
 use kinfolio_ingest::file_list::FileList;
 use kinfolio_ingest::unfinished;
@@ -297,8 +298,7 @@ impl Inbox {
         let look = self.at(path, move |_, path, _| {
             let name = Path::new(path);
             // A damaged photo, or one in an unknown format, may be all that its owner has.
-            let is_meant_as_photo =
-                arriving::has_media_name(name) && fs::metadata(&source)?.len() > 0;
+            let is_meant_as_photo = has_media_name(name) && fs::metadata(&source)?.len() > 0;
             Ok(!arriving::is_temporary(name)
                 && (is_meant_as_photo || arriving::look_at(&source, name)? != Arrival::Other))
         });

@@ -12,4 +12,5 @@ pub mod movie;
 pub mod old_raw;
 pub mod other_video;
 pub mod photoshop;
+pub(crate) mod png_profiles;
 pub mod tiff;

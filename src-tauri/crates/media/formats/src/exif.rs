@@ -16,9 +16,8 @@ use exif::{
 use kinfolio_messages::Message;
 
 use crate::containers::photoshop::{self, Document};
-use crate::containers::{isobmff, old_raw, tiff};
-use crate::described::Account;
-use crate::described::embedded::png;
+use crate::containers::{isobmff, old_raw, png_profiles, tiff};
+use crate::details::Account;
 use crate::messages;
 use crate::position::{measured, sexagesimal};
 use crate::sniff::Format;
@@ -126,7 +125,7 @@ impl Tags {
                 // ImageMagick writes EXIF as text into PNG files.
                 if self.parts.is_empty()
                     && format == Format::Png
-                    && let Some(block) = png::exif_profile(bytes)
+                    && let Some(block) = png_profiles::exif(bytes)
                 {
                     self.keep(parsed(block), Context::Tiff);
                 }

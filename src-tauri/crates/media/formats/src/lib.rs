@@ -4,17 +4,26 @@
 //! This crate decodes no pixels and stores nothing. All values from files are checked against limits.
 
 pub mod containers;
-pub mod described;
+pub mod details;
+pub mod embedded;
+pub mod endings;
 pub mod exif;
 pub mod folder_name;
 pub mod frames;
+#[doc(hidden)]
+pub mod fuzzing;
 pub mod hash;
 pub mod ignored_paths;
+mod iptc;
 pub mod messages;
 pub mod names;
+pub mod picasa;
 pub mod position;
+pub mod sidecars;
 pub mod sniff;
 pub mod taken;
+pub mod takeout;
 pub mod variants;
+pub mod xmp;
 
-pub use described::Described;
+pub use details::Described;

@@ -38,7 +38,6 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 use jiff::tz::TimeZone;
 
-use crate::described::DetailSources;
 use kinfolio_metadata::{Position, Precision, Taken, TakenSource};
 
 pub use evidence::Evidence;
@@ -153,17 +152,6 @@ impl DateSources {
             source: *source,
         });
         finer.fold(best, refined)
-    }
-
-    /// Adds the dates from XMP, IPTC and Takeout.
-    pub fn add_described(&mut self, details: &DetailSources) {
-        (self.sidecar, self.sidecar_created) = (details.sidecar.original, details.sidecar.created);
-        self.is_corrected = details.sidecar.is_date_corrected;
-        if self.sidecar.is_none() && details.embedded.is_date_corrected {
-            (self.sidecar, self.is_corrected) = (details.embedded.original, true);
-        }
-        (self.xmp, self.xmp_created) = (details.embedded.original, details.embedded.created);
-        (self.takeout, self.of_service) = (details.takeout.original, details.takeout.created);
     }
 }
 

@@ -4,7 +4,7 @@
 use kinfolio_metadata::{Grouping, Kind, Metadata, Variant};
 use unicode_normalization::UnicodeNormalization;
 
-use crate::described::PICTURES;
+use crate::endings::PICTURES;
 
 /// Suffixes of edited photos, in the languages of Google Photos.
 pub(crate) const EDITED: [&str; 27] = [

@@ -1,5 +1,6 @@
 //! Runs the `ffmpeg` program for as long as it makes progress. Its output is passed on while it is written.
 
+pub(crate) mod colours;
 pub mod video;
 
 use std::collections::VecDeque;

@@ -5,6 +5,7 @@
 pub mod alike;
 mod budget;
 pub mod clean_video;
+mod colours;
 pub mod ffmpeg;
 pub mod playback;
 pub mod preview;

@@ -5,7 +5,6 @@
 
 mod adjust;
 mod canvas;
-mod colours;
 mod ffmpeg;
 mod heif;
 mod jpeg;
@@ -25,7 +24,6 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 pub use heif::hevc_size;
 pub use jpeg::scalable_size as jpeg_size;
 pub use jpeg::{encode_rgb, is_adobe_rgb};
-pub(crate) use video::tone_table;
 
 use kinfolio_common::limits::PIXELS_MAX;
 use kinfolio_messages::Message;

@@ -6,16 +6,20 @@
 
 pub mod cancel;
 pub mod converted_videos;
+pub mod file_check;
 pub mod metadata;
 pub mod original_check;
 pub mod original_store;
 pub mod preview_store;
+mod redraw;
+mod reread;
 
 pub use cancel::Cancel;
 pub use converted_videos::ConvertedVideos;
-pub use metadata::{Recorded, read_again, read_unrecorded};
-pub use original_check::{Expected, OriginalFault};
+pub use file_check::OriginalFault;
+pub use original_check::Expected;
 pub use original_store::{
     FileInPlace, FileState, OriginalError, OriginalRange, OriginalStore, Stored,
 };
 pub use preview_store::{PREVIEW_REVISION, PreviewError, PreviewSize, PreviewStore, Renewed};
+pub use reread::{Recorded, read_again, read_unrecorded};

@@ -4,26 +4,23 @@
 //! it there), EXIF, XMP inside the file, a video's own metadata, and Google Takeout's JSON. [`kinfolio_formats::taken`]
 //! has the order for dates.
 
-mod reread;
-
 use std::fs::File;
 use std::io::BufReader;
 
 use bytes::Bytes;
 use kinfolio_messages::Message;
 use kinfolio_metadata::{Drawing, Kind, Metadata, Position, READING_REVISION, TakenSource};
-use memchr::memmem;
-
-pub use reread::{Recorded, read_again, read_unrecorded};
 
 use kinfolio_formats::containers::movie::{self, Movie};
-use kinfolio_formats::containers::{chunks, length, motion, other_video, tiff};
-use kinfolio_formats::described::sidecar_finder::SidecarDetails;
-use kinfolio_formats::described::{Account, Described, DetailSources, embedded, kept};
+use kinfolio_formats::containers::{chunks, length, motion, other_video};
+use kinfolio_formats::details::{Account, Described, DetailSources};
+use kinfolio_formats::embedded;
 use kinfolio_formats::exif;
 use kinfolio_formats::messages;
+use kinfolio_formats::sidecars::SidecarDetails;
 use kinfolio_formats::sniff::{self, Format, Sniffed};
 use kinfolio_formats::taken::{self, Evidence, FileDates};
+use kinfolio_formats::xmp::packed;
 use kinfolio_pixels::preview::{self, Previews, Rendered};
 use kinfolio_pixels::source::Source;
 
@@ -153,17 +150,17 @@ pub fn duplicate_details(
 }
 
 /// Metadata of a file and its sidecars, without the image.
-struct Read {
-    sniffed: Sniffed,
-    facts: exif::Facts,
-    movie: Movie,
-    details: DetailSources,
+pub(crate) struct Read {
+    pub(crate) sniffed: Sniffed,
+    pub(crate) facts: exif::Facts,
+    pub(crate) movie: Movie,
+    pub(crate) details: DetailSources,
     /// The whole sidecar, packed.
-    kept: Option<Bytes>,
-    warnings: Vec<Message>,
+    pub(crate) kept: Option<Bytes>,
+    pub(crate) warnings: Vec<Message>,
 }
 
-fn read(source: &mut Source, name: &str, beside: SidecarDetails) -> Read {
+pub(crate) fn read(source: &mut Source, name: &str, beside: SidecarDetails) -> Read {
     let SidecarDetails {
         mut details,
         mut warnings,
@@ -191,7 +188,7 @@ fn read(source: &mut Source, name: &str, beside: SidecarDetails) -> Read {
         details.embedded = embedded;
         if kept.is_none() && !details.embedded.people.is_empty() {
             let faces = embedded::faces(&bytes, sniffed.format);
-            kept = faces.and_then(|packet| kept::pack(packet.as_bytes()).ok());
+            kept = faces.and_then(|packet| packed::pack(packet.as_bytes()).ok());
         }
         if sniffed.format == Format::Png {
             let created = details.embedded.created.or_else(|| creation_time(&bytes));
@@ -219,7 +216,7 @@ fn read(source: &mut Source, name: &str, beside: SidecarDetails) -> Read {
     }
     facts.date_sources.video = movie.created.or(recorded);
     facts.date_sources.video_duration_ms = movie.duration_ms;
-    facts.date_sources.add_described(&details);
+    details.add_dates_to(&mut facts.date_sources);
     Read {
         sniffed,
         facts,
@@ -232,7 +229,7 @@ fn read(source: &mut Source, name: &str, beside: SidecarDetails) -> Read {
 
 /// Position and altitude, from the source with the highest precedence. An altitude from another source is used only
 /// if both have nearly the same position.
-fn place(
+pub(crate) fn place(
     facts: &exif::Facts,
     movie: &Movie,
     details: &DetailSources,
@@ -279,7 +276,7 @@ fn place(
     Some((position, near.find_map(|place| place.1)))
 }
 
-fn or(text: String, other: Option<String>) -> String {
+pub(crate) fn or(text: String, other: Option<String>) -> String {
     if text.is_empty() {
         other.unwrap_or_default()
     } else {
@@ -287,56 +284,7 @@ fn or(text: String, other: Option<String>) -> String {
     }
 }
 
-/// Makes only the previews, for a file that already has a record with this orientation.
-pub(crate) fn previews_again(
-    mut source: Source,
-    orientation: u8,
-    renderer: &preview::Renderer,
-) -> Rendered {
-    let sniffed = classify(&mut source, &mut Vec::new());
-    let duration_ms = movie(&source, sniffed.format).and_then(|movie| movie.duration_ms);
-    renderer.render(&mut source, sniffed, orientation, duration_ms)
-}
-
-/// Draws a picture for zooming, as JPEG.
-pub(crate) fn whole_picture(
-    mut source: Source,
-    how: preview::Rendering,
-    renderer: &preview::Renderer,
-) -> Result<Vec<u8>, Message> {
-    let sniffed = classify(&mut source, &mut Vec::new());
-    renderer.whole(&mut source, sniffed, how)
-}
-
-/// Whether a file has a larger picture than the one that versions before bbfd3aa drew.
-fn has_better_picture(mime: &str, source: &mut Source) -> bool {
-    let mut bytes = || source.load().ok().flatten();
-    match mime {
-        "image/tiff" => bytes().is_some_and(|bytes| preview::begins_with_small_copy(&bytes)),
-        "image/x-adobe-dng" => bytes().is_some_and(|bytes| !tiff::survey(&bytes).jxls.is_empty()),
-        _ => false,
-    }
-}
-
-/// Whether a preview of this revision shows a file of this type smaller, in other colours, or turned otherwise.
-pub(crate) fn is_drawn_differently(revision: u8, mime: &str, source: &mut Source) -> bool {
-    match mime {
-        _ if has_better_picture(mime, source) => true,
-        _ if revision > 1 => false,
-        "image/avif" => true,
-        // The first one took Adobe RGB without a profile for sRGB, and so every profile that names sRGB, such as
-        // "Display P3 Gamut with sRGB Transfer".
-        "image/jpeg" | "image/png" | "image/webp" => source.head().is_ok_and(|head| {
-            let names = |name: &[u8]| memmem::find(&head, name).is_some();
-            preview::is_adobe_rgb(&head)
-                || (names(b"sRGB") && names(b"P3"))
-                || (names(b"s\0R\0G\0B") && names(b"P\x003"))
-        }),
-        _ => false,
-    }
-}
-
-fn classify(source: &mut Source, warnings: &mut Vec<Message>) -> Sniffed {
+pub(crate) fn classify(source: &mut Source, warnings: &mut Vec<Message>) -> Sniffed {
     let sniffed = source.head().map(|head| sniff::sniff(&head));
     // The directories of a TIFF can be anywhere in the file.
     let whole = match &sniffed {
@@ -375,7 +323,7 @@ fn creation_time(png: &[u8]) -> Option<Evidence> {
     })
 }
 
-fn movie(source: &Source, format: Format) -> Option<Movie> {
+pub(crate) fn movie(source: &Source, format: Format) -> Option<Movie> {
     if format == Format::Video {
         let created = other_video::created(&source.read(other_video::HEAD_MAX).ok()?);
         return Some(Movie {

@@ -21,14 +21,14 @@ use kinfolio_pixels::preview::{LARGE_PX, Previews, Renderer, SMALL_PX};
 use kinfolio_pixels::source::Source;
 use thiserror::Error;
 
-use crate::metadata;
 use crate::original_store::{OriginalError, OriginalStore};
+use crate::redraw;
 
 const PREVIEWS: &str = "thumbs";
 
 /// The revision of the rules by which previews are drawn. It is part of their addresses, because browsers keep each of
 /// these for a year. The first released version had revision 1. If you increase it, say in
-/// `metadata::is_drawn_differently` which previews change.
+/// `redraw::is_drawn_differently` which previews change.
 pub const PREVIEW_REVISION: u8 = 3;
 
 /// The file in [`PREVIEWS`] with the revision of all previews, and up to which block of the ledger.
@@ -275,7 +275,7 @@ impl PreviewStore {
         if let Some(small) = small.filter(|_| has_large) {
             let is_different = |length| {
                 let mut source = Source::new(&originals.path(id), length, None);
-                metadata::is_drawn_differently(revision(&small), &recorded.mime, &mut source)
+                redraw::is_drawn_differently(revision(&small), &recorded.mime, &mut source)
             };
             if revision(&small) >= PREVIEW_REVISION || !length.is_some_and(is_different) {
                 return Ok(Renewed::Current);

@@ -17,8 +17,8 @@ use kinfolio_common::files;
 use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 use kinfolio_core::error::{IoContext, Result};
 use kinfolio_core::files::AppendLog;
-use kinfolio_formats::described::checksum::is_unchanged;
-use kinfolio_stores::original_check::hash;
+use kinfolio_formats::xmp::checksum::is_unchanged;
+use kinfolio_stores::file_check::hash;
 
 use crate::ExportError;
 use crate::details::beside;

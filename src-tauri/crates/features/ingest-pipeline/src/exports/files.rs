@@ -5,8 +5,8 @@ use std::collections::HashMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use crate::sidecar_finder::read_bounded;
 use kinfolio_common::limits::SIDECAR_BYTES_MAX;
-use kinfolio_formats::described::sidecar_finder::read_bounded;
 
 use super::has_name_of_details;
 

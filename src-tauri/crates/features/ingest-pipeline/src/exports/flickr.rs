@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-use kinfolio_formats::described::LibraryEntry;
+use kinfolio_formats::details::LibraryEntry;
 use serde_json::Value;
 
 use super::{Descriptions, Files, Format, list, name, number};
@@ -95,7 +95,7 @@ fn album(json: &Value) -> impl Iterator<Item = (String, LibraryEntry)> {
     let albums = Vec::from_iter(
         json["title"]
             .as_str()
-            .and_then(kinfolio_formats::described::words::name),
+            .and_then(kinfolio_formats::details::words::name),
     );
     let entry = LibraryEntry {
         albums,

@@ -18,7 +18,7 @@ use kinfolio_common::budget::Budget;
 use kinfolio_messages::Message;
 
 use super::{Files, Told, decoded, has_extension, name, unreadable};
-use crate::pipeline::messages;
+use crate::messages;
 use details::Details;
 use names::Names;
 use table::Table;

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use jiff::Timestamp;
 use jiff::civil::DateTime;
-use kinfolio_formats::described::LibraryEntry;
+use kinfolio_formats::details::LibraryEntry;
 use kinfolio_formats::taken::from_iso;
 use serde_json::Value;
 
@@ -189,7 +189,7 @@ fn text(value: &Value) -> Option<String> {
     let bytes: Option<Vec<u8>> = text.chars().map(|one| u8::try_from(one).ok()).collect();
     let repaired = bytes.and_then(|bytes| String::from_utf8(bytes).ok());
     // A post can have many photos, and each gets a copy.
-    kinfolio_formats::described::words::caption(&with_plain_names(
+    kinfolio_formats::details::words::caption(&with_plain_names(
         repaired.as_deref().unwrap_or(text),
     ))
 }

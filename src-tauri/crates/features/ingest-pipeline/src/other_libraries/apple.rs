@@ -6,13 +6,13 @@ use std::path::Path;
 
 use jiff::Timestamp;
 use jiff::tz::Offset;
-use kinfolio_formats::described::MOVIES;
+use kinfolio_formats::endings::{MOVIES, has_media_name};
 use kinfolio_metadata::Variant;
 use rusqlite::Row;
 use walkdir::WalkDir;
 
 use super::{Database, Libraries, LibraryEntry, optional, pairs};
-use crate::pipeline::messages;
+use crate::messages;
 
 pub(super) const FILE: &str = "database/Photos.sqlite";
 
@@ -187,8 +187,8 @@ pub(super) fn entry(by_id: &HashMap<String, LibraryEntry>, path: &Path) -> Optio
     let is_movie =
         |name: &str| MOVIES.contains(&&*name.rsplit('.').next().unwrap_or_default().to_lowercase());
     // An edited video can have a still picture beside it.
-    let is_notes = !crate::arriving::has_media_name(path)
-        || entry.name.as_deref().is_some_and(is_movie) && !is_movie(&ending);
+    let is_notes =
+        !has_media_name(path) || entry.name.as_deref().is_some_and(is_movie) && !is_movie(&ending);
     entry.grouping.variant = match is_edited {
         true if is_notes => Variant::Notes,
         true => Variant::Edited,

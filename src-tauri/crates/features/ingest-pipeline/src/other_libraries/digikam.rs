@@ -8,7 +8,7 @@ use percent_encoding::percent_decode_str;
 
 use super::database::Database;
 use super::{Libraries, LibraryEntry, TagTree, pairs};
-use crate::pipeline::messages;
+use crate::messages;
 
 pub(super) const FILE: &str = "digikam4.db";
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use kinfolio_formats::described::PICTURES;
+use kinfolio_formats::endings::PICTURES;
 
 use super::{Database, Libraries, LibraryEntry, TagTree, optional, pairs};
 

@@ -17,8 +17,9 @@ use kinfolio_common::files;
 use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 use kinfolio_messages::Message;
 
+use super::doubt;
 use super::walk::{self, Found, Walk, rejected};
-use super::{doubt, messages};
+use crate::messages;
 use kinfolio_formats::names::escaped_path;
 use kinfolio_stores::Cancel;
 use reading::{Refusal, Visit};

@@ -4,9 +4,9 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use crate::sidecar_finder::{DescribingFiles, read_bounded};
 use kinfolio_common::limits::{SIDECAR_BYTES_MAX, TAKEOUT_JSON_BYTES_MAX};
-use kinfolio_formats::described::LibraryEntry;
-use kinfolio_formats::described::sidecar_finder::{DescribingFiles, read_bounded};
+use kinfolio_formats::details::LibraryEntry;
 use kinfolio_formats::messages::HIDDEN_IN_DOUBT;
 
 /// Hides the photo that these files describe.

@@ -6,9 +6,9 @@ use std::path::Path;
 
 use kinfolio_messages::Message;
 
-use super::messages;
 use super::upload_plan::levels;
 use crate::exports::{Exports, Files, Told, has_name_of_details};
+use crate::messages;
 use crate::other_libraries;
 
 /// Gets the text file at this position in the list of paths.

@@ -3,10 +3,11 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use kinfolio_formats::described::Described;
-use kinfolio_formats::described::late_json::{self, DescribedPhoto, LateJson};
-use kinfolio_formats::described::sidecar_finder::{DescribingFiles, SidecarDetails, is_in_takeout};
+use crate::late_json::{self, DescribedPhoto, LateJson};
+use crate::sidecar_finder::{DescribingFiles, is_in_takeout};
+use kinfolio_formats::details::Described;
 use kinfolio_formats::names;
+use kinfolio_formats::sidecars::SidecarDetails;
 use kinfolio_metadata::PhotoId;
 use kinfolio_pixels::source::Source;
 use kinfolio_stores::metadata;

@@ -254,8 +254,7 @@ fn a_sidecar_with_many_values() {
     };
     check_with(make, |folder| {
         let sidecar = fs::read(folder.join("a.xmp")).unwrap().into();
-        let read =
-            kinfolio_formats::described::sidecar_finder::SidecarDetails::sent("a.jpg", &[sidecar]);
+        let read = kinfolio_formats::sidecars::SidecarDetails::sent("a.jpg", &[sidecar]);
         10 * read.details.united().tags.len()
     });
 }

@@ -3,19 +3,21 @@
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-use kinfolio_formats::described::late_json;
+use crate::late_json;
+use kinfolio_formats::endings::has_media_name;
 use kinfolio_formats::names::escaped_path;
 use kinfolio_formats::sniff;
 use kinfolio_messages::Message;
 use kinfolio_metadata::{Kind, PhotoId};
 use kinfolio_pixels::source::Source;
 use kinfolio_stores::cancel::Cancel;
-use kinfolio_stores::original_check;
+use kinfolio_stores::file_check;
 
+use super::Pipeline;
 use super::archives::{self, Unpacked};
 use super::scan::Scan;
 use super::walk::{Found, reason};
-use super::{Pipeline, messages};
+use crate::messages;
 
 /// The endings of pictures and videos that an import keeps as plain files.
 const OTHER_PICTURES: [&str; 10] = [
@@ -44,7 +46,7 @@ impl Pipeline {
         stop: &Cancel,
         each: &dyn Fn(String, Content),
     ) -> io::Result<()> {
-        let is_known = |path: &Path| original_check::hash(path).is_ok_and(|id| (self.known)(&id));
+        let is_known = |path: &Path| file_check::hash(path).is_ok_and(|id| (self.known)(&id));
         let opens = |path: &Path| {
             archives::is_takeout(path) || archives::stem(path).is_some() && !is_known(path)
         };
@@ -101,7 +103,7 @@ fn content(path: &Path, left_out: Option<Message>) -> io::Result<Content> {
         _ if before.len() == 0 => return Ok(Content::Unknown(messages::EMPTY.into())),
         _ => {}
     }
-    let id = original_check::hash(path)?;
+    let id = file_check::hash(path)?;
     let after = fs::metadata(path)?;
     Ok(
         if (before.len(), before.modified().ok()) != (after.len(), after.modified().ok()) {
@@ -128,6 +130,6 @@ fn may_be_picture(path: &Path, size: u64) -> io::Result<bool> {
     let is_of_macos = name.starts_with("._");
     let is_other = archives::has_any_ending(path, &archives::ALL_ENDINGS)
         || archives::has_any_ending(path, &OTHER_PICTURES);
-    let is_named_so = !is_of_macos && (crate::arriving::has_media_name(path) || is_other);
+    let is_named_so = !is_of_macos && (has_media_name(path) || is_other);
     Ok(is_named_so || sniff::sniff(&Source::new(path, size, None).head()?).kind != Kind::File)
 }

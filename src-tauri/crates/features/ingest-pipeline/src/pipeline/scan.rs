@@ -6,14 +6,14 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use kinfolio_common::platform::is_online_only;
-use kinfolio_formats::described::LibraryEntry;
+use kinfolio_formats::details::LibraryEntry;
 use kinfolio_stores::cancel::Cancel;
 
 use super::archives::{self, Unpacked};
 use super::doubt;
-use super::messages;
 use super::walk::{Found, Walk, left_out, rejected};
 use crate::arriving::{has_temporary_ending, is_icloud_placeholder};
+use crate::messages;
 use crate::other_libraries::{self, Libraries};
 
 pub(super) struct Scan<'a> {

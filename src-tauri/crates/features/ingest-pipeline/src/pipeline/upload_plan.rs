@@ -4,7 +4,7 @@
 use std::collections::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
-use kinfolio_formats::described::sidecar_finder::by_name::Folders;
+use crate::sidecar_finder::by_name::Folders;
 use kinfolio_formats::ignored_paths::is_passed_over;
 
 /// Folders above this many levels from a file are not looked at, which bounds the time for each path.

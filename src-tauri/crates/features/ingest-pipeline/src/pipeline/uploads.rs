@@ -4,16 +4,17 @@ use std::path::Path;
 use std::time::SystemTime;
 
 use bytes::Bytes;
-use kinfolio_formats::described::Described;
-use kinfolio_formats::described::sidecar_finder::SidecarDetails;
+use kinfolio_formats::details::Described;
 use kinfolio_formats::names;
+use kinfolio_formats::sidecars::SidecarDetails;
 use kinfolio_metadata::Variant;
 use kinfolio_pixels::source::Source;
 use kinfolio_stores::metadata;
 use kinfolio_stores::original_store::Stored;
 
-use super::{ImportError, Pipeline, Prepared, advice, is_locked, messages};
+use super::{ImportError, Pipeline, Prepared, advice, is_locked};
 use crate::exports::has_name_of_details;
+use crate::messages;
 
 impl Pipeline {
     /// Reads the metadata of a stored original (an upload) and makes its previews. `name` can start with folders;

@@ -8,17 +8,16 @@ use std::fs::{self, FileType};
 use std::io;
 use std::path::{Path, PathBuf};
 
+use crate::sidecar_finder::{DescribingFiles, Listing, TakeoutParts, is_in_takeout};
 use kinfolio_common::platform::{self, SpecialFile};
-use kinfolio_formats::described::sidecar_finder::{
-    DescribingFiles, Listing, TakeoutParts, is_in_takeout,
-};
 use kinfolio_formats::ignored_paths::{self, is_passed_over};
 use kinfolio_formats::names::{escaped, escaped_path};
 use kinfolio_messages::{Message, MessageText};
 use walkdir::{DirEntry, WalkDir};
 
-use super::{doubt, messages};
+use super::doubt;
 use crate::exports::{Exports, OnDisk};
+use crate::messages;
 
 /// A result of the search. Each file has exactly one.
 #[derive(Debug, PartialEq)]

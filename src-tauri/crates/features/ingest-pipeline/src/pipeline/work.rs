@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use super::scan::Scan;
 use kinfolio_environment::threads;
-use kinfolio_formats::described::Described;
+use kinfolio_formats::details::Described;
 use kinfolio_formats::names::escaped_path;
 use kinfolio_messages::Message;
 use kinfolio_metadata::{Metadata, PhotoId};

@@ -7,7 +7,8 @@ use std::process::Command;
 use bytes::Bytes;
 use exif::{Tag, Value};
 use image::{DynamicImage, ImageFormat};
-use kinfolio_formats::described::{Described, xmp_sidecar};
+use kinfolio_formats::details::Described;
+use kinfolio_formats::xmp::writer::xmp_sidecar;
 use kinfolio_messages::united;
 use kinfolio_metadata::{Position, TakenSource};
 

@@ -12,7 +12,7 @@ use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::wrong_clock;
 use kinfolio_environment::threads::spawn_streaming;
 use kinfolio_formats::names::escaped_path;
-use kinfolio_ingest_pipeline::pipeline::messages::ONLINE_ONLY;
+use kinfolio_ingest_pipeline::messages::ONLINE_ONLY;
 use kinfolio_ingest_pipeline::{ImportError, Outcome, Summary};
 use kinfolio_messages::Message;
 use kinfolio_stores::Cancel;

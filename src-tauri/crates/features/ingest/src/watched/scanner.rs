@@ -12,11 +12,13 @@ use std::{fs, io};
 use super::left_out::LeftOut;
 use crate::file_list::{Entry, FileList};
 use kinfolio_common::platform::is_online_only;
+use kinfolio_formats::endings::has_media_name;
 use kinfolio_formats::ignored_paths::is_passed_over;
 use kinfolio_formats::names::escaped_path;
 use kinfolio_ingest_pipeline::arriving::{self, Arrival};
+use kinfolio_ingest_pipeline::messages;
 use kinfolio_ingest_pipeline::other_libraries::is_apple_library;
-use kinfolio_ingest_pipeline::pipeline::{messages, reason};
+use kinfolio_ingest_pipeline::pipeline::reason;
 use kinfolio_messages::Message;
 use sha2::{Digest, Sha256};
 use tokio::time::Instant;
@@ -193,7 +195,7 @@ impl Scanner {
                 self.left_out.add(&path, reason);
             } else if self.seen().contains(&fingerprint) {
                 // 088a1b0 has not noted which files it left out.
-                if !arriving::has_media_name(&path)
+                if !has_media_name(&path)
                     && !is_online_only(&path)
                     && arriving::look_at(&path, &path).ok() == Some(Arrival::Other)
                 {
@@ -305,7 +307,7 @@ impl Scanner {
             .flatten();
         for path in files
             .map(|file| file.path())
-            .filter(|path| arriving::has_media_name(path))
+            .filter(|path| has_media_name(path))
         {
             if let Some(fingerprint) = self.fingerprint(&path)
                 && self.seen().contains(&fingerprint)

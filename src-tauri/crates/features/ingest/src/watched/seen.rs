@@ -7,7 +7,7 @@ use std::path::Path;
 
 use kinfolio_common::files;
 use kinfolio_core::files::AppendLog;
-use kinfolio_ingest_pipeline::pipeline::messages;
+use kinfolio_ingest_pipeline::messages;
 use kinfolio_messages::{Message, MessageText};
 
 /// The hash of a file's path, size and time.

@@ -84,7 +84,7 @@ pub fn dv(head: &[u8]) -> Option<Evidence> {
 }
 
 /// The camera's clock in a MOI file.
-pub(crate) fn moi(bytes: &[u8]) -> Option<Evidence> {
+pub fn moi(bytes: &[u8]) -> Option<Evidence> {
     let [
         b'V',
         _,

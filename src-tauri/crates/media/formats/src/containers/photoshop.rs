@@ -1,10 +1,10 @@
 //! The sections of Photoshop's files, PSD and PSB. Source: Adobe Photoshop File Formats Specification.
 
-use crate::described::embedded::resources;
-
 /// The numbers of resources.
 pub const ICC: u16 = 1039;
 pub(crate) const EXIF: u16 = 1058;
+/// The Photoshop resource with IPTC-IIM data.
+pub(crate) const IPTC_RESOURCE: u16 = 0x0404;
 
 /// The header and the sections of a Photoshop file.
 pub struct Document<'a> {
@@ -50,6 +50,36 @@ impl<'a> Document<'a> {
                 .body,
         )
     }
+}
+
+/// A Photoshop image resource.
+pub(crate) struct Resource<'a> {
+    pub(crate) number: u16,
+    pub(crate) body: &'a [u8],
+    /// Signature, number, padded name and padded body.
+    pub(crate) whole: &'a [u8],
+}
+
+pub(crate) fn resources(mut bytes: &[u8]) -> impl Iterator<Item = Resource<'_>> {
+    std::iter::from_fn(move || {
+        let rest = bytes.strip_prefix(b"8BIM")?;
+        let [high, low, name, ..] = *rest else {
+            return None;
+        };
+        let padded = (1 + usize::from(name)).next_multiple_of(2);
+        let rest = rest.get(2 + padded..)?;
+        let (size, rest) = rest.split_first_chunk::<4>()?;
+        let size = u32::from_be_bytes(*size) as usize;
+        let body = rest.get(..size)?;
+        let rest = rest.get(size.next_multiple_of(2)..).unwrap_or_default();
+        let whole = &bytes[..bytes.len() - rest.len()];
+        bytes = rest;
+        Some(Resource {
+            number: u16::from_be_bytes([high, low]),
+            body,
+            whole,
+        })
+    })
 }
 
 /// A number with its highest byte first.

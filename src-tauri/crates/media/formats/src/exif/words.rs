@@ -3,7 +3,7 @@
 use exif::{Context, In, Tag, Value};
 
 use super::Tags;
-use crate::described::{Account, words};
+use crate::details::{Account, words};
 
 const RATING: Tag = Tag(Context::Tiff, 0x4746);
 const XP_TITLE: Tag = Tag(Context::Tiff, 0x9C9B);

@@ -11,8 +11,8 @@ use tempfile::TempPath;
 use tokio::io::AsyncReadExt;
 use tokio::process::Command;
 
+use super::colours::tone_table;
 use super::{FfmpegError, command, find, run};
-use crate::preview::tone_table;
 
 /// How much of ffmpeg's description of a file is read.
 const LOG_BYTES_MAX: u64 = 1 << 20;

@@ -1,10 +1,10 @@
 //! Collects a picture from tiles or strips, and reduces them on arrival, so that a photo with 200 megapixels is never
 //! in memory at full size.
 
-use super::colours::Colours;
 use super::pixels::Pixels;
 use super::{LARGE_PX, Reason, check_size};
 use crate::budget::{Budget, Grant};
+use crate::colours::Colours;
 
 /// The longest edge of a preview keeps at least this many pixels, so that scaling still has enough to choose from.
 const KEPT_PX: u32 = LARGE_PX * 3 / 2;

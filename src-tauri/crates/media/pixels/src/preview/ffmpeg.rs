@@ -16,7 +16,8 @@ use tokio::time::Instant;
 
 use super::Reason;
 use super::canvas::{Canvas, SCALE_MAX};
-use super::colours::{BT2020, Coded, DISPLAY_P3, HLG, PQ};
+use crate::colours::Coded;
+use crate::ffmpeg::colours::colours_in;
 
 /// Maximum length of a frame's header, and of a row in pixels.
 const HEADER_MAX: u64 = 64;
@@ -259,31 +260,6 @@ fn lacks_decoder(line: &str) -> bool {
         || (line.contains("decoder (codec") && line.contains("not found"))
 }
 
-/// Code points from a line such as `Stream #0:0: Video: hevc (Main 10), yuv420p10le(tv, bt2020nc/bt2020/arib-std-b67)`.
-pub(super) fn colours_in(line: &str) -> Option<Coded> {
-    let (_, stream) = line.split_once(" Video: ")?;
-    let is_part = |c: char| c.is_ascii_alphanumeric() || c == '-';
-    let says = |word: &str| stream.split(|c| !is_part(c)).any(|part| part == word);
-    let primaries = if says("bt2020") {
-        BT2020
-    } else if says("smpte432") {
-        DISPLAY_P3
-    } else {
-        1
-    };
-    let transfer = if says("arib-std-b67") {
-        HLG
-    } else if says("smpte2084") {
-        PQ
-    } else {
-        1
-    };
-    (primaries > 1 || transfer > 1).then_some(Coded {
-        primaries,
-        transfer,
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -318,29 +294,6 @@ mod tests {
         check(b"P5\n1 1\n255\n", &[]);
         check(&[b'P'; 1000], &[]);
         check(b"", &[]);
-    }
-
-    #[test]
-    fn colours_are_read_from_the_log() {
-        fn check(line: &str, expect: Option<(u16, u16)>) {
-            let found = colours_in(line).map(|coded| (coded.primaries, coded.transfer));
-            assert_eq!(found, expect, "{line}");
-        }
-        check(
-            "  Stream #0:0[0x1]: Video: hevc (Main 10) (hvc1 / 0x31637668), \
-             yuv420p10le(tv, bt2020nc/bt2020/arib-std-b67, progressive), 96x64, 10 fps",
-            Some((BT2020, HLG)),
-        );
-        check(
-            "  Stream #0:0: Video: av1 (High), yuv444p10le(pc, smpte170m/smpte432/smpte2084), 3681x5594",
-            Some((DISPLAY_P3, PQ)),
-        );
-        check(
-            "  Stream #0:0: Video: h264, yuv420p(tv, bt709), 1920x1080",
-            None,
-        );
-        check("  Stream #0:1: Audio: aac, smpte2084", None);
-        check("    title : arib-std-b67", None);
     }
 
     #[cfg(unix)]

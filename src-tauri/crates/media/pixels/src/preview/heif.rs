@@ -21,11 +21,11 @@ use kinfolio_formats::containers::isobmff;
 use kinfolio_formats::messages;
 
 use super::canvas::{Canvas, SCALE_MAX};
-use super::colours::{Coded, Colours};
 use super::ffmpeg::{CHANNELS, Ffmpeg, Input, Part};
 use super::pixels::Pixels;
 use super::{DECODED_MAX, LARGE_PX, Reason, caught, check_pixels, check_size, jpeg};
 use crate::budget::Budget;
+use crate::colours::{Coded, Colours};
 
 /// Memory of the HEVC decoder in bytes per pixel of a tile: its planes, three times while it filters.
 const HEVC_BYTES: u64 = 12;

@@ -15,10 +15,10 @@ use turbojpeg::{
     ScalingFactor, Subsamp,
 };
 
-use super::colours::Colours;
 use super::pixels::{Pixels, fitted};
 use super::{LARGE_PX, QUALITY, Reason, check_size, planes, too_many_pixels};
 use crate::budget::Budget;
+use crate::colours::Colours;
 
 const COEFFICIENT_BYTES: u64 = 6;
 /// Maximum number of scans in a progressive file. Cameras write about ten; more indicates a malicious file.

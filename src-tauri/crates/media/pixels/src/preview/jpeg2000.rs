@@ -9,10 +9,10 @@ use tokio::time::Instant;
 use hayro_jpeg2000::{CancelHandle, ColorSpace, DecodeSettings, DecoderContext, Image};
 use kinfolio_formats::messages;
 
-use super::colours::Colours;
 use super::pixels::Pixels;
 use super::{Reason, check_pixels, check_size};
 use crate::budget::Budget;
+use crate::colours::Colours;
 
 /// Memory of the decoder in bytes per sample: coefficients, floats, and a copy of them.
 const SAMPLE_BYTES: u64 = 16;

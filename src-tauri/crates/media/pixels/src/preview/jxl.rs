@@ -8,10 +8,10 @@ use kinfolio_formats::containers::embedded_parts::open_jxl;
 use kinfolio_formats::messages;
 
 use super::canvas::Canvas;
-use super::colours::Colours;
 use super::pixels::Pixels;
 use super::{Reason, check_pixels};
 use crate::budget::Budget;
+use crate::colours::Colours;
 
 /// Memory of the decoder in bytes per pixel, as measured: for a part of a lossy file, and for a lossless one.
 const PART_BYTES: u64 = 40;

@@ -4,10 +4,10 @@ use kinfolio_formats::containers::photoshop::{Document, ICC, number};
 use kinfolio_formats::messages;
 
 use super::canvas::{Canvas, SCALE_MAX};
-use super::colours::Colours;
 use super::pixels::Pixels;
 use super::{Reason, check_pixels};
 use crate::budget::Budget;
+use crate::colours::Colours;
 
 /// Modes of colour.
 const GREY: u16 = 1;

@@ -6,8 +6,8 @@ use kinfolio_messages::Message;
 use kinfolio_resize::{FilterType, resize};
 
 use super::Reason;
-use super::colours::Colours;
 use crate::budget::Grant;
+use crate::colours::Colours;
 
 /// Longest edge of the image for the thumbhash. It uses at most seven frequencies per axis, so more pixels only cost
 /// time.

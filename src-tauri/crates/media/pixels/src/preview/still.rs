@@ -7,10 +7,10 @@ use image::{ColorType, DynamicImage, ImageDecoder, ImageError, Limits};
 use kinfolio_formats::messages;
 use kinfolio_formats::sniff::Format;
 
-use super::colours::Colours;
 use super::pixels::Pixels;
 use super::{DECODED_MAX, Reason, check_size};
 use crate::budget::Budget;
+use crate::colours::Colours;
 
 /// Decodes the first image of a file.
 pub(super) fn decode<'a>(

@@ -12,10 +12,10 @@ use tiff::decoder::{Decoder, DecodingResult};
 use tiff::tags::Tag;
 
 use super::canvas::Canvas;
-use super::colours::Colours;
 use super::pixels::Pixels;
 use super::{Reason, check_pixels, jpeg, still};
 use crate::budget::Budget;
+use crate::colours::Colours;
 
 /// Kinds of compression.
 const OLD_JPEG: u16 = 6;

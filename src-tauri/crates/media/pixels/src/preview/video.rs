@@ -6,10 +6,10 @@ use kinfolio_formats::messages;
 
 use super::Reason;
 use super::canvas::Canvas;
-use super::colours::Colours;
-use super::ffmpeg::{CHANNELS, Ffmpeg, Input, Part, colours_in};
+use super::ffmpeg::{CHANNELS, Ffmpeg, Input, Part};
 use super::pixels::Pixels;
 use crate::budget::Budget;
+use crate::colours::Colours;
 
 /// A frame at about one second, or earlier in shorter videos.
 pub(super) fn frame<'a>(
@@ -63,23 +63,4 @@ fn read<'a>(
         orientation: Some(1),
         ..canvas.into_pixels(colours)
     }))
-}
-
-/// A lookup table in the Cube format that gives an HDR video the colours of its previews. `stream` is ffmpeg's line
-/// about its picture. `None` if it is not HDR.
-pub(crate) fn tone_table(stream: &str) -> Option<String> {
-    const POINTS: u16 = 33;
-    const STEP: u16 = 128;
-    const MAX: u16 = (POINTS - 1) * STEP;
-    let colours = colours_in(stream).filter(|colours| colours.is_hdr())?;
-    let point =
-        |at: u16| [at, at / POINTS, at / POINTS / POINTS].map(|value| value % POINTS * STEP);
-    let mut samples: Vec<u16> = (0..POINTS.pow(3)).flat_map(point).collect();
-    colours.hdr_to_srgb(&mut samples, CHANNELS, MAX);
-    let mut table = format!("LUT_3D_SIZE {POINTS}\n");
-    for pixel in samples.as_chunks().0 {
-        let [red, green, blue] = pixel.map(|value| f32::from(value) / f32::from(MAX));
-        table.push_str(&format!("{red:.4} {green:.4} {blue:.4}\n"));
-    }
-    Some(table)
 }

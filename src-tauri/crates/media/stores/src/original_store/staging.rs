@@ -18,7 +18,7 @@ use tokio::sync::mpsc;
 
 use super::{FileInPlace, FileState, OriginalError, OriginalStore, STAGING, streaming};
 use crate::Cancel;
-use crate::original_check::{self, OriginalFault};
+use crate::file_check::{self, OriginalFault};
 
 /// Number of bytes read, hashed and written at a time.
 pub(super) const CHUNK: usize = 512 * 1024;
@@ -83,15 +83,15 @@ impl Staged {
     /// Checks the stored copy of this file. It reads the whole copy, because a disk can lose data long after it was
     /// written. The content is compared with the data in memory, or hashed.
     pub fn held(&self, store: &OriginalStore) -> Held {
-        let store = &store.stored();
-        match original_check::measure(store, self.id, self.size) {
+        let path = store.stored().path(&self.id);
+        match file_check::length_fault(&path, self.id, self.size) {
             Some(OriginalFault::Missing { .. }) => return Held::Nothing,
             Some(_) => return Held::Damaged,
             None => {}
         }
         let is_whole = match &self.bytes {
-            Some(bytes) => is_same(&store.path(&self.id), bytes).unwrap_or(false),
-            None => original_check::inspect(store, self.id, self.size).is_none(),
+            Some(bytes) => is_same(&path, bytes).unwrap_or(false),
+            None => file_check::check(&path, self.id, self.size).is_none(),
         };
         if is_whole { Held::Whole } else { Held::Damaged }
     }

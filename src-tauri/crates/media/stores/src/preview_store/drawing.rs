@@ -11,7 +11,7 @@ use parking_lot::Mutex;
 
 use super::{PreviewError, PreviewSize, PreviewStore};
 use crate::original_store::{Hashed, OriginalError, OriginalStore};
-use crate::{Cancel, metadata};
+use crate::{Cancel, redraw};
 
 /// Originals up to this size are hashed before a preview is made of them. Larger ones are videos, whose preview shows
 /// only the beginning.
@@ -84,7 +84,7 @@ impl PreviewStore {
                 .ok_or(OriginalError::Damaged { id: *id })?
                 .bytes;
         }
-        let rendered = metadata::previews_again(
+        let rendered = redraw::previews_again(
             Source::new(&path, length, bytes),
             orientation,
             &self.renderer,

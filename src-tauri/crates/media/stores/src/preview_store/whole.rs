@@ -12,8 +12,8 @@ use kinfolio_pixels::preview::{QUALITY, Rendering, Size};
 use kinfolio_pixels::source::Source;
 
 use super::{PreviewError, PreviewStore, is_whole, sealed};
-use crate::metadata;
 use crate::original_store::{OriginalError, OriginalStore};
+use crate::redraw;
 
 /// Maximum size of all these pictures on the disk. Those that were not opened for the longest time are deleted first.
 const BYTES_MAX: u64 = 1 << 30;
@@ -69,7 +69,7 @@ impl PreviewStore {
             .len(id)?
             .ok_or(OriginalError::NotFound { id: *id })?;
         let source = Source::new(&originals.path(id), length, None);
-        metadata::whole_picture(source, how, self.renderer()).map_err(|reason| {
+        redraw::whole_picture(source, how, self.renderer()).map_err(|reason| {
             PreviewError::NoPreview {
                 id: *id,
                 reason: reason.to_string().replacen("no preview: ", "", 1),

@@ -5,7 +5,7 @@ use std::io;
 use std::path::Path;
 
 use kinfolio_common::platform;
-use kinfolio_stores::original_check::hash;
+use kinfolio_stores::file_check::hash;
 use walkdir::{DirEntry, WalkDir};
 
 use super::LocationError;

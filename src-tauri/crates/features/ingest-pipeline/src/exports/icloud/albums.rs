@@ -5,14 +5,14 @@ use std::path::Path;
 
 use kinfolio_common::budget::Budget;
 use kinfolio_common::limits::EXPORT_FILE_DETAILS_BYTES_MAX;
-use kinfolio_formats::described::sidecar_finder::folded;
+use kinfolio_formats::takeout::names::folded;
 
 use super::names::Names;
 use super::table::{Column, Table};
 use super::{ByPath, Unmatched};
-use crate::arriving::has_media_name;
 use crate::exports::{Files, Told, decoded, unreadable};
-use crate::pipeline::messages;
+use crate::messages;
+use kinfolio_formats::endings::has_media_name;
 
 /// Puts the photos of a list into its album. `repeated` are the names that several photos are listed under.
 pub(super) fn read(

@@ -6,16 +6,16 @@ use std::path::Path;
 use csv::StringRecord;
 use kinfolio_common::budget::Budget;
 use kinfolio_common::limits::EXPORT_FILE_DETAILS_BYTES_MAX;
-use kinfolio_formats::described::sidecar_finder::folded;
+use kinfolio_formats::takeout::names::folded;
 use kinfolio_messages::Message;
 
 use super::Unmatched;
 use super::dates::dates;
 use super::names::Names;
 use super::table::{Column, Table, answer};
-use crate::arriving::has_media_name;
 use crate::exports::unreadable;
-use crate::pipeline::messages;
+use crate::messages;
+use kinfolio_formats::endings::has_media_name;
 
 /// The memory that a row takes beside its texts, while it is read and matched.
 const ROW_BYTES: usize = 256;

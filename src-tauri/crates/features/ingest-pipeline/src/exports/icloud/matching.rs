@@ -7,15 +7,15 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::path::Path;
 
-use kinfolio_formats::described::MOVIES;
+use kinfolio_formats::endings::MOVIES;
 use kinfolio_formats::messages::HIDDEN_IN_DOUBT;
 
 use super::details::{Details, Row, Rows};
 use super::names::{Names, stem};
 use super::{ByPath, PHOTOS, Unmatched, folder};
-use crate::arriving::has_media_name;
 use crate::exports::{has_extension, name};
-use crate::pipeline::messages;
+use crate::messages;
+use kinfolio_formats::endings::has_media_name;
 
 /// Notes what the lists say about the `photos`, and what stays unmatched. Returns the names that several photos of one
 /// folder are listed under.

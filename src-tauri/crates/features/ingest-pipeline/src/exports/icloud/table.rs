@@ -4,7 +4,7 @@
 use csv::{Reader, ReaderBuilder, StringRecord};
 use kinfolio_common::budget::{Budget, Excess};
 use kinfolio_common::limits::EXPORT_PARSING_BYTES_MAX;
-use kinfolio_formats::described::sidecar_finder::folded;
+use kinfolio_formats::takeout::names::folded;
 
 use super::names::Names;
 

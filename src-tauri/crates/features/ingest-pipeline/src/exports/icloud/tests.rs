@@ -5,7 +5,7 @@ use std::fmt::Write;
 use kinfolio_formats::messages::HIDDEN_IN_DOUBT;
 
 use crate::exports::tests::Texts;
-use crate::pipeline::messages;
+use crate::messages;
 
 /// Expects a line for each photo, and for each list about which there is something to say. `files` are below an
 /// export's folder, and those without a text are photos.

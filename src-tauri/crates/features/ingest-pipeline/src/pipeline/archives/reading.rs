@@ -16,7 +16,7 @@ use kinfolio_messages::Message;
 use zip::ZipArchive;
 use zip::result::ZipError;
 
-use crate::pipeline::messages;
+use crate::messages;
 
 /// What a folder takes on a disk.
 const FOLDER_BYTES: u64 = 4096;

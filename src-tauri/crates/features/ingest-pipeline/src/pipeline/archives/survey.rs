@@ -10,9 +10,9 @@ use kinfolio_stores::Cancel;
 use zip::ZipArchive;
 
 use super::{for_each_file, go_on, is_zip, messages, reading, stem, why_unread};
-use crate::arriving::has_media_name;
 use crate::exports::{Exports, OnDisk};
 use crate::other_libraries::is_any_database;
+use kinfolio_formats::endings::has_media_name;
 
 #[derive(Default)]
 struct Survey {

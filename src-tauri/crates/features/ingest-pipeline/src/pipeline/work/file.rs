@@ -5,9 +5,10 @@ use std::sync::atomic::Ordering;
 use std::sync::mpsc::SyncSender;
 use std::time::SystemTime;
 
+use crate::late_json;
+use crate::sidecar_finder::DescribingFiles;
 use bytes::Bytes;
-use kinfolio_formats::described::sidecar_finder::DescribingFiles;
-use kinfolio_formats::described::{Described, late_json};
+use kinfolio_formats::details::Described;
 use kinfolio_formats::names::{escaped, escaped_path, uploaded};
 use kinfolio_messages::Message;
 use kinfolio_metadata::{Metadata, PhotoId};
@@ -16,9 +17,8 @@ use kinfolio_stores::metadata;
 use kinfolio_stores::original_store::{Hashed, Held, OriginalError};
 
 use super::{Finished, Job};
-use crate::pipeline::{
-    ImportError, Outcome, Prepared, advice, archives, is_locked, messages, walk,
-};
+use crate::messages;
+use crate::pipeline::{ImportError, Outcome, Prepared, advice, archives, is_locked, walk};
 
 /// A file to import.
 pub(super) struct Wanted<'a> {

@@ -9,7 +9,7 @@ use kinfolio_core::error::LibraryError;
 use kinfolio_environment::activity;
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_formats::names::escaped_path;
-use kinfolio_ingest_pipeline::pipeline::messages::is_unreadable;
+use kinfolio_ingest_pipeline::messages::is_unreadable;
 use kinfolio_messages::Message;
 use kinfolio_node::{PermissionError, SubmitError};
 use tokio::time::sleep;

@@ -1,0 +1,173 @@
+//! JSON files of Google Takeout that are imported before or after their photo, because that is in another archive.
+//!
+//! This module reads what a file says about its photo, and compares names. The library looks for the files.
+
+use std::collections::HashMap;
+use std::ffi::OsStr;
+use std::path::Path;
+
+use bytes::Bytes;
+
+use crate::sidecar_finder::read_bounded;
+use kinfolio_common::limits::TAKEOUT_JSON_BYTES_MAX;
+use kinfolio_formats::taken::Evidence;
+use kinfolio_formats::takeout::{self, JsonKind, names};
+use kinfolio_metadata::PhotoId;
+
+/// Photos in a Takeout have names of at most this length without their extension, in characters.
+const STEM_MAX: usize = 47;
+
+/// What a JSON file says about the photo that it describes.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct LateJson {
+    /// The names that the photo can have.
+    pub names: Vec<String>,
+    /// The folder of the JSON, relative to the imported path. The photo was in one with the same name.
+    pub folder: String,
+    /// The capture time in Google Photos, in Unix milliseconds.
+    pub taken_ms: Option<i64>,
+}
+
+/// The photo that a JSON file describes.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DescribedPhoto {
+    /// The photo's id.
+    pub id: PhotoId,
+    /// Its name when it was imported.
+    pub name: String,
+    /// Its size in bytes.
+    pub size: u64,
+}
+
+/// The JSON files that earlier imports kept because their photos were not there.
+#[derive(Debug, Default)]
+pub struct EarlierJsons {
+    /// By the name of their folder and their own without `.json`. `None` if several files have both.
+    files: HashMap<(String, String), Option<PhotoId>>,
+    /// The files about albums, by the name of their folder.
+    albums: HashMap<String, PhotoId>,
+}
+
+impl EarlierJsons {
+    /// Adds a file of the library, if it has the name of a JSON file.
+    pub fn add(&mut self, folder: &str, name: &str, id: PhotoId) {
+        if let Some(name) = names::folded(name).strip_suffix(".json") {
+            if names::is_album(name) && !names::is_year(&folder_name(folder)) {
+                self.albums.insert(folder_name(folder), id);
+            }
+            let entry = self.files.entry((folder_name(folder), name.to_owned()));
+            entry.and_modify(|only| *only = None).or_insert(Some(id));
+        }
+    }
+
+    /// The JSON about the album that this folder is.
+    pub fn album(&self, folder: &str) -> Option<PhotoId> {
+        self.albums.get(&folder_name(folder)).copied()
+    }
+
+    /// The JSON about the photo with this name in this folder.
+    pub fn find(&self, folder: &str, photo: &str) -> Option<PhotoId> {
+        let folder = folder_name(folder);
+        let mut names = names::candidates(&names::folded(photo)).into_iter();
+        *names.find_map(|name| self.files.get(&(folder.clone(), name)))?
+    }
+}
+
+/// The normalised last part of a folder's path. The parts of a Takeout have the same folders.
+pub fn folder_name(folder: &str) -> String {
+    names::folded(folder.rsplit('/').next().unwrap_or_default())
+}
+
+/// Whether Takeout gives the name `copy` to an edited version of `original`.
+pub fn is_edited_copy(copy: &str, original: &str) -> bool {
+    let [copy, original] = [copy, original].map(names::folded);
+    copy != original && names::candidates(&copy).contains(&original)
+}
+
+/// Whether a file in this folder has the name of the JSON about an album.
+pub fn is_about_album(path: &Path, folder: &str) -> bool {
+    let name = path.file_name().map(OsStr::to_string_lossy);
+    let name = names::folded(&name.unwrap_or_default());
+    name.strip_suffix(".json").is_some_and(names::is_album) && !names::is_year(&folder_name(folder))
+}
+
+/// The title in the JSON about an album.
+pub fn album_title(path: &Path) -> Option<String> {
+    takeout::album(&read_bounded(path, TAKEOUT_JSON_BYTES_MAX).ok()?, true)
+}
+
+/// Whether a folder is Google's Locked Folder. The JSON of a photo in it may be missing, or in another archive.
+pub fn is_locked_folder(folder: &str) -> bool {
+    ["locked folder", "gesperrter ordner"].contains(&folder_name(folder).as_str())
+}
+
+/// Whether a file is the JSON of a photo in the Locked Folder. It has that photo's name and place.
+pub fn is_hidden(path: &Path) -> bool {
+    let details =
+        read_bounded(path, TAKEOUT_JSON_BYTES_MAX).and_then(|bytes| takeout::photo(&bytes));
+    matches!(details, Ok(Some(details)) if details.hidden)
+}
+
+/// Reads a file if it is such a JSON; returns its content as well.
+pub fn read(path: &Path, folder: &str) -> Option<(LateJson, Bytes)> {
+    let is_json = path
+        .extension()
+        .is_some_and(|end| end.eq_ignore_ascii_case("json"));
+    if !is_json {
+        return None;
+    }
+    let bytes = read_bounded(path, TAKEOUT_JSON_BYTES_MAX).ok()?;
+    if takeout::kind(&bytes) != JsonKind::Photo {
+        return None;
+    }
+    let title = takeout::title(&bytes)?;
+    let taken_ms = match takeout::photo(&bytes).ok()??.original {
+        Some(Evidence::Instant(ms)) => Some(ms),
+        _ => None,
+    };
+    let json = LateJson {
+        names: names_of(
+            &title,
+            path.file_stem().map(OsStr::to_string_lossy).as_deref(),
+        ),
+        folder: folder.to_owned(),
+        taken_ms,
+    };
+    Some((json, bytes.into()))
+}
+
+/// The names of the photo with this title. Of several photos with one title, the name of the JSON has the number.
+fn names_of(title: &str, json: Option<&str>) -> Vec<String> {
+    let (stem, extension) = names::split(title);
+    let number = json
+        .and_then(names::numbered)
+        .map_or("", |(_, number)| number);
+    let cut: String = stem.chars().take(STEM_MAX).collect();
+    let mut all = vec![format!("{stem}{number}{extension}")];
+    if cut.len() < stem.len() {
+        all.push(format!("{cut}{number}{extension}"));
+    }
+    all
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn photo_names_are_derived_from_the_json_name_and_title() {
+        let check = |title: &str, json: &str, expect: &[&str]| {
+            assert_eq!(names_of(title, Some(json)), expect, "{title} in {json}");
+        };
+        check("IMG_1.jpg", "IMG_1.jpg", &["IMG_1.jpg"]);
+        check(
+            "IMG_1.jpg",
+            "IMG_1.jpg.supplemental-metadata(2)",
+            &["IMG_1(2).jpg"],
+        );
+        let long = "a".repeat(60);
+        let cut = "a".repeat(47);
+        let names = [format!("{long}.jpg"), format!("{cut}.jpg")];
+        assert_eq!(names_of(&names[0], None), names);
+    }
+}

@@ -1,0 +1,322 @@
+//! Finds the files that describe a photo: XMP sidecars, Google Takeout's JSON and Picasa's notes in the same folder,
+//! and JSON in other parts of a Takeout. A folder is listed once to assign them to its photos. Assigned files are not
+//! imported themselves; all others are imported like any file, so nothing is lost.
+
+pub(crate) mod by_name;
+mod files;
+mod helpers;
+mod parts;
+
+use std::cell::RefCell;
+use std::collections::{HashMap, HashSet};
+use std::ffi::{OsStr, OsString};
+use std::fs::{self, File};
+use std::io::{self, Read};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use kinfolio_common::limits::{SIDECAR_BYTES_MAX, TAKEOUT_JSON_BYTES_MAX};
+use kinfolio_formats::containers::other_video;
+use kinfolio_formats::details::{Account, LibraryEntry};
+use kinfolio_formats::names::escaped;
+use kinfolio_formats::sidecars::SidecarDetails;
+use kinfolio_formats::takeout::{self, JsonKind, names};
+use kinfolio_formats::{messages, picasa};
+
+use files::{Files, Photo, without};
+pub(crate) use parts::{TakeoutParts, is_in_takeout};
+
+/// Maximum number of JSON files that are read to find the title of a folder's album.
+const ALBUMS_MAX: usize = 16;
+
+/// The files that describe one photo.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub(crate) struct DescribingFiles {
+    /// Its XMP sidecar.
+    pub(crate) xmp: Option<PathBuf>,
+    /// Its JSON file.
+    pub(crate) json: Option<PathBuf>,
+    /// The file in which a camcorder keeps the time of a video.
+    pub(crate) moi: Option<PathBuf>,
+    /// The title of the folder's album.
+    pub(crate) album: Option<Arc<str>>,
+    /// What Picasa's file about the folder says about it.
+    pub(crate) picasa: Option<Arc<Account>>,
+    /// What the database of another program or the export of a service says about it.
+    pub(crate) entry: Option<Box<LibraryEntry>>,
+    /// What the receipt says about the file.
+    pub(crate) advice: Option<kinfolio_messages::Message>,
+}
+
+impl DescribingFiles {
+    /// Whether no file describes it.
+    pub(crate) fn is_empty(&self) -> bool {
+        *self == Self::default()
+    }
+
+    /// Reads these files. Never fails: files that cannot be read cause a warning.
+    pub(crate) fn read(&self) -> SidecarDetails {
+        let mut read = SidecarDetails::default();
+        if let Some(path) = &self.xmp {
+            let name = path.file_name().map(escaped).unwrap_or_default();
+            read.add_xmp(&name, read_bounded(path, SIDECAR_BYTES_MAX as u64));
+        }
+        if let Some(path) = &self.json {
+            let name = path.file_name().map(escaped).unwrap_or_default();
+            read.add_json(&name, read_bounded(path, TAKEOUT_JSON_BYTES_MAX));
+        }
+        let moi = self
+            .moi
+            .as_ref()
+            .and_then(|path| read_bounded(path, SIDECAR_BYTES_MAX as u64).ok());
+        read.recorded = moi.and_then(|bytes| other_video::moi(&bytes));
+        read.add_folder(self.album.as_deref(), self.picasa.as_deref());
+        read.with(self.entry.as_deref())
+    }
+}
+
+/// Reads an ordinary file of at most `limit` bytes. The error is a reason for people.
+pub(crate) fn read_bounded(path: &Path, limit: u64) -> Result<Vec<u8>, String> {
+    let read = || -> io::Result<Option<Vec<u8>>> {
+        // Reading a named pipe would never end.
+        if !fs::metadata(path)?.is_file() {
+            return Ok(None);
+        }
+        let mut bytes = Vec::new();
+        File::open(path)?.take(limit + 1).read_to_end(&mut bytes)?;
+        Ok(Some(bytes))
+    };
+    match read() {
+        Ok(Some(bytes)) if bytes.len() as u64 > limit => {
+            Err(format!("it is too large (the limit is {} MB)", limit >> 20))
+        }
+        Ok(Some(bytes)) => Ok(bytes),
+        Ok(None) => Err("it is not a file".to_owned()),
+        Err(error) => Err(format!("it cannot be read ({error})")),
+    }
+}
+
+/// The files of one folder that describe photos.
+#[derive(Debug, Default)]
+pub(crate) struct Listing {
+    dir: PathBuf,
+    /// The sidecar and the JSON of each photo that has one.
+    sidecars: HashMap<OsString, Sidecars>,
+    /// Sidecars and JSON files that describe photos.
+    describing: HashSet<PathBuf>,
+    /// The JSON of the album that this folder is, and its title.
+    album_json: Option<PathBuf>,
+    album: Option<Arc<str>>,
+    /// Picasa's notes about each photo, by its normalised name.
+    picasa: HashMap<String, Arc<Account>>,
+    /// Whether they were left out for their size.
+    is_picasa_too_large: bool,
+    /// Files that cameras write for themselves, with the film or photo that each belongs to.
+    helpers: HashMap<PathBuf, PathBuf>,
+    /// The MOI file of each video that has one.
+    mois: HashMap<PathBuf, PathBuf>,
+    /// The JSON files that were read, so that each is read only once.
+    jsons: RefCell<HashMap<PathBuf, JsonKind>>,
+}
+
+#[derive(Debug, Default, Clone)]
+struct Sidecars {
+    xmp: Option<PathBuf>,
+    json: Option<PathBuf>,
+}
+
+impl Listing {
+    /// Lists a folder. If it cannot be listed, no photo has sidecars.
+    pub(crate) fn of(dir: &Path) -> Self {
+        let files = Files::in_folder(dir);
+        let mut listing = Self {
+            dir: dir.to_owned(),
+            ..Self::default()
+        };
+        for photo in &files.photos {
+            let sidecars = Sidecars {
+                xmp: files.sidecar_of(photo),
+                json: files.json_of(photo),
+            };
+            listing.add(photo.name(), sidecars);
+        }
+        for other in &files.others {
+            let name = other.file_name().unwrap_or_default();
+            let sidecars = Sidecars {
+                xmp: files.sidecar_of_other(name),
+                json: None,
+            };
+            listing.add(name, sidecars);
+        }
+        let photos = files.photos.iter().map(|photo| &photo.path);
+        for path in photos.chain(&files.others) {
+            if let Some(owner) = helpers::owner(&files, path) {
+                listing.helpers.insert(path.clone(), owner.to_owned());
+            }
+        }
+        for (moi, stem) in files
+            .others
+            .iter()
+            .filter_map(|path| Some((path, without(path, ".moi")?)))
+        {
+            if let Some(video) = files.with_stem(&stem).find(|photo| photo.is_movie) {
+                listing.helpers.insert(moi.clone(), video.path.clone());
+                listing.mois.insert(video.path.clone(), moi.clone());
+            }
+        }
+        for name in picasa::FILES {
+            let Ok(bytes) = read_bounded(&dir.join(name), SIDECAR_BYTES_MAX as u64) else {
+                continue;
+            };
+            let notes = picasa::read(&bytes, || picasa_contacts(dir));
+            listing.is_picasa_too_large |= notes.is_none();
+            listing.picasa.extend(notes.unwrap_or_default());
+        }
+        if !files.photos.is_empty()
+            && let Some((json, title)) = album_of(&files, dir, &listing.describing)
+        {
+            (listing.album_json, listing.album) = (Some(json), title);
+        }
+        listing
+    }
+
+    fn add(&mut self, photo: &OsStr, sidecars: Sidecars) {
+        let both = [&sidecars.xmp, &sidecars.json];
+        if both.iter().any(|sidecar| sidecar.is_some()) {
+            self.describing.extend(both.into_iter().flatten().cloned());
+            self.sidecars.insert(photo.to_owned(), sidecars);
+        }
+    }
+
+    /// Adds the JSON files that photos have in other parts of the same Takeout.
+    pub(crate) fn with_parts(mut self, parts: &TakeoutParts) -> Self {
+        let Some(part) = parts.part(&self.dir) else {
+            return self;
+        };
+        for (photo, json) in &part.jsons {
+            let name = photo.file_name().unwrap_or_default();
+            let sidecars = self.sidecars.entry(name.to_owned()).or_default();
+            sidecars.json = Some(json.clone());
+        }
+        self.describing.extend(part.describing.iter().cloned());
+        self.album_json = self.album_json.or_else(|| part.album_json.clone());
+        self.album = self.album.or_else(|| part.album.clone());
+        self
+    }
+
+    /// The path of the file with this name, as in the other functions.
+    pub(crate) fn path(&self, name: &OsStr) -> PathBuf {
+        self.dir.join(name)
+    }
+
+    /// The files that describe the file with this name.
+    pub(crate) fn beside(&self, name: &OsStr) -> DescribingFiles {
+        let sidecars = self.sidecars.get(name).cloned().unwrap_or_default();
+        let is_photo = Photo::at(Path::new(name)).is_some();
+        DescribingFiles {
+            entry: None,
+            advice: (self.is_picasa_too_large && is_photo)
+                .then(|| messages::PICASA_TOO_LARGE.into()),
+            xmp: sidecars.xmp,
+            json: sidecars.json,
+            moi: self.mois.get(&self.path(name)).cloned(),
+            album: self.album.clone().filter(|_| is_photo),
+            picasa: self.notes(name).cloned(),
+        }
+    }
+
+    fn notes(&self, name: &OsStr) -> Option<&Arc<Account>> {
+        if self.picasa.is_empty() {
+            return None;
+        }
+        self.picasa.get(&names::folded(&name.to_string_lossy()))
+    }
+
+    /// Whether this file describes photos or belongs to one, so that it is not imported itself. Files that cannot be
+    /// parsed are imported.
+    pub(crate) fn is_assigned(&self, path: &Path) -> bool {
+        let is_json = without(path, ".json").is_some();
+        self.album_json.as_deref() == Some(path)
+            || self.helpers.contains_key(path)
+            || (self.describing.contains(path) && (!is_json || self.kind(path) != JsonKind::Other))
+    }
+
+    /// Whether the photo with this name was in the trash of Google Photos.
+    pub(crate) fn is_trashed(&self, name: &OsStr) -> bool {
+        let json = self.sidecars.get(name).and_then(|all| all.json.as_ref());
+        json.is_some_and(|json| self.kind(json) == JsonKind::Trashed)
+    }
+
+    fn kind(&self, json: &Path) -> JsonKind {
+        if let Some(kind) = self.jsons.borrow().get(json) {
+            return *kind;
+        }
+        let bytes = read_bounded(json, TAKEOUT_JSON_BYTES_MAX);
+        let kind = bytes.map_or(JsonKind::Other, |bytes| takeout::kind(&bytes));
+        self.jsons.borrow_mut().insert(json.to_owned(), kind);
+        kind
+    }
+
+    /// The files that describe one of these photos or belong to one.
+    pub(crate) fn assigned_to(&self, photos: &[&OsStr]) -> HashSet<PathBuf> {
+        let given: HashSet<_> = photos.iter().map(|name| self.path(name)).collect();
+        let helpers = self.helpers.iter();
+        let helpers = helpers.filter(|(_, owner)| given.contains(*owner));
+        let mut assigned: HashSet<_> = helpers.map(|(path, _)| path.clone()).collect();
+        for photo in photos {
+            if let Some(Sidecars { xmp, json }) = self.sidecars.get(*photo) {
+                assigned.extend([xmp, json].into_iter().flatten().cloned());
+            }
+        }
+        if photos
+            .iter()
+            .any(|photo| Photo::at(Path::new(photo)).is_some())
+        {
+            assigned.extend(self.album_json.iter().cloned());
+        }
+        assigned
+    }
+}
+
+/// The people that Picasa names in the folders above this one, and in its own list.
+fn picasa_contacts(dir: &Path) -> picasa::Contacts {
+    let dir = std::path::absolute(dir).unwrap_or_default();
+    let names = Vec::from_iter(picasa::FILES.into_iter().chain(picasa::contact_files()));
+    let files = dir
+        .ancestors()
+        .flat_map(|above| names.iter().map(|name| above.join(name)));
+    let mut all = picasa::Contacts::new();
+    for bytes in files.filter_map(|path| read_bounded(&path, SIDECAR_BYTES_MAX as u64).ok()) {
+        for (id, name) in picasa::contacts(&bytes) {
+            all.entry(id).or_insert(name);
+        }
+    }
+    all
+}
+
+/// The JSON about a folder itself: its path, and the title of the album unless the folder is for a year. `describing`
+/// are files that describe photos.
+fn album_of(
+    files: &Files,
+    dir: &Path,
+    describing: &HashSet<PathBuf>,
+) -> Option<(PathBuf, Option<Arc<str>>)> {
+    let jsons = files
+        .jsons
+        .all()
+        .filter(|(_, path)| !describing.contains(*path));
+    let mut candidates: Vec<(bool, &PathBuf)> = jsons
+        .map(|(key, path)| (!names::is_album(key), path))
+        .collect();
+    candidates.sort_unstable();
+    let mut candidates = candidates.into_iter().take(ALBUMS_MAX);
+    let (path, title) = candidates.find_map(|(is_other_name, path)| {
+        let bytes = read_bounded(path, TAKEOUT_JSON_BYTES_MAX).ok()?;
+        Some((path, takeout::album(&bytes, !is_other_name)?))
+    })?;
+    let folder = fs::canonicalize(dir).ok();
+    let folder = folder.as_deref().and_then(Path::file_name);
+    let folder = folder.map(OsStr::to_string_lossy).unwrap_or_default();
+    let is_album = !names::is_year(&folder);
+    Some((path.clone(), is_album.then(|| title.into())))
+}

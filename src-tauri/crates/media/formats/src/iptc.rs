@@ -1,0 +1,170 @@
+//! Reads and corrects IPTC-IIM data: keywords and captions of older programs, news agencies and scanners.
+//!
+//! Source: IPTC-NAA Information Interchange Model 4.2. This module does not know where the data is in a file.
+
+use kinfolio_common::limits::FILE_LABELS_MAX;
+
+use crate::details::{Account, words};
+use crate::exif::update::Corrections;
+use crate::taken;
+
+/// Record 2 describes the image; record 1 contains the character set.
+const CHARSET: (u8, u8) = (1, 90);
+const TITLE: (u8, u8) = (2, 5);
+const KEYWORD: (u8, u8) = (2, 25);
+const CAPTION: (u8, u8) = (2, 120);
+/// The spot, the city, the region and the country.
+const PLACE: [(u8, u8); 4] = [(2, 92), (2, 90), (2, 95), (2, 101)];
+/// Date and time, each in its own data set: when the image was created, and when it was digitised.
+const CREATED: [(u8, u8); 2] = [(2, 55), (2, 60)];
+const DIGITISED: [(u8, u8); 2] = [(2, 62), (2, 63)];
+/// Maximum number of data sets that are read.
+const SETS_MAX: usize = 4096;
+
+/// Reads the data sets up to the first damaged one.
+pub(crate) fn read(bytes: &[u8]) -> Account {
+    let sets = data_sets(bytes);
+    let of = |name: (u8, u8)| {
+        sets.iter()
+            .filter(move |set| set.0 == name)
+            .map(|set| set.1)
+    };
+    // ESC % G declares UTF-8; many programs use it without declaring it.
+    let is_utf8 = of(CHARSET).any(|set| set == b"\x1b%G");
+    let text = |bytes| words::decoded(bytes, is_utf8);
+    let caption = |name| of(name).find_map(|bytes| words::caption(&text(bytes)));
+    let keywords = of(KEYWORD)
+        .take(FILE_LABELS_MAX)
+        .filter_map(|bytes| words::keyword(&text(bytes)));
+    let date = |[date, time]: [(u8, u8); 2]| {
+        let time = of(time).next().map(text);
+        taken::from_iptc(&text(of(date).next()?), time.as_deref())
+    };
+    Account {
+        original: date(CREATED),
+        created: date(DIGITISED),
+        keywords: words::distinct(keywords.collect()),
+        caption: caption(CAPTION),
+        title: caption(TITLE),
+        typed_place: words::place(PLACE.map(caption)),
+        ..Account::default()
+    }
+}
+
+/// The data sets with these corrections, in UTF-8. A corrected position removes the names of places.
+pub(crate) fn corrected(bytes: &[u8], corrections: Corrections<'_>) -> Vec<u8> {
+    let sets = data_sets(bytes);
+    let is_utf8 = sets.contains(&(CHARSET, b"\x1b%G"));
+    let kept = sets.into_iter().filter_map(|(name, value)| match name {
+        CHARSET => None,
+        CAPTION if corrections.caption.is_some() => None,
+        TITLE if corrections.title.is_some() => None,
+        (2, 26 | 27 | 90 | 92 | 95 | 100 | 101) if corrections.position.is_some() => None,
+        _ if CREATED.contains(&name) && corrections.taken.is_some() => None,
+        // The others are not text.
+        (2, 3..=122) => Some((name, words::decoded(value, is_utf8).into_bytes())),
+        _ => Some((name, value.to_vec())),
+    });
+    let mut sets: Vec<_> = kept.chain([(CHARSET, b"\x1b%G".to_vec())]).collect();
+    for (name, text) in [(TITLE, corrections.title), (CAPTION, corrections.caption)] {
+        sets.extend(text.flatten().map(|text| (name, text.into())));
+    }
+    if let Some(taken) = corrections.taken {
+        let text = kinfolio_metadata::WallTime {
+            wall_ms: taken.wall_ms.div_euclid(1000) * 1000,
+            ..taken
+        }
+        .known_part();
+        let (date, time) = text.split_once('T').unwrap_or((&text, ""));
+        // Zeros stand for an unknown month or day.
+        sets.push((CREATED[0], format!("{:0<8}", date.replace('-', "")).into()));
+        sets.extend((!time.is_empty()).then(|| {
+            (
+                CREATED[1],
+                time.trim_end_matches("-00:00").replace(':', "").into(),
+            )
+        }));
+    }
+    sets.sort_by_key(|set| set.0);
+    let written = sets.into_iter().filter_map(|((record, number), value)| {
+        let length = i16::try_from(value.len()).ok()?.to_be_bytes();
+        Some([&[0x1C, record, number], &length[..], &value].concat())
+    });
+    written.flatten().collect()
+}
+
+/// The number and content of each data set.
+fn data_sets(mut bytes: &[u8]) -> Vec<((u8, u8), &[u8])> {
+    let mut sets = Vec::new();
+    while let [0x1C, record, number, high, low, rest @ ..] = bytes {
+        let length = usize::from(*high) << 8 | usize::from(*low);
+        // Extended data sets, with a longer length field, are not relevant here.
+        let Some((set, rest)) = rest.split_at_checked(length).filter(|_| length < 0x8000) else {
+            break;
+        };
+        if sets.len() >= SETS_MAX {
+            break;
+        }
+        sets.push(((*record, *number), set));
+        bytes = rest;
+    }
+    sets
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn set(name: (u8, u8), bytes: &[u8]) -> Vec<u8> {
+        let length = (bytes.len() as u16).to_be_bytes();
+        [&[0x1C, name.0, name.1][..], &length, bytes].concat()
+    }
+
+    #[test]
+    fn keywords_and_captions_in_their_character_set() {
+        fn check(sets: &[Vec<u8>], keywords: &[&str], caption: Option<&str>) {
+            let account = read(&sets.concat());
+            assert_eq!(account.keywords, keywords);
+            assert_eq!(account.caption_or_title().map(String::as_str), caption);
+        }
+        let utf8 = set(CHARSET, b"\x1b%G");
+        let cafe = "Café".as_bytes();
+        check(
+            &[utf8, set(KEYWORD, cafe), set(CAPTION, b"two\r\nlines")],
+            &["Café"],
+            Some("two\nlines"),
+        );
+        check(
+            &[
+                set(KEYWORD, b"Caf\xe9"),
+                set(KEYWORD, cafe),
+                set(TITLE, b"T"),
+            ],
+            &["Café"],
+            Some("T"),
+        );
+        check(&[set(TITLE, b"T"), set(CAPTION, b"C")], &[], Some("C"));
+        check(&[set(CAPTION, b" \0")], &[], None);
+    }
+
+    #[test]
+    fn dates_with_and_without_a_time() {
+        let date = set(CREATED[0], b"19780812");
+        let iso = |text| taken::from_iso(text);
+        assert_eq!(read(&date).original, iso("1978-08-12"));
+        let timed = [date, set(CREATED[1], b"153000+0100")].concat();
+        assert_eq!(read(&timed).original, iso("1978-08-12T15:30:00+01:00"));
+        let scan = set(DIGITISED[0], b"20150308");
+        assert_eq!(read(&scan).created, iso("2015-03-08"));
+    }
+
+    #[test]
+    fn parsing_stops_at_a_broken_data_set() {
+        let whole = [set(KEYWORD, b"one"), set(KEYWORD, b"two")].concat();
+        for length in 0..whole.len() {
+            let keywords = read(&whole[..length]).keywords;
+            assert!(keywords.len() < 2, "{length}");
+        }
+        assert_eq!(read(b"\x1c\x02\x19\x80\x04\0\0\0\x01x").keywords.len(), 0);
+    }
+}
