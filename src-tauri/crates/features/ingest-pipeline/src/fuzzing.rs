@@ -6,6 +6,8 @@ use std::path::Path;
 use crate::pipeline::archives::reading;
 
 /// An archive of a Takeout, a JSON file in it, or the name of a file.
+// Inline, so that only the fuzz target compiles the readers for bytes in memory.
+#[inline]
 pub fn takeout(bytes: &[u8]) {
     let mut visit = |path: &Path, _, content: Option<&mut dyn Read>| {
         assert!(path.is_relative() && path.iter().all(|part| part != ".."));

@@ -15,6 +15,8 @@ use crate::xmp::writer::{CurrentDetails, merged_sidecar};
 use crate::xmp::{self, face_regions};
 
 /// A photo or video in any container.
+// Inline, so that only the fuzz target compiles the readers for bytes in memory.
+#[inline]
 pub fn containers(bytes: &[u8]) {
     metadata(bytes, sniff(bytes).format);
     let _ = black_box((

@@ -24,6 +24,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 pub use heif::hevc_size;
 pub use jpeg::scalable_size as jpeg_size;
 pub use jpeg::{encode_rgb, is_adobe_rgb};
+pub use still::jpeg_dimensions;
 
 use kinfolio_common::limits::PIXELS_MAX;
 use kinfolio_messages::Message;

@@ -8,8 +8,9 @@ use std::path::Path;
 
 use exif::Tag;
 use exif::experimental::Writer;
+use image::RgbImage;
+use image::codecs::png::PngEncoder;
 use image::imageops::{FilterType, resize};
-use image::{ImageFormat, RgbImage};
 use kinfolio_metadata::Position;
 use kinfolio_pixels::preview::encode_rgb;
 use serde::{Deserialize, Serialize};
@@ -119,9 +120,10 @@ fn content(file: &Truth, options: &SampleOptions) -> Result<Vec<u8>, Box<dyn Err
         );
     }
     if file.kind == FileKind::Screenshot {
-        let mut png = Cursor::new(Vec::new());
-        picture.write_to(&mut png, ImageFormat::Png)?;
-        return Ok(png.into_inner());
+        let mut png = Vec::new();
+        // `write_to` would compile the encoders of all formats.
+        picture.write_with_encoder(PngEncoder::new(&mut png))?;
+        return Ok(png);
     }
     let jpeg = encode_rgb(
         &picture,

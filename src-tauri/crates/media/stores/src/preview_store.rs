@@ -17,7 +17,7 @@ use bytes::Bytes;
 use kinfolio_common::files::{self, ignore_missing, is_disk_full};
 use kinfolio_formats::names::escaped_path;
 use kinfolio_metadata::{Metadata, PhotoId};
-use kinfolio_pixels::preview::{LARGE_PX, Previews, Renderer, SMALL_PX};
+use kinfolio_pixels::preview::{LARGE_PX, Previews, Renderer, SMALL_PX, jpeg_dimensions};
 use kinfolio_pixels::source::Source;
 use thiserror::Error;
 
@@ -376,9 +376,7 @@ fn is_whole(jpeg: &[u8]) -> bool {
 
 /// Whether the header of a JPEG has at most the dimensions of a preview of this size.
 fn fits(jpeg: &[u8], size: PreviewSize) -> bool {
-    let reader = image::ImageReader::with_format(io::Cursor::new(jpeg), image::ImageFormat::Jpeg);
-    let dimensions = reader.into_dimensions();
-    dimensions.is_ok_and(|(width, height)| width.max(height) <= size.px())
+    jpeg_dimensions(jpeg).is_some_and(|(width, height)| width.max(height) <= size.px())
 }
 
 #[cfg(test)]

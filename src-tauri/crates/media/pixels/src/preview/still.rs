@@ -19,15 +19,30 @@ pub(super) fn decode<'a>(
     budget: &'a Budget,
 ) -> Result<Pixels<'a>, Reason> {
     let input = Cursor::new(bytes);
-    match format {
-        Format::Png => read(png::PngDecoder::with_limits(input, limits()), budget),
-        Format::Webp => read(webp::WebPDecoder::new(input), budget),
-        Format::Gif => read(gif::GifDecoder::new(input), budget),
-        Format::Bmp => read(bmp::BmpDecoder::new(input), budget),
-        Format::Tiff => read(tiff::TiffDecoder::new(input), budget),
-        Format::Jpeg => read(jpeg::JpegDecoder::new(input), budget),
-        _ => Err(messages::UNKNOWN.into()),
-    }
+    let decoder = match format {
+        Format::Png => png::PngDecoder::with_limits(input, limits()).map(boxed),
+        Format::Webp => webp::WebPDecoder::new(input).map(boxed),
+        Format::Gif => gif::GifDecoder::new(input).map(boxed),
+        Format::Bmp => bmp::BmpDecoder::new(input).map(boxed),
+        Format::Tiff => tiff::TiffDecoder::new(input).map(boxed),
+        Format::Jpeg => jpeg::JpegDecoder::new(input).map(boxed),
+        _ => return Err(messages::UNKNOWN.into()),
+    };
+    read(decoder, budget)
+}
+
+/// The width and height in the header of a JPEG.
+pub fn jpeg_dimensions(bytes: &[u8]) -> Option<(u32, u32)> {
+    Some(
+        jpeg::JpegDecoder::new(Cursor::new(bytes))
+            .ok()?
+            .dimensions(),
+    )
+}
+
+/// With one type for all decoders, the code for each type of pixel is compiled only once.
+fn boxed<'a>(decoder: impl ImageDecoder + 'a) -> Box<dyn ImageDecoder + 'a> {
+    Box::new(decoder)
 }
 
 fn limits() -> Limits {
@@ -37,7 +52,7 @@ fn limits() -> Limits {
 }
 
 fn read<'a>(
-    decoder: Result<impl ImageDecoder, ImageError>,
+    decoder: Result<Box<dyn ImageDecoder + '_>, ImageError>,
     budget: &'a Budget,
 ) -> Result<Pixels<'a>, Reason> {
     let damaged = |error: ImageError| messages::PICTURE_DAMAGED.with("error", error);

@@ -52,14 +52,11 @@ pub(in crate::pipeline) fn advice(content: &Path, name: &Path) -> Message {
     // Other kinds would have to be read to their end.
     let listed = is_zip(name).then(|| {
         let file = File::open(content)?;
-        reading::zip(
-            BufReader::new(&file),
-            file.metadata()?.len(),
-            &mut |name, _, _| {
-                survey.count(content, name);
-                Ok(())
-            },
-        )
+        let size = file.metadata()?.len();
+        reading::zip(BufReader::new(file), size, &mut |name, _, _| {
+            survey.count(content, name);
+            Ok(())
+        })
     });
     match listed {
         Some(Err(error)) => why_unread(error),
