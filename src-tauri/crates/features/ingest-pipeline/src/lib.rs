@@ -14,4 +14,7 @@ pub mod other_libraries;
 pub mod pipeline;
 mod sidecar_finder;
 
-pub use pipeline::{ImportError, Outcome, Pipeline, PipelineOptions, Prepared, Progress, Summary};
+pub use pipeline::{
+    Candidate, Duplicates, ImportError, KnownFile, Outcome, Pipeline, PipelineOptions, Prepared,
+    Presence, Progress, Summary,
+};

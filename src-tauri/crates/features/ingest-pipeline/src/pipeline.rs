@@ -2,19 +2,23 @@
 //! metadata, makes previews, and syncs the original to disk.
 //!
 //! One thread searches for files, one per core processes them, and one publishes originals in groups. The queues
-//! between them are bounded, so memory does not grow with the folder. When [`Outcome::Ready`] arrives, the original
+//! between them are bounded, so memory does not grow with the folder. When [`Candidate::New`] arrives, the original
 //! is on disk, and the receiver can write a record of it. This module does not depend on the ledger.
 //!
 //! Every file has an outcome. Files that describe a photo (XMP sidecars, Google Takeout's JSON) are read with it and
 //! count as left out, as do system files such as `Thumbs.db`. Sidecars without a photo are imported like any file.
+//!
+//! The receiver counts the outcomes, and says which files are [`Duplicates`].
 
 pub(crate) mod archives;
 mod doubt;
 pub mod dropped;
+mod duplicates;
 mod earlier;
 #[cfg(test)]
 mod growth;
 pub mod inventory;
+mod outcome;
 pub mod room;
 mod scan;
 pub mod upload_plan;
@@ -29,21 +33,22 @@ use std::time::SystemTime;
 use crate::{late_json, messages};
 use jiff::tz::TimeZone;
 use kinfolio_common::limits::TRACK_BYTES_MAX;
-use kinfolio_formats::details::Described;
-use kinfolio_formats::details::LibraryEntry;
+use kinfolio_formats::details::{Described, LibraryEntry};
 use kinfolio_formats::sidecars::SidecarDetails;
 use kinfolio_formats::taken::FileDates;
 use kinfolio_messages::Message;
-use kinfolio_metadata::{Kind, Metadata, PhotoId, TakenSource};
+use kinfolio_metadata::{Kind, Metadata, PhotoId};
 use kinfolio_pixels::source::Source;
 use kinfolio_stores::Cancel;
 use kinfolio_stores::metadata;
-use kinfolio_stores::original_store::{FileInPlace, OriginalError, OriginalStore};
+use kinfolio_stores::original_store::{OriginalError, OriginalStore};
 use kinfolio_stores::preview_store::{PreviewError, PreviewStore};
 use thiserror::Error;
 use tokio::sync::mpsc;
 
+pub use duplicates::{Duplicates, Presence};
 pub use earlier::{EarlierJson, EarlierParts};
+pub use outcome::{Candidate, KnownFile, Outcome, Prepared, Progress, Summary};
 pub use walk::reason;
 
 /// Options of an import.
@@ -71,50 +76,20 @@ impl Default for PipelineOptions {
     }
 }
 
-/// Returns whether the ledger already has an original.
-pub type Known = dyn Fn(&PhotoId) -> bool + Send + Sync;
-
-/// Imports files into one library; clones share it.
-#[derive(Clone, derive_more::Debug)]
+/// Stores and reads the files of one import or upload.
+#[derive(derive_more::Debug)]
 #[debug("Pipeline({originals:?}, {options:?})")]
 pub struct Pipeline {
     originals: OriginalStore,
     previews: PreviewStore,
-    known: Arc<Known>,
+    duplicates: Box<dyn Duplicates>,
     earlier: Option<Arc<dyn EarlierParts>>,
-    skipped: Option<Arc<Known>>,
     entry: Option<LibraryEntry>,
     downloads: bool,
     unpacks: bool,
     in_place: bool,
     defers: bool,
     options: PipelineOptions,
-}
-
-/// A file whose original is durably stored or left in place.
-#[derive(Debug, Clone, PartialEq)]
-pub struct Prepared {
-    /// The path of the source file.
-    pub path: PathBuf,
-    /// Its file name, with unprintable characters escaped.
-    pub name: String,
-    /// Its folder relative to the imported path, separated by `/`.
-    pub folder: String,
-    /// The SHA-256 of its content.
-    pub id: PhotoId,
-    /// Length in bytes.
-    pub size: u64,
-    /// False if the original was already stored but not in the ledger, because an earlier import was interrupted.
-    pub new: bool,
-    /// Its metadata. There are previews if the thumbhash is not empty.
-    pub metadata: Metadata,
-    /// Details from people, in the file and its sidecars. `metadata` already takes their position and date into
-    /// account.
-    pub described: Described,
-    /// What the receipt says if the file stands for photos that have not arrived with it.
-    pub advice: Option<Message>,
-    /// The file, if it was not stored.
-    pub in_place: Option<FileInPlace>,
 }
 
 /// See [`Prepared::advice`]. `path` has the file's content.
@@ -147,107 +122,6 @@ fn is_locked(path: &Path, name: &str, folder: &str) -> bool {
         .next()
         .is_some_and(|ending| ending.eq_ignore_ascii_case("json"));
     late_json::is_locked_folder(folder) || is_json && late_json::is_hidden(path)
-}
-
-impl Prepared {
-    /// The details whose source takes precedence over the file itself, as in [`Outcome::Duplicate`].
-    pub fn believed(self) -> Described {
-        let Metadata {
-            taken, position, ..
-        } = self.metadata;
-        let is_told = matches!(taken.source, TakenSource::Xmp | TakenSource::Takeout);
-        Described {
-            taken: is_told.then_some(taken),
-            position: self.described.position.filter(|at| Some(*at) == position),
-            ..self.described
-        }
-    }
-}
-
-/// Progress of an import.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Progress {
-    /// Files found so far.
-    pub found: u64,
-    /// Whether the search for files has finished.
-    pub scanned: bool,
-    /// Processed files: ready, duplicate, left out or rejected.
-    pub processed: u64,
-    /// Total size of the processed files in bytes.
-    pub bytes: u64,
-    /// The file that was started last.
-    pub current: String,
-}
-
-/// The result for a file, or the progress. Each file has exactly one of the first four results, unless the import is
-/// cancelled or fails.
-#[derive(Debug, Clone)]
-pub enum Outcome {
-    /// Stored durably, with its metadata.
-    Ready(Box<Prepared>),
-    /// The same file is already in the ledger, or occurred earlier in this import.
-    Duplicate {
-        /// The file's path, with unprintable characters escaped.
-        path: String,
-        /// As [`Prepared::folder`].
-        folder: String,
-        /// The SHA-256 of its content.
-        id: PhotoId,
-        /// Length in bytes.
-        size: u64,
-        /// The details that this copy would have given its photo. They can differ: Takeout has the same photo in the
-        /// folder of its year and in each of its albums. Position and date are included only if they come from
-        /// sidecars that take precedence over the photo itself. `None` if there are no details.
-        described: Option<Box<Described>>,
-        /// Whether the stored original was damaged and is now repaired.
-        repaired: bool,
-        /// The file, if this import leaves files in place.
-        in_place: Option<FileInPlace>,
-    },
-    /// Not imported.
-    Rejected {
-        /// The path of the file or folder, with unprintable characters escaped.
-        path: String,
-        /// The reason.
-        reason: Message,
-    },
-    /// Not imported on purpose.
-    LeftOut {
-        /// The path, with unprintable characters escaped.
-        path: String,
-        /// The reason.
-        reason: Message,
-    },
-    /// A JSON file with a result of its own also describes this photo of an earlier import.
-    Described {
-        /// The file's path, with unprintable characters escaped.
-        path: String,
-        /// The photo.
-        id: PhotoId,
-        /// What it says.
-        described: Box<Described>,
-    },
-    /// Progress of the import, at most every tenth of a second.
-    Progress(Progress),
-}
-
-/// Totals of an import: `found = ready + duplicate + left_out + rejected` unless it was cancelled.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Summary {
-    /// Files found.
-    pub found: u64,
-    /// Files that are ready.
-    pub ready: u64,
-    /// Files that were already known.
-    pub duplicate: u64,
-    /// Files and folders that were not imported.
-    pub rejected: u64,
-    /// Files that were left out on purpose.
-    pub left_out: u64,
-    /// Total size of the processed files in bytes.
-    pub bytes: u64,
-    /// Whether it was cancelled, or the receiver was closed.
-    pub cancelled: bool,
 }
 
 /// Why an import stopped. Files that were already ready stay valid.
@@ -298,25 +172,23 @@ impl From<PreviewError> for ImportError {
 }
 
 impl Pipeline {
-    /// `known` returns whether the ledger has an original. It is called from many threads before previews are made,
-    /// so that a duplicate costs only its hash.
+    /// A pipeline that stores what `duplicates` calls new.
     pub fn new(
         originals: OriginalStore,
         previews: PreviewStore,
-        known: Arc<Known>,
+        duplicates: Box<dyn Duplicates>,
         options: PipelineOptions,
     ) -> Self {
         Self {
             originals,
             previews,
-            known,
+            duplicates,
             earlier: None,
             entry: None,
             downloads: false,
             unpacks: false,
             in_place: false,
             defers: false,
-            skipped: None,
             options,
         }
     }
@@ -325,14 +197,6 @@ impl Pipeline {
     pub fn with_earlier_parts(self, earlier: Arc<dyn EarlierParts>) -> Self {
         Self {
             earlier: Some(earlier),
-            ..self
-        }
-    }
-
-    /// The same pipeline, which leaves out these originals.
-    pub fn without(self, skipped: Arc<Known>) -> Self {
-        Self {
-            skipped: Some(skipped),
             ..self
         }
     }
@@ -365,12 +229,16 @@ impl Pipeline {
     /// Imports files and folders, recursively and including symbolic links. Blocks until everything is processed, so
     /// call it on a separate thread. If the receiver of `sink` is slow, the import waits.
     pub fn run(
-        &self,
+        self,
         paths: Vec<PathBuf>,
         sink: mpsc::Sender<Outcome>,
         cancel: &Cancel,
     ) -> Result<Summary, ImportError> {
-        work::run(self, paths, sink, cancel)
+        work::run(&self, paths, sink, cancel)
+    }
+
+    fn is_recorded(&self, id: &PhotoId) -> bool {
+        self.duplicates.presence(id) == Presence::Recorded
     }
 
     fn dates<'a>(&'a self, name: &'a str, modified: Option<SystemTime>) -> FileDates<'a> {

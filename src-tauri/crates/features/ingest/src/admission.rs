@@ -1,20 +1,21 @@
 //! The one way into a library. Imports and uploads only get a file stored and read. Everything that the ledger then
 //! records about it is decided here, by the rights of its [`Origin`].
 
+mod duplicates;
 mod writing;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use jiff::tz::TimeZone;
-use kinfolio_catalog::{ActionId, Change, EditContext, ImportId, LabelKind, Photo, PhotoId};
+use kinfolio_catalog::{ActionId, Change, EditContext, ImportId, LabelKind, PhotoId};
 use kinfolio_core::error::Result;
 use kinfolio_core::features;
 use kinfolio_core::photo::GUEST_FOLDER;
 use kinfolio_core::settings::{self, settings};
 use kinfolio_core::submit::{Sent, edit_context};
 use kinfolio_formats::Described;
-use kinfolio_ingest_pipeline::{Pipeline, PipelineOptions, Prepared};
+use kinfolio_ingest_pipeline::{Candidate, Pipeline, PipelineOptions};
 use kinfolio_messages::Message;
 use kinfolio_stores::FileInPlace;
 use tokio::time::Instant;
@@ -22,30 +23,12 @@ use tokio::time::Instant;
 use crate::Ingest;
 use crate::arrangements::Arrangements;
 use crate::batch::Batch;
-use crate::delivered::is_import_undone;
-use crate::filling_gaps::{MetadataMerger, change_of};
+use crate::filling_gaps::MetadataMerger;
 use crate::folders::Folders;
 use crate::origin::{Origin, Rights};
 use crate::record::{self, ImportSource};
 use crate::takeout_parts::TakeoutParts;
-
-/// A file whose bytes are durably stored, or stay in place.
-pub(crate) enum File {
-    /// Its bytes were unknown, so it was read completely.
-    Read(Box<Prepared>),
-    /// Its bytes were known, so only its description was read.
-    Known {
-        id: PhotoId,
-        path: String,
-        /// Its folder, relative to the imported path.
-        folder: String,
-        described: Box<Described>,
-        /// Whether this device's copy was damaged, and is good again.
-        repaired: bool,
-        /// The file, if the import leaves files in place.
-        in_place: Option<FileInPlace>,
-    },
-}
+use duplicates::Duplicate;
 
 /// What became of a file.
 pub(crate) enum Verdict {
@@ -55,22 +38,6 @@ pub(crate) enum Verdict {
     Duplicate(Duplicate),
     /// A purge deleted its bytes after they were stored.
     Vanished,
-}
-
-/// The photo of a file that came again.
-pub(crate) struct Duplicate {
-    /// Whether it is in the trash. It stays there.
-    pub(crate) trashed: bool,
-    /// Whether no device was known to hold its original any more.
-    pub(crate) returned: bool,
-    /// Whether its record waits for a majority.
-    pub(crate) is_pending: bool,
-    /// Whether its previews still have to be drawn.
-    pub(crate) is_undrawn: bool,
-    /// Whether it has come from another source before.
-    is_further_source: bool,
-    /// Whether what the file says may change it.
-    may_change: bool,
 }
 
 /// What was written so far.
@@ -145,26 +112,9 @@ impl Admission {
         }
     }
 
-    /// Says which bytes must not even be stored: those that were deleted for good, unless a person brings them.
-    pub(crate) fn refusal(&self) -> impl Fn(&PhotoId) -> bool + use<> {
-        let ingest = self.ingest.clone();
-        let rights = self.rights;
-        move |id| {
-            let view = ingest.shown().view();
-            !rights.restores_purged
-                && matches!(
-                    (view.contains(id), view.contains_unpurged(id)),
-                    (Ok(true), Ok(false))
-                )
-        }
-    }
-
     /// The pipeline that stores and reads the files. `zone` is the time zone of the device that sends them.
     pub(crate) fn pipeline(&self, zone: Option<TimeZone>) -> Pipeline {
         let ingest = &self.ingest;
-        let here = self.ingest.clone();
-        // If the catalogue fails here, the error is reported when the record is written.
-        let known = move |id: &PhotoId| here.shown().view().contains_unpurged(id).unwrap_or(false);
         let options = PipelineOptions {
             workers: ingest.threads(),
             zone: settings::zone(ingest, zone),
@@ -174,61 +124,27 @@ impl Admission {
         Pipeline::new(
             ingest.originals().clone(),
             ingest.previews().clone(),
-            Arc::new(known),
+            Box::new(self.finder()),
             options,
         )
         .with_earlier_parts(Arc::new(TakeoutParts::new(
             ingest.clone(),
             self.origin.clone(),
         )))
-        .without(Arc::new(self.refusal()))
     }
 
     /// Decides about a file. Its edits are written by [`Admission::write_due`] or [`Admission::finish`].
-    pub(crate) async fn admit(&mut self, file: File) -> Result<Verdict> {
+    pub(crate) async fn admit(&mut self, file: Candidate) -> Result<Verdict> {
         let mut prepared = match file {
-            File::Known {
-                id,
-                path,
-                folder,
-                described,
-                repaired,
-                in_place,
-            } => {
-                self.leave_in_place(id, in_place);
-                return self.duplicate(id, path, folder, *described, repaired).await;
-            }
-            File::Read(prepared) => *prepared,
+            Candidate::Known(known) => return self.admit_duplicate(*known).await,
+            Candidate::New(prepared) => *prepared,
         };
         let ingest = self.ingest.clone();
         let id = prepared.id;
         record::announce_level(&ingest, &prepared).await?;
-        while !ingest.claims().take(id) {
-            // Our own claims are released first, so that two imports cannot deadlock.
-            self.write_records().await?;
-            ingest.claims().wait(id).await;
-        }
-        let claim = Claim {
-            ingest: &ingest,
-            id,
+        let Some(claim) = self.claim(&ingest, id).await? else {
+            return self.admit_duplicate(prepared.into_known()).await;
         };
-        if ingest
-            .read(move |view| Ok(view.contains_unpurged(&id)?))
-            .await?
-        {
-            drop(claim);
-            self.leave_in_place(id, prepared.in_place.take());
-            let path = prepared.path.display().to_string();
-            return self
-                .duplicate(
-                    id,
-                    path,
-                    prepared.folder.clone(),
-                    prepared.believed(),
-                    false,
-                )
-                .await;
-        }
         if let Some(file) = prepared.in_place {
             self.in_place.push((id, file));
         } else if !ingest.originals().holds(&id) {
@@ -281,69 +197,6 @@ impl Admission {
         Ok(Verdict::New(warnings))
     }
 
-    /// Uses the file of a known photo as its original, unless this device has one.
-    fn leave_in_place(&mut self, id: PhotoId, file: Option<FileInPlace>) {
-        match file {
-            Some(file) if self.ingest.originals().can_read(&id) => {
-                self.duplicates_in_place.push((id, file));
-            }
-            file => self.in_place.extend(file.map(|file| (id, file))),
-        }
-    }
-
-    async fn duplicate(
-        &mut self,
-        id: PhotoId,
-        path: String,
-        folder: String,
-        described: Described,
-        repaired: bool,
-    ) -> Result<Verdict> {
-        let origin = self.origin.clone();
-        let here = self.ingest.device();
-        let import = self.import;
-        let rights = self.rights;
-        let look = self.ingest.read(move |view| {
-            let copies = view.copy_locations(&[id], here)?;
-            let photo = view.photo(&id)?;
-            // People who undo an import know what else they have imported on that device.
-            let is_own = |photo: &Photo| {
-                photo.import == import || rights.is_undoable && photo.added_by == here
-            };
-            let is_further_source = !photo.as_ref().is_none_or(is_own);
-            Ok(Duplicate {
-                is_further_source,
-                may_change: rights.has_labels && origin.may_change(view, &id)?,
-                trashed: photo.is_some_and(|photo| photo.trashed)
-                    && origin.may_know(view, &id)?
-                    && !(is_further_source && is_import_undone(view, &id)?),
-                returned: copies
-                    .iter()
-                    .any(|(_, known)| !known.held && !known.held_elsewhere && !known.in_place),
-                is_pending: view.is_pending_photo(&id)?,
-                is_undrawn: view.is_undrawn(&id)?,
-            })
-        });
-        let duplicate = look.await?;
-        if duplicate.may_change {
-            self.folders.note(id, folder);
-            let described = self.allowed(described)?;
-            self.arrangements.note(id, false, &described.album_places);
-            self.note_undefined(&described);
-            self.merger
-                .note(id, path, change_of(&self.ingest, described), &self.albums);
-        }
-        if duplicate.is_further_source {
-            self.delivered.push(id);
-        }
-        let was_in_place = self.ingest.in_place().contains(&id);
-        if (duplicate.returned || repaired || was_in_place) && self.ingest.originals().holds(&id) {
-            // The check records that this device holds it.
-            self.ingest.suspect_copies().here(id);
-        }
-        Ok(Verdict::Duplicate(duplicate))
-    }
-
     /// All edits of an import are undone together.
     fn context(&self) -> EditContext {
         EditContext {
@@ -370,18 +223,6 @@ impl Admission {
                 .undefined
                 .extend(record::undefined(&settings(&self.ingest).fields, names));
         }
-    }
-}
-
-/// The claim on an original while it is looked at. Released when dropped.
-struct Claim<'a> {
-    ingest: &'a Ingest,
-    id: PhotoId,
-}
-
-impl Drop for Claim<'_> {
-    fn drop(&mut self) {
-        self.ingest.claims().release([self.id]);
     }
 }
 

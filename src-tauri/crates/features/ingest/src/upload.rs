@@ -15,15 +15,15 @@ use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::submit::CommitState;
 use kinfolio_environment::{now_ms, random};
 use kinfolio_formats::details::LibraryEntry;
-use kinfolio_ingest_pipeline::Pipeline;
 use kinfolio_ingest_pipeline::pipeline::dropped::lists;
 use kinfolio_ingest_pipeline::pipeline::upload_plan::{self, PlannedUpload};
+use kinfolio_ingest_pipeline::{Candidate, Pipeline};
 use kinfolio_messages::Message;
 use kinfolio_stores::original_store::Staged;
 use ring::digest;
 
 use crate::Ingest;
-use crate::admission::{Admission, File, Verdict};
+use crate::admission::{Admission, Verdict};
 use crate::error::IngestError;
 use crate::origin::Origin;
 
@@ -193,7 +193,7 @@ pub async fn record(ingest: &Ingest, upload: Upload, received: Received) -> Resu
         settled: CommitState::Committed,
         height: 0,
     };
-    if admission.refusal()(&id) {
+    if admission.refuses(&id) {
         uploaded.trashed = true;
     } else {
         let here = ingest.clone();
@@ -201,7 +201,7 @@ pub async fn record(ingest: &Ingest, upload: Upload, received: Received) -> Resu
         let file = ingest
             .blocking(move || store_and_read(&here, pipeline, upload, received.file))
             .await?;
-        uploaded.repaired = matches!(file, File::Known { repaired: true, .. });
+        uploaded.repaired = matches!(&file, Candidate::Known(known) if known.repaired);
         match admission.admit(file).await? {
             Verdict::New(warnings) => (uploaded.new, uploaded.warnings) = (true, warnings),
             Verdict::Duplicate(photo) => {
@@ -241,7 +241,7 @@ fn store_and_read(
     pipeline: Pipeline,
     upload: Upload,
     file: Staged,
-) -> Result<File> {
+) -> Result<Candidate> {
     let stored = ingest
         .originals()
         .publish(vec![file])
@@ -250,26 +250,10 @@ fn store_and_read(
     let modified = upload
         .modified
         .filter(|time| upload.origin.sender().is_none() || unix_ms(*time) >= FIRST_PHONE_PHOTO_MS);
-    let pipeline = pipeline.with_entry(upload.entry);
-    let name = &upload.name;
-    let beside = &upload.beside;
-    let file = if ingest.shown().view().contains_unpurged(&stored.id)? {
-        pipeline
-            .met_stored(stored, name, modified, beside)
-            .map(|described| File::Known {
-                id: stored.id,
-                path: String::new(),
-                folder: kinfolio_formats::names::uploaded_folder(name),
-                described: Box::new(described),
-                repaired: stored.repaired,
-                in_place: None,
-            })
-    } else {
-        pipeline
-            .prepare_stored(stored, name, modified, beside)
-            .map(|prepared| File::Read(Box::new(prepared)))
-    };
-    file.map_err(|error| ingest.import_error(error))
+    pipeline
+        .with_entry(upload.entry)
+        .read_upload(stored, &upload.name, modified, &upload.beside)
+        .map_err(|error| ingest.import_error(error))
 }
 
 fn check_name(name: &str) -> Result<()> {

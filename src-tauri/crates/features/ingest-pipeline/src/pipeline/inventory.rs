@@ -46,7 +46,7 @@ impl Pipeline {
         stop: &Cancel,
         each: &dyn Fn(String, Content),
     ) -> io::Result<()> {
-        let is_known = |path: &Path| file_check::hash(path).is_ok_and(|id| (self.known)(&id));
+        let is_known = |path: &Path| file_check::hash(path).is_ok_and(|id| self.is_recorded(&id));
         let opens = |path: &Path| {
             archives::is_takeout(path) || archives::stem(path).is_some() && !is_known(path)
         };

@@ -12,11 +12,33 @@ use kinfolio_pixels::source::Source;
 use kinfolio_stores::metadata;
 use kinfolio_stores::original_store::Stored;
 
-use super::{ImportError, Pipeline, Prepared, advice, is_locked};
+use super::{Candidate, ImportError, KnownFile, Pipeline, Prepared, advice, is_locked};
 use crate::exports::has_name_of_details;
 use crate::messages;
 
 impl Pipeline {
+    /// Reads as much of a stored upload as is needed. The arguments are those of [`Pipeline::prepare_stored`].
+    pub fn read_upload(
+        &self,
+        stored: Stored,
+        name: &str,
+        modified: Option<SystemTime>,
+        beside: &[Bytes],
+    ) -> Result<Candidate, ImportError> {
+        if !self.is_recorded(&stored.id) {
+            let prepared = self.prepare_stored(stored, name, modified, beside)?;
+            return Ok(Candidate::New(Box::new(prepared)));
+        }
+        Ok(Candidate::Known(Box::new(KnownFile {
+            id: stored.id,
+            path: String::new(),
+            folder: names::uploaded_folder(name),
+            described: self.details_of_known(stored, name, modified, beside)?,
+            repaired: stored.repaired,
+            in_place: None,
+        })))
+    }
+
     /// Reads the metadata of a stored original (an upload) and makes its previews. `name` can start with folders;
     /// `beside` contains the uploaded sidecars. Blocks as long as decoding takes.
     pub fn prepare_stored(
@@ -51,9 +73,9 @@ impl Pipeline {
         })
     }
 
-    /// The details from an upload whose file is already known, as in [`Outcome::Duplicate`]. Deletes previews that
+    /// The details from an upload whose file is already known, as in [`KnownFile`]. Deletes previews that
     /// were made from a damaged original.
-    pub fn met_stored(
+    fn details_of_known(
         &self,
         stored: Stored,
         name: &str,

@@ -11,19 +11,18 @@ use std::time::Duration;
 
 use super::scan::Scan;
 use kinfolio_environment::threads;
-use kinfolio_formats::details::Described;
 use kinfolio_formats::names::escaped_path;
 use kinfolio_messages::Message;
-use kinfolio_metadata::{Metadata, PhotoId};
+use kinfolio_metadata::PhotoId;
 use kinfolio_stores::Cancel;
-use kinfolio_stores::original_store::{FileInPlace, OriginalError, Staged};
+use kinfolio_stores::original_store::{OriginalError, Staged};
 use parking_lot::Mutex;
 use tokio::sync::mpsc;
 use tokio::time::Instant;
 
 use super::archives::{self, Unpacked};
 use super::walk::Found;
-use super::{ImportError, Outcome, Pipeline, Prepared, Progress, Summary};
+use super::{Candidate, ImportError, Outcome, Pipeline, Progress, Summary};
 use file::Wanted;
 
 /// Maximum number of paths found but not processed yet: about 10 MB, or three times as much if each photo has
@@ -36,18 +35,9 @@ const TICK: Duration = Duration::from_millis(100);
 /// A file to import. If it comes from an archive, it exists as long as the second part.
 type Queued = (Found, Option<Unpacked>);
 
-/// A processed file for the publisher.
-struct Finished {
-    path: PathBuf,
-    folder: String,
-    staged: Staged,
-    /// `None` if the ledger knows the file, but its stored copy was missing or damaged.
-    fresh: Option<(String, Metadata, Option<Message>)>,
-    /// Details from the file and its sidecars; for known files, as in [`Outcome::Duplicate`].
-    described: Described,
-    /// As in [`Outcome::Duplicate`].
-    in_place: Option<FileInPlace>,
-}
+/// A file for the publisher, which reports it once its copy is on disk. A known file comes here only if its stored copy
+/// is missing or damaged.
+type Finished = (Staged, Candidate);
 
 /// State shared by all threads of an import.
 struct Job<'a> {
@@ -56,25 +46,14 @@ struct Job<'a> {
     /// Set when the user cancels the import, or when it fails.
     stop: Cancel,
     fatal: Mutex<Option<ImportError>>,
-    /// Originals that occurred first in this import; 32 bytes for each new photo.
-    met: Mutex<HashSet<PhotoId>>,
     /// Older originals that this import has found intact, so that each is read only once; 32 bytes for each.
     whole: Mutex<HashSet<PhotoId>>,
-    counts: Counts,
-
-    current: Mutex<String>,
-    ticked: Mutex<Instant>,
-}
-
-#[derive(Default)]
-struct Counts {
+    // These four are the parts of `Progress`.
     found: AtomicU64,
     scanned: AtomicBool,
-    ready: AtomicU64,
-    duplicate: AtomicU64,
-    rejected: AtomicU64,
-    left_out: AtomicU64,
     bytes: AtomicU64,
+    current: Mutex<String>,
+    ticked: Mutex<Instant>,
 }
 
 pub(super) fn run(
@@ -88,10 +67,10 @@ pub(super) fn run(
         sink,
         stop: cancel.child(),
         fatal: Mutex::default(),
-        met: Mutex::default(),
         whole: Mutex::default(),
-        counts: Counts::default(),
-
+        found: AtomicU64::default(),
+        scanned: AtomicBool::default(),
+        bytes: AtomicU64::default(),
         current: Mutex::default(),
         ticked: Mutex::new(Instant::now()),
     };
@@ -136,44 +115,20 @@ impl Job<'_> {
     }
 
     fn reject(&self, path: String, reason: Message) {
-        self.counts.rejected.fetch_add(1, Ordering::Relaxed);
         self.send(Outcome::Rejected { path, reason });
     }
 
     fn leave_out(&self, path: String, reason: Message) {
-        self.counts.left_out.fetch_add(1, Ordering::Relaxed);
         self.send(Outcome::LeftOut { path, reason });
     }
 
-    fn duplicate(
-        &self,
-        (path, folder): (&Path, String),
-        (id, size): (PhotoId, u64),
-        described: Described,
-        repaired: bool,
-        in_place: Option<FileInPlace>,
-    ) {
-        self.counts.duplicate.fetch_add(1, Ordering::Relaxed);
-        let is_silent = described == Described::default();
-        self.send(Outcome::Duplicate {
-            path: escaped_path(path),
-            folder,
-            id,
-            size,
-            described: (!is_silent).then(|| Box::new(described)),
-            repaired,
-            in_place,
-        });
-    }
-
-    fn ready(&self, prepared: Prepared) {
-        self.counts.ready.fetch_add(1, Ordering::Relaxed);
-        self.send(Outcome::Ready(Box::new(prepared)));
+    fn report(&self, candidate: Candidate) {
+        self.send(Outcome::Read(candidate));
     }
 
     fn walk(&self, paths: Vec<PathBuf>, queue: &SyncSender<Queued>) {
         let pass_on = |found, unpacked| {
-            self.counts.found.fetch_add(1, Ordering::Relaxed);
+            self.found.fetch_add(1, Ordering::Relaxed);
             if queue.send((found, unpacked)).is_ok() {
                 self.tick(false);
             }
@@ -194,8 +149,7 @@ impl Job<'_> {
         if let Err(source) = scan.run(paths) {
             self.fail(OriginalError::store(scratch, source).into());
         }
-        self.counts
-            .scanned
+        self.scanned
             .store(!self.stop.is_cancelled(), Ordering::Relaxed);
     }
 
@@ -234,7 +188,7 @@ impl Job<'_> {
                     }
                     let file = Wanted::new(&path, shown(&path), folder, &beside);
                     let in_place = self.pipeline.in_place && unpacked.is_none();
-                    if let Err(error) = self.import(file, in_place, publisher) {
+                    if let Err(error) = self.import(&file, in_place, publisher) {
                         self.fail(error);
                     }
                 }
@@ -264,49 +218,19 @@ impl Job<'_> {
     }
 
     fn publish_group(&self, group: Vec<Finished>) -> Result<(), ImportError> {
-        let mut about = Vec::with_capacity(group.len());
-        let mut files = Vec::with_capacity(group.len());
-        for finished in group {
-            about.push((
-                finished.path,
-                finished.folder,
-                finished.fresh,
-                finished.described,
-                finished.in_place,
-            ));
-            files.push(finished.staged);
-        }
-        let stored = self.pipeline.originals.publish(files)?;
-        for ((path, folder, fresh, described, in_place), stored) in about.into_iter().zip(stored) {
-            let id = stored.id;
-            let size = stored.size;
-            let new = stored.new;
-            if let Some((name, metadata, advice)) = fresh {
-                self.ready(Prepared {
-                    path,
-                    name,
-                    folder,
-                    id,
-                    size,
-                    new,
-                    metadata,
-                    described,
-                    advice,
-                    in_place: None,
-                });
-            } else {
-                if stored.repaired {
+        let (copies, candidates): (Vec<_>, Vec<_>) = group.into_iter().unzip();
+        let stored = self.pipeline.originals.publish(copies)?;
+        for (mut candidate, stored) in candidates.into_iter().zip(stored) {
+            match &mut candidate {
+                Candidate::New(file) => file.new = stored.new,
+                Candidate::Known(file) if stored.repaired => {
+                    file.repaired = true;
                     // They may show the damage.
-                    self.pipeline.previews.remove(&id)?;
+                    self.pipeline.previews.remove(&file.id)?;
                 }
-                self.duplicate(
-                    (&path, folder),
-                    (id, size),
-                    described,
-                    stored.repaired,
-                    in_place,
-                );
+                Candidate::Known(_) => {}
             }
+            self.report(candidate);
         }
         self.tick(false);
         Ok(())
@@ -321,12 +245,10 @@ impl Job<'_> {
             }
             *ticked = Instant::now();
         }
-        let summary = self.summary();
         let progress = Outcome::Progress(Progress {
-            found: summary.found,
-            scanned: self.counts.scanned.load(Ordering::Relaxed),
-            processed: summary.ready + summary.duplicate + summary.rejected + summary.left_out,
-            bytes: summary.bytes,
+            found: self.found.load(Ordering::Relaxed),
+            scanned: self.scanned.load(Ordering::Relaxed),
+            bytes: self.bytes.load(Ordering::Relaxed),
             current: self.current.lock().clone(),
         });
         if last {
@@ -334,19 +256,6 @@ impl Job<'_> {
         } else {
             // If the channel is full or closed, the next outcome handles it.
             let _ = self.sink.try_send(progress);
-        }
-    }
-
-    fn summary(&self) -> Summary {
-        let read = |count: &AtomicU64| count.load(Ordering::Relaxed);
-        Summary {
-            found: read(&self.counts.found),
-            ready: read(&self.counts.ready),
-            duplicate: read(&self.counts.duplicate),
-            rejected: read(&self.counts.rejected),
-            left_out: read(&self.counts.left_out),
-            bytes: read(&self.counts.bytes),
-            cancelled: self.stop.is_cancelled(),
         }
     }
 
@@ -358,6 +267,10 @@ impl Job<'_> {
             return Err(ImportError::Broken);
         }
         self.tick(true);
-        Ok(self.summary())
+        Ok(Summary {
+            found: self.found.load(Ordering::Relaxed),
+            bytes: self.bytes.load(Ordering::Relaxed),
+            cancelled: self.stop.is_cancelled(),
+        })
     }
 }

@@ -10,7 +10,8 @@ use ::exif::experimental::Writer;
 use ::exif::{Field, In, Tag, Value};
 use kinfolio_formats::Described;
 use kinfolio_ingest_pipeline::{
-    ImportError, Outcome, Pipeline, PipelineOptions, Prepared, Summary,
+    Candidate, Duplicates, ImportError, Outcome, Pipeline, PipelineOptions, Prepared, Presence,
+    Summary,
 };
 use kinfolio_metadata::PhotoId;
 use kinfolio_stores::{Cancel, OriginalStore, PreviewSize, PreviewStore};
@@ -26,6 +27,29 @@ pub struct House {
     pub in_place: bool,
 }
 
+/// Finds duplicates without a catalogue.
+#[derive(Default)]
+pub struct KnownIds {
+    recorded: Arc<Mutex<HashSet<PhotoId>>>,
+    reserved: Mutex<HashSet<PhotoId>>,
+}
+
+impl Duplicates for KnownIds {
+    fn presence(&self, id: &PhotoId) -> Presence {
+        if self.recorded.lock().unwrap().contains(id) {
+            Presence::Recorded
+        } else if self.reserved.lock().unwrap().contains(id) {
+            Presence::Reserved
+        } else {
+            Presence::New
+        }
+    }
+
+    fn reserve(&self, id: PhotoId) -> bool {
+        self.reserved.lock().unwrap().insert(id)
+    }
+}
+
 /// The results of one import, in order.
 #[derive(Debug, Default)]
 pub struct Import {
@@ -34,6 +58,7 @@ pub struct Import {
     /// Details from duplicates.
     pub described: Vec<Described>,
     pub rejected: Vec<(String, String)>,
+    pub left_out: u64,
     pub progress: usize,
     pub summary: Summary,
 }
@@ -70,12 +95,13 @@ impl House {
     }
 
     pub fn pipeline(&self) -> Pipeline {
-        let known = Arc::clone(&self.known);
-        let known = Arc::new(move |id: &PhotoId| known.lock().unwrap().contains(id));
         Pipeline::new(
             self.originals.clone(),
             self.previews.clone(),
-            known,
+            Box::new(KnownIds {
+                recorded: Arc::clone(&self.known),
+                reserved: Mutex::default(),
+            }),
             PipelineOptions {
                 zone: jiff::tz::TimeZone::UTC,
                 ..PipelineOptions::default()
@@ -92,19 +118,18 @@ impl House {
         let mut import = Import::default();
         while let Some(outcome) = outcomes.blocking_recv() {
             match outcome {
-                Outcome::Ready(prepared) => import.ready.push(*prepared),
-                Outcome::Duplicate {
-                    path, described, ..
-                } => {
-                    import.duplicates.push(path);
-                    import
-                        .described
-                        .extend(described.map(|described| *described));
+                Outcome::Read(Candidate::New(prepared)) => import.ready.push(*prepared),
+                Outcome::Read(Candidate::Known(known)) => {
+                    import.duplicates.push(known.path);
+                    if known.described != Described::default() {
+                        import.described.push(known.described);
+                    }
                 }
                 Outcome::Rejected { path, reason } => {
                     import.rejected.push((path, reason.to_string()));
                 }
-                Outcome::LeftOut { .. } | Outcome::Described { .. } => {}
+                Outcome::LeftOut { .. } => import.left_out += 1,
+                Outcome::Described(_) => {}
                 Outcome::Progress(_) => import.progress += 1,
             }
         }
@@ -116,22 +141,8 @@ impl House {
     pub fn import(&self, paths: &[PathBuf]) -> Import {
         let (mut import, result) = self.try_import(paths);
         import.summary = result.unwrap();
-        let summary = import.summary;
-        assert_eq!(
-            summary.found,
-            summary.ready + summary.duplicate + summary.rejected + summary.left_out
-        );
-        let counted = (
-            import.ready.len(),
-            import.duplicates.len(),
-            import.rejected.len(),
-        );
-        let summed = (
-            summary.ready as usize,
-            summary.duplicate as usize,
-            summary.rejected as usize,
-        );
-        assert_eq!(counted, summed);
+        let listed = import.ready.len() + import.duplicates.len() + import.rejected.len();
+        assert_eq!(import.summary.found, listed as u64 + import.left_out);
         import
     }
 

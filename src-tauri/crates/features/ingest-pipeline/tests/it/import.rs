@@ -7,9 +7,8 @@ use std::os::unix::ffi::OsStrExt;
 use std::os::unix::fs::symlink;
 #[cfg(unix)]
 use std::process::Command;
-use std::sync::Arc;
 
-use kinfolio_ingest_pipeline::{ImportError, Outcome, Pipeline, PipelineOptions};
+use kinfolio_ingest_pipeline::{Candidate, ImportError, Outcome, Pipeline, PipelineOptions};
 use kinfolio_stores::{Cancel, OriginalStore, PreviewStore};
 use tokio::sync::mpsc;
 
@@ -40,11 +39,7 @@ fn folders_are_walked_and_junk_files_are_skipped() {
     house.put("..%2f..%2fevil.jpg", &photo(5));
     let import = house.import(&[house.inbox()]);
     assert_eq!(
-        (
-            import.summary.found,
-            import.summary.left_out,
-            import.summary.rejected
-        ),
+        (import.summary.found, import.left_out, import.rejected.len()),
         (11, 6, 0)
     );
     let mut seen: Vec<_> = import
@@ -82,12 +77,12 @@ fn equal_files_are_imported_once() {
         house.put(&format!("{n}.jpg"), &photo(n % 4));
     }
     let import = house.import(&[house.inbox()]);
-    assert_eq!((import.summary.ready, import.summary.duplicate), (4, 16));
+    assert_eq!((import.ready.len(), import.duplicates.len()), (4, 16));
     // The ledger does not know them yet, so they are ready again, but not new.
     let import = house.import(&[house.inbox()]);
     assert_eq!(
         (
-            import.summary.ready,
+            import.ready.len(),
             import.ready.iter().filter(|p| p.new).count()
         ),
         (4, 0)
@@ -98,12 +93,12 @@ fn equal_files_are_imported_once() {
         .unwrap()
         .extend(import.ready.iter().map(|p| p.id));
     let again = house.import(&[house.inbox(), house.inbox().join("3.jpg")]);
-    assert_eq!((again.summary.ready, again.summary.duplicate), (0, 21));
+    assert_eq!((again.ready.len(), again.duplicates.len()), (0, 21));
     // If the stored copy of a known original is missing, it is restored; the file still counts as a duplicate.
     let path = house.originals.path(&import.ready[0].id);
     kinfolio_common::files::remove_file(&path).unwrap();
     let again = house.import(&[house.inbox()]);
-    assert_eq!((again.summary.ready, again.summary.duplicate), (0, 20));
+    assert_eq!((again.ready.len(), again.duplicates.len()), (0, 20));
     assert!(path.exists());
 }
 
@@ -197,8 +192,8 @@ fn the_library_does_not_import_itself() {
     house.put("a.jpg", &photo(1));
     let above = house.dir.path().to_owned();
     let taken = || {
-        let summary = house.import(std::slice::from_ref(&above)).summary;
-        summary.found - summary.left_out
+        let import = house.import(std::slice::from_ref(&above));
+        import.summary.found - import.left_out
     };
     assert_eq!(taken(), 1);
     symlink(house.root(), house.inbox().join("link")).unwrap();
@@ -250,14 +245,14 @@ fn a_cancelled_import_stops_soon_and_keeps_finished_files() {
     let running = std::thread::spawn(move || pipeline.run(vec![inbox], sink, &flag));
     let mut ready = Vec::new();
     while let Some(outcome) = outcomes.blocking_recv() {
-        if let Outcome::Ready(prepared) = outcome {
+        if let Outcome::Read(Candidate::New(prepared)) = outcome {
             ready.push(prepared);
             cancel.cancel();
         }
     }
     let summary = running.join().unwrap().unwrap();
     assert!(summary.cancelled && ready.len() < 200, "{summary:?}");
-    assert_eq!(summary.ready as usize, ready.len());
+    assert_eq!(files_below(house.originals.dir()).len(), ready.len());
     for prepared in ready {
         assert_eq!(
             house.originals.len(&prepared.id).unwrap(),
@@ -290,7 +285,7 @@ fn system_a_full_disk_ends_the_import_and_harms_nothing() {
     let pipeline = Pipeline::new(
         originals.clone(),
         PreviewStore::open(&small).unwrap(),
-        Arc::new(|_| false),
+        Box::new(KnownIds::default()),
         PipelineOptions::default(),
     );
     let (sink, mut outcomes) = mpsc::channel(1000);
@@ -301,7 +296,7 @@ fn system_a_full_disk_ends_the_import_and_harms_nothing() {
     );
     let mut expected = Vec::new();
     while let Ok(outcome) = outcomes.try_recv() {
-        if let Outcome::Ready(prepared) = outcome {
+        if let Outcome::Read(Candidate::New(prepared)) = outcome {
             expected.push(kinfolio_stores::Expected {
                 id: prepared.id,
                 size: prepared.size,

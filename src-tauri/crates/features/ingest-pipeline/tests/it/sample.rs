@@ -38,7 +38,7 @@ fn a_set_looks_like_a_family_album() {
     let house = House::new();
     generate(&house.inbox(), &tiny(240, 7)).unwrap();
     let import = house.import(&[house.inbox()]);
-    assert_eq!(import.summary.ready, 240);
+    assert_eq!(import.ready.len(), 240);
     let all: Vec<_> = import
         .ready
         .iter()

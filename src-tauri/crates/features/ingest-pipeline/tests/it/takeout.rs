@@ -166,7 +166,7 @@ fn people_and_favourites_are_imported() {
     let described = &import.ready[0].described;
     assert_eq!(described.people, ["Anna", "Jürgen"]);
     assert!(described.favorite);
-    assert_eq!(import.summary.found - import.summary.left_out, 1);
+    assert_eq!(import.summary.found - import.left_out, 1);
 }
 
 #[test]
@@ -221,9 +221,9 @@ fn the_same_photo_is_in_its_year_and_in_its_albums() {
     let import = house.import(&[house.inbox()]);
     assert_eq!(
         (
-            import.summary.found - import.summary.left_out,
-            import.summary.ready,
-            import.summary.duplicate
+            import.summary.found - import.left_out,
+            import.ready.len(),
+            import.duplicates.len()
         ),
         (3, 1, 2)
     );

@@ -1,4 +1,7 @@
 //! A running import: takes the files that the pipeline has prepared and writes them to the ledger.
+//!
+//! Only this module counts what becomes of the files. The pipeline says how many it has found, and the import fails
+//! if fewer have a result.
 
 mod previews;
 mod waiting;
@@ -13,7 +16,7 @@ use kinfolio_core::wrong_clock;
 use kinfolio_environment::threads::spawn_streaming;
 use kinfolio_formats::names::escaped_path;
 use kinfolio_ingest_pipeline::messages::ONLINE_ONLY;
-use kinfolio_ingest_pipeline::{ImportError, Outcome, Summary};
+use kinfolio_ingest_pipeline::{Candidate, ImportError, Outcome, Summary};
 use kinfolio_messages::Message;
 use kinfolio_stores::Cancel;
 use tokio::sync::{mpsc, watch};
@@ -21,7 +24,7 @@ use tokio::time::Instant;
 
 use super::journal::{self, Plan};
 use super::{Job, JobState, WARNED_MAX};
-use crate::admission::{Admission, File, Verdict, Written};
+use crate::admission::{Admission, Verdict, Written};
 use crate::error::IngestError;
 use crate::{Ingest, drawing, messages};
 use waiting::{Waited, needs_backup};
@@ -56,7 +59,7 @@ pub(super) async fn run(
         cancel,
         resumed,
         admission,
-        met: HashSet::new(),
+        counted: HashSet::new(),
         undrawn: HashMap::new(),
         unread: HashSet::new(),
         has_skipped: false,
@@ -147,8 +150,8 @@ struct Import<'a> {
     /// Whether an earlier process started it, or this one had to wait before it could continue.
     resumed: bool,
     admission: Admission,
-    /// Photos that this run has already handled, if the import was resumed.
-    met: HashSet<PhotoId>,
+    /// Photos that this run has already counted, if the import was resumed.
+    counted: HashSet<PhotoId>,
     /// The photos whose previews come at the end, with their escaped paths.
     undrawn: HashMap<PhotoId, String>,
     /// The escaped paths from which this run has had no file yet, although they had some before.
@@ -229,37 +232,7 @@ impl Import<'_> {
 
     async fn take(&mut self, outcome: Outcome) -> Result<()> {
         match outcome {
-            Outcome::Ready(prepared) => {
-                let path = self.plan.shown(escaped_path(&prepared.path));
-                self.admit(prepared.id, path, File::Read(prepared)).await?;
-            }
-            Outcome::Duplicate {
-                folder,
-                path,
-                id,
-                described,
-                repaired,
-                in_place,
-                ..
-            } => {
-                let path = self.plan.shown(path);
-                let described = described.unwrap_or_default();
-                self.warn(&path, &described.warnings);
-                self.change(|job| job.repaired += u64::from(repaired));
-                self.admit(
-                    id,
-                    path.clone(),
-                    File::Known {
-                        id,
-                        path,
-                        folder,
-                        described,
-                        repaired,
-                        in_place,
-                    },
-                )
-                .await?;
-            }
+            Outcome::Read(file) => self.admit(file).await?,
             Outcome::Rejected { path, reason } => {
                 self.change(|job| job.online_only += u64::from(reason == ONLINE_ONLY.into()));
                 self.reject(self.plan.shown(path), reason);
@@ -272,21 +245,9 @@ impl Import<'_> {
                         .push(&self.ingest.layout().scratch(), (path, reason));
                 });
             }
-            Outcome::Described {
-                path,
-                id,
-                described,
-            } => {
-                self.admission
-                    .admit(File::Known {
-                        id,
-                        path,
-                        described,
-                        folder: String::new(),
-                        repaired: false,
-                        in_place: None,
-                    })
-                    .await?;
+            // Not counted: the file has another outcome as well.
+            Outcome::Described(file) => {
+                self.admission.admit(Candidate::Known(file)).await?;
             }
             Outcome::Progress(progress) => self.change(|job| {
                 job.found = progress.found;
@@ -300,10 +261,20 @@ impl Import<'_> {
         Ok(())
     }
 
-    async fn admit(&mut self, id: PhotoId, path: String, file: File) -> Result<()> {
+    /// Counts a file by its verdict. A new one counts only when its record is written.
+    async fn admit(&mut self, mut file: Candidate) -> Result<()> {
+        let (id, path) = match &mut file {
+            Candidate::New(new) => (new.id, self.plan.shown(escaped_path(&new.path))),
+            Candidate::Known(known) => {
+                known.path = self.plan.shown(take(&mut known.path));
+                self.warn(&known.path, &known.described.warnings);
+                self.change(|job| job.repaired += u64::from(known.repaired));
+                (known.id, known.path.clone())
+            }
+        };
         self.note_read(&path);
-        let is_first = self.resumed && self.met.insert(id);
-        let is_undrawn = matches!(&file, File::Read(new) if new.metadata.is_undrawn);
+        let is_first = self.resumed && self.counted.insert(id);
+        let is_undrawn = matches!(&file, Candidate::New(new) if new.metadata.is_undrawn);
         let verdict = self.admission.admit(file).await?;
         if is_undrawn || matches!(&verdict, Verdict::Duplicate(photo) if photo.is_undrawn) {
             self.undrawn.entry(id).or_insert_with(|| path.clone());

@@ -10,15 +10,17 @@ use crate::sidecar_finder::DescribingFiles;
 use bytes::Bytes;
 use kinfolio_formats::details::Described;
 use kinfolio_formats::names::{escaped, escaped_path, uploaded};
-use kinfolio_messages::Message;
-use kinfolio_metadata::{Metadata, PhotoId};
+use kinfolio_metadata::PhotoId;
 use kinfolio_pixels::source::Source;
 use kinfolio_stores::metadata;
-use kinfolio_stores::original_store::{Hashed, Held, OriginalError};
+use kinfolio_stores::original_store::{FileInPlace, Hashed, Held, OriginalError};
 
 use super::{Finished, Job};
 use crate::messages;
-use crate::pipeline::{ImportError, Outcome, Prepared, advice, archives, is_locked, walk};
+use crate::pipeline::{
+    Candidate, ImportError, KnownFile, Outcome, Prepared, Presence, advice, archives, is_locked,
+    walk,
+};
 
 /// A file to import.
 pub(super) struct Wanted<'a> {
@@ -54,13 +56,29 @@ impl<'a> Wanted<'a> {
             beside,
         }
     }
+
+    fn as_known(
+        &self,
+        id: PhotoId,
+        described: Described,
+        in_place: Option<FileInPlace>,
+    ) -> KnownFile {
+        KnownFile {
+            id,
+            path: escaped_path(&self.path),
+            folder: self.folder.clone(),
+            described,
+            repaired: false,
+            in_place,
+        }
+    }
 }
 
 impl Job<'_> {
     /// Gives a file its outcome, or passes it to the publisher.
     pub(super) fn import(
         &self,
-        file: Wanted<'_>,
+        file: &Wanted<'_>,
         in_place: bool,
         publisher: &SyncSender<Finished>,
     ) -> Result<(), ImportError> {
@@ -74,15 +92,14 @@ impl Job<'_> {
         let first = photos.next();
         // The JSON about an album is also kept, for the photos of archives that follow.
         for (photo, described) in photos.chain(self.pipeline.album_photos(source, &file.folder)) {
-            self.send(Outcome::Described {
-                path: escaped_path(path),
-                id: photo.id,
-                described: Box::new(described),
-            });
+            self.send(Outcome::Described(Box::new(KnownFile {
+                folder: String::new(),
+                ..file.as_known(photo.id, described, None)
+            })));
         }
         if let Some((photo, described)) = first {
-            let original = (photo.id, photo.size);
-            self.duplicate((path, file.folder), original, described, false, None);
+            let known = file.as_known(photo.id, described, None);
+            self.report(Candidate::Known(Box::new(known)));
             return Ok(());
         }
         if in_place {
@@ -101,7 +118,7 @@ impl Job<'_> {
     /// `in_place` is the same file, if the import leaves files in place.
     fn copy(
         &self,
-        file: Wanted<'_>,
+        file: &Wanted<'_>,
         in_place: Option<Hashed>,
         publisher: &SyncSender<Finished>,
     ) -> Result<(), ImportError> {
@@ -114,102 +131,80 @@ impl Job<'_> {
         let id = staged.id;
         let size = staged.size;
         let modified = staged.modified;
-        if !self.takes(&file, id, size) {
+        let Some(presence) = self.look_up(file, id, size) else {
             return Ok(());
-        }
+        };
         let in_place = in_place
             .filter(|hashed| hashed.id == id)
             .map(|hashed| hashed.file);
-        let is_known = (self.pipeline.known)(&id);
-        let (fresh, described) = if !is_known && self.met.lock().insert(id) {
+        let candidate = if presence == Presence::New && self.pipeline.duplicates.reserve(id) {
             let copy = staged.write_copy(originals)?.to_owned();
             let content = Source::new(&copy, size, staged.bytes.take());
-            let (metadata, described, advice) = self.inspect(&file, content, id, modified)?;
-            (Some((file.name, metadata, advice)), described)
+            Candidate::New(Box::new(self.prepare(file, content, id, modified)?))
         } else {
-            let described = self.duplicate_details(&file, size, staged.bytes.clone(), modified);
-            if !is_known || self.is_whole(id, || staged.held(originals)) {
-                self.duplicate(
-                    (&file.path, file.folder),
-                    (id, size),
-                    described,
-                    false,
-                    in_place,
-                );
+            let described = self.duplicate_details(file, size, staged.bytes.clone(), modified);
+            let known = Candidate::Known(Box::new(file.as_known(id, described, in_place)));
+            // An original without a record is stored by the worker that has reserved it.
+            if presence != Presence::Recorded || self.is_whole(id, || staged.held(originals)) {
+                self.report(known);
                 return Ok(());
             }
-            (None, described)
+            known
         };
         // The publisher outlives the workers, unless there is a bug.
         publisher
-            .send(Finished {
-                path: file.path,
-                folder: file.folder,
-                staged,
-                fresh,
-                described,
-                in_place,
-            })
+            .send((staged, candidate))
             .map_err(|_| ImportError::Broken)
     }
 
-    fn leave_in_place(&self, file: Wanted<'_>, hashed: Hashed) -> Result<(), ImportError> {
+    fn leave_in_place(&self, file: &Wanted<'_>, hashed: Hashed) -> Result<(), ImportError> {
         let id = hashed.id;
         let size = hashed.file.state.size;
         let modified = hashed.modified;
-        if !self.takes(&file, id, size) {
+        let Some(presence) = self.look_up(file, id, size) else {
             return Ok(());
-        }
-        if !(self.pipeline.known)(&id) && !self.met.lock().contains(&id) {
+        };
+        if presence == Presence::New {
             let content = Source::new(file.source, size, hashed.bytes.clone());
-            let (metadata, described, advice) = self.inspect(&file, content, id, modified)?;
+            let mut prepared = self.prepare(file, content, id, modified)?;
             // Decoders read the file again. Only a file that is still the same makes later ones duplicates.
             if !hashed.file.is_unchanged() {
                 self.pipeline.previews.remove(&id)?;
                 self.reject(escaped_path(&file.path), messages::CHANGED.into());
                 return Ok(());
             }
-            if self.met.lock().insert(id) {
-                self.ready(Prepared {
-                    path: file.path,
-                    name: file.name,
-                    folder: file.folder,
-                    id,
-                    size,
-                    new: true,
-                    metadata,
-                    described,
-                    advice,
-                    in_place: Some(hashed.file),
-                });
+            if self.pipeline.duplicates.reserve(id) {
+                prepared.in_place = Some(hashed.file);
+                self.report(Candidate::New(Box::new(prepared)));
                 return Ok(());
             }
         }
-        let described = self.duplicate_details(&file, size, hashed.bytes, modified);
-        let found_at = (&*file.path, file.folder);
-        self.duplicate(found_at, (id, size), described, false, Some(hashed.file));
+        let described = self.duplicate_details(file, size, hashed.bytes, modified);
+        let known = file.as_known(id, described, Some(hashed.file));
+        self.report(Candidate::Known(Box::new(known)));
         Ok(())
     }
 
-    /// Counts the bytes of a file that was hashed. Returns false if it is left out.
-    fn takes(&self, file: &Wanted<'_>, id: PhotoId, size: u64) -> bool {
-        self.counts.bytes.fetch_add(size, Ordering::Relaxed);
-        let skipped = self.pipeline.skipped.as_ref();
-        let is_skipped = skipped.is_some_and(|skipped| skipped(&id));
-        if is_skipped {
+    /// Counts the bytes of a file that was hashed, and asks whether they are new. `None` if the file is left out.
+    fn look_up(&self, file: &Wanted<'_>, id: PhotoId, size: u64) -> Option<Presence> {
+        self.bytes.fetch_add(size, Ordering::Relaxed);
+        let presence = self.pipeline.duplicates.presence(&id);
+        if presence == Presence::Refused {
             self.leave_out(escaped_path(&file.path), messages::DELETED_HERE.into());
+            return None;
         }
-        !is_skipped
+        Some(presence)
     }
 
     /// Reads a new file completely, and stores its previews.
-    fn inspect(
+    fn prepare(
         &self,
         file: &Wanted<'_>,
         content: Source,
         id: PhotoId,
         modified: Option<SystemTime>,
-    ) -> Result<(Metadata, Described, Option<Message>), ImportError> {
+    ) -> Result<Prepared, ImportError> {
+        let size = content.size();
         let (metadata, mut described) =
             self.pipeline
                 .inspect(content, &id, &file.name, modified, file.beside.read())?;
@@ -222,7 +217,18 @@ impl Job<'_> {
         described.hidden |= archive
             .and_then(|archive| archive.parent()?.file_name())
             .is_some_and(|folder| late_json::is_locked_folder(&escaped(folder)));
-        Ok((metadata, described, file.beside.advice.clone().or(advice)))
+        Ok(Prepared {
+            path: file.path.clone(),
+            name: file.name.clone(),
+            folder: file.folder.clone(),
+            id,
+            size,
+            new: true,
+            metadata,
+            described,
+            advice: file.beside.advice.clone().or(advice),
+            in_place: None,
+        })
     }
 
     fn duplicate_details(

@@ -168,7 +168,7 @@ impl Import<'_> {
     /// that this run has already added stay.
     pub(super) fn restart(&mut self) {
         self.resumed = true;
-        self.met.clear();
+        self.counted.clear();
         self.admission.written.added.clear();
         self.change(|job| {
             job.state = JobState::Scanning;

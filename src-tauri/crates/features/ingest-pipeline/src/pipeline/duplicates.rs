@@ -1,0 +1,26 @@
+//! What the pipeline asks about each file that it has hashed. It keeps no list of files itself.
+
+use kinfolio_metadata::PhotoId;
+
+/// Says which originals are new. All workers ask it before they make previews, so that a duplicate costs only its hash.
+pub trait Duplicates: Send + Sync {
+    /// Whether the library or this import has an original at the moment.
+    fn presence(&self, id: &PhotoId) -> Presence;
+
+    /// Makes a new original [`Presence::Reserved`]. Of all calls for one id, only the first returns true. That caller
+    /// must report its file as new, or the import must fail, because the other files count as duplicates of it.
+    fn reserve(&self, id: PhotoId) -> bool;
+}
+
+/// Whether an original is there already.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Presence {
+    /// Neither the ledger nor this import has it.
+    New,
+    /// Another file of this import brings it.
+    Reserved,
+    /// The ledger has it. The stored copy may still be missing or damaged.
+    Recorded,
+    /// It was deleted for good, and this import may not bring it back.
+    Refused,
+}
