@@ -23,6 +23,7 @@ mod protocol;
 mod shell;
 mod single;
 mod tray;
+mod window;
 
 use std::process::ExitCode;
 

@@ -15,10 +15,7 @@ use kinfolio_common::platform::{StopSignals, System};
 use kinfolio_library::LibraryError;
 use tauri::async_runtime::{block_on, spawn};
 use tauri::http::{Request, Response};
-use tauri::webview::NewWindowResponse;
-use tauri::{
-    AppHandle, Manager, RunEvent, Url, WebviewUrl, WebviewWindowBuilder, Window, WindowEvent,
-};
+use tauri::{AppHandle, Manager, RunEvent, Window, WindowEvent};
 use tauri_plugin_dialog::{DialogExt, MessageDialogKind};
 use tauri_plugin_window_state::StateFlags;
 
@@ -27,10 +24,7 @@ use crate::drag_out::{self, DragOut};
 use crate::home::LibraryHost;
 use crate::media::{self, PlayingVideos};
 use crate::options::Options;
-use crate::{events, library_folder, protocol, single};
-
-/// Label of the only window.
-pub const WINDOW: &str = "main";
+use crate::{events, library_folder, protocol, single, window};
 
 /// Runs the app until it ends.
 pub fn run(options: Options) -> ExitCode {
@@ -58,14 +52,14 @@ pub fn run(options: Options) -> ExitCode {
         Ok((app, home)) => {
             let code = app.run_return(move |app, event| match event {
                 #[cfg(target_os = "macos")]
-                RunEvent::Reopen { .. } => single::raise(app),
+                RunEvent::Reopen { .. } => window::raise(app),
                 #[cfg(target_os = "macos")]
                 RunEvent::Opened { urls } => {
                     let paths =
                         Vec::from_iter(urls.iter().filter_map(|url| url.to_file_path().ok()));
                     desktop.opened_files.add(&paths, &here);
                     events::tell_handed(app);
-                    single::raise(app);
+                    window::raise(app);
                 }
                 event => seal_on_exit(app, event, &home),
             });
@@ -127,7 +121,7 @@ fn build(
         )
         .setup(move |app| {
             spawn(start(app.handle().clone(), starting));
-            let window = open_window(app.handle(), !opening.is_in_background())?;
+            let window = window::open(app.handle(), !opening.is_in_background())?;
             drag.window.get_or_init(|| window);
             Ok(())
         })
@@ -176,29 +170,6 @@ impl Page {
     }
 }
 
-fn open_window(app: &AppHandle, visible: bool) -> tauri::Result<tauri::WebviewWindow> {
-    let page = Url::parse(protocol::START)
-        .map_err(|_| tauri::Error::InvalidWebviewUrl(protocol::START))?;
-    WebviewWindowBuilder::new(app, WINDOW, WebviewUrl::CustomProtocol(page))
-        .title("Kinfolio")
-        .inner_size(1280.0, 860.0)
-        .min_inner_size(420.0, 420.0)
-        .visible(visible)
-        .initialization_script(languages())
-        // Links in captions or names must not lead out of the app.
-        .on_navigation(|to| protocol::is_own_page(System::CURRENT, to))
-        .on_new_window(|_to, _features| NewWindowResponse::Deny)
-        .build()
-}
-
-/// The languages that the user prefers, for the page. WebKit would ask the C library, which knows only the locales
-/// installed on the machine.
-fn languages() -> String {
-    let chosen: Vec<_> = sys_locale::get_locales().collect();
-    let json = serde_json::to_string(&chosen).unwrap_or_else(|_| "[]".to_owned());
-    format!("window.kinfolioLanguages = {json};")
-}
-
 async fn start(app: AppHandle, home: Arc<LibraryHost>) {
     spawn(exit_on_signal(app.clone()));
     if let Err(error) = home.open().await {
@@ -228,7 +199,10 @@ fn fail(app: &AppHandle, error: &LibraryError) {
 }
 
 fn tell_and_exit(app: &AppHandle, reason: String) {
-    if let Some(Err(error)) = app.get_webview_window(WINDOW).map(|window| window.hide()) {
+    if let Some(Err(error)) = app
+        .get_webview_window(window::LABEL)
+        .map(|window| window.hide())
+    {
         tracing::debug!(%error, "the empty window could not be closed");
     }
     let ended = app.clone();

@@ -9,14 +9,14 @@ use std::sync::Arc;
 use clap::Parser;
 use kinfolio_common::platform::System;
 use sha2::{Digest, Sha256};
+use tauri::Wry;
 use tauri::plugin::TauriPlugin;
-use tauri::{AppHandle, Manager, Wry};
 
 use crate::desktop_entry::ID;
 use crate::desktop_integration::DesktopIntegration;
 use crate::events;
 use crate::options::Options;
-use crate::shell::WINDOW;
+use crate::window::raise;
 
 /// The plugin that ends this process if another one already shows the library in `data`.
 pub fn per_library(data: &Path, desktop: Arc<DesktopIntegration>) -> TauriPlugin<Wry> {
@@ -36,18 +36,6 @@ pub fn per_library(data: &Path, desktop: Arc<DesktopIntegration>) -> TauriPlugin
         })
         .dbus_id(bus_name(data))
         .build()
-}
-
-/// Brings the window to the front, also if it is minimised.
-pub fn raise(app: &AppHandle) {
-    let Some(window) = app.get_webview_window(WINDOW) else {
-        return;
-    };
-    for done in [window.unminimize(), window.show(), window.set_focus()] {
-        if let Err(error) = done {
-            tracing::warn!(%error, "the window could not be raised");
-        }
-    }
 }
 
 /// The app's identifier. Outside Linux the plugin knows instances only by it, so each further library has its own.

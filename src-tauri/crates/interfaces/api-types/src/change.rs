@@ -13,7 +13,6 @@ use utoipa::ToSchema;
 
 use super::adjustments::AdjustmentsBody;
 use super::faces::FaceMarkBody;
-use super::photo::PhotoRecord;
 use super::{State, moment};
 
 /// A change of one or more photos; absent fields stay unchanged.
@@ -329,15 +328,4 @@ impl From<Undone> for UndoDone {
             height: done.height,
         }
     }
-}
-
-/// Result of an edit of one photo.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-pub struct PhotoEdited {
-    /// Whether it is in the chain.
-    pub state: State,
-    /// The chain height that includes the edit; this device's height while it is pending.
-    pub height: u64,
-    /// The photo as it is now.
-    pub photo: PhotoRecord,
 }

@@ -50,6 +50,7 @@ pub mod photo;
 pub mod places;
 mod problem;
 pub mod recognition;
+pub mod record;
 pub mod rehearsal;
 pub mod remark;
 pub mod safety;

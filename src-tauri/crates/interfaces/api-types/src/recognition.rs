@@ -1,17 +1,11 @@
 //! The state of recognition, its switches, and what was recognised in a photo.
 
-use std::collections::BTreeMap;
-
 use kinfolio_library::catalog::people;
 use kinfolio_library::recognition::download::{Download, DownloadProblem};
-use kinfolio_library::recognition::people::Recognised;
 use kinfolio_library::recognition::{self, Pause};
 use kinfolio_library::vision::{Job, VisionError};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-
-use super::faces::FaceBody;
-use super::photo::PhotoRecord;
 
 /// How far recognition is.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
@@ -258,37 +252,4 @@ pub struct Age {
     pub years: u32,
     /// Full months beyond them.
     pub months: u32,
-}
-
-impl PhotoRecord {
-    /// Adds what the models have found in the photo.
-    pub fn with_recognised(self, found: Recognised) -> Self {
-        let faces: Vec<FaceBody> = found.faces.iter().map(Into::into).collect();
-        let things = found.things.iter().map(|thing| ThingBody {
-            id: thing.id.to_owned(),
-            en: thing.id.to_owned(),
-            de: thing.german.to_owned(),
-        });
-        let age = |(name, months): (String, u32)| {
-            (
-                name,
-                Age {
-                    years: months / 12,
-                    months: months % 12,
-                },
-            )
-        };
-        Self {
-            suggested_people: faces
-                .iter()
-                .filter_map(|face| face.suggested.clone())
-                .collect(),
-            faces,
-            things: things.collect(),
-            text: found.text,
-            ages: found.ages.into_iter().map(age).collect::<BTreeMap<_, _>>(),
-            comparable: found.is_comparable,
-            ..self
-        }
-    }
 }

@@ -1,6 +1,7 @@
 //! Sends API requests: over the socket of the node that owns the library, or to the same router in this process if no
 //! node runs.
 
+use std::convert::Infallible;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -13,6 +14,7 @@ use hyper::client::conn::http1;
 use hyper::{Method, Request, StatusCode, header};
 use hyper_util::rt::TokioIo;
 use kinfolio_api_types::Problem;
+use kinfolio_api_types::ledger::LedgerStatus;
 use kinfolio_environment::net::socket;
 use kinfolio_http::{Access, router};
 use kinfolio_library::layout::Layout;
@@ -122,28 +124,51 @@ impl Api {
         }
     }
 
-    pub(crate) async fn get<T: DeserializeOwned>(&self, path: &str) -> Result<T> {
-        self.ask(Method::GET, path, Bytes::new()).await
+    /// Waits for the answer to a request, and shows how far a large change or the search index is meanwhile.
+    pub(crate) fn with_progress<T>(
+        &self,
+        answer: impl Future<Output = T>,
+    ) -> impl Future<Output = T> {
+        progress::beside(answer, self.show_progress())
     }
 
-    pub(crate) async fn delete<T: DeserializeOwned>(&self, path: &str) -> Result<T> {
-        self.ask(Method::DELETE, path, Bytes::new()).await
+    async fn show_progress(&self) -> Infallible {
+        let look = async || {
+            let ledger = self.get::<LedgerStatus>("/api/v1/ledger").await;
+            match ledger.map(|ledger| (ledger.changing, ledger.indexing)) {
+                Ok((Some(at), _)) => ("Changing the photos", Some((at.done, at.of))),
+                Ok((None, Some(at))) => (progress::INDEXING, Some((at.done, at.of))),
+                Ok((None, None)) | Err(_) => ("Working", None),
+            }
+        };
+        progress::show(look).await
     }
 
-    pub(crate) async fn post<B: Serialize, T: DeserializeOwned>(
+    pub(crate) fn get<T: DeserializeOwned>(&self, path: &str) -> impl Future<Output = Result<T>> {
+        self.ask(Method::GET, path, Ok(Vec::new()))
+    }
+
+    pub(crate) fn delete<T: DeserializeOwned>(
+        &self,
+        path: &str,
+    ) -> impl Future<Output = Result<T>> {
+        self.ask(Method::DELETE, path, Ok(Vec::new()))
+    }
+
+    pub(crate) fn post<B: Serialize, T: DeserializeOwned>(
         &self,
         path: &str,
         body: &B,
-    ) -> Result<T> {
-        self.send(Method::POST, path, body).await
+    ) -> impl Future<Output = Result<T>> {
+        self.send(Method::POST, path, body)
     }
 
-    pub(crate) async fn patch<B: Serialize, T: DeserializeOwned>(
+    pub(crate) fn patch<B: Serialize, T: DeserializeOwned>(
         &self,
         path: &str,
         body: &B,
-    ) -> Result<T> {
-        self.send(Method::PATCH, path, body).await
+    ) -> impl Future<Output = Result<T>> {
+        self.send(Method::PATCH, path, body)
     }
 
     /// Sends a request and writes the response to `out` while it arrives.
@@ -156,7 +181,7 @@ impl Api {
         let body = serde_json::to_vec(body).map_err(Failure::not_understood)?;
         let (status, mut body) = self.begin(Method::POST, path, body.into()).await?;
         if !status.is_success() {
-            return answer(status, &self.whole(body).await?);
+            return Err(refusal(status, &self.whole(body).await?));
         }
         while let Some(frame) = body.frame().await {
             let frame = frame.map_err(|error| self.broke_off(&error))?;
@@ -167,19 +192,43 @@ impl Api {
         out.flush().map_err(Failure::Print)
     }
 
-    pub(crate) async fn send<B: Serialize, T: DeserializeOwned>(
+    pub(crate) fn send<B: Serialize, T: DeserializeOwned>(
         &self,
         method: Method,
         path: &str,
         body: &B,
-    ) -> Result<T> {
-        let body = serde_json::to_vec(body).map_err(Failure::not_understood)?;
-        self.ask(method, path, body.into()).await
+    ) -> impl Future<Output = Result<T>> {
+        self.ask(method, path, serde_json::to_vec(body))
     }
 
-    async fn ask<T: DeserializeOwned>(&self, method: Method, path: &str, body: Bytes) -> Result<T> {
-        let (status, body) = self.begin(method, path, body).await?;
-        answer(status, &self.whole(body).await?)
+    /// This is compiled for each type of answer, so it leaves all that it can to [`Api::exchange`].
+    async fn ask<T: DeserializeOwned>(
+        &self,
+        method: Method,
+        path: &str,
+        body: serde_json::Result<Vec<u8>>,
+    ) -> Result<T> {
+        let (status, body) = self.exchange(method, path, body).await?;
+        serde_json::from_slice(&body).map_err(|error| unexpected(status, &error))
+    }
+
+    /// The status and the JSON of a successful response.
+    async fn exchange(
+        &self,
+        method: Method,
+        path: &str,
+        body: serde_json::Result<Vec<u8>>,
+    ) -> Result<(StatusCode, Bytes)> {
+        let body = body.map_err(Failure::not_understood)?;
+        let (status, body) = self.begin(method, path, body.into()).await?;
+        let body = self.whole(body).await?;
+        if !status.is_success() {
+            Err(refusal(status, &body))
+        } else if body.is_empty() {
+            Ok((status, Bytes::from_static(b"null")))
+        } else {
+            Ok((status, body))
+        }
     }
 
     async fn whole(&self, body: Body) -> Result<Bytes> {
@@ -248,19 +297,17 @@ async fn over_socket(path: &Path, request: Request<Full<Bytes>>) -> Result<(Stat
     Ok((response.status(), Body::new(response.into_body())))
 }
 
-fn answer<T: DeserializeOwned>(status: StatusCode, body: &[u8]) -> Result<T> {
-    let not_understood = |error: serde_json::Error| Failure::NotUnderstood {
-        detail: format!("{status}: {error}"),
-    };
-    if status.is_success() {
-        let body = match body {
-            b"" => b"null",
-            body => body,
-        };
-        return serde_json::from_slice(body).map_err(not_understood);
+/// The error that a response without success describes.
+fn refusal(status: StatusCode, body: &[u8]) -> Failure {
+    match serde_json::from_slice::<Box<Problem>>(body) {
+        Ok(problem) => Failure::Api(problem),
+        Err(error) => unexpected(status, &error),
     }
-    let problem: Box<Problem> = serde_json::from_slice(body).map_err(not_understood)?;
-    Err(Failure::Api(problem))
+}
+
+fn unexpected(status: StatusCode, error: &serde_json::Error) -> Failure {
+    let detail = format!("{status}: {error}");
+    Failure::NotUnderstood { detail }
 }
 
 /// Appends names and values to a path as a percent-encoded query string.

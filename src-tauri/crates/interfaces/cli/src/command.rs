@@ -37,6 +37,7 @@ mod tidy;
 pub(crate) mod tokens;
 pub(crate) mod transfers;
 pub(crate) mod undo;
+pub(crate) mod usage;
 pub(crate) mod verify;
 pub(crate) mod watch;
 pub(crate) mod webhooks;
@@ -50,8 +51,8 @@ use kinfolio_library::location;
 use crate::api::Api;
 use crate::failure::{Failure, Result};
 use crate::output::Output;
-use crate::usage::Usage;
 use labels::{ALBUMS, CAMERAS, PEOPLE, TAGS};
+use usage::Usage;
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {

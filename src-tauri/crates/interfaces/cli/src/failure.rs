@@ -2,14 +2,11 @@
 
 use std::io;
 use std::path::PathBuf;
-use std::process::ExitCode;
 
 use kinfolio_api_types::Problem;
 use kinfolio_library::LibraryError;
 use kinfolio_library::node::{KeyError, NodeError};
 use kinfolio_library::sample::SampleError;
-
-use crate::command::chosen::ends_as_file;
 
 /// Exit code for a failed command.
 const FAILED: u8 = 1;
@@ -160,26 +157,7 @@ impl Failure {
         Self::NotUnderstood { detail }
     }
 
-    /// Prints the error to stderr and returns the exit code.
-    pub(crate) fn report(&self) -> ExitCode {
-        if matches!(self, Self::Print(source) if source.kind() == io::ErrorKind::BrokenPipe) {
-            // The reader closed the pipe, as `head` does.
-            return ExitCode::SUCCESS;
-        }
-        crate::output::print_error(&format!("kinfolio: {self}"));
-        if let Self::BadQuery { query, problem } = self {
-            crate::output::print_error(&pointed(query, problem.at.unwrap_or(0)));
-            if ends_as_file(query) && !query.contains('/') {
-                crate::output::print_error(&format!(
-                    "If this is a file name, write ./ before it: \"./{}\"",
-                    crate::output::safe(query)
-                ));
-            }
-        }
-        ExitCode::from(self.code())
-    }
-
-    fn code(&self) -> u8 {
+    pub(crate) fn exit_code(&self) -> u8 {
         match self {
             Self::BadQuery { .. } | Self::BadPath { .. } => WRONG_USAGE,
             Self::NoPhotos | Self::MixedPhotos => WRONG_USAGE,
@@ -188,31 +166,5 @@ impl Failure {
             Self::BadKey(_) | Self::KeyUnread { .. } => WRONG_USAGE,
             _ => FAILED,
         }
-    }
-}
-
-/// Returns the query with a caret under the character at `at`.
-fn pointed(query: &str, at: u32) -> String {
-    // Tabs and line breaks would misplace the caret.
-    let line: String = query
-        .chars()
-        .map(|c| if c.is_control() { ' ' } else { c })
-        .collect();
-    let at = usize::try_from(at).unwrap_or(usize::MAX);
-    let at = at.min(line.chars().count());
-    format!("  {line}\n  {}^", " ".repeat(at))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_caret_points_at_the_error_position() {
-        let check = |query: &str, at: u32, expect: &str| assert_eq!(pointed(query, at), expect);
-        check("tag:", 4, "  tag:\n      ^");
-        check("ä b:x", 2, "  ä b:x\n    ^");
-        check("a\tb", 99, "  a b\n     ^");
-        check("", 0, "  \n  ^");
     }
 }

@@ -4,25 +4,35 @@
 //! this process. This crate does not depend on the library's internals.
 
 mod api;
+mod arguments;
 mod command;
 mod failure;
 mod file_list;
 mod job;
 mod output;
 mod progress;
+mod report;
 mod sharing;
-mod usage;
 
 use std::ffi::OsString;
 use std::io::{self, Write};
+use std::pin::Pin;
 use std::process::ExitCode;
 
+use command::usage::Usage;
 use failure::Failure;
 use output::Output;
-use usage::Usage;
+use report::report;
 
 /// Runs a command line, program name first, and returns its exit code.
-pub async fn run(words: Vec<OsString>) -> ExitCode {
+///
+/// The future is boxed so that the commands are compiled once, here. An `async fn` is compiled in each crate that
+/// awaits it.
+pub fn run(words: Vec<OsString>) -> Pin<Box<dyn Future<Output = ExitCode>>> {
+    Box::pin(read_and_run(words))
+}
+
+async fn read_and_run(words: Vec<OsString>) -> ExitCode {
     let usage = match Usage::read(words) {
         Ok(usage) => usage,
         Err(error) => return print_usage(&error),
@@ -31,13 +41,13 @@ pub async fn run(words: Vec<OsString>) -> ExitCode {
     let result = command::run(usage, &output).await;
     match output.flush().and(result) {
         Ok(code) => code,
-        Err(failure) => failure.report(),
+        Err(failure) => report(&failure),
     }
 }
 
 /// Reports that the program cannot start, and returns its exit code.
 pub fn cannot_start(source: io::Error) -> ExitCode {
-    Failure::Runtime(source).report()
+    report(&Failure::Runtime(source))
 }
 
 /// Help and version go to stdout with exit code 0, wrong usage to stderr with 2.

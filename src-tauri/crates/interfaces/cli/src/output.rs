@@ -83,7 +83,11 @@ impl Output {
         } else {
             text(value)
         };
-        self.held.borrow_mut().push_str(&printed);
+        self.write(&printed)
+    }
+
+    fn write(&self, printed: &str) -> Result<()> {
+        self.held.borrow_mut().push_str(printed);
         if stdout().is_terminal() {
             self.flush()
         } else {

@@ -9,7 +9,6 @@ use serde::Serialize;
 use crate::api::Api;
 use crate::failure::{Failure, Result};
 use crate::output::{Output, print_error, safe};
-use crate::progress;
 
 /// Sends a change. If a link would show more photos, it says so, and goes on only with `yes` or if people agree.
 pub(crate) async fn send(
@@ -21,7 +20,10 @@ pub(crate) async fn send(
 ) -> Result<EditsDone> {
     let asking = format!("{path}?share=ask");
     let agreed = format!("{path}?share=yes");
-    let problem = match progress::waiting(api, api.send(method.clone(), &asking, body)).await {
+    let problem = match api
+        .with_progress(api.send(method.clone(), &asking, body))
+        .await
+    {
         Err(Failure::Api(problem)) if problem.code == "shown_through_link" => problem,
         done => return done,
     };
@@ -34,7 +36,7 @@ pub(crate) async fn send(
         yes,
     )
     .await?;
-    progress::waiting(api, api.send(method, &agreed, body)).await
+    api.with_progress(api.send(method, &agreed, body)).await
 }
 
 /// The same for an import into these albums, which asks only at a terminal.

@@ -9,7 +9,7 @@ use std::io;
 use std::path::Path;
 
 use kinfolio_api_types::names::{NameFound, NamedPhoto, NamesBody, NamesFound};
-use kinfolio_api_types::photo::PhotoRecord;
+use kinfolio_api_types::record::PhotoRecord;
 use kinfolio_api_types::search::SearchResults;
 use kinfolio_library::catalog::PhotoId;
 use sha2::{Digest, Sha256};
@@ -18,7 +18,6 @@ use super::search::with_query;
 use crate::api::{Api, with_parameters};
 use crate::failure::{Failure, Result};
 use crate::output::{Output, counted, print_error, safe};
-use crate::progress;
 
 /// The selected photos.
 pub(super) enum PhotoSelection {
@@ -135,7 +134,8 @@ impl QueryWords {
             ("forms", "false"),
         ];
         let path = with_parameters("/api/v1/search", &parameters);
-        let found = progress::waiting(api, api.get::<SearchResults>(&path))
+        let found = api
+            .with_progress(api.get::<SearchResults>(&path))
             .await
             .map_err(|failure| with_query(failure, &self.query))?;
         let photos = counted(found.total, "photo", "photos");

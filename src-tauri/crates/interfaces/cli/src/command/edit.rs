@@ -8,10 +8,10 @@ use kinfolio_api_types::ledger::LedgerStatus;
 use super::chosen::{NameMatch, PhotoSelection, chosen};
 use super::search::with_query;
 use crate::api::Api;
+use crate::arguments::{OnOff, query};
 use crate::failure::Result;
 use crate::output::{Output, PASSED_ON, counted, grouped};
 use crate::sharing;
-use crate::usage::{OnOff, query};
 
 #[derive(Debug, Args)]
 pub(crate) struct EditArgs {

@@ -3,26 +3,26 @@
 mod updated;
 
 use std::path::Path;
+use std::path::PathBuf;
 use std::process::ExitCode;
 
+use clap::Args;
 use kinfolio_api_types::export::{
     ExportBody, ExportJob, ExportState, FormatBody, FormatName, NotExported,
 };
+use kinfolio_library::export::TEMPLATE;
+use kinfolio_library::export::Template;
+use kinfolio_library::export::updated::BY_DATE;
 use kinfolio_library::import::path_text;
 use serde::Serialize;
 
 use super::chosen::{NameMatch, PhotoSelection, chosen};
 use super::search::with_query;
 use crate::api::Api;
+use crate::arguments::query;
 use crate::failure::{Failure, PARTLY_DONE, Result};
 use crate::job::watched;
 use crate::output::{Output, counted, grouped, print_error, push_line, safe};
-use crate::usage::query;
-use clap::Args;
-use kinfolio_library::export::TEMPLATE;
-use kinfolio_library::export::Template;
-use kinfolio_library::export::updated::BY_DATE;
-use std::path::PathBuf;
 
 #[derive(Debug, Args)]
 #[expect(

@@ -14,9 +14,9 @@ use kinfolio_library::backup::setup::{Address, is_on_library_disk, typed_address
 use super::copies::{before_placing, counted_devices};
 use super::devices::named;
 use crate::api::Api;
+use crate::arguments::{OnOff, YesNo};
 use crate::failure::Result;
 use crate::output::{Output, counted, print_error, push_line, safe};
-use crate::usage::{OnOff, YesNo};
 
 #[derive(Debug, Args)]
 pub(crate) struct HouseholdArgs {

@@ -7,9 +7,9 @@ use clap::{Args, CommandFactory};
 use clap_complete::Shell;
 use serde::Serialize;
 
+use super::usage::Usage;
 use crate::failure::{Failure, Result};
 use crate::output::{Output, safe};
-use crate::usage::Usage;
 
 #[derive(Debug, Args)]
 pub(crate) struct CompletionsArgs {

@@ -9,9 +9,9 @@ use kinfolio_library::catalog::PhotoId;
 use super::chosen::{NameMatch, PhotoSelection, chosen};
 use super::search::with_query;
 use crate::api::Api;
+use crate::arguments::query;
 use crate::failure::{Failure, Result};
 use crate::output::{Output, counted, grouped, print_error, safe};
-use crate::usage::query;
 
 #[derive(Debug, Args)]
 pub(crate) struct PurgeArgs {

@@ -10,9 +10,9 @@ use kinfolio_api_types::recognition::{
 };
 
 use crate::api::Api;
+use crate::arguments::OnOff;
 use crate::failure::{Failure, Result};
 use crate::output::{Output, bytes, grouped, push_line, safe};
-use crate::usage::OnOff;
 
 const PATH: &str = "/api/v1/recognition";
 const DOWNLOAD: &str = "/api/v1/recognition/download";

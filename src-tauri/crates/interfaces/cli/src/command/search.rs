@@ -9,10 +9,9 @@ use kinfolio_api_types::search::SearchResults;
 use kinfolio_environment::stdout;
 
 use crate::api::{Api, with_parameters};
+use crate::arguments::query;
 use crate::failure::{Failure, Result};
 use crate::output::{Output, SafeLines, counted, grouped, print_error, push_line, safe};
-use crate::progress;
-use crate::usage::query;
 
 #[derive(Debug, Args)]
 pub(crate) struct SearchArgs {
@@ -130,7 +129,7 @@ async fn find(api: &Api, query: &str, limit: u32, guesses: bool) -> Result<Searc
     let mut parameters = vec![("q", query), ("limit", limit.as_str())];
     parameters.extend(guesses.then_some(("guesses", "true")));
     let path = with_parameters("/api/v1/search", &parameters);
-    progress::waiting(api, api.get(&path))
+    api.with_progress(api.get(&path))
         .await
         .map_err(|failure| with_query(failure, query))
 }

@@ -2,7 +2,8 @@
 
 use clap::Args;
 use kinfolio_api_types::State;
-use kinfolio_api_types::photo::{PhotoRecord, TakenPrecision};
+use kinfolio_api_types::photo::TakenPrecision;
+use kinfolio_api_types::record::PhotoRecord;
 use kinfolio_api_types::tidy::GuessedFrom;
 
 use super::history;

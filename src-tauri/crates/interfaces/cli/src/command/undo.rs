@@ -9,7 +9,6 @@ use super::history::{changed, relabelled};
 use crate::api::Api;
 use crate::failure::Result;
 use crate::output::{Output, PASSED_ON, counted, print_error, safe};
-use crate::progress;
 
 #[derive(Debug, Args)]
 pub(crate) struct UndoArgs {
@@ -32,7 +31,7 @@ async fn undo(api: &Api, args: &UndoArgs, output: &Output) -> Result<UndoDone> {
             output.agreed("Undo it now?").await?;
         }
     }
-    progress::waiting(api, api.post("/api/v1/undo", &())).await
+    api.with_progress(api.post("/api/v1/undo", &())).await
 }
 
 /// Warns about originals that nobody can open after the undo.

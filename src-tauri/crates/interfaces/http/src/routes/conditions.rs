@@ -3,7 +3,7 @@
 use axum::http::{HeaderMap, HeaderName, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use kinfolio_api_types::Problem;
-use kinfolio_api_types::photo::PhotoRecord;
+use kinfolio_api_types::record::PhotoRecord;
 use sha2::{Digest, Sha256};
 
 /// Fields of a record that change although nobody changed the photo.

@@ -1,11 +1,11 @@
-//! The frame of the command line, and arguments that several commands share.
+//! The frame of the command line: the options of all commands, and how its words are read.
 
 use std::ffi::OsString;
 use std::path::PathBuf;
 
-use clap::{Parser, ValueEnum};
+use clap::Parser;
 
-use crate::command::Command;
+use super::Command;
 
 /// A household's photo library, kept in sync on all its devices.
 #[derive(Debug, Parser)]
@@ -37,7 +37,7 @@ impl Usage {
 }
 
 /// Puts a space before each query that starts with a single hyphen (`-tag:x`), so that clap does not read it as an
-/// option. [`query`] removes the space. Values of options stay as they are.
+/// option. `arguments::query` removes the space. Values of options stay as they are.
 fn shielded(words: impl IntoIterator<Item = OsString>) -> Vec<OsString> {
     let mut shielded: Vec<OsString> = Vec::new();
     let mut asks = false;
@@ -61,37 +61,6 @@ fn shielded(words: impl IntoIterator<Item = OsString>) -> Vec<OsString> {
         }
     }
     shielded
-}
-
-/// Removes the spaces before a query.
-pub(crate) fn query(text: &str) -> Result<String, std::convert::Infallible> {
-    Ok(text.trim_start().to_owned())
-}
-
-/// On or off.
-#[derive(Clone, Copy, Debug, ValueEnum)]
-pub(crate) enum OnOff {
-    On,
-    Off,
-}
-
-impl From<OnOff> for bool {
-    fn from(answer: OnOff) -> Self {
-        matches!(answer, OnOff::On)
-    }
-}
-
-/// Yes or no.
-#[derive(Clone, Copy, Debug, ValueEnum)]
-pub(crate) enum YesNo {
-    Yes,
-    No,
-}
-
-impl From<YesNo> for bool {
-    fn from(answer: YesNo) -> Self {
-        matches!(answer, YesNo::Yes)
-    }
 }
 
 #[cfg(test)]
