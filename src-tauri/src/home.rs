@@ -12,12 +12,13 @@ use std::time::Duration;
 use axum::Router;
 use kinfolio_common::files;
 use kinfolio_environment::net::socket;
-use kinfolio_http::log::{self, Logging};
+use kinfolio_http::Access;
 use kinfolio_http::welcome::{self, Welcome};
-use kinfolio_http::{Access, serve};
+use kinfolio_http_server::serve;
 use kinfolio_library::layout::Layout;
 use kinfolio_library::rebuilding::{Progress, Rebuilding, Reporter};
 use kinfolio_library::{Library, LibraryError, Token, household, import, location, restore};
+use kinfolio_monitoring::log::{self, Logging};
 use tokio::sync::{Mutex, watch};
 use tokio::task::spawn_blocking;
 use tokio::time::{Instant, sleep, timeout_at};
@@ -186,7 +187,7 @@ impl LibraryHost {
         let for_commands = kinfolio_http::router(&library, Access::Local);
         tokio::spawn(serve_commands(library.clone(), for_commands));
         tokio::spawn(resume_imports(library.clone()));
-        tokio::spawn(kinfolio_http::webhooks::deliver(library.clone()));
+        tokio::spawn(kinfolio_webhooks::deliver(library.clone()));
         tokio::spawn(kinfolio_http::phones::serve(library.clone()));
         kinfolio_library::watched::start(library.ingest());
         library.start_backup();
@@ -264,7 +265,7 @@ impl welcome::Host for LibraryHost {
 async fn serve_commands(library: Library, router: Router) {
     let path = library.layout().socket();
     match socket::bind(&path) {
-        Ok(listener) => serve::on(serve::Socket(listener), router, library.closing()).await,
+        Ok(listener) => serve::on_socket(listener, router, library.closing()).await,
         Err(error) => {
             tracing::error!(%error, path = %path.display(), "the `kinfolio` command cannot reach this app");
         }

@@ -8,7 +8,7 @@ use axum::http::StatusCode;
 use axum::routing::{delete, post};
 use axum::{Json, Router};
 use kinfolio_api_types::Problem;
-use kinfolio_http::media::MediaAddress;
+use kinfolio_http_server::media::MediaAddress;
 use kinfolio_library::catalog::PhotoId;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};

@@ -527,12 +527,12 @@ fn the_openapi_document_matches_the_one_that_the_ui_was_generated_from() {
         "/../ui/src/generated/openapi.json"
     );
     let committed: serde_json::Value = serde_json::from_slice(&fs::read(path).unwrap()).unwrap();
-    assert!(
-        served == committed,
-        "ui/src/generated/openapi.json is stale: cargo run -p kinfolio-http --example openapi > \
-         ui/src/generated/openapi.json && npm --prefix ui run generate"
-    );
+    assert!(served == committed);
     assert!(client.get("/docs/").is(200).body.starts_with(b"<!"));
+    client.get("/docs/swagger-ui-bundle.js").is(200);
+    client.get("/docs/nothing.js").is(404);
+    let start = client.get("/docs/swagger-initializer.js").is(200).body;
+    assert!(String::from_utf8(start).unwrap().contains("/openapi.json"));
     let metrics = String::from_utf8(client.get("/metrics").is(200).body).unwrap();
     for name in [
         "kinfolio_blocks ",

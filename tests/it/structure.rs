@@ -11,7 +11,7 @@ use serde_json::Value;
 
 /// The crates that each of our crates may use.
 #[rustfmt::skip]
-const DEPENDENCIES: [(&str, &str); 36] = [
+const DEPENDENCIES: [(&str, &str); 43] = [
     ("common", ""),
     ("environment", "common"),
     ("messages", ""),
@@ -43,11 +43,18 @@ const DEPENDENCIES: [(&str, &str); 36] = [
     ("export", "catalog common core environment formats pixels stores vision"),
     ("tidy", "catalog common core environment formats pixels places search"),
     ("library", "access backup catalog common core environment export formats ingest ingest-pipeline messages node pixels places recognition replication samples search stores tidy vision"),
-    ("immich", "common environment library"),
+    ("immich", "common environment http-server library"),
     ("api-types", "common environment library"),
-    ("http", "api-types common environment immich library"),
-    ("cli", "api-types common environment http library"),
-    ("desktop", "api-types common environment http library"),
+    ("http-access", "api-types http-server library monitoring"),
+    ("http-api", "api-types common environment http-access http-server immich library monitoring webhooks"),
+    ("http-server", "common environment library monitoring"),
+    ("monitoring", "environment library"),
+    ("web-ui", "api-types"),
+    ("webdav", "api-types common environment http-access library"),
+    ("webhooks", "api-types environment library monitoring"),
+    ("http", "api-types common environment http-access http-api http-server immich library monitoring web-ui webdav"),
+    ("cli", "api-types common environment http http-server library monitoring webhooks"),
+    ("desktop", "api-types common environment http http-server library monitoring webhooks"),
 ];
 
 /// The folders of `src-tauri/crates`, from the bottom up.

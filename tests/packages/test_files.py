@@ -51,7 +51,7 @@ class Files(Case):
     def test_a_clone_gets_its_web_ui_from_the_build_script(self):
         clone, script = self.folder / "clone", self.folder / "build"
         run("git", "clone", "--quiet", "--depth=1", PROJECT.as_uri(), clone)
-        crate = clone / "src-tauri/crates/interfaces/http"
+        crate = clone / "src-tauri/crates/interfaces/web-ui"
         run("rustc", "--edition=2024", "-o", script, crate / "build.rs")
         without_npm = attempt(script, cwd=crate, env={"PATH": str(self.folder)})
         self.assertEqual(without_npm.returncode, 1)

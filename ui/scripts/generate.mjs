@@ -1,5 +1,5 @@
 /**
- * Writes `src/generated/api.ts` from `src/generated/openapi.json`, which the HTTP crate writes. With `--check` it
+ * Writes `src/generated/api.ts` from `src/generated/openapi.json`, which a test of `http-api` writes. With `--check` it
  * writes nothing and fails when the file is stale.
  */
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -6,12 +6,12 @@ use std::str::FromStr;
 use kinfolio_library::access::Scope;
 use kinfolio_library::access::tokens::Listed;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::{State, moment};
 
 /// What a token allows. From `metrics` on, each scope includes the ones before it, and `add` includes `phone`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum ScopeBody {
     /// Uploading, and asking about uploads. Shows no photos.
@@ -73,7 +73,8 @@ impl FromStr for ScopeBody {
 }
 
 /// A named token, without its secret.
-#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct TokenBody {
     /// Its name.
     pub name: String,
@@ -115,14 +116,16 @@ impl From<Listed> for TokenBody {
 }
 
 /// The household's tokens.
-#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Tokens {
     /// By name, including expired ones.
     pub tokens: Vec<TokenBody>,
 }
 
 /// A token to create.
-#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct NewToken {
     /// What uses it, in up to 60 characters.
@@ -135,7 +138,8 @@ pub struct NewToken {
 }
 
 /// A new token.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct TokenCreated {
     /// The secret. It is not shown again.
     pub token: String,
@@ -145,14 +149,16 @@ pub struct TokenCreated {
 }
 
 /// The new admin token of this device.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct AdminToken {
     /// The secret. It is also in the file `api-token`.
     pub token: String,
 }
 
 /// A new password for the household.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct NewPassword {
     /// 8 to 200 characters.
@@ -160,7 +166,8 @@ pub struct NewPassword {
 }
 
 /// The credentials for signing in. If a person typed one text, it can be given as both `token` and `password`.
-#[derive(Deserialize, Serialize, ToSchema)]
+#[derive(Deserialize, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct SessionBody {
     /// A named token, or the one in the library's file `api-token`.
@@ -175,7 +182,8 @@ pub struct SessionBody {
 }
 
 /// Who is asking.
-#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct SessionState {
     /// What the caller may do.
     pub scope: ScopeBody,
@@ -186,7 +194,8 @@ pub struct SessionState {
 }
 
 /// What a sign-in code is for.
-#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct NewSignInCode {
     /// The address at which the other browser reaches this device, such as `https://192.168.1.5:8787`. By default, the
@@ -196,7 +205,8 @@ pub struct NewSignInCode {
 }
 
 /// A code that signs in one browser.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct SignInCode {
     /// The code.
     pub code: String,
@@ -212,7 +222,8 @@ pub struct SignInCode {
 }
 
 /// A webhook to create.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct NewWebhook {
     /// Its name: up to 60 letters, digits, `-` and `_`.
@@ -222,7 +233,8 @@ pub struct NewWebhook {
 }
 
 /// A webhook, without its secret.
-#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct WebhookBody {
     /// Its name.
     pub name: String,
@@ -237,14 +249,16 @@ pub struct WebhookBody {
 }
 
 /// The household's webhooks.
-#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Webhooks {
     /// By name.
     pub webhooks: Vec<WebhookBody>,
 }
 
 /// A new webhook.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct WebhookCreated {
     /// The key of its signatures, in the form of Standard Webhooks. It is not shown again.
     pub secret: String,

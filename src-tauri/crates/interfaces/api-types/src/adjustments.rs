@@ -3,10 +3,10 @@
 use kinfolio_library::LibraryError;
 use kinfolio_library::catalog::{Adjustments, AdjustmentsError, Colours, Crop, PhotoId, Tone};
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 /// How a photo is shown. The values apply in this order. Absent ones change nothing, so `{}` resets the photo.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct AdjustmentsBody {
     /// Degrees clockwise: 0, 90, 180 or 270.
@@ -32,7 +32,8 @@ pub struct AdjustmentsBody {
 }
 
 /// Levels for each colour.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct ChannelsBody {
     /// For red.
@@ -44,7 +45,8 @@ pub struct ChannelsBody {
 }
 
 /// Levels, as in other photo editors.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct ToneBody {
     /// The value that becomes black, 0 to 254.

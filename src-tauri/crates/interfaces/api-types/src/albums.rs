@@ -3,20 +3,21 @@
 use kinfolio_library::albums::{self, AlbumOrder, AlbumSetting, Listed};
 use kinfolio_library::catalog::PhotoId;
 use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
 
 use super::change::present;
 use super::photo::PhotoCard;
 
 /// The household's albums.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Albums {
     /// By name.
     pub albums: Vec<AlbumBody>,
 }
 
 /// An album.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct AlbumBody {
     /// The name.
     pub name: String,
@@ -28,22 +29,23 @@ pub struct AlbumBody {
     pub order: OrderBody,
     /// The photo that people chose as its cover.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub cover: Option<PhotoCard>,
     /// The folder that it is listed in.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub folder: Option<String>,
     /// For a smart album: the search whose results belong to it too.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub search: Option<String>,
     /// Whether it has a link that has not expired.
     pub shared: bool,
 }
 
 /// The order of an album's photos.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum OrderBody {
     /// Earliest capture time first.
@@ -57,48 +59,51 @@ pub enum OrderBody {
 }
 
 /// A change of an album's settings. Absent fields stay unchanged, and `null` removes a value.
-#[derive(Clone, Debug, Default, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct AlbumChange {
     /// The order of its photos.
     pub order: Option<OrderBody>,
     /// The id of its cover.
     #[serde(deserialize_with = "present")]
-    #[schema(value_type = Option<String>)]
+    #[cfg_attr(feature = "openapi", schema(value_type = Option<String>))]
     pub cover: Option<Option<PhotoId>>,
     /// The folder to list it in.
     #[serde(deserialize_with = "present")]
-    #[schema(value_type = Option<String>)]
+    #[cfg_attr(feature = "openapi", schema(value_type = Option<String>))]
     pub folder: Option<Option<String>>,
     /// A search whose results belong to it too.
     #[serde(deserialize_with = "present")]
-    #[schema(value_type = Option<String>)]
+    #[cfg_attr(feature = "openapi", schema(value_type = Option<String>))]
     pub search: Option<Option<String>>,
 }
 
 /// Photos to move within an album.
-#[derive(Clone, Debug, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct ReorderBody {
     /// Their ids. They keep their order among each other.
-    #[schema(value_type = Vec<String>)]
+    #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
     pub ids: Vec<PhotoId>,
     /// The photo that follows them; `null` moves them to the end.
     #[serde(default)]
-    #[schema(value_type = Option<String>)]
+    #[cfg_attr(feature = "openapi", schema(value_type = Option<String>))]
     pub before: Option<PhotoId>,
 }
 
 /// Selects a page of an album.
-#[derive(Clone, Copy, Debug, Deserialize, IntoParams)]
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub struct PageParams {
     /// Number of photos to skip: the value of `next` from the previous page.
     #[serde(default)]
     pub from: u32,
     /// Photos per page; 100 by default.
-    #[param(minimum = 1, maximum = 20000)]
+    #[cfg_attr(feature = "openapi", param(minimum = 1, maximum = 20000))]
     pub limit: Option<u32>,
 }
 

@@ -3,19 +3,19 @@
 use kinfolio_library::alike::Group;
 use kinfolio_library::catalog::PhotoId;
 use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
 
 use super::photo::PhotoCard;
 
 /// Selects the groups.
-#[derive(Clone, Debug, Deserialize, IntoParams)]
+#[derive(Clone, Debug, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub struct AlikeParams {
     /// Number of groups to skip.
     pub skip: Option<u32>,
     /// Groups per page, 1 to 500; 50 by default.
-    #[param(minimum = 1, maximum = 500)]
+    #[cfg_attr(feature = "openapi", param(minimum = 1, maximum = 500))]
     pub limit: Option<u32>,
     /// `true`: files that belong together count as one, so that a RAW file and its JPEG are no group.
     #[serde(default)]
@@ -23,7 +23,8 @@ pub struct AlikeParams {
 }
 
 /// Groups of photos that look alike.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct AlikeBody {
     /// Number of groups on all pages.
     pub total: u64,
@@ -32,7 +33,8 @@ pub struct AlikeBody {
 }
 
 /// Photos that look alike.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct GroupBody {
     /// At least two photos, best first: most pixels, largest file, highest rating, earliest capture time.
     pub photos: Vec<PhotoCard>,
@@ -47,14 +49,15 @@ impl From<&Group> for GroupBody {
 }
 
 /// The photo to keep, and those to merge into it.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct KeepBody {
     /// The photo to keep.
-    #[schema(value_type = String)]
+    #[cfg_attr(feature = "openapi", schema(value_type = String))]
     pub keep: PhotoId,
     /// The photos to move to the trash.
-    #[schema(value_type = Vec<String>)]
+    #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
     pub others: Vec<PhotoId>,
     /// Whether all files that belong to these photos are meant as well, such as the video of a Live Photo.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]

@@ -5,10 +5,10 @@ use std::path::Path;
 use kinfolio_library::backup::credentials::Credentials;
 use kinfolio_library::backup::setup::{Folder, Tested};
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 /// A place for the backup.
-#[derive(Deserialize, ToSchema)]
+#[derive(Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct BackupLocation {
     /// The absolute path of a folder, `s3://bucket/prefix` or `az://container/prefix`.
@@ -18,7 +18,8 @@ pub struct BackupLocation {
 }
 
 /// What opens a cloud.
-#[derive(Deserialize, ToSchema)]
+#[derive(Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct CloudCredentials {
     /// The access key id of S3, or the storage account of Azure.
@@ -34,7 +35,8 @@ pub struct CloudCredentials {
 }
 
 /// What a test has found.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct BackupTested {
     /// Whether a backup is there, of any household.
     has_backup: bool,
@@ -46,7 +48,8 @@ pub struct BackupTested {
 }
 
 /// A disk or folder of this device.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct BackupFolder {
     /// Its path.
     path: String,

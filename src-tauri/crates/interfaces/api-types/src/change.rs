@@ -9,14 +9,14 @@ use kinfolio_library::edit::parse_taken;
 use kinfolio_library::recognition::RecognitionError;
 use kinfolio_library::undo::Undone;
 use serde::{Deserialize, Deserializer, Serialize};
-use utoipa::ToSchema;
 
 use super::adjustments::AdjustmentsBody;
 use super::faces::FaceMarkBody;
 use super::{State, moment};
 
 /// A change of one or more photos; absent fields stay unchanged.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct ChangeBody {
     /// Tags to add; `/` makes a hierarchy.
@@ -45,7 +45,7 @@ pub struct ChangeBody {
     pub title: Option<String>,
     /// The new rating, 0 (none) to 5.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(minimum = 0, maximum = 5)]
+    #[cfg_attr(feature = "openapi", schema(minimum = 0, maximum = 5))]
     pub rating: Option<u8>,
     /// Whether it is a favourite.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -59,7 +59,7 @@ pub struct ChangeBody {
         skip_serializing_if = "Option::is_none",
         deserialize_with = "present"
     )]
-    #[schema(value_type = Option<[f64; 2]>)]
+    #[cfg_attr(feature = "openapi", schema(value_type = Option<[f64; 2]>))]
     pub position: Option<Option<[f64; 2]>>,
     /// Values of custom fields by name, with numbers as numbers or text; `null` removes a value.
     #[serde(
@@ -188,13 +188,14 @@ selection_body! {
         pub group: bool,
         /// Photos to purge even if only their last copy is known to be good.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
-        #[schema(value_type = Vec<String>)]
+        #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
         pub last_copies: Vec<PhotoId>,
     }
 }
 
 /// Result of a bulk edit.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct EditsDone {
     /// Whether it is in the chain.
     pub state: State,
@@ -224,7 +225,8 @@ impl From<Done> for EditsDone {
 }
 
 /// Result of an undo.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct UndoDone {
     /// Number of photos on which something was undone; while the undo is pending, as seen on this device.
     pub undone: u64,
@@ -251,7 +253,8 @@ pub struct UndoDone {
 }
 
 /// The kind of action that was undone.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum UndoneWhat {
     /// Photos were added; they are now in the trash.
@@ -263,7 +266,8 @@ pub enum UndoneWhat {
 }
 
 /// The change of a label.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct MovedBody {
     /// `tag`, `album`, `person`, or `place` for one of the household's own places.
     pub list: String,

@@ -2,13 +2,13 @@
 
 use kinfolio_library::check::{Check, Verdict};
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::import::{ImportState, Rejected};
 use super::safety::AbsentBody;
 
 /// What to check.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct CheckBody {
     /// Files, folders and archives, as for an import.
@@ -16,7 +16,8 @@ pub struct CheckBody {
 }
 
 /// Progress and result of a check.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct CheckJob {
     /// Sixteen hex digits.
     pub id: String,
@@ -38,7 +39,8 @@ pub struct CheckJob {
 }
 
 /// The files with one verdict.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct CheckedFiles {
     /// The verdict.
     pub name: ListName,
@@ -49,7 +51,8 @@ pub struct CheckedFiles {
 }
 
 /// A list of a check. An import has `rejected` and `left_out`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum ListName {
     /// The household has no good copy of these files.
@@ -77,7 +80,8 @@ pub const VERDICTS: [(ListName, Verdict); 6] = [
 ];
 
 /// Which files to list, and where.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct FileListBody {
     /// The ids of imports or checks.

@@ -2,14 +2,14 @@
 
 use kinfolio_library::changes::Changes;
 use kinfolio_library::{CoreEvent, Event, Library, withheld};
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use serde::Serialize;
 
 use crate::export::ExportJob;
 use crate::import::ImportJob;
 
 /// `block`: the catalogue has reached a block.
-#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct BlockEvent {
     /// Its height.
     pub height: u64,
@@ -18,7 +18,8 @@ pub struct BlockEvent {
 }
 
 /// `photos`: photos were added or changed.
-#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct PhotosEvent {
     /// The chain height that includes the change.
     pub height: u64,
@@ -27,7 +28,8 @@ pub struct PhotosEvent {
 }
 
 /// The photos that have changed after a height.
-#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ChangesBody {
     /// Their ids, each once, in the order of their last change.
     pub ids: Vec<String>,
@@ -51,7 +53,8 @@ impl From<&Changes> for ChangesBody {
 }
 
 /// `devices`: a device connected or disconnected, or the household's members changed.
-#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct DevicesEvent {
     /// Number of members.
     pub members: usize,

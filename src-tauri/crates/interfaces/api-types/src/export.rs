@@ -4,7 +4,6 @@ use kinfolio_library::catalog::PhotoId;
 use kinfolio_library::export::{self, Choices, Job, JobState, Purpose};
 use kinfolio_library::import::path_text;
 use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
 
 use crate::Problem;
 
@@ -63,25 +62,27 @@ selection_body! {
 }
 
 /// A prepared download.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct DownloadBody {
     /// The path of the ZIP.
     pub url: String,
 }
 
 /// The form of exported files.
-#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize, ToSchema, IntoParams)]
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema, utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub struct FormatBody {
     /// `shown` by default.
     #[serde(default)]
-    #[param(inline)]
+    #[cfg_attr(feature = "openapi", param(inline))]
     pub format: FormatName,
     /// With `jpeg`: the longest edge at most, in px; the full size by default.
     #[serde(default)]
-    #[param(minimum = 1)]
-    #[schema(minimum = 1)]
+    #[cfg_attr(feature = "openapi", param(minimum = 1))]
+    #[cfg_attr(feature = "openapi", schema(minimum = 1))]
     pub size: Option<u32>,
     /// With `jpeg`: whether the copies have the position.
     #[serde(default)]
@@ -95,7 +96,8 @@ pub struct FormatBody {
 }
 
 /// Which photos become JPEG.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum FormatName {
     /// Those that were edited.
@@ -157,14 +159,16 @@ selection_body! {
 }
 
 /// All exports since the node started. Only the last twenty finished ones are kept.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Exports {
     /// Oldest first.
     pub exports: Vec<ExportJob>,
 }
 
 /// Progress of an export.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ExportJob {
     /// Sixteen hex digits.
     pub id: String,
@@ -215,7 +219,8 @@ pub struct ExportJob {
 }
 
 /// The state of an export.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum ExportState {
     /// Some photos are not processed yet.
@@ -229,7 +234,8 @@ pub enum ExportState {
 }
 
 /// A photo that was not exported, or not as asked for.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct NotExported {
     /// Its id.
     pub id: String,

@@ -7,36 +7,37 @@ use kinfolio_library::recognition::decisions::{Decision, Faces};
 use kinfolio_library::recognition::people::Person;
 use kinfolio_library::vision::groups::{GroupId, Member};
 use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
 
 use super::State;
 
 /// The place of a face.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct FaceRef {
     /// The photo's id.
-    #[schema(value_type = String)]
+    #[cfg_attr(feature = "openapi", schema(value_type = String))]
     pub photo: PhotoId,
     /// Left, top, right and bottom, in ten-thousandths of the upright picture without adjustments.
-    #[schema(value_type = Vec<u16>, min_items = 4, max_items = 4)]
+    #[cfg_attr(feature = "openapi", schema(value_type = Vec<u16>, min_items = 4, max_items = 4))]
     pub area: Area,
 }
 
 /// A face.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct FaceBody {
     /// The photo's id.
     pub photo: String,
     /// Left, top, right and bottom, in ten-thousandths of the upright picture without adjustments.
-    #[schema(value_type = Vec<u16>, min_items = 4, max_items = 4)]
+    #[cfg_attr(feature = "openapi", schema(value_type = Vec<u16>, min_items = 4, max_items = 4))]
     pub area: Area,
     /// The id of its group.
     pub group: String,
     /// Who it is, if the photo has that name.
-    #[schema(required = true)]
+    #[cfg_attr(feature = "openapi", schema(required = true))]
     pub person: Option<String>,
     /// Who it resembles, if nobody has confirmed that.
-    #[schema(required = true)]
+    #[cfg_attr(feature = "openapi", schema(required = true))]
     pub suggested: Option<String>,
 }
 
@@ -54,24 +55,25 @@ impl From<&Member> for FaceBody {
 }
 
 /// A person, with or without a name.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct FaceGroup {
     /// `person:NAME`, or a number in hexadecimal. The same on all devices.
     pub id: String,
     /// The person's name.
-    #[schema(required = true)]
+    #[cfg_attr(feature = "openapi", schema(required = true))]
     pub name: Option<String>,
     /// Number of photos, including suggestions.
     pub photos: u64,
     /// Number of faces that nobody has confirmed.
     pub suggestions: u64,
     /// The face that stands for it.
-    #[schema(required = true)]
+    #[cfg_attr(feature = "openapi", schema(required = true))]
     pub cover: Option<FaceRef>,
     /// Whether somebody has hidden it.
     pub hidden: bool,
     /// `YYYY-MM-DD`.
-    #[schema(required = true)]
+    #[cfg_attr(feature = "openapi", schema(required = true))]
     pub birthday: Option<String>,
 }
 
@@ -92,14 +94,16 @@ impl From<Person> for FaceGroup {
 }
 
 /// The household's people.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct FaceGroups {
     /// Those with names first.
     pub groups: Vec<FaceGroup>,
 }
 
 /// A page of a group's faces.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct GroupFaces {
     /// The group.
     pub group: FaceGroup,
@@ -110,9 +114,10 @@ pub struct GroupFaces {
 }
 
 /// Which part of a list of faces to return.
-#[derive(Debug, Deserialize, IntoParams)]
+#[derive(Debug, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub struct FacesParams {
     /// Number of faces to skip.
     #[serde(default)]
@@ -123,16 +128,18 @@ pub struct FacesParams {
 }
 
 /// Names one face of a photo.
-#[derive(Debug, Deserialize, IntoParams)]
+#[derive(Debug, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub struct AreaParams {
     /// The face's `area`, with commas.
     pub area: String,
 }
 
 /// What is decided about faces.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum FaceAction {
     /// They are the person `name`.
@@ -152,7 +159,8 @@ pub enum FaceAction {
 }
 
 /// A decision about all faces of `groups`, and about `faces`.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct FaceDecision {
     /// What is decided.
@@ -208,7 +216,8 @@ impl TryFrom<FaceDecision> for (Decision, Faces) {
 }
 
 /// The result of a decision.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Decided {
     /// Whether it is in the chain.
     pub state: State,
@@ -217,12 +226,13 @@ pub struct Decided {
     /// Number of photos with a face that it is about.
     pub photos: u64,
     /// The id of the group that the faces are in now, if they are in one.
-    #[schema(required = true)]
+    #[cfg_attr(feature = "openapi", schema(required = true))]
     pub group: Option<String>,
 }
 
 /// What a decision says about one face.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum FaceVerdict {
     /// It is the person `name`.
@@ -240,15 +250,16 @@ pub enum FaceVerdict {
 }
 
 /// A recorded decision about a face.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct FaceMarkBody {
     /// Where the face is.
-    #[schema(value_type = Vec<u16>, min_items = 4, max_items = 4)]
+    #[cfg_attr(feature = "openapi", schema(value_type = Vec<u16>, min_items = 4, max_items = 4))]
     pub area: Area,
     /// What was decided.
     pub verdict: FaceVerdict,
     /// The person that it names.
-    #[schema(required = true)]
+    #[cfg_attr(feature = "openapi", schema(required = true))]
     pub name: Option<String>,
 }
 
@@ -271,17 +282,19 @@ impl From<&FaceMark> for FaceMarkBody {
 }
 
 /// A person's new birthday.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct BirthdayChange {
     /// `YYYY-MM-DD`; `null` removes it.
-    #[schema(required = true)]
+    #[cfg_attr(feature = "openapi", schema(required = true))]
     #[serde(deserialize_with = "Option::deserialize")]
     pub birthday: Option<String>,
 }
 
 /// A person's birthday.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct BirthdayBody {
     /// The person.
     pub name: String,
@@ -290,7 +303,8 @@ pub struct BirthdayBody {
 }
 
 /// The known birthdays.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Birthdays {
     /// By name.
     pub birthdays: Vec<BirthdayBody>,

@@ -4,13 +4,13 @@ use kinfolio_library::catalog::ActionKind;
 use kinfolio_library::node::MemberStatus;
 use kinfolio_library::{purge, undo};
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::change::{ChangeBody, MovedBody, UndoneWhat, action_kind};
 use super::moment;
 
 /// The effect of a purge.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct PurgeForeseen {
     /// How many photos would be purged.
     pub photos: u64,
@@ -22,7 +22,8 @@ pub struct PurgeForeseen {
 }
 
 /// An unreachable device.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct AwayDevice {
     /// Its id.
     pub id: String,
@@ -33,7 +34,8 @@ pub struct AwayDevice {
 }
 
 /// The effect of an undo.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct UndoForeseen {
     /// The kind of action that would be undone.
     pub what: UndoneWhat,

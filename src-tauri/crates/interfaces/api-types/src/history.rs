@@ -7,13 +7,13 @@ use kinfolio_library::catalog::{
 };
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use utoipa::ToSchema;
 
 use super::change::{ChangeBody, MovedBody};
 use super::{State, moment};
 
 /// The edits of one photo.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct History {
     /// The chain height of this history.
     pub height: u64,
@@ -22,7 +22,8 @@ pub struct History {
 }
 
 /// One edit of one photo.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct HistoryItem {
     /// The edit's id: device, incarnation and sequence number.
     pub edit: String,
@@ -51,7 +52,8 @@ pub struct HistoryItem {
 }
 
 /// A field that two devices changed without knowing of each other's change.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ConflictBody {
     /// The field's name, as in a change.
     pub field: String,
@@ -62,12 +64,13 @@ pub struct ConflictBody {
 }
 
 /// A value and who wrote it.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct WrittenBody {
     /// The field's name, as in a change.
     pub field: String,
     /// The value, as in a change.
-    #[schema(value_type = Object)]
+    #[cfg_attr(feature = "openapi", schema(value_type = Object))]
     pub value: Value,
     /// The device that wrote it.
     pub device: String,

@@ -5,7 +5,6 @@ use kinfolio_library::node::{
     Admission, Invitation, InvitationState as Stands, InvitationStatus, Joined, Progress, Role,
 };
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::State;
 use super::ledger::role;
@@ -18,11 +17,12 @@ pub use settings::placed;
 pub use settings::{HouseholdBody, HouseholdChange, PlacementBody};
 
 /// Options of an invitation.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct InvitationBody {
     /// Validity in minutes, 1 to 10,080; 10 by default.
-    #[schema(minimum = 1, maximum = 10080)]
+    #[cfg_attr(feature = "openapi", schema(minimum = 1, maximum = 10080))]
     pub for_minutes: Option<u32>,
     /// Whether the new device joins without a vote.
     pub observer: bool,
@@ -31,7 +31,8 @@ pub struct InvitationBody {
 }
 
 /// The device to admit.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct LetIn {
     /// The check words that the user compared.
@@ -39,7 +40,8 @@ pub struct LetIn {
 }
 
 /// An invitation for one device.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct InvitationMade {
     /// The invitation's id, which is not secret.
     pub id: String,
@@ -57,7 +59,8 @@ pub struct InvitationMade {
 }
 
 /// An invitation that this device created, without its secret.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct InvitationListed {
     /// The invitation's id.
     pub id: String,
@@ -78,7 +81,8 @@ pub struct InvitationListed {
 }
 
 /// The state of an invitation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum InvitationState {
     /// It can be used.
@@ -94,7 +98,8 @@ pub enum InvitationState {
 }
 
 /// A change of a device; absent fields stay unchanged.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct DeviceChange {
     /// The new name.
@@ -114,7 +119,8 @@ pub struct DeviceChange {
 }
 
 /// A device's role.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum RoleBody {
     /// It accepts blocks and counts towards the quorum.
@@ -124,7 +130,8 @@ pub enum RoleBody {
 }
 
 /// Result of a change of the household.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema, derive_more::From)]
+#[derive(Clone, Debug, Serialize, Deserialize, derive_more::From)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[from(kinfolio_library::edit::CommitState)]
 pub struct HouseholdChanged {
     /// Whether it is in the chain.
@@ -132,7 +139,8 @@ pub struct HouseholdChanged {
 }
 
 /// Continues without the devices that are permanently lost.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct RecoverBody {
     /// The household's name, if the user typed it as confirmation.
@@ -140,7 +148,8 @@ pub struct RecoverBody {
 }
 
 /// The new epoch.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct RecoveredBody {
     /// Its id, hex.
     pub epoch: String,
@@ -149,7 +158,8 @@ pub struct RecoveredBody {
 }
 
 /// The household's recovery key: anyone who has it and the bucket can read everything.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct RecoveryKeyBody {
     /// The key itself, `kinfolio-key1…`.
     pub recovery_key: String,
@@ -158,7 +168,8 @@ pub struct RecoveryKeyBody {
 }
 
 /// Where to write the recovery key.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct RecoveryKeyFile {
     /// The file's path on this machine; an existing file is replaced.
@@ -168,7 +179,8 @@ pub struct RecoveryKeyFile {
 }
 
 /// The household that a device joined.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct JoinedBody {
     /// The household's name.
     pub household: String,

@@ -5,12 +5,12 @@ use kinfolio_library::file_list::FileList;
 use kinfolio_library::import::{Job, JobState, path_text};
 use kinfolio_library::messages::{Message, united};
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::said::SaidBody;
 
 /// What to import.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct ImportBody {
     /// Absolute paths of files and folders, or `file://` URLs. The URLs are percent-encoded, so they can contain any
@@ -37,7 +37,8 @@ pub struct ImportBody {
 }
 
 /// How much room an import needs if all its files are new, and how much there is.
-#[derive(Clone, Copy, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ImportRoom {
     /// The number of files.
     pub files: u64,
@@ -52,7 +53,8 @@ pub struct ImportRoom {
 }
 
 /// An account on an Immich server.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct ImmichSource {
     /// Such as `http://nas.local:2283`.
@@ -62,14 +64,16 @@ pub struct ImmichSource {
 }
 
 /// All imports since the node started.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Imports {
     /// Oldest first.
     pub imports: Vec<ImportJob>,
 }
 
 /// Progress of an import.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ImportJob {
     /// Sixteen hex digits.
     pub id: String,
@@ -92,11 +96,11 @@ pub struct ImportJob {
     pub other_files: u64,
     /// While all files are stored but some previews are missing: how many photos lacked them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub previews: Option<u64>,
     /// How many of those are done.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub previews_done: Option<u64>,
     /// Files that are already in the library.
     pub duplicate: u64,
@@ -160,7 +164,8 @@ pub struct ImportJob {
 }
 
 /// A message about an import.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Note {
     /// In English.
     pub text: String,
@@ -169,7 +174,8 @@ pub struct Note {
 }
 
 /// The state of an import.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum ImportState {
     /// Searching for files; those already found are being imported.
@@ -200,7 +206,8 @@ fn named(files: &[(String, Vec<Message>)]) -> Vec<Rejected> {
 }
 
 /// A file that could not be imported, or has a problem.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Rejected {
     /// Its path; bytes that are not UTF-8 are escaped.
     pub path: String,

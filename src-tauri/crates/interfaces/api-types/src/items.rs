@@ -3,11 +3,11 @@
 use kinfolio_library::catalog::{Kind, Part, Photo, PhotoId, Role};
 use kinfolio_library::items::Item;
 use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
 
 /// Selects between files and items.
-#[derive(Clone, Copy, Debug, Default, Deserialize, IntoParams)]
-#[into_params(parameter_in = Query)]
+#[derive(Clone, Copy, Debug, Default, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub struct GroupParams {
     /// `true`: files that belong together count as one, such as a Live Photo and its video, or a RAW file and its JPEG.
     #[serde(default)]
@@ -15,7 +15,8 @@ pub struct GroupParams {
 }
 
 /// What a photo has besides its picture.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum Badge {
     /// A short video in another file.
@@ -31,7 +32,8 @@ pub enum Badge {
 }
 
 /// What a file is to the photo or video that it belongs to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum FileRole {
     /// The photo as it was edited on the phone.
@@ -65,7 +67,8 @@ impl From<Role> for FileRole {
 }
 
 /// A file that belongs to a photo or video in a list.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct PartBody {
     /// The file's id, with which all routes for photos work.
     pub id: String,
@@ -74,7 +77,8 @@ pub struct PartBody {
 }
 
 /// Another file of the same photo or video.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct OtherFile {
     /// The file's id, with which all routes for photos work.
     pub id: String,
@@ -84,7 +88,7 @@ pub struct OtherFile {
     pub size: u64,
     /// What it is, if it belongs to this photo or video. Absent if this one belongs to it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub role: Option<FileRole>,
 }
 

@@ -3,12 +3,12 @@
 use kinfolio_library::catalog::FieldType;
 use kinfolio_library::fields::CustomField;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::State;
 
 /// A name and its number of photos.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Counted {
     /// The name.
     pub name: String,
@@ -17,35 +17,40 @@ pub struct Counted {
 }
 
 /// The household's tags.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Tags {
     /// By name. The counts include only photos with exactly this tag.
     pub tags: Vec<Counted>,
 }
 
 /// People in photos.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct People {
     /// By name.
     pub people: Vec<Counted>,
 }
 
 /// Places where photos were taken.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Places {
     /// Town, region and country, most frequent first.
     pub places: Vec<Counted>,
 }
 
 /// Cameras that took photos.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Cameras {
     /// Brand and model, most frequent first.
     pub cameras: Vec<Counted>,
 }
 
 /// A label to create.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct NewLabel {
     /// Its name; `/` separates the parts of a nested tag.
@@ -53,7 +58,8 @@ pub struct NewLabel {
 }
 
 /// A new name for a label.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct LabelChange {
     /// The new name. If it exists already, the two labels are merged.
@@ -61,7 +67,8 @@ pub struct LabelChange {
 }
 
 /// The household's custom fields.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Fields {
     /// By name.
     pub fields: Vec<FieldBody>,
@@ -72,7 +79,8 @@ pub struct Fields {
 }
 
 /// A custom field.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct FieldBody {
     /// Its name, as in `field.NAME:`.
@@ -85,12 +93,13 @@ pub struct FieldBody {
     pub choices: Vec<String>,
     /// Number of photos with a value; ignored in requests.
     #[serde(default)]
-    #[schema(read_only)]
+    #[cfg_attr(feature = "openapi", schema(read_only))]
     pub count: u64,
 }
 
 /// A new type for a field.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct FieldChange {
     /// The type of its values.
@@ -102,7 +111,8 @@ pub struct FieldChange {
 }
 
 /// The type of a field.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum FieldKind {
     /// One line of text.
@@ -145,14 +155,16 @@ impl From<CustomField> for FieldBody {
 }
 
 /// The household's saved searches.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Searches {
     /// By name.
     pub searches: Vec<SavedSearch>,
 }
 
 /// A search with a name.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct SavedSearch {
     /// Its name.
@@ -162,7 +174,8 @@ pub struct SavedSearch {
 }
 
 /// The result of defining a field or search.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema, derive_more::From)]
+#[derive(Clone, Debug, Serialize, Deserialize, derive_more::From)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[from(kinfolio_library::edit::CommitState)]
 pub struct Defined {
     /// Whether the definition is in the chain.

@@ -7,7 +7,6 @@ use kinfolio_library::node::{MemberStatus, Role};
 use kinfolio_library::rebuilding::Progress;
 use kinfolio_library::small_files::LostFile;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::moment;
 use super::safety::{OverdueBody, SafetyBody};
@@ -16,7 +15,8 @@ use super::tasks::BucketBody;
 use super::transfers::{BehindBody, TransfersBody};
 
 /// This device's view of the household's chain.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct LedgerStatus {
     /// The household's name.
     pub household: String,
@@ -109,7 +109,8 @@ pub struct LedgerStatus {
 }
 
 /// A small file of the library that was lost or damaged.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct LostFileBody {
     /// Its path in the library's folder.
     pub name: String,
@@ -133,7 +134,8 @@ impl From<&LostFile> for LostFileBody {
 }
 
 /// How far work on many photos is.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ProgressBody {
     /// Photos that are done.
     pub done: u64,
@@ -148,7 +150,8 @@ impl From<Progress> for ProgressBody {
 }
 
 /// How much of a new device's state is verified.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ProvingBody {
     /// The last verified block.
     pub height: u64,
@@ -157,7 +160,8 @@ pub struct ProvingBody {
 }
 
 /// The latest scrub, which hashes every original again and repairs damaged ones.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ScrubBody {
     /// Whether a scrub is running.
     pub running: bool,
@@ -172,7 +176,8 @@ pub struct ScrubBody {
 }
 
 /// A device.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct DeviceBody {
     /// Its id, hex.
     pub id: String,
@@ -183,7 +188,8 @@ pub struct DeviceBody {
 }
 
 /// A member of the household.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct MemberBody {
     /// Its id, hex.
     pub id: String,

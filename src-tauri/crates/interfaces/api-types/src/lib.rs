@@ -5,19 +5,20 @@
 macro_rules! selection_body {
     ($(#[$doc:meta])* pub struct $name:ident { $($fields:tt)* }) => {
         $(#[$doc])*
-        #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+        #[derive(Clone, Debug, Serialize, Deserialize)]
+        #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
         #[serde(deny_unknown_fields)]
         pub struct $name {
             /// Photo ids; either these or `query`.
             #[serde(default, skip_serializing_if = "Option::is_none")]
-            #[schema(value_type = Option<Vec<String>>)]
+            #[cfg_attr(feature = "openapi", schema(value_type = Option<Vec<String>>))]
             pub ids: Option<Vec<PhotoId>>,
             /// A search; either this or `ids`. An empty one finds every photo that is not in the trash.
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub query: Option<String>,
             /// Photos to leave out even if `query` finds them; cannot be combined with `ids`.
             #[serde(default, skip_serializing_if = "Option::is_none")]
-            #[schema(value_type = Option<Vec<String>>)]
+            #[cfg_attr(feature = "openapi", schema(value_type = Option<Vec<String>>))]
             pub except: Option<Vec<PhotoId>>,
             $($fields)*
         }
@@ -67,12 +68,12 @@ pub mod watched;
 use jiff::Timestamp;
 use kinfolio_library::edit::CommitState;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 pub use problem::Problem;
 
 /// Whether the data is already in the chain.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum State {
     /// In a block.

@@ -5,13 +5,13 @@ use base64::engine::general_purpose::STANDARD;
 use kinfolio_library::catalog::Photo;
 use kinfolio_library::links::Listed;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::photo::{PhotoKind, TakenPrecision};
 use super::{State, moment};
 
 /// The household's links.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Links {
     /// Where visitors from outside reach a device. Without one, no link can be created.
     pub public_address: Option<String>,
@@ -20,7 +20,8 @@ pub struct Links {
 }
 
 /// A link to an album, without its secret.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct LinkBody {
     /// Sixteen hex digits.
     pub id: String,
@@ -41,7 +42,8 @@ pub struct LinkBody {
 }
 
 /// A link to create.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct NewLinkBody {
     /// The album's name.
@@ -60,7 +62,8 @@ pub struct NewLinkBody {
 }
 
 /// A new link.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct LinkCreated {
     /// The address to send. It is not shown again.
     pub url: String,
@@ -71,7 +74,8 @@ pub struct LinkCreated {
 }
 
 /// A link that a visitor opens.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct NewVisit {
     /// The part of its address after `#`.
@@ -82,7 +86,8 @@ pub struct NewVisit {
 }
 
 /// What a visitor has opened.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct VisitBody {
     /// The link.
     pub link: LinkBody,
@@ -91,7 +96,8 @@ pub struct VisitBody {
 }
 
 /// A page of a shared album.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct SharedPage {
     /// In the album's order.
     pub photos: Vec<SharedPhoto>,
@@ -100,7 +106,8 @@ pub struct SharedPage {
 }
 
 /// All that a visitor learns about a photo.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct SharedPhoto {
     /// Its id.
     pub id: String,

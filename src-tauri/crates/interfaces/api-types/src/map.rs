@@ -4,17 +4,17 @@ use kinfolio_library::catalog::Adjustments;
 use kinfolio_library::query::Cluster;
 use kinfolio_library::suggest::Suggestion;
 use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
 
 /// The part of the map to return.
-#[derive(Clone, Debug, Deserialize, IntoParams)]
+#[derive(Clone, Debug, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub struct MapParams {
     /// `south,west,north,east` in degrees; if west is greater than east, the area crosses the date line.
     pub bbox: String,
     /// Zoom level as in web maps, 0 to 20.
-    #[param(minimum = 0, maximum = 20)]
+    #[cfg_attr(feature = "openapi", param(minimum = 0, maximum = 20))]
     pub zoom: u8,
     /// `true`: files that belong together count as one.
     #[serde(default)]
@@ -22,7 +22,8 @@ pub struct MapParams {
 }
 
 /// The clusters in a part of the map.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct MapBody {
     /// The chain height of these clusters.
     pub height: u64,
@@ -33,7 +34,8 @@ pub struct MapBody {
 }
 
 /// Photos that are close together at this zoom level.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ClusterBody {
     /// The centre: `[lat, lon]` in degrees.
     pub position: [f64; 2],
@@ -45,7 +47,7 @@ pub struct ClusterBody {
     pub id: String,
     /// If it was edited: the value for `adjust` in the addresses of its pictures.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub adjusted: Option<String>,
 }
 
@@ -62,23 +64,26 @@ impl From<&(Cluster, Adjustments)> for ClusterBody {
 }
 
 /// The text to complete.
-#[derive(Clone, Debug, Deserialize, IntoParams)]
+#[derive(Clone, Debug, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub struct SuggestParams {
     /// The start of a word.
     pub q: String,
 }
 
 /// Search suggestions.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Suggestions {
     /// At most ten, those with the most photos first.
     pub suggestions: Vec<SuggestionBody>,
 }
 
 /// A search suggestion.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct SuggestionBody {
     /// `tag`, `album`, `person`, `place`, `camera` or `field.NAME`.
     pub field: String,

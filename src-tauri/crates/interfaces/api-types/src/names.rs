@@ -2,10 +2,10 @@
 
 use kinfolio_library::file_names::FileNameMatches;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 /// File names, as the user types them.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct NamesBody {
     /// `Canon.jpg`, or a path: `holiday/Canon.jpg` must be in a folder `holiday`. At most 100,000.
@@ -16,14 +16,16 @@ pub struct NamesBody {
 }
 
 /// The photos found by name.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct NamesFound {
     /// One result for each name, in the same order.
     pub names: Vec<NameFound>,
 }
 
 /// The photos found for one name.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct NameFound {
     /// Photos whose files had exactly this name when they were imported, including the trash.
     pub photos: Vec<NamedPhoto>,
@@ -32,7 +34,8 @@ pub struct NameFound {
 }
 
 /// A photo found by its file name.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct NamedPhoto {
     /// Its id.
     pub id: String,

@@ -2,13 +2,13 @@
 
 use kinfolio_library::catalog::PhotoId;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::State;
 use crate::import::Rejected;
 
 /// The household's phones.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Phones {
     /// Whether phones may upload.
     pub allowed: bool,
@@ -31,7 +31,8 @@ pub struct Phones {
 }
 
 /// An address for phones.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct PhoneAddress {
     /// Such as `https://192.168.1.5:8789`.
     pub url: String,
@@ -40,7 +41,8 @@ pub struct PhoneAddress {
 }
 
 /// A connected phone. `DELETE /tokens/{name}` revokes it.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct PhoneBody {
     /// The name of its token.
     pub name: String,
@@ -57,7 +59,8 @@ pub struct PhoneBody {
 }
 
 /// A change of the household's switch.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct PhonesChange {
     /// Whether phones may upload.
@@ -65,7 +68,8 @@ pub struct PhonesChange {
 }
 
 /// A phone to connect.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct NewPhone {
     /// What people call it.
@@ -76,7 +80,8 @@ pub struct NewPhone {
 }
 
 /// What a new phone needs. It is not shown again.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct PhoneConnected {
     /// Its token, with the scope `phone` or `family`.
     pub token: String,
@@ -85,7 +90,8 @@ pub struct PhoneConnected {
 }
 
 /// A link to a phone's page, with its token and the addresses of all devices.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct PhoneLink {
     /// The link.
     pub url: String,
@@ -94,7 +100,8 @@ pub struct PhoneLink {
 }
 
 /// What a phone knows about itself.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ThisPhone {
     /// The name of its token.
     pub name: String,
@@ -107,23 +114,26 @@ pub struct ThisPhone {
 }
 
 /// Photos to ask about.
-#[derive(Clone, Debug, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct PhotoIds {
     /// The SHA-256 of each file, hex.
-    #[schema(value_type = Vec<String>)]
+    #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
     pub ids: Vec<PhotoId>,
 }
 
 /// The answer for each id.
-#[derive(Clone, Debug, Serialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct KnownPhotos {
     /// Whether the household has that photo or has deleted it, so that it need not be sent.
     pub known: Vec<bool>,
 }
 
 /// A page of a token's uploads.
-#[derive(Clone, Debug, Serialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct OwnUploads {
     /// The number of all of them.
     pub total: u64,
@@ -132,7 +142,8 @@ pub struct OwnUploads {
 }
 
 /// A file that a token has uploaded.
-#[derive(Clone, Debug, Serialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct OwnUpload {
     /// Its SHA-256, hex.
     pub id: String,

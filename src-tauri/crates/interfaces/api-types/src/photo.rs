@@ -5,14 +5,14 @@ use base64::engine::general_purpose::STANDARD;
 use kinfolio_library::browse;
 use kinfolio_library::catalog::{Kind, Part, Photo, Precision};
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::State;
 use super::adjustments::short;
 use super::items::{Badge, ItemFacts, PartBody};
 
 /// The kind of file.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum PhotoKind {
     /// A picture.
@@ -37,7 +37,8 @@ impl From<Kind> for PhotoKind {
 }
 
 /// How exactly a capture time is known. `taken_at` then is the start of that day, month or year.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum TakenPrecision {
     /// With the time of day.
@@ -69,7 +70,8 @@ impl From<Precision> for TakenPrecision {
 }
 
 /// A photo in a list.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct PhotoCard {
     /// SHA-256 of the original's bytes, hex.
     pub id: String,
@@ -85,7 +87,7 @@ pub struct PhotoCard {
     pub undated: bool,
     /// The length of a video in milliseconds, if it was recorded.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub duration_ms: Option<u64>,
     /// Tags, sorted.
     pub tags: Vec<String>,
@@ -107,7 +109,7 @@ pub struct PhotoCard {
     pub height: u32,
     /// If it was edited: the value for `adjust` in the addresses of its pictures.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub adjusted: Option<String>,
     /// A tiny placeholder image, base64; empty if there is none.
     pub thumbhash: String,
@@ -116,7 +118,7 @@ pub struct PhotoCard {
     pub badges: Vec<Badge>,
     /// The file with its short video: another one, or itself (see `GET /photos/{id}/motion`).
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub motion: Option<String>,
     /// With `group`: the files that belong to it and are not in the list themselves.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

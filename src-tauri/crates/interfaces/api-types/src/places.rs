@@ -4,17 +4,18 @@ use kinfolio_library::catalog::{OwnPlace, Position};
 use kinfolio_library::places::Review;
 use kinfolio_library::query::{self, PlaceNode};
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 /// The countries, regions and towns with photos.
-#[derive(Clone, Debug, Serialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct PlaceTree {
     /// All of them, by path.
     pub places: Vec<PlaceLevel>,
 }
 
 /// A country, region, town, landmark or own place with photos.
-#[derive(Clone, Debug, Serialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct PlaceLevel {
     /// Such as `/Greece/Crete`. Without its last part, it is the path of the place around it.
     pub path: String,
@@ -48,14 +49,16 @@ impl From<PlaceNode> for PlaceLevel {
 }
 
 /// The household's own places.
-#[derive(Clone, Debug, Serialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct OwnPlaces {
     /// All of them, by name.
     pub places: Vec<OwnPlaceBody>,
 }
 
 /// A spot that the household has named.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct OwnPlaceBody {
     /// Such as "Home".
@@ -63,7 +66,7 @@ pub struct OwnPlaceBody {
     /// The centre: `[lat, lon]` in degrees.
     pub position: [f64; 2],
     /// How far it reaches, in metres.
-    #[schema(minimum = 10, maximum = 100_000)]
+    #[cfg_attr(feature = "openapi", schema(minimum = 10, maximum = 100_000))]
     pub radius_m: u32,
 }
 
@@ -100,14 +103,16 @@ impl From<OwnPlaceBody> for OwnPlace {
 }
 
 /// The smart albums that a change of place names concerns.
-#[derive(Clone, Debug, Serialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct PlaceReviews {
     /// All of them, by name.
     pub albums: Vec<PlaceReview>,
 }
 
 /// A smart album that may have other photos than when it was made.
-#[derive(Clone, Debug, Serialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct PlaceReview {
     /// Its name.
     pub name: String,

@@ -12,15 +12,18 @@ use kinfolio_library::upload::resumable::ResumeError;
 use kinfolio_library::watched::WatchError;
 use kinfolio_library::{Code, LibraryError};
 use serde::{Deserialize, Serialize};
-use utoipa::{ToResponse, ToSchema};
 
 use crate::said::SaidBody;
 
 /// An API error.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema, ToResponse)]
-#[response(
-    description = "What went wrong",
-    content_type = "application/problem+json"
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema, utoipa::ToResponse))]
+#[cfg_attr(
+    feature = "openapi",
+    response(
+        description = "What went wrong",
+        content_type = "application/problem+json"
+    )
 )]
 pub struct Problem {
     /// A URI that names the kind of problem: `urn:kinfolio:problem:CODE`.

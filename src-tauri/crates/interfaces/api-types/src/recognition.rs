@@ -5,15 +5,15 @@ use kinfolio_library::recognition::download::{Download, DownloadProblem};
 use kinfolio_library::recognition::{self, Pause};
 use kinfolio_library::vision::{Job, VisionError};
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 /// How far recognition is.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct RecognitionStatus {
     /// Each kind of recognition.
     pub jobs: Vec<JobStatus>,
     /// Why this device analyses nothing at the moment.
-    #[schema(required = true)]
+    #[cfg_attr(feature = "openapi", schema(required = true))]
     pub waiting_for: Option<WaitingFor>,
     /// The folder for models that people add.
     pub folder: String,
@@ -23,7 +23,8 @@ pub struct RecognitionStatus {
 }
 
 /// Models that this device lacks and can get.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ModelDownload {
     /// The kinds of recognition that need them.
     pub jobs: Vec<JobName>,
@@ -36,15 +37,16 @@ pub struct ModelDownload {
     /// Whether the download is running, or waits to continue.
     pub running: bool,
     /// The device of the household that sends them at the moment.
-    #[schema(required = true)]
+    #[cfg_attr(feature = "openapi", schema(required = true))]
     pub device: Option<String>,
     /// What went wrong last.
-    #[schema(required = true)]
+    #[cfg_attr(feature = "openapi", schema(required = true))]
     pub problem: Option<DownloadProblemBody>,
 }
 
 /// Why models have not arrived.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct DownloadProblemBody {
     /// The kind of problem.
     pub code: DownloadProblemCode,
@@ -56,7 +58,8 @@ pub struct DownloadProblemBody {
 }
 
 /// A kind of problem with a download.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum DownloadProblemCode {
     /// The source cannot be reached, or the connection was cut. The download continues by itself.
@@ -97,7 +100,8 @@ impl From<Download> for ModelDownload {
 }
 
 /// Why a device waits.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum WaitingFor {
     /// It runs on its battery.
@@ -116,7 +120,8 @@ impl From<Pause> for WaitingFor {
 }
 
 /// A kind of recognition.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum JobName {
     /// Faces.
@@ -141,7 +146,8 @@ impl From<Job> for JobName {
 }
 
 /// How far one kind of recognition is.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct JobStatus {
     /// The kind.
     pub job: JobName,
@@ -154,17 +160,18 @@ pub struct JobStatus {
     /// Pictures that this device has analysed since it started.
     pub processed_here: u64,
     /// Identifies this device's model.
-    #[schema(required = true)]
+    #[cfg_attr(feature = "openapi", schema(required = true))]
     pub model: Option<String>,
     /// Why this device cannot do the job. It still shows what others have found.
-    #[schema(required = true)]
+    #[cfg_attr(feature = "openapi", schema(required = true))]
     pub problem: Option<ModelProblem>,
     /// Names of the devices that have another model.
     pub other_models: Vec<String>,
 }
 
 /// Why a device cannot do a job.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ModelProblem {
     /// The kind of problem.
     pub code: ModelProblemCode,
@@ -173,7 +180,8 @@ pub struct ModelProblem {
 }
 
 /// A kind of problem with models.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum ModelProblemCode {
     /// The models are not installed.
@@ -210,7 +218,8 @@ impl From<recognition::JobStatus> for JobStatus {
 }
 
 /// Switches kinds of recognition on or off. What is left out stays.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct RecognitionChange {
     /// Faces.
@@ -235,7 +244,8 @@ impl From<RecognitionChange> for people::RecognitionChange {
 }
 
 /// A thing in a picture.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ThingBody {
     /// The value for `thing:`.
     pub id: String,
@@ -246,7 +256,8 @@ pub struct ThingBody {
 }
 
 /// How old a person was.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Age {
     /// Full years.
     pub years: u32,

@@ -8,7 +8,6 @@ use kinfolio_library::items::Item;
 use kinfolio_library::messages::united;
 use kinfolio_library::recognition::people::Recognised;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::adjustments::AdjustmentsBody;
 use super::faces::FaceBody;
@@ -21,13 +20,14 @@ use super::tidy::GuessedFrom;
 use super::{State, moment};
 
 /// Everything known about a photo.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct PhotoRecord {
     /// SHA-256 of the original's bytes, hex.
     pub id: String,
     /// SHA-1 of the same, hex. It is added in the background while the household allows phones.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub sha1: Option<String>,
     /// The file's name when it was imported; bytes that are not UTF-8 are escaped.
     pub name: String,
@@ -91,11 +91,11 @@ pub struct PhotoRecord {
     pub height: u32,
     /// If it was edited: the value for `adjust` in the addresses of its pictures.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub adjusted: Option<String>,
     /// If it was edited: how.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub adjustments: Option<AdjustmentsBody>,
     /// EXIF orientation of the original, 1 to 8.
     pub orientation: u8,
@@ -172,7 +172,8 @@ pub struct PhotoRecord {
 }
 
 /// Exposure settings of a photo.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ExposureBody {
     /// ISO sensitivity.
     pub iso: Option<u32>,
@@ -188,7 +189,8 @@ pub struct ExposureBody {
 }
 
 /// A device or the bucket, with a copy of an original.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Replica {
     /// The device's id, or `bucket`.
     pub device: String,
@@ -320,7 +322,8 @@ impl PhotoRecord {
 }
 
 /// Result of an edit of one photo.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct PhotoEdited {
     /// Whether it is in the chain.
     pub state: State,

@@ -2,10 +2,10 @@
 
 use kinfolio_library::backup::rehearsal::Rehearsed;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 /// The result of a test of the backup.
-#[derive(Clone, Copy, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct RehearsalBody {
     /// Whether a restore would now bring back everything that is backed up.
     pub ok: bool,
@@ -32,7 +32,8 @@ impl From<Rehearsed> for RehearsalBody {
 }
 
 /// Whether links and tokens were switched on again.
-#[derive(Clone, Copy, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct AccessResumed {
     /// `false` if no restore had switched any off.
     pub resumed: bool,

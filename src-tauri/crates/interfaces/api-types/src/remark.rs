@@ -2,12 +2,12 @@
 
 use kinfolio_library::backup::{Remark, RemarkKind};
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::moment;
 
 /// Something that the cloud does, and what to do about it.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct RemarkBody {
     /// What it is about.
     pub kind: RemarkKindBody,
@@ -19,7 +19,8 @@ pub struct RemarkBody {
 }
 
 /// What a remark is about.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum RemarkKindBody {
     /// It keeps deleted files as earlier versions, so purged photos stay there.

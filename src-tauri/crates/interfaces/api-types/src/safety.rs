@@ -5,12 +5,12 @@ use kinfolio_library::backup::{LateChanges, WaitReason};
 use kinfolio_library::ledger::Overdue;
 use kinfolio_library::safety::{Absent, Place, SafetyCounts};
 use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
 
 use super::moment;
 
 /// How many of the photos outside the trash are safe. Files that belong together count once, as the least safe of them.
-#[derive(Clone, Copy, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct SafetyBody {
     /// The sum of `safe`, `one_copy` and `lost`.
     pub photos: u64,
@@ -34,7 +34,8 @@ impl From<SafetyCounts> for SafetyBody {
 }
 
 /// A device or a backup that has copies and is not in reach.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct AbsentBody {
     /// What it is.
     pub kind: PlaceKind,
@@ -49,7 +50,8 @@ pub struct AbsentBody {
 }
 
 /// What keeps a copy.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum PlaceKind {
     /// A device of the household.
@@ -61,7 +63,8 @@ pub enum PlaceKind {
 }
 
 /// A device or a backup that was not seen for 90 days.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct OverdueBody {
     /// Which one.
     pub place: AbsentBody,
@@ -99,7 +102,8 @@ impl From<Overdue> for OverdueBody {
 }
 
 /// A device whose changes in the bucket are taken only if a person agrees.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct LateChangesBody {
     /// The device's id, hex.
     pub device: String,
@@ -111,7 +115,8 @@ pub struct LateChangesBody {
 }
 
 /// Why changes wait for a person.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum WaitReasonBody {
     /// A person has removed their device.
@@ -138,7 +143,8 @@ impl From<LateChanges> for LateChangesBody {
 }
 
 /// What becomes of the late changes of a removed device.
-#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct LateChangesAnswer {
     /// `false` only stops this device from asking about them.
@@ -146,8 +152,9 @@ pub struct LateChangesAnswer {
 }
 
 /// How a device is removed.
-#[derive(Debug, Deserialize, IntoParams)]
-#[into_params(parameter_in = Query)]
+#[derive(Debug, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub struct RemoveQuery {
     /// The device is gone for good. If no majority is in reach, this device continues as the only voter instead of
     /// waiting for one.

@@ -2,25 +2,26 @@
 
 use std::collections::BTreeMap;
 
-use kinfolio_library::messages;
 use kinfolio_library::messages::Message;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-use utoipa::openapi::schema::{Object, ObjectBuilder, Type};
 
 /// A message and its values.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct SaidBody {
     /// The English text, with `{names}` as placeholders for values.
-    #[schema(schema_with = known)]
+    #[cfg_attr(feature = "openapi", schema(schema_with = known))]
     pub sentence: String,
     /// The values by placeholder.
     pub values: BTreeMap<String, String>,
 }
 
 /// All known messages, so that translations can be checked for completeness.
-fn known() -> Object {
-    let all = messages::of_all_crates().map(|sentence| sentence.0);
+#[cfg(feature = "openapi")]
+fn known() -> utoipa::openapi::Object {
+    use utoipa::openapi::schema::{ObjectBuilder, Type};
+
+    let all = kinfolio_library::messages::of_all_crates().map(|sentence| sentence.0);
     ObjectBuilder::new()
         .schema_type(Type::String)
         .description(Some(

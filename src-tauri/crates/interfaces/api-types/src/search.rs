@@ -3,22 +3,22 @@
 use kinfolio_library::query::{Alternative, Facets, Found, Meaning, Phrase};
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
-use utoipa::{IntoParams, ToSchema};
 
 use super::labels::Counted;
 use super::photo::PhotoCard;
 
 /// What to search for.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, IntoParams)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub struct SearchParams {
     /// The query; an empty one finds every photo that is not in the trash.
     #[serde(default)]
     pub q: String,
     /// Photos per page, 1 to 20,000; 100 by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(minimum = 1, maximum = 20000)]
+    #[cfg_attr(feature = "openapi", param(minimum = 1, maximum = 20000))]
     pub limit: Option<u32>,
     /// The value of `next` from the previous page.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -26,7 +26,7 @@ pub struct SearchParams {
     /// `newest`, `oldest` or `relevance`. The default is relevance for queries with words, and newest first for
     /// others.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[param(inline)]
+    #[cfg_attr(feature = "openapi", param(inline))]
     pub sort: Option<SortBy>,
     /// `true`: files that belong together are one result, such as a Live Photo and its video, or a RAW file and its
     /// JPEG.
@@ -43,7 +43,8 @@ pub struct SearchParams {
 }
 
 /// The order of results.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum SortBy {
     /// Latest capture time first.
@@ -55,7 +56,8 @@ pub enum SortBy {
 }
 
 /// One page of results.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct SearchResults {
     /// Number of matching photos on all pages.
     pub total: u64,
@@ -90,7 +92,8 @@ pub struct SearchResults {
 }
 
 /// A query without one of its parts.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ShorterQuery {
     /// The part that is left out.
     pub part: String,
@@ -111,7 +114,8 @@ impl From<(Alternative, u64)> for ShorterQuery {
 }
 
 /// Another query that people may have meant.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct AlternativeBody {
     /// The word in which it differs.
     pub word: String,
@@ -153,7 +157,8 @@ impl SearchResults {
 }
 
 /// Everyday words in a query. Photos match by their meaning, and also by having them in a text.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct PhraseBody {
     /// The position in the query in characters, from 0.
     pub at: usize,
@@ -180,7 +185,8 @@ impl From<Phrase> for PhraseBody {
 }
 
 /// Common properties of the results, most frequent first.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct FacetsBody {
     /// Tags.
     pub tags: Vec<Counted>,

@@ -3,13 +3,13 @@
 use kinfolio_library::backup::{Disk, Refused, Status};
 use kinfolio_library::household_tasks::Claimed;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::moment;
 use super::safety::LateChangesBody;
 
 /// Tasks that only one device does for the household.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Tasks {
     /// Tasks that a device has claimed, by name.
     pub tasks: Vec<TaskBody>,
@@ -18,7 +18,8 @@ pub struct Tasks {
 }
 
 /// A task that a device has claimed.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct TaskBody {
     /// The task's name.
     pub task: String,
@@ -33,7 +34,8 @@ pub struct TaskBody {
 }
 
 /// The state of the bucket, as this device sees it.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct BucketBody {
     /// Its address; `null` if the configured address is not valid.
     pub bucket: Option<String>,
@@ -94,7 +96,8 @@ pub struct BucketBody {
 }
 
 /// What a bucket's address contains instead of the backup. Nothing is stored there.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum RefusedBody {
     /// An empty folder, whose disk may not be connected. Or a connected disk without the folder.
@@ -106,7 +109,8 @@ pub enum RefusedBody {
 }
 
 /// A backup disk that is used in rotation with others at one address.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct DiskBody {
     /// Its id, or `first`.
     pub disk: String,

@@ -3,23 +3,24 @@
 use kinfolio_library::household::removal::Revoked;
 use kinfolio_library::household::theft::Steps;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::State;
 
 /// Result of removing a device.
-#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct DeviceRemoved {
     /// Whether it is in the chain.
     pub state: State,
     /// What has ended with it.
     #[serde(default)]
-    #[schema(required)]
+    #[cfg_attr(feature = "openapi", schema(required))]
     pub revoked: RevokedBody,
 }
 
 /// What was made on a removed device, and has ended with it.
-#[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct RevokedBody {
     /// The names of tokens and phones.
     pub tokens: Vec<String>,
@@ -40,7 +41,8 @@ impl From<Revoked> for RevokedBody {
 }
 
 /// What is left to do after a device was stolen.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct TheftSteps {
     /// The stolen device's name. Null if there was no theft, or the list was closed.
     pub device: Option<String>,
@@ -61,7 +63,8 @@ pub struct TheftSteps {
 }
 
 /// A webhook that has a new secret.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct RenewedWebhook {
     /// Its name.
     pub name: String,
@@ -90,7 +93,8 @@ impl TheftSteps {
 }
 
 /// The next recovery key, after a person has saved it.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[derive(Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct SavedKey {
     /// As `GET /api/v1/household/recovery-key/next` returned it.

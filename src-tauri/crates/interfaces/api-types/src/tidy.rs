@@ -3,13 +3,13 @@
 use kinfolio_library::catalog::{GuessSource, PhotoId};
 use kinfolio_library::tidy::{self, Card, Folder, Proposal, Reason, Step, Verdict};
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 /// Defines an enum of the API with the same values as one of the library.
 macro_rules! same_values {
     ($(#[$doc:meta])* $name:ident = $inner:ident: $($value:ident),+) => {
         $(#[$doc])*
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+        #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
         #[serde(rename_all = "snake_case")]
         #[expect(missing_docs, reason = "the library's type describes the values")]
         pub enum $name { $($value),+ }
@@ -55,19 +55,21 @@ kinfolio_common::hex_id!(
 );
 
 /// What is left to sort.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct TidyCards {
     /// The cards that have proposals, in the best order for working through them.
     pub cards: Vec<TidyCard>,
 }
 
 /// The proposals of one kind.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct TidyCard {
     /// The kind.
     pub card: CardName,
     /// Stands for all its proposals in an answer. It changes with any of them.
-    #[schema(value_type = String)]
+    #[cfg_attr(feature = "openapi", schema(value_type = String))]
     pub version: ProposalId,
     /// The number of its proposals.
     pub total: u64,
@@ -82,10 +84,11 @@ pub struct TidyCard {
 }
 
 /// Something that can be accepted or dismissed. It has the same id on every device.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ProposalBody {
     /// A hash of all that it would do.
-    #[schema(value_type = String)]
+    #[cfg_attr(feature = "openapi", schema(value_type = String))]
     pub id: ProposalId,
     /// Why it is made.
     pub reason: ProposalReason,
@@ -106,7 +109,8 @@ pub struct ProposalBody {
 }
 
 /// What would happen to one photo.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ProposedPhoto {
     /// The photo.
     pub id: String,
@@ -122,7 +126,8 @@ pub struct ProposedPhoto {
 }
 
 /// An answer to proposals of one card.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct TidyBody {
     /// The card.
@@ -131,11 +136,11 @@ pub struct TidyBody {
     pub answer: TidyAnswer,
     /// The ids of proposals, or the card's `version`. Without it, whatever the card has now.
     #[serde(default)]
-    #[schema(value_type = Option<Vec<String>>)]
+    #[cfg_attr(feature = "openapi", schema(value_type = Option<Vec<String>>))]
     pub proposals: Option<Vec<ProposalId>>,
     /// Photos that stay as they are, and are not proposed again.
     #[serde(default)]
-    #[schema(value_type = Vec<String>)]
+    #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
     pub except: Vec<PhotoId>,
 }
 
@@ -198,14 +203,16 @@ impl From<TidyBody> for tidy::Decision {
 }
 
 /// The folders directly in one.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct SourceFolders {
     /// By name.
     pub folders: Vec<SourceFolder>,
 }
 
 /// A folder in which photos were found.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct SourceFolder {
     /// Its path from the imported folder on. `path:` in a query finds its photos.
     pub path: String,

@@ -4,14 +4,14 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use kinfolio_library::{browse, catalog};
 use serde::{Deserialize, Serialize};
-use utoipa::{IntoParams, ToSchema};
 
 use super::State;
 use super::items::{Badge, ItemFacts, PartBody};
 use super::photo::{PhotoKind, TakenPrecision};
 
 /// Number of photos by month.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Timeline {
     /// Number of photos, not counting the trash.
     pub total: u64,
@@ -28,8 +28,9 @@ pub struct Timeline {
 }
 
 /// Selects what the timeline counts.
-#[derive(Clone, Debug, Default, Deserialize, IntoParams)]
-#[into_params(parameter_in = Query)]
+#[derive(Clone, Debug, Default, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub struct TimelineParams {
     /// `true`: files that belong together count as one, such as a Live Photo and its video, or a RAW file and its JPEG.
     #[serde(default)]
@@ -40,7 +41,8 @@ pub struct TimelineParams {
 }
 
 /// One month of the timeline.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct MonthCount {
     /// `yyyy-mm`.
     pub month: String,
@@ -49,14 +51,15 @@ pub struct MonthCount {
 }
 
 /// Selects photos of a month.
-#[derive(Clone, Debug, Default, Deserialize, IntoParams)]
+#[derive(Clone, Debug, Default, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub struct MonthParams {
     /// Number of photos to skip, starting with the newest.
     pub from: Option<u32>,
     /// Maximum number of photos; all by default.
-    #[param(minimum = 1)]
+    #[cfg_attr(feature = "openapi", param(minimum = 1))]
     pub limit: Option<u32>,
     /// `true`: files that belong together are one row, such as a Live Photo and its video, or a RAW file and its JPEG.
     #[serde(default)]
@@ -67,7 +70,8 @@ pub struct MonthParams {
 }
 
 /// Photos of one month.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Month {
     /// `yyyy-mm`.
     pub month: String,
@@ -78,7 +82,8 @@ pub struct Month {
 }
 
 /// The main place of each day of one month.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct MonthDays {
     /// `yyyy-mm`.
     pub month: String,
@@ -90,7 +95,8 @@ pub struct MonthDays {
 }
 
 /// The main place of a day.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct DayPlace {
     /// `yyyy-mm-dd`, by the cameras' local time.
     pub day: String,
@@ -108,7 +114,8 @@ impl From<browse::Day> for DayPlace {
 }
 
 /// A photo in the grid.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Row {
     /// The photo's id.
     pub id: String,
@@ -122,13 +129,13 @@ pub struct Row {
     pub undated: bool,
     /// The length of a video in milliseconds, if it was recorded.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub duration_ms: Option<u64>,
     /// Aspect ratio as displayed (width / height).
     pub ratio: f32,
     /// If it was edited: the value for `adjust` in the addresses of its pictures.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub adjusted: Option<String>,
     /// A tiny placeholder image, base64; empty if there is none.
     pub thumbhash: String,
@@ -143,14 +150,14 @@ pub struct Row {
     /// The first photo of its burst: at least three photos that one camera took within seconds. Absent if it is not
     /// part of a burst.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub burst: Option<String>,
     /// What it has besides its picture.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub badges: Vec<Badge>,
     /// The file with its short video: another one, or itself (see `GET /photos/{id}/motion`).
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub motion: Option<String>,
     /// With `group`: the files that belong to it and are not in the list themselves.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

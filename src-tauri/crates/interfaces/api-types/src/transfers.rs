@@ -2,10 +2,10 @@
 
 use kinfolio_library::household::network::{Behind, Flow, Transfers};
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 /// The transfers of this device.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct TransfersBody {
     /// Whether copying is paused. Changes, and photos that people open, still travel.
     pub paused: bool,
@@ -18,7 +18,8 @@ pub struct TransfersBody {
 }
 
 /// The transfers in one direction.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct FlowBody {
     /// The average of the last ten seconds.
     pub bytes_per_second: u64,
@@ -29,7 +30,8 @@ pub struct FlowBody {
 }
 
 /// A change of this device's transfers; absent fields stay unchanged.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct TransfersChange {
     /// Whether copying is paused.
@@ -39,7 +41,8 @@ pub struct TransfersChange {
 }
 
 /// Why a device does not have everything.
-#[derive(Clone, Copy, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum BehindBody {
     /// The responding device has no network.

@@ -3,17 +3,18 @@
 use kinfolio_library::export::updated::{Folder, Status};
 use kinfolio_library::import::path_text;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 /// The folders that this device keeps up to date.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct UpdatedFolders {
     /// In the order in which they were added.
     pub folders: Vec<UpdatedFolder>,
 }
 
 /// A folder with all originals and their sidecars.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct UpdatedFolder {
     /// Its absolute path.
     pub path: String,
@@ -26,7 +27,8 @@ pub struct UpdatedFolder {
 }
 
 /// A folder to keep up to date.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct NewUpdatedFolder {
     /// Its absolute path. It is created if it is missing.

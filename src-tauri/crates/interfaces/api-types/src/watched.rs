@@ -2,20 +2,21 @@
 
 use kinfolio_library::watched::{Folder, Status};
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::moment;
 use crate::import::Rejected;
 
 /// The folders that this device watches.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct WatchedFolders {
     /// In the order in which they were added.
     pub folders: Vec<WatchedFolder>,
 }
 
 /// A watched folder.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct WatchedFolder {
     /// Its absolute path.
     pub path: String,
@@ -47,7 +48,8 @@ pub struct WatchedFolder {
 }
 
 /// A folder to watch.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct NewWatched {
     /// Its absolute path.
@@ -61,7 +63,8 @@ pub struct NewWatched {
 }
 
 /// The cards and cameras that are plugged in.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct Cards {
     /// The paths of their `DCIM` folders.
     pub cards: Vec<String>,

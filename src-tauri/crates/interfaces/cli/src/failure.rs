@@ -80,10 +80,10 @@ pub(crate) enum Failure {
     WhichDevice(String),
     /// There is no usable certificate.
     #[error(transparent)]
-    Tls(#[from] kinfolio_http::tls::TlsError),
+    Tls(#[from] kinfolio_http_server::tls::TlsError),
     /// The settings for OpenTelemetry are not valid.
     #[error(transparent)]
-    Telemetry(#[from] kinfolio_http::telemetry::TelemetryError),
+    Telemetry(#[from] kinfolio_monitoring::telemetry::TelemetryError),
     /// A sign-in code is only in the memory of a node.
     #[error("a sign-in code needs a running node: start `kinfolio serve` first")]
     NotServing,

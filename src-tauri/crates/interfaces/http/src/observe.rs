@@ -5,11 +5,10 @@ use std::sync::atomic::Ordering;
 use axum::extract::{MatchedPath, Request};
 use axum::middleware::Next;
 use axum::response::Response;
+use kinfolio_monitoring::metrics::COUNTERS;
 use tokio::time::Instant;
 use tracing::Instrument;
 use tracing::field::Empty;
-
-use crate::metrics::COUNTERS;
 
 /// Spans name the route and not the path, which can name a photo, a tag or a person.
 pub(crate) async fn request(request: Request, next: Next) -> Response {

@@ -1,31 +1,20 @@
 //! The port for phones. It is open only while the household allows them, and answers nobody else. The device then
 //! also answers to the household's `.local` name.
 
-pub(crate) mod filter;
-
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
-use std::sync::Arc;
 use std::time::Duration;
 
-use axum::extract::{Request, State};
-use axum::http::StatusCode;
-use axum::middleware::{self, Next};
-use axum::response::Response;
-use axum::{Extension, Router};
-use futures_util::FutureExt;
-use kinfolio_api_types::Problem;
+use axum::middleware;
+use futures_util::future::BoxFuture;
 use kinfolio_environment::net::TcpListener;
-use kinfolio_immich::{Gate, Refusal};
+use kinfolio_http_access::Access;
+use kinfolio_http_access::phones::only_for_phones;
+use kinfolio_http_server::serve;
+use kinfolio_http_server::tls::{LocalName, Tls};
 use kinfolio_library::Library;
-use kinfolio_library::access::Grant;
-use kinfolio_library::phones::{self, Sender};
+use kinfolio_library::phones;
 use mdns_sd::{ServiceDaemon, ServiceInfo};
 use tokio_util::sync::CancellationToken;
-
-use crate::access::client::Client;
-use crate::access::{Access, check_token};
-use crate::tls::{LocalName, Tls};
-use crate::{App, serve};
 
 /// The variable that names another address than the default.
 pub const VARIABLE: &str = "KINFOLIO_PHONES";
@@ -35,46 +24,12 @@ const DEFAULT: SocketAddr = SocketAddr::new(IpAddr::V4(Ipv4Addr::UNSPECIFIED), 8
 /// How often the machine's addresses are looked at, and a port that is in use is tried.
 const INTERVAL: Duration = Duration::from_secs(60);
 
-/// The sender with a token. The window and the library's socket need none.
-pub(crate) async fn sender(app: &App, client: &Client, token: &str) -> Result<Sender, Problem> {
-    let grant = match app.access {
-        Access::Local => Grant::ADMIN,
-        Access::Network { .. } => check_token(app, client, token).await?,
-    };
-    Ok(Sender::of(&app.library, grant)?)
-}
-
-/// The routes of Immich's protocol.
-pub(crate) fn immich(app: &App) -> Router<App> {
-    kinfolio_immich::router(app.library.clone())
-        .route_layer(middleware::from_fn_with_state(app.clone(), add_gate))
-}
-
-async fn add_gate(
-    State(app): State<App>,
-    Extension(client): Extension<Client>,
-    mut request: Request,
-    next: Next,
-) -> Response {
-    let is_https = kinfolio_immich::IsHttps(client.is_https);
-    request.extensions_mut().insert(is_https);
-    let gate: Gate = Arc::new(move |token| {
-        let app = app.clone();
-        let client = client.clone();
-        let refusal = |problem: Problem| {
-            Refusal(
-                StatusCode::from_u16(problem.status).unwrap_or(StatusCode::FORBIDDEN),
-                problem.detail,
-            )
-        };
-        async move { sender(&app, &client, &token).await.map_err(refusal) }.boxed()
-    });
-    request.extensions_mut().insert(gate);
-    next.run(request).await
-}
-
 /// Opens and closes the port as the household's switch says, until the library closes.
-pub async fn serve(library: Library) {
+pub fn serve(library: Library) -> BoxFuture<'static, ()> {
+    Box::pin(follow_switch(library))
+}
+
+async fn follow_switch(library: Library) {
     let closing = library.closing();
     while closing
         .run_until_cancelled(phones::wait_until_allowed(&library, true))
@@ -134,7 +89,7 @@ async fn listen(library: &Library, stop: &CancellationToken) -> Result<(), Strin
     );
     let router = router.layer(middleware::from_fn_with_state(
         library.clone(),
-        filter::only_for_phones,
+        only_for_phones,
     ));
     let publish = async {
         loop {
@@ -147,7 +102,7 @@ async fn listen(library: &Library, stop: &CancellationToken) -> Result<(), Strin
     };
     let serving = serve::on_network(
         listener,
-        Tls::of_household(library.clone(), Vec::new()),
+        Some(Tls::of_household(library.clone(), Vec::new())),
         router,
         stop.clone(),
     );

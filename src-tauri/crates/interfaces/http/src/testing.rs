@@ -6,14 +6,16 @@ use axum::http::StatusCode;
 use axum::routing::{get, put};
 use axum::{Json, Router};
 use kinfolio_environment::activity;
+use kinfolio_http_server::handler::boxed;
 use serde_json::{Value, json};
 
-use crate::App;
-
-pub(crate) fn router() -> Router<App> {
+pub(crate) fn router() -> Router {
     Router::new()
-        .route("/testing/activity", get(report))
-        .route("/testing/held/{worker}", put(hold).delete(release))
+        .route("/testing/activity", get(boxed(report)))
+        .route(
+            "/testing/held/{worker}",
+            put(boxed(hold)).delete(boxed(release)),
+        )
 }
 
 async fn report() -> Json<Value> {

@@ -14,6 +14,9 @@ use futures_util::future::BoxFuture;
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::backup::CloudCredentials;
 use kinfolio_api_types::household::JoinedBody;
+use kinfolio_http_api::routes::backup::Root;
+use kinfolio_http_api::{extract, routes};
+use kinfolio_http_server::handler::boxed;
 use kinfolio_library::founding::{self, Joining};
 use kinfolio_library::layout::Layout;
 use kinfolio_library::node::KeyError;
@@ -23,8 +26,7 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::{Mutex, Notify, watch};
 use tokio::task::spawn_blocking;
 
-use crate::routes::backup::{Root, finding};
-use crate::{TrustedProxy, access, add_headers, extract};
+use crate::{TrustedProxy, add_headers};
 
 /// The first start in one data folder.
 pub struct Welcome {
@@ -73,7 +75,7 @@ impl Welcome {
     pub fn for_window(self: Arc<Self>, host: Arc<dyn Host>) -> Router {
         with_page(
             self.routes(host)
-                .layer(middleware::from_fn(access::guard_window)),
+                .layer(middleware::from_fn(kinfolio_http_access::check_window)),
         )
     }
 
@@ -94,17 +96,19 @@ impl Welcome {
     }
 
     fn routes(self: Arc<Self>, host: Arc<dyn Host>) -> Router {
-        Router::from(finding())
-            .route("/api/v1/household", post(found))
+        routes::without_library()
+            .route("/api/v1/household", post(boxed(found)))
             .route(
                 "/api/v1/household/join",
-                post(join).get(joining).delete(stop),
+                post(boxed(join)).get(boxed(joining)).delete(boxed(stop)),
             )
             .route(
                 "/api/v1/household/restore",
-                post(restore).get(restoring).delete(stop),
+                post(boxed(restore))
+                    .get(boxed(restoring))
+                    .delete(boxed(stop)),
             )
-            .route("/api/v1/{*rest}", any(no_library))
+            .route("/api/v1/{*rest}", any(boxed(no_library)))
             .with_state(Shared {
                 welcome: self,
                 host,

@@ -17,42 +17,52 @@ use axum::Router;
 use axum::extract::DefaultBodyLimit;
 use axum::routing::{get, post, put};
 use kinfolio_common::limits::SIGN_IN_BYTES_MAX;
+use kinfolio_http_server::handler::boxed;
 use kinfolio_library::Library;
 
 pub use request::{Gate, IsHttps, Refusal};
 
 /// The routes. Each request needs a [`Gate`] and [`IsHttps`] among its extensions.
-pub fn router<S>(library: Library) -> Router<S> {
+pub fn router(library: Library) -> Router {
     Router::new()
-        .route("/.well-known/immich", get(account::well_known))
-        .route("/api/server/{topic}", get(account::server))
+        .route("/.well-known/immich", get(boxed(account::well_known)))
+        .route("/api/server/{topic}", get(boxed(account::server)))
         .route(
             "/api/auth/login",
-            post(account::login).layer(DefaultBodyLimit::max(SIGN_IN_BYTES_MAX)),
+            post(boxed(account::login)).layer(DefaultBodyLimit::max(SIGN_IN_BYTES_MAX)),
         )
-        .route("/api/auth/logout", post(account::logout))
-        .route("/api/auth/validateToken", post(account::validate))
-        .route("/api/users/me", get(account::user))
-        .route("/api/users/me/preferences", get(account::preferences))
-        .route("/api/api-keys/me", get(account::key))
-        .route("/api/jobs", get(account::jobs))
-        .route("/api/jobs/{name}", put(account::command_job))
-        .route("/api/socket.io/", get(socket::open))
-        .route("/api/assets", post(assets::upload))
-        .route("/api/assets/bulk-upload-check", post(assets::check))
-        .route("/api/assets/statistics", get(assets::statistics))
-        .route("/api/assets/{id}", get(assets::one).put(assets::update))
-        .route("/api/assets/{id}/thumbnail", get(assets::thumbnail))
-        .route("/api/search/metadata", post(assets::search))
+        .route("/api/auth/logout", post(boxed(account::logout)))
+        .route("/api/auth/validateToken", post(boxed(account::validate)))
+        .route("/api/users/me", get(boxed(account::user)))
+        .route(
+            "/api/users/me/preferences",
+            get(boxed(account::preferences)),
+        )
+        .route("/api/api-keys/me", get(boxed(account::key)))
+        .route("/api/jobs", get(boxed(account::jobs)))
+        .route("/api/jobs/{name}", put(boxed(account::command_job)))
+        .route("/api/socket.io/", get(boxed(socket::open)))
+        .route("/api/assets", post(boxed(assets::upload)))
+        .route("/api/assets/bulk-upload-check", post(boxed(assets::check)))
+        .route("/api/assets/statistics", get(boxed(assets::statistics)))
+        .route(
+            "/api/assets/{id}",
+            get(boxed(assets::one)).put(boxed(assets::update)),
+        )
+        .route("/api/assets/{id}/thumbnail", get(boxed(assets::thumbnail)))
+        .route("/api/search/metadata", post(boxed(assets::search)))
         .route(
             "/api/albums",
-            get(labels::albums).post(labels::create_album),
+            get(boxed(labels::albums)).post(boxed(labels::create_album)),
         )
-        .route("/api/albums/{id}", get(labels::album))
-        .route("/api/albums/{id}/assets", put(labels::add_to_album))
-        .route("/api/tags", put(labels::create_tags))
-        .route("/api/tags/{id}/assets", put(labels::add_to_tag))
-        .route("/api/sync/stream", post(sync::stream))
-        .route("/api/sync/ack", post(sync::confirm).delete(sync::reset))
+        .route("/api/albums/{id}", get(boxed(labels::album)))
+        .route("/api/albums/{id}/assets", put(boxed(labels::add_to_album)))
+        .route("/api/tags", put(boxed(labels::create_tags)))
+        .route("/api/tags/{id}/assets", put(boxed(labels::add_to_tag)))
+        .route("/api/sync/stream", post(boxed(sync::stream)))
+        .route(
+            "/api/sync/ack",
+            post(boxed(sync::confirm)).delete(boxed(sync::reset)),
+        )
         .with_state(library)
 }

@@ -2,12 +2,12 @@
 
 use kinfolio_library::catalog::{DeviceId, Setting, SettingConflict, Written};
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::history::Names;
 
 /// A setting that two devices changed without knowing of each other's change.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct SettingConflictBody {
     /// `bucket`, `bucket_encrypted`, `scrub_every`, `prune_after`, `time_zone`, `placement`, `field` or `search`.
     pub setting: String,
@@ -20,7 +20,8 @@ pub struct SettingConflictBody {
 }
 
 /// A setting's value and who wrote it.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct SettingValue {
     /// The value as text; `null` if the setting was removed.
     pub value: Option<String>,
@@ -33,7 +34,8 @@ pub struct SettingValue {
 }
 
 /// The value to choose.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub struct SettingChoice {
     /// The edit that wrote the value, as in [`SettingValue::edit`].

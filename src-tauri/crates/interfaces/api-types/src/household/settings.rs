@@ -9,7 +9,6 @@ use kinfolio_library::household::{Device, Placement, Settings, SettingsChange, S
 use kinfolio_library::node::{DeviceId, Role};
 use serde::{Deserialize, Serialize};
 use url::Url;
-use utoipa::ToSchema;
 
 use super::SettingConflictBody;
 use crate::Problem;
@@ -19,7 +18,8 @@ use crate::change::present;
 const NEVER: &str = "never";
 
 /// The household's settings, the same on all devices.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct HouseholdBody {
     /// The household's name.
     pub household: String,
@@ -49,7 +49,8 @@ pub struct HouseholdBody {
 }
 
 /// Which originals a device keeps.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct PlacementBody {
     /// The device's id.
     pub device: String,
@@ -60,12 +61,13 @@ pub struct PlacementBody {
 }
 
 /// A change of the household's settings; absent fields stay unchanged.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct HouseholdChange {
     /// The bucket's address without secrets, or the absolute path of a folder; `null` removes the bucket.
     #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "present")]
-    #[schema(value_type = Option<String>)]
+    #[cfg_attr(feature = "openapi", schema(value_type = Option<String>))]
     pub bucket: Option<Option<String>>,
     /// Whether files in the bucket are to be encrypted.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -89,11 +91,11 @@ pub struct HouseholdChange {
     pub prune_after: Option<String>,
     /// An IANA time zone such as `Europe/Berlin`; `null` removes it.
     #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "present")]
-    #[schema(value_type = Option<String>)]
+    #[cfg_attr(feature = "openapi", schema(value_type = Option<String>))]
     pub time_zone: Option<Option<String>>,
     /// Where visitors from outside reach a device, such as `https://photos.example.org`; `null` removes it.
     #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "present")]
-    #[schema(value_type = Option<String>)]
+    #[cfg_attr(feature = "openapi", schema(value_type = Option<String>))]
     pub public_address: Option<Option<String>>,
     /// By device id: `all`, `recent`, `recent:DAYS` or `on-demand`.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]

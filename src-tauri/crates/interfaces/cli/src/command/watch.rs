@@ -10,7 +10,8 @@ use kinfolio_api_types::watched::{NewWatched, WatchedFolder, WatchedFolders};
 use kinfolio_common::files;
 use kinfolio_environment::StopSignals;
 use kinfolio_environment::net::socket;
-use kinfolio_http::{Access, router, serve};
+use kinfolio_http::{Access, router};
+use kinfolio_http_server::serve;
 use kinfolio_library::import::path_text;
 use kinfolio_library::{Library, watched};
 
@@ -74,8 +75,8 @@ async fn watch(library: &Library, api: &Api) -> Result<()> {
         path: path.clone(),
         source,
     })?;
-    tokio::spawn(serve::on(
-        serve::Socket(listener),
+    tokio::spawn(serve::on_socket(
+        listener,
         router(library, Access::Local),
         library.closing(),
     ));

@@ -12,11 +12,12 @@ use axum::routing::post;
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::access::SessionBody;
 use kinfolio_common::limits::SIGN_IN_BYTES_MAX;
+use kinfolio_http_access::client::Client;
+use kinfolio_http_access::{Caller, expect_own_origin};
+use kinfolio_http_api::extract;
 use kinfolio_library::Token;
 
-use crate::access::client::Client;
-use crate::access::{Caller, expect_own_origin};
-use crate::{TrustedProxy, extract};
+use crate::TrustedProxy;
 
 const COOKIE: &str = "kinfolio-welcome=";
 

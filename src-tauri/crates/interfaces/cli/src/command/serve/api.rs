@@ -13,12 +13,14 @@ use kinfolio_environment::StopSignals;
 use kinfolio_environment::net::TcpListener;
 use kinfolio_environment::net::socket;
 use kinfolio_environment::stdout;
-use kinfolio_http::telemetry::Telemetry;
-use kinfolio_http::tls::{LocalName, Tls};
-use kinfolio_http::{Access, TrustedProxy, log, router, serve, webhooks};
+use kinfolio_http::{Access, TrustedProxy, router};
+use kinfolio_http_server::serve;
+use kinfolio_http_server::tls::{LocalName, Tls};
 use kinfolio_library::layout::Layout;
 use kinfolio_library::node::EntryToken;
 use kinfolio_library::{Library, Token, access, backup, household, import};
+use kinfolio_monitoring::log;
+use kinfolio_monitoring::telemetry::Telemetry;
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
@@ -161,10 +163,15 @@ pub(super) async fn until_told(
     let network = router(library, Access::Network { trusted_proxies });
     let here = router(library, Access::Local);
     let mut listeners = JoinSet::new();
-    listeners.spawn(serve::on_network(listener, tls, network, stop.clone()));
-    listeners.spawn(serve::on(serve::Socket(local), here, stop.clone()));
+    listeners.spawn(serve::on_network(
+        listener,
+        Some(tls),
+        network,
+        stop.clone(),
+    ));
+    listeners.spawn(serve::on_socket(local, here, stop.clone()));
     let mut senders = JoinSet::new();
-    senders.spawn(webhooks::deliver(library.clone()));
+    senders.spawn(kinfolio_webhooks::deliver(library.clone()));
     if let Some(telemetry) = prepared.telemetry.clone() {
         senders.spawn(telemetry.send_all(library.clone()));
     }

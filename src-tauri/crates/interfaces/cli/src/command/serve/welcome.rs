@@ -5,8 +5,8 @@ use std::pin::Pin;
 use std::sync::Arc;
 
 use kinfolio_environment::net::TcpListener;
-use kinfolio_http::serve;
 use kinfolio_http::welcome::{Host, Welcome};
+use kinfolio_http_server::serve;
 use kinfolio_library::layout::Layout;
 use kinfolio_library::{LibraryError, Token};
 use tokio_util::sync::CancellationToken;

@@ -1,0 +1,130 @@
+//! Which requests see hidden photos: those of commands on this machine, and those with a key of the page *Hidden*.
+//!
+//! Handlers do not check this. The [`Library`] that they get knows hidden photos only while [`select`] says so.
+
+use std::time::Duration;
+
+use axum::extract::Request;
+use axum::http::{HeaderValue, StatusCode, header};
+use axum::middleware::Next;
+use axum::response::Response;
+use kinfolio_api_types::Problem;
+use kinfolio_http_access::Caller;
+use kinfolio_library::Library;
+use kinfolio_library::access::{Grant, Scope, password};
+use parking_lot::Mutex;
+use sha2::{Digest, Sha256};
+use tokio::time::Instant;
+
+use crate::App;
+use crate::parameter::take_parameter;
+
+/// The key is in the address, because pictures and videos cannot send headers.
+const PARAMETER: &str = "hidden";
+const KEY_LIFETIME: Duration = Duration::from_secs(3600);
+/// A further key ends the oldest one.
+const KEYS_MAX: usize = 64;
+
+tokio::task_local! {
+    /// Set while a request that sees hidden photos is handled.
+    static SEES_HIDDEN: ();
+}
+
+/// The library as the current request may see it.
+pub(crate) fn library(app: &App) -> Library {
+    match SEES_HIDDEN.try_with(|()| ()) {
+        Ok(()) => app.library.with_hidden(),
+        Err(_) => app.library.clone(),
+    }
+}
+
+/// The keys that this router has handed out.
+#[derive(Default)]
+pub(crate) struct Keys(Mutex<Vec<(Key, Instant)>>);
+
+/// A key works only with the same credentials, and until the password changes.
+#[derive(PartialEq)]
+struct Key {
+    hash: [u8; 32],
+    grant: Option<Grant>,
+    password: Option<i64>,
+}
+
+impl Key {
+    fn new(library: &Library, caller: &Caller, key: &str) -> Self {
+        Self {
+            hash: Sha256::digest(key).into(),
+            grant: caller.grant(),
+            password: password::version(library.access()),
+        }
+    }
+}
+
+impl Keys {
+    pub(crate) fn create(&self, library: &Library, caller: &Caller) -> String {
+        let key = hex::encode(kinfolio_environment::random::<32>());
+        let mut all = self.0.lock();
+        all.truncate(KEYS_MAX - 1);
+        all.insert(0, (Key::new(library, caller, &key), Instant::now()));
+        key
+    }
+
+    pub(crate) fn end(&self, key: &str) {
+        let hash: [u8; 32] = Sha256::digest(key).into();
+        self.0.lock().retain(|(one, _)| one.hash != hash);
+    }
+
+    fn has(&self, key: &Key) -> bool {
+        let all = self.0.lock();
+        all.iter()
+            .any(|(one, made)| one == key && made.elapsed() < KEY_LIFETIME)
+    }
+}
+
+/// Whether a caller gets a key, with the household's password if it has one.
+pub(crate) fn may_unlock(caller: &Caller) -> bool {
+    caller
+        .grant()
+        .is_some_and(|grant| grant.scope.allows(Scope::Edit))
+        && !caller.is_phone()
+}
+
+/// The library with hidden photos, if the caller could get a key without a password.
+pub(crate) fn unless_locked(library: Library, caller: &Caller) -> Library {
+    if may_unlock(caller) && password::version(library.access()).is_none() {
+        library.with_hidden()
+    } else {
+        library
+    }
+}
+
+/// Decides whether a request sees hidden photos, and removes the key from its address.
+pub(crate) async fn select(
+    app: &App,
+    caller: &Caller,
+    mut request: Request,
+    next: Next,
+) -> Result<Response, Problem> {
+    if !request.uri().path().starts_with("/api/v1/") {
+        return Ok(next.run(request).await);
+    }
+    let Some(key) = take_parameter(request.uri_mut(), PARAMETER)? else {
+        return Ok(if app.is_for_commands {
+            SEES_HIDDEN
+                .scope((), async { next.run(request).await })
+                .await
+        } else {
+            next.run(request).await
+        });
+    };
+    if !app.hidden_keys.has(&Key::new(&app.library, caller, &key)) {
+        let detail = "the hidden photos are locked again: open the page Hidden once more";
+        return Err(Problem::new(StatusCode::FORBIDDEN, "hidden_locked", detail));
+    }
+    let mut response = SEES_HIDDEN
+        .scope((), async { next.run(request).await })
+        .await;
+    let headers = response.headers_mut();
+    headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
+    Ok(response)
+}

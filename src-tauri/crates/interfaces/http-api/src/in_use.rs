@@ -1,0 +1,16 @@
+//! Tells the backup when a person uses the app, so that it asks a cloud more often for the changes of other devices.
+
+use axum::extract::Request;
+use kinfolio_library::{Library, backup};
+
+/// The routes that show photos. Open pages and monitors read others regularly while nobody is there.
+const BROWSING: [&str; 3] = ["timeline", "search", "photos"];
+
+/// Notes each request that shows photos or changes something.
+pub(crate) fn note(library: &Library, request: &Request) {
+    if let Some(route) = request.uri().path().strip_prefix("/api/v1/")
+        && (!request.method().is_safe() || BROWSING.iter().any(|one| route.starts_with(one)))
+    {
+        backup::note_use(library.backup());
+    }
+}

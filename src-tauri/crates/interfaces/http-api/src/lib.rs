@@ -1,0 +1,80 @@
+//! The routes of the API. They contain no logic about photos: every handler parses the request, calls one use case of
+//! `kinfolio-library` and converts the result.
+//!
+//! The program serves the committed OpenAPI description. So the attributes that describe the handlers are compiled
+//! only for the test that writes it.
+
+mod consistent;
+#[cfg(test)]
+mod description;
+pub mod extract;
+mod hidden;
+mod in_use;
+mod parameter;
+mod range;
+pub mod routes;
+
+use std::sync::Arc;
+
+use axum::extract::{FromRef, Request, State};
+use axum::middleware::Next;
+use axum::response::Response;
+use axum::{Extension, Router};
+use kinfolio_api_types::Problem;
+use kinfolio_http_access::{Caller, Guard};
+use kinfolio_library::Library;
+
+/// State shared by all handlers. Most of them take only its [`Library`].
+#[derive(Clone, derive_more::Deref)]
+pub struct App(Arc<Shared>);
+
+/// What the clones of an [`App`] share.
+pub struct Shared {
+    /// Without hidden photos.
+    library: Library,
+    is_for_commands: bool,
+    hidden_keys: hidden::Keys,
+    downloads: routes::downloads::Downloads,
+    guard: Arc<Guard>,
+}
+
+impl App {
+    /// The API of `library`. Local requests see hidden photos if `library` does.
+    pub fn new(library: &Library, guard: Arc<Guard>) -> Self {
+        Self(Arc::new(Shared {
+            library: library.without_hidden(),
+            is_for_commands: guard.is_local() && library.shows_hidden(),
+            hidden_keys: hidden::Keys::default(),
+            downloads: routes::downloads::Downloads::default(),
+            guard,
+        }))
+    }
+
+    /// Whether requests to the API see hidden photos without a key.
+    pub fn is_for_commands(&self) -> bool {
+        self.is_for_commands
+    }
+
+    /// All routes. Their requests must have passed [`kinfolio_http_access::check`] and then [`prepare`].
+    pub fn router(&self) -> Router {
+        routes::all().with_state(self.clone())
+    }
+}
+
+impl FromRef<App> for Library {
+    fn from_ref(app: &App) -> Self {
+        hidden::library(app)
+    }
+}
+
+/// The layer for what all routes have in common, such as the parameters `consistent` and `hidden`.
+pub async fn prepare(
+    State(app): State<App>,
+    Extension(caller): Extension<Caller>,
+    mut request: Request,
+    next: Next,
+) -> Result<Response, Problem> {
+    in_use::note(&app.library, &request);
+    consistent::wait(&app.library, &mut request).await?;
+    hidden::select(&app, &caller, request, next).await
+}

@@ -1,0 +1,92 @@
+//! Albums: their settings, and their photos in order.
+
+use axum::Json;
+use axum::extract::State;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::albums::{AlbumChange, Albums, PageParams, ReorderBody};
+use kinfolio_api_types::bodies;
+use kinfolio_api_types::items::GroupParams;
+use kinfolio_api_types::labels::Defined;
+use kinfolio_api_types::search::SearchResults;
+use kinfolio_library::query::SEARCH_LIMIT_MAX;
+use kinfolio_library::{Library, albums, edit};
+use tokio::time::Instant;
+
+use super::search::{LIMIT_DEFAULT, bounded};
+use super::sharing::ShareParams;
+use crate::extract::{self, Query, Segment};
+
+/// Lists the household's albums, with counts and settings
+#[cfg_attr(test, utoipa::path(
+    get,
+    path = "/api/v1/albums",
+    tag = "organise",
+    params(GroupParams),
+    responses((status = 200, body = Albums))
+))]
+pub(crate) async fn albums(
+    State(library): State<Library>,
+    Query(params): Query<GroupParams>,
+) -> Result<Json<Albums>, Problem> {
+    let albums = bodies(albums::list(&library, params.group).await?);
+    Ok(Json(Albums { albums }))
+}
+
+/// Lists the photos of an album in its order
+///
+/// Files that belong together are one photo.
+#[cfg_attr(test, utoipa::path(
+    get,
+    path = "/api/v1/albums/{name}/photos",
+    tag = "organise",
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`"), PageParams),
+    responses((status = 200, body = SearchResults))
+))]
+pub(crate) async fn album_photos(
+    State(library): State<Library>,
+    Segment(name): Segment<String>,
+    Query(params): Query<PageParams>,
+) -> Result<Json<SearchResults>, Problem> {
+    let begun = Instant::now();
+    let limit = bounded(params.limit, LIMIT_DEFAULT, SEARCH_LIMIT_MAX)?;
+    let found = albums::page(&library, &name, params.from as usize, limit).await?;
+    Ok(Json(SearchResults::new(found, begun)))
+}
+
+/// Changes the order, cover, folder or search of an album
+#[cfg_attr(test, utoipa::path(
+    patch,
+    path = "/api/v1/albums/{name}/settings",
+    tag = "organise",
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`"), ShareParams),
+    responses((status = 200, body = Defined))
+))]
+pub(crate) async fn change_album(
+    Query(share): Query<ShareParams>,
+    State(library): State<Library>,
+    Segment(name): Segment<String>,
+    extract::Json(body): extract::Json<AlbumChange>,
+) -> Result<Json<Defined>, Problem> {
+    let state = edit::album(&library, &name, body.into(), share.or_yes()).await?;
+    Ok(Json(state.into()))
+}
+
+/// Moves photos within an album
+///
+/// Its order becomes `manual`.
+#[cfg_attr(test, utoipa::path(
+    post,
+    path = "/api/v1/albums/{name}/reorder",
+    tag = "organise",
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
+    responses((status = 200, body = Defined))
+))]
+pub(crate) async fn reorder_album(
+    State(library): State<Library>,
+    Segment(name): Segment<String>,
+    extract::Json(body): extract::Json<ReorderBody>,
+) -> Result<Json<Defined>, Problem> {
+    let state =
+        albums::reorder(&library, &name, body.ids.into_iter().collect(), body.before).await?;
+    Ok(Json(state.into()))
+}

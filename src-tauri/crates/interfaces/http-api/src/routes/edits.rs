@@ -1,0 +1,144 @@
+//! Changes of many photos at once.
+
+use axum::Json;
+use axum::extract::State;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::bodies;
+use kinfolio_api_types::change::{EditsBody, EditsDone, PurgeBody, ShiftBody};
+use kinfolio_api_types::foreseen::PurgeForeseen;
+use kinfolio_api_types::names::{NamesBody, NamesFound};
+use kinfolio_library::catalog::{Change, PhotoId};
+use kinfolio_library::edit::{self, Selection};
+use kinfolio_library::{Library, file_names, purge};
+
+use super::sharing::ShareParams;
+use crate::extract::{self, Query};
+
+/// Changes many photos with one edit
+///
+/// Up to 100,000 photos change in one block, all or none. A query can select more. They are changed in parts, which
+/// can stop halfway (`partly_changed`). One undo reverts all parts.
+#[cfg_attr(test, utoipa::path(
+    post,
+    path = "/api/v1/edits",
+    params(ShareParams),
+    tag = "photos",
+    responses((status = 200, body = EditsDone))
+))]
+pub(crate) async fn apply(
+    State(library): State<Library>,
+    Query(share): Query<ShareParams>,
+    extract::Json(body): extract::Json<EditsBody>,
+) -> Result<Json<EditsDone>, Problem> {
+    let selection = selected(body.ids, body.query, body.except, body.group)?;
+    let change = Change::try_from(body.change)?;
+    let done = edit::apply(&library, selection, change, share.or_yes()).await?;
+    let unchanged =
+        done.photos > 0 && kinfolio_library::undo::latest_changed_nothing(&library).await?;
+    Ok(Json(EditsDone {
+        unchanged,
+        ..done.into()
+    }))
+}
+
+/// Moves the capture times of many photos by the same amount
+///
+/// Corrects a camera clock that was wrong, for up to 30,000 files. One undo reverts it. Photos of which only the month
+/// or year is known stay as they are, and so do those with only a day, unless the amount is whole days.
+#[cfg_attr(test, utoipa::path(
+    post,
+    path = "/api/v1/shift",
+    params(ShareParams),
+    tag = "photos",
+    responses((status = 200, body = EditsDone))
+))]
+pub(crate) async fn shift(
+    State(library): State<Library>,
+    Query(share): Query<ShareParams>,
+    extract::Json(body): extract::Json<ShiftBody>,
+) -> Result<Json<EditsDone>, Problem> {
+    let selection = selected(body.ids, body.query, body.except, body.group)?;
+    let ms = i64::from(body.seconds) * 1000;
+    let done = kinfolio_library::shift::apply(&library, selection, ms, share.or_yes()).await?;
+    Ok(Json(done.into()))
+}
+
+/// Purges photos
+///
+/// Permanently deletes their originals on all devices of the household; the records and their histories stay. Only
+/// photos in the trash are purged. If only a photo's last copy is known to be good, its id must also be in
+/// `last_copies`.
+#[cfg_attr(test, utoipa::path(
+    post,
+    path = "/api/v1/purge",
+    tag = "photos",
+    responses((status = 200, body = EditsDone))
+))]
+pub(crate) async fn purge(
+    State(library): State<Library>,
+    extract::Json(body): extract::Json<PurgeBody>,
+) -> Result<Json<EditsDone>, Problem> {
+    let selection = selected(body.ids, body.query, body.except, body.group)?;
+    let done = purge::purge(&library, selection, body.last_copies).await?;
+    Ok(Json(done.into()))
+}
+
+/// Previews the effect of a purge
+///
+/// Takes the same body as `POST /purge` and changes nothing.
+#[cfg_attr(test, utoipa::path(
+    post,
+    path = "/api/v1/purge/preview",
+    tag = "photos",
+    responses((status = 200, body = PurgeForeseen))
+))]
+pub(crate) async fn foresee_purge(
+    State(library): State<Library>,
+    extract::Json(body): extract::Json<PurgeBody>,
+) -> Result<Json<PurgeForeseen>, Problem> {
+    let selection = selected(body.ids, body.query, body.except, body.group)?;
+    let foreseen = purge::consequences(&library, selection).await?;
+    Ok(Json(foreseen.into()))
+}
+
+/// Finds photos by file name
+///
+/// Works like `kinfolio edit Canon.jpg`: a name finds the photos that were imported under exactly that name, never
+/// others that match its words. Changes nothing.
+#[cfg_attr(test, utoipa::path(
+    post,
+    path = "/api/v1/names",
+    tag = "photos",
+    responses((status = 200, body = NamesFound))
+))]
+pub(crate) async fn names(
+    State(library): State<Library>,
+    extract::Json(body): extract::Json<NamesBody>,
+) -> Result<Json<NamesFound>, Problem> {
+    let called =
+        file_names::find_by_name(library.searcher(), body.names, body.query.as_deref()).await?;
+    let names = bodies(called);
+    Ok(Json(NamesFound { names }))
+}
+
+/// The photos that a body selects, by ids or by a query. With `group`, all their files.
+pub(super) fn selected(
+    ids: Option<Vec<PhotoId>>,
+    query: Option<String>,
+    except: Option<Vec<PhotoId>>,
+    group: bool,
+) -> Result<Selection, Problem> {
+    match (ids, query, except) {
+        (Some(ids), None, None) if group => Ok(Selection::Items(ids)),
+        (Some(ids), None, None) => Ok(Selection::Ids(ids)),
+        (None, Some(query), except) => Ok(Selection::Query {
+            query,
+            except: except.into_iter().flatten().collect(),
+            of_items: group,
+        }),
+        _ => {
+            let detail = "select the photos either by `ids`, or by `query` and optionally `except`";
+            Err(Problem::unprocessable("bad_body", detail))
+        }
+    }
+}

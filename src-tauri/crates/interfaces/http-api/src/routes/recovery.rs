@@ -1,0 +1,137 @@
+//! The household's recovery key, only for this machine's window and command line, and the steps after a theft.
+
+use std::path::PathBuf;
+
+use axum::extract::State;
+use axum::http::StatusCode;
+use axum::{Extension, Json};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::household::{HouseholdChanged, RecoveryKeyBody, RecoveryKeyFile};
+use kinfolio_api_types::theft::{SavedKey, TheftSteps};
+use kinfolio_http_access::Caller;
+use kinfolio_library::household::theft;
+use kinfolio_library::node::{KeyError, RecoveryKey};
+use kinfolio_library::{Library, restore};
+
+use super::household::qr;
+use crate::extract;
+
+/// The error for requests over the network.
+const ELSEWHERE: &str = "the recovery key is not available over the network: open Kinfolio on the machine itself, \
+    or run `kinfolio recovery-key` there";
+
+/// Returns the household's recovery key
+///
+/// Available only in the app's window and on the library's socket `api.sock`, because the key and the bucket together
+/// give access to everything.
+#[cfg_attr(test, utoipa::path(
+    get,
+    path = "/api/v1/household/recovery-key",
+    tag = "household",
+    responses((status = 200, body = RecoveryKeyBody))
+))]
+pub(crate) async fn show(
+    State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
+) -> Result<Json<RecoveryKeyBody>, Problem> {
+    caller.expect_local(ELSEWHERE)?;
+    shown(&theft::recovery_key(&library)?)
+}
+
+fn shown(key: &RecoveryKey) -> Result<Json<RecoveryKeyBody>, Problem> {
+    let key = key.to_text();
+    Ok(Json(RecoveryKeyBody {
+        qr: qr(&key.to_ascii_uppercase())?,
+        recovery_key: key,
+    }))
+}
+
+/// Writes the recovery key to a file
+///
+/// Only for the app's own window, which can select paths.
+#[cfg_attr(test, utoipa::path(
+    post,
+    path = "/api/v1/household/recovery-key/file",
+    tag = "household",
+    responses((status = 204))
+))]
+pub(crate) async fn save(
+    State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
+    extract::Json(body): extract::Json<RecoveryKeyFile>,
+) -> Result<StatusCode, Problem> {
+    caller.expect_local(ELSEWHERE)?;
+    let key = match body.next {
+        Some(true) => theft::next_key(&library)?,
+        Some(false) | None => theft::recovery_key(&library)?,
+    };
+    restore::save_recovery_key(&key, &PathBuf::from(body.path))?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Returns the recovery key that would replace the current one
+///
+/// Changes nothing. The key stays the same until a device joins or leaves. Only in the app's window and on `api.sock`.
+#[cfg_attr(test, utoipa::path(
+    get,
+    path = "/api/v1/household/recovery-key/next",
+    tag = "household",
+    responses((status = 200, body = RecoveryKeyBody))
+))]
+pub(crate) async fn next_key(
+    State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
+) -> Result<Json<RecoveryKeyBody>, Problem> {
+    caller.expect_local(ELSEWHERE)?;
+    shown(&theft::next_key(&library)?)
+}
+
+/// Replaces the recovery key
+///
+/// Call this only after a person has saved the next key: from now on a restore needs it. Only in the app's window and
+/// on `api.sock`.
+#[cfg_attr(test, utoipa::path(
+    put,
+    path = "/api/v1/household/recovery-key",
+    tag = "household",
+    responses((status = 200, body = HouseholdChanged))
+))]
+pub(crate) async fn replace_key(
+    State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
+    extract::Json(body): extract::Json<SavedKey>,
+) -> Result<Json<HouseholdChanged>, Problem> {
+    caller.expect_local(ELSEWHERE)?;
+    let unread = |error: KeyError| Problem::unprocessable("bad_key", error.to_string());
+    let saved = body.recovery_key.parse().map_err(unread)?;
+    Ok(Json(theft::replace_key(&library, &saved).await?.into()))
+}
+
+/// Returns what is left to do after a device was stolen
+#[cfg_attr(test, utoipa::path(
+    get,
+    path = "/api/v1/household/theft",
+    tag = "household",
+    responses((status = 200, body = TheftSteps))
+))]
+pub(crate) async fn theft_steps(
+    State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
+) -> Result<Json<TheftSteps>, Problem> {
+    let is_local = caller.expect_local(ELSEWHERE).is_ok();
+    Ok(Json(TheftSteps::new(theft::steps(&library)?, is_local)))
+}
+
+/// Closes the list of steps after a theft
+///
+/// Refused until the recovery key is replaced.
+#[cfg_attr(test, utoipa::path(
+    delete,
+    path = "/api/v1/household/theft",
+    tag = "household",
+    responses((status = 204))
+))]
+pub(crate) async fn close_theft(State(library): State<Library>) -> Result<StatusCode, Problem> {
+    theft::close(&library).await?;
+    Ok(StatusCode::NO_CONTENT)
+}

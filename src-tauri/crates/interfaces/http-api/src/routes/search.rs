@@ -1,0 +1,89 @@
+//! Search routes.
+
+use axum::Json;
+use axum::extract::State;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::bodies;
+use kinfolio_api_types::map::{SuggestParams, Suggestions};
+use kinfolio_api_types::search::{SearchParams, SearchResults, SortBy};
+use kinfolio_library::query::{self, SEARCH_LIMIT_MAX, Sort, Wanted};
+use kinfolio_library::{Library, suggest};
+use tokio::time::Instant;
+
+use crate::extract::Query;
+
+/// Default number of photos per page.
+pub(super) const LIMIT_DEFAULT: u32 = 100;
+
+/// Searches for photos
+#[cfg_attr(test, utoipa::path(
+    get,
+    path = "/api/v1/search",
+    tag = "photos",
+    params(SearchParams),
+    responses((status = 200, body = SearchResults))
+))]
+pub(crate) async fn search(
+    State(library): State<Library>,
+    Query(params): Query<SearchParams>,
+) -> Result<Json<SearchResults>, Problem> {
+    let begun = Instant::now();
+    let wanted = Wanted {
+        query: params.q,
+        limit: bounded(params.limit, LIMIT_DEFAULT, SEARCH_LIMIT_MAX)?,
+        cursor: params.cursor,
+        of_items: params.group,
+        forms: params.forms.unwrap_or(true),
+        sort: params.sort.map(|sort| match sort {
+            SortBy::Newest => Sort::Newest,
+            SortBy::Oldest => Sort::Oldest,
+            SortBy::Relevance => Sort::Relevance,
+        }),
+    };
+    let searcher = library.searcher();
+    let found = if params.guesses {
+        query::guesses(searcher, wanted.clone()).await?
+    } else {
+        query::search(searcher, wanted.clone()).await?
+    };
+    let mut is_empty = found.total == 0;
+    if is_empty && params.guesses {
+        is_empty = query::search(searcher, wanted.clone()).await?.total == 0;
+    }
+    let without = if is_empty {
+        bodies(query::shorter(searcher, &wanted, params.guesses).await?)
+    } else {
+        Vec::new()
+    };
+    Ok(Json(SearchResults {
+        without,
+        ..SearchResults::new(found, begun)
+    }))
+}
+
+/// Suggests searches for the start of a word
+#[cfg_attr(test, utoipa::path(
+    get,
+    path = "/api/v1/suggestions",
+    tag = "photos",
+    params(SuggestParams),
+    responses((status = 200, body = Suggestions))
+))]
+pub(crate) async fn suggestions(
+    State(library): State<Library>,
+    Query(params): Query<SuggestParams>,
+) -> Result<Json<Suggestions>, Problem> {
+    let found = suggest::suggest(&library, &params.q).await?;
+    let suggestions = bodies(found);
+    Ok(Json(Suggestions { suggestions }))
+}
+
+/// Checks that a limit is between 1 and `max`.
+pub(crate) fn bounded(given: Option<u32>, default: u32, max: u32) -> Result<usize, Problem> {
+    let limit = given.unwrap_or(default);
+    if limit == 0 || limit > max {
+        let detail = format!("limit must be between 1 and {max}, not {limit}");
+        return Err(Problem::bad_request("bad_limit", detail));
+    }
+    Ok(limit as usize)
+}

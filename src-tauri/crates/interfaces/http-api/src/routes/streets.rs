@@ -1,0 +1,156 @@
+//! The street maps on this device, and their tiles.
+
+use axum::body::Body;
+use axum::extract::State;
+use axum::http::{StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use axum::{Extension, Json};
+use futures_util::TryStreamExt;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::bodies;
+use kinfolio_http_access::Caller;
+use kinfolio_library::Library;
+use kinfolio_library::streets::{self, StreetMap};
+use serde::{Deserialize, Serialize};
+
+use super::imports::absolute;
+use crate::extract::{Query, Segment, Segments};
+
+/// The street maps on this device.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(utoipa::ToSchema))]
+pub(crate) struct StreetMaps {
+    /// By name.
+    maps: Vec<StreetMapBody>,
+}
+
+/// A street map of a region.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(utoipa::ToSchema))]
+pub(crate) struct StreetMapBody {
+    /// The name of its file.
+    name: String,
+    /// Its size in bytes.
+    size: u64,
+    /// `[south, west, north, east]` in degrees; `null` if the file is damaged.
+    bbox: Option<[f64; 4]>,
+    /// The lowest and the highest zoom of its tiles; `null` if the file is damaged.
+    zooms: Option<[u8; 2]>,
+}
+
+impl From<StreetMap> for StreetMapBody {
+    fn from(map: StreetMap) -> Self {
+        let coverage = map.coverage.ok();
+        Self {
+            name: map.name,
+            size: map.size,
+            bbox: coverage.map(|of| of.bounds),
+            zooms: coverage.map(|of| of.zooms.into()),
+        }
+    }
+}
+
+/// Lists the street maps on this device
+#[cfg_attr(test, utoipa::path(
+    get,
+    path = "/api/v1/streets",
+    tag = "photos",
+    responses((status = 200, body = StreetMaps))
+))]
+pub(crate) async fn street_maps(
+    State(library): State<Library>,
+) -> Result<Json<StreetMaps>, Problem> {
+    let maps = bodies(streets::list(&library).await?);
+    Ok(Json(StreetMaps { maps }))
+}
+
+/// Where a street map comes from.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(utoipa::IntoParams))]
+#[serde(deny_unknown_fields)]
+#[cfg_attr(test, into_params(parameter_in = Query))]
+pub(crate) struct SourceParams {
+    /// A file on this machine to copy instead of the body. Only for the app's window and the socket `api.sock`.
+    path: Option<String>,
+}
+
+/// Adds a street map
+///
+/// The body is a `PMTiles` file of version 3 with vector tiles. It replaces a map with the same name.
+#[cfg_attr(test, utoipa::path(
+    put,
+    path = "/api/v1/streets/{name}",
+    tag = "photos",
+    params(("name" = String, Path, description = "Ends with `.pmtiles`"), SourceParams),
+    request_body(content = Vec<u8>, content_type = "application/octet-stream"),
+    responses((status = 204, description = "Added"))
+))]
+pub(crate) async fn add_street_map(
+    State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
+    Segment(name): Segment<String>,
+    Query(params): Query<SourceParams>,
+    body: Body,
+) -> Result<StatusCode, Problem> {
+    match params.path {
+        Some(path) => {
+            caller.expect_local("only the machine that holds the library can name a path: send the file as the body")?;
+            streets::copy(&library, &name, &absolute(&path)?).await?;
+        }
+        None => {
+            streets::add(
+                &library,
+                &name,
+                body.into_data_stream().map_err(std::io::Error::other),
+            )
+            .await?;
+        }
+    }
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Removes a street map
+#[cfg_attr(test, utoipa::path(
+    delete,
+    path = "/api/v1/streets/{name}",
+    tag = "photos",
+    params(("name" = String, Path, description = "Ends with `.pmtiles`")),
+    responses((status = 204, description = "It is not there any more"))
+))]
+pub(crate) async fn remove_street_map(
+    State(library): State<Library>,
+    Segment(name): Segment<String>,
+) -> Result<StatusCode, Problem> {
+    streets::remove(&library, &name).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Returns a tile of a street map
+#[cfg_attr(test, utoipa::path(
+    get,
+    path = "/api/v1/streets/{name}/{zoom}/{x}/{y}",
+    tag = "photos",
+    params(
+        ("name" = String, Path, description = "Ends with `.pmtiles`"),
+        ("zoom" = u8, Path, description = "As in web maps"),
+        ("x" = u32, Path, description = "From the west"),
+        ("y" = u32, Path, description = "From the north"),
+    ),
+    responses(
+        (status = 200, body = Vec<u8>, content_type = "application/vnd.mapbox-vector-tile"),
+        (status = 204, description = "The map has no tile there"),
+    )
+))]
+pub(crate) async fn street_tile(
+    State(library): State<Library>,
+    Segments((name, zoom, x, y)): Segments<(String, u8, u32, u32)>,
+) -> Result<Response, Problem> {
+    Ok(match streets::tile(&library, &name, zoom, x, y).await? {
+        Some(tile) => (
+            [(header::CONTENT_TYPE, "application/vnd.mapbox-vector-tile")],
+            tile,
+        )
+            .into_response(),
+        None => StatusCode::NO_CONTENT.into_response(),
+    })
+}

@@ -1,0 +1,117 @@
+//! The imported folders, and the proposals for sorting a library.
+
+use axum::Json;
+use axum::extract::State;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::bodies;
+use kinfolio_api_types::change::EditsDone;
+use kinfolio_api_types::tidy::{
+    CardName, ProposalBody, ProposalId, SourceFolders, TidyBody, TidyCard, TidyCards,
+};
+use kinfolio_library::{Library, tidy};
+use serde::Deserialize;
+
+use super::sharing::ShareParams;
+use crate::extract::{self, Query};
+
+/// Selects proposals.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(utoipa::IntoParams))]
+#[serde(deny_unknown_fields)]
+#[cfg_attr(test, into_params(parameter_in = Query))]
+pub(crate) struct TidyParams {
+    /// Only this card.
+    card: Option<CardName>,
+    /// Only the proposal with this id.
+    #[cfg_attr(test, param(value_type = Option<String>))]
+    proposal: Option<ProposalId>,
+    /// Most proposals of each card; 50 by default.
+    limit: Option<u32>,
+    /// Most photos of each proposal; 6 by default.
+    photos: Option<u32>,
+}
+
+/// Lists proposals for sorting the library
+///
+/// They are the same on all devices, and never include hidden photos. This changes nothing.
+#[cfg_attr(test, utoipa::path(
+    get,
+    path = "/api/v1/tidy",
+    tag = "organise",
+    params(TidyParams),
+    responses((status = 200, body = TidyCards))
+))]
+pub(crate) async fn proposals(
+    State(library): State<Library>,
+    Query(params): Query<TidyParams>,
+) -> Result<Json<TidyCards>, Problem> {
+    let all = library.tidy().proposals().await?;
+    let cards = all
+        .chunk_by(|one, other| one.card == other.card)
+        .filter(|all| params.card.is_none_or(|card| card == all[0].card.into()));
+    let cards = cards.map(|all| {
+        let wanted = all.iter().filter(|one| {
+            params
+                .proposal
+                .is_none_or(|id| id.0 == one.id.to_be_bytes())
+        });
+        let wanted = wanted
+            .take(params.limit.unwrap_or(50) as usize)
+            .map(|one| ProposalBody::new(one, params.photos.unwrap_or(6) as usize));
+        TidyCard::new(all[0].card, all, wanted.collect())
+    });
+    Ok(Json(TidyCards {
+        cards: cards.collect(),
+    }))
+}
+
+/// Accepts or dismisses proposals
+///
+/// One undo reverts it. If one of the named proposals has changed, nothing happens and the answer is 409
+/// `proposals_changed`.
+#[cfg_attr(test, utoipa::path(
+    post,
+    path = "/api/v1/tidy",
+    tag = "organise",
+    params(ShareParams),
+    responses((status = 200, body = EditsDone))
+))]
+pub(crate) async fn answer_proposals(
+    State(library): State<Library>,
+    Query(share): Query<ShareParams>,
+    extract::Json(body): extract::Json<TidyBody>,
+) -> Result<Json<EditsDone>, Problem> {
+    let plan = tidy::plan(&library, body.into()).await?;
+    let done = tidy::carry_out(&library, &plan, share.or_ask()).await?;
+    Ok(Json(EditsDone {
+        stayed: plan.stayed,
+        ..done.into()
+    }))
+}
+
+/// Names a folder.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(utoipa::IntoParams))]
+#[serde(deny_unknown_fields)]
+#[cfg_attr(test, into_params(parameter_in = Query))]
+pub(crate) struct PathParams {
+    /// The path of a folder. Without it, those that were imported are listed.
+    #[serde(default)]
+    path: String,
+}
+
+/// Lists the folders in which photos were found, one level at a time
+#[cfg_attr(test, utoipa::path(
+    get,
+    path = "/api/v1/folders",
+    tag = "organise",
+    params(PathParams),
+    responses((status = 200, body = SourceFolders))
+))]
+pub(crate) async fn source_folders(
+    State(library): State<Library>,
+    Query(params): Query<PathParams>,
+) -> Result<Json<SourceFolders>, Problem> {
+    let folders = bodies(library.tidy().folders(params.path).await?);
+    Ok(Json(SourceFolders { folders }))
+}

@@ -1,0 +1,77 @@
+//! Folders that this device keeps up to date. Like exports, they are only for its own window and command line.
+
+use axum::extract::State;
+use axum::{Extension, Json};
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::bodies;
+use kinfolio_api_types::updated::{NewUpdatedFolder, UpdatedFolders};
+use kinfolio_http_access::Caller;
+use kinfolio_library::Library;
+use kinfolio_library::export::updated::{self, BY_DATE, Folder};
+
+use super::exports::local_only;
+use super::imports::absolute;
+use super::watched::FolderParams;
+use crate::extract::{self, Query};
+
+/// Lists the folders that this device keeps up to date
+#[cfg_attr(test, utoipa::path(
+    get,
+    path = "/api/v1/exports/folders",
+    tag = "export",
+    responses((status = 200, body = UpdatedFolders))
+))]
+pub(crate) async fn updated_folders(
+    State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
+) -> Result<Json<UpdatedFolders>, Problem> {
+    local_only(&caller)?;
+    Ok(Json(UpdatedFolders {
+        folders: bodies(updated::list(library.exporter())?),
+    }))
+}
+
+/// Keeps a folder up to date
+///
+/// It gets the originals of all photos that are neither hidden nor in the trash, with sidecars. Only files that this
+/// device or a former one of the household wrote, and that nobody has changed since, are ever replaced or deleted.
+#[cfg_attr(test, utoipa::path(
+    post,
+    path = "/api/v1/exports/folders",
+    tag = "export",
+    responses((status = 200, body = UpdatedFolders))
+))]
+pub(crate) async fn keep_updated(
+    State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
+    extract::Json(body): extract::Json<NewUpdatedFolder>,
+) -> Result<Json<UpdatedFolders>, Problem> {
+    local_only(&caller)?;
+    let folder = Folder {
+        path: absolute(&body.path)?,
+        template: body.template.unwrap_or_else(|| BY_DATE.to_owned()),
+    };
+    updated::add(library.exporter(), folder).await?;
+    if body.wait {
+        Box::pin(updated::update(library.exporter())).await?;
+    }
+    updated_folders(State(library), Extension(caller)).await
+}
+
+/// Stops keeping a folder up to date; its files stay
+#[cfg_attr(test, utoipa::path(
+    delete,
+    path = "/api/v1/exports/folders",
+    tag = "export",
+    params(FolderParams),
+    responses((status = 200, body = UpdatedFolders), (status = 422, response = Problem))
+))]
+pub(crate) async fn stop_updating(
+    State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
+    Query(params): Query<FolderParams>,
+) -> Result<Json<UpdatedFolders>, Problem> {
+    local_only(&caller)?;
+    updated::remove(library.exporter(), &absolute(&params.path)?).await?;
+    updated_folders(State(library), Extension(caller)).await
+}

@@ -1,0 +1,5 @@
+//! Tests of the whole router, on a real library.
+
+mod hidden;
+mod local_only;
+mod undo;
