@@ -69,7 +69,8 @@ const NEVER_SHOWN: [(&str, &[&str]); 6] = [
 ];
 
 /// What stands before a code in the sources.
-const BEFORE_CODES: [&str; 9] = [
+const BEFORE_CODES: [&str; 10] = [
+    "Trouble::coded(",
     " Code::",
     "StatusCode::",
     "JsonRejection::",

@@ -77,7 +77,7 @@
       title={t('phones.allow')}
       lead={t('phones.allow.lead')}
       fault={acting.fault ??
-        (known.trouble ? t('phones.trouble', { reason: known.trouble }) : null) ??
+        (known.trouble ? t('phones.trouble', { reason: texts.trouble(known) ?? '' }) : null) ??
         (known.certificate_outdated ? t('phones.outdated') : null)}
     >
       <input

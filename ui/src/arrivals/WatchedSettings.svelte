@@ -42,8 +42,9 @@
     return parts.filter(Boolean).join(' · ') || t('watched.nothing');
   }
 
-  function fault({ missing, trouble }: WatchedFolder): string | null {
-    if (missing) return t('watched.missing');
+  function fault(folder: WatchedFolder): string | null {
+    if (folder.missing) return t('watched.missing');
+    const trouble = texts.trouble(folder);
     return trouble ? t('watched.trouble', { reason: trouble }) : null;
   }
 </script>

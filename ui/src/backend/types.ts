@@ -12,6 +12,7 @@ import type {
   ImportJob,
   PhraseBody,
   Row,
+  SaidBody,
   ShorterQuery,
 } from '../generated/api';
 
@@ -155,6 +156,8 @@ export interface Restored {
   others: string[];
   /** What is missing in the bucket, and what waits for a person, in English. */
   left_out: string[];
+  /** The same for translation. */
+  left_out_said?: SaidBody[];
   /** What no backup holds. */
   not_restored: ('password' | 'certificate' | 'webhooks' | 'watched_folders')[];
 }

@@ -50,7 +50,7 @@
     </div>
   </Row>
   {#each folders as folder (folder.path)}
-    <Row title={texts.isolated(folder.path)} lead={details(folder)} fault={folder.trouble ?? null}>
+    <Row title={texts.isolated(folder.path)} lead={details(folder)} fault={texts.trouble(folder)}>
       <button
         class="button"
         data-testid="updated-stop"

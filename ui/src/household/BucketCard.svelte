@@ -67,7 +67,7 @@
         {#if isFolder(bucket)}<p class="trouble" role="alert">{t('bucket.check.disk')}</p>{/if}
         <details class="address">
           <summary>{t('bucket.details')}</summary>
-          <p lang="en">{shownTrouble(bucket)}</p>
+          <p>{shownTrouble(bucket)}</p>
         </details>
       {:else if hasFault}
         <p class="trouble" role="alert" dir="auto">{shownTrouble(bucket)}</p>

@@ -247,7 +247,7 @@
           {t('device.outdated')}
         </p>{/if}
       {#if member.trouble}
-        <p class="trouble" role="alert" dir="auto">{member.trouble}</p>
+        <p class="trouble" role="alert" dir="auto">{texts.trouble(member)}</p>
       {/if}
     </div>
     {#if mayChange(ledger)}

@@ -3,7 +3,7 @@
   import { getConnection } from '../app/parts';
   import type { Restored } from '../backend/types';
   import { t, texts } from '../i18n/i18n';
-  import { plainLeftOut } from './left-out';
+  import { detailsLeftOut, plainLeftOut } from './left-out';
   import LogoPage from './LogoPage.svelte';
 
   interface Props {
@@ -29,11 +29,11 @@
 >
   {#if restored.left_out.length > 0}
     <div class="left-out" role="alert" data-testid="restored-left-out">
-      {#each plainLeftOut(restored.left_out, texts) as sentence (sentence)}<p>{sentence}</p>{/each}
+      {#each plainLeftOut(restored, texts) as sentence (sentence)}<p>{sentence}</p>{/each}
       <details>
         <summary>{t('bucket.details')}</summary>
-        <ul lang="en">
-          {#each restored.left_out as why, index (index)}
+        <ul>
+          {#each detailsLeftOut(restored, texts) as why, index (index)}
             <li>{texts.capitalised(why)}.</li>
           {/each}
         </ul>

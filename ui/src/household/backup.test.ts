@@ -141,7 +141,11 @@ it('a lost disk is taken off the list while another one is connected', async () 
 
 describe('another PC that goes on separately', () => {
   it('is explained on the card, and is no fault of the backup', async () => {
-    await open({ bucket: 's3://home', trouble: 'this household has two ledgers: run `kinfolio invite`' });
+    await open({
+      bucket: 's3://home',
+      trouble: 'this household has two ledgers: run `kinfolio invite`',
+      trouble_code: 'two_ledgers',
+    });
     expect(text('bucket-shared')).toContain('Its photos and edits arrive here');
     expect(text('household')).not.toMatch(/ledgers|needs attention/i);
   });

@@ -28,8 +28,8 @@ export function standing(bucket: BucketState): BucketStanding {
 }
 
 /** Whether its `trouble` only tells that another PC goes on separately. The backup still works for both. */
-export function isShared({ trouble }: BucketState): boolean {
-  return trouble?.includes('two ledgers') ?? false;
+export function isShared({ trouble_code }: BucketState): boolean {
+  return trouble_code === 'two_ledgers';
 }
 
 /** Whether a disk without a backup is connected in the backup's place, so that a person must say what it is for. */

@@ -85,7 +85,7 @@ export function folderName(path: string): string {
 
 /** The library's sentence about a problem of the backup, with the address as the user knows it. */
 export function shownTrouble(state: BucketState): string {
-  return withShownAddress(texts.capitalised(state.trouble ?? ''), state);
+  return withShownAddress(texts.capitalised(texts.trouble(state) ?? ''), state);
 }
 
 export function withShownAddress(sentence: string, { bucket }: BucketState): string {

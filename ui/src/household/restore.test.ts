@@ -22,6 +22,30 @@ const RESTORED: Restored = {
     'links and tokens are off, because what is missing may have hidden a photo',
     'changes from Laptop could unhide photos: start Kinfolio, and accept or dismiss them',
   ],
+  left_out_said: [
+    {
+      sentence: 'a file with changes from {name} in the backup was left out, because {why}',
+      values: { name: 'Laptop', why: 'it is damaged' },
+    },
+    {
+      sentence: '{segment} is missing or damaged, so its changes from block {first} on are left out',
+      values: { segment: 'segment 3', first: '9' },
+    },
+    {
+      sentence:
+        '{count} originals have no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden',
+      values: { count: '4' },
+    },
+    {
+      sentence:
+        'links and tokens are off, because what is missing may have hidden a photo or revoked one of them: hide again what must be hidden, then switch them on in the app or with `kinfolio resume-access`',
+      values: {},
+    },
+    {
+      sentence: '{what}: start Kinfolio, and accept or dismiss them',
+      values: { what: 'changes from Laptop could unhide photos' },
+    },
+  ],
   not_restored: ['password', 'watched_folders'],
 };
 
@@ -77,7 +101,7 @@ describe('restoring a household', () => {
       expect.stringContaining('Links and phones are off'),
       expect.stringContaining('wait for your decision'),
     ]);
-    expect(leftOut.querySelector('details')?.textContent).toContain('from Laptop is damaged');
+    expect(leftOut.querySelector('details')?.textContent).toContain('because it is damaged');
     expect(restored.textContent).not.toContain('all here');
     await fireEvent.click(screen.getByTestId('restored-open'));
     expect(await screen.findByTestId('ledger-line')).toBeTruthy();

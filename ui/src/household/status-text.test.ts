@@ -260,6 +260,7 @@ describe('of several things, the line tells', () => {
   const shared = {
     bucket: 's3://a',
     trouble: 'this household has two ledgers: “Spare” continues separately',
+    trouble_code: 'two_ledgers',
   };
   const disk: Absent = {
     kind: 'disk',

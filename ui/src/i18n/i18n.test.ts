@@ -111,6 +111,31 @@ describe('a message of the library', () => {
   });
 });
 
+describe('the trouble of a status', () => {
+  const german = new Texts(['de']);
+  const failed = {
+    trouble: 'in English',
+    trouble_code: 'bucket',
+    trouble_said: {
+      sentence: 'the backup {bucket} failed ({detail}): try again later',
+      values: { bucket: 's3://home', detail: 'SlowDown' },
+    },
+  } as const;
+
+  it('is translated by its message, or else by its code', async () => {
+    await loadTexts('de');
+    expect(german.trouble(failed)).toContain('s3://home ist ein Fehler aufgetreten (SlowDown)');
+    expect(german.trouble({ ...failed, trouble_said: null })).toContain('funktioniert gerade nicht');
+    expect(german.trouble({ trouble: 'EIO', trouble_code: 'import_failed' })).toMatch(/^Der Import.*EIO$/);
+  });
+
+  it('stays as it is in English, and without a message or a code', () => {
+    expect(new Texts(['en']).trouble(failed)).toBe('in English');
+    expect(german.trouble({ trouble: 'in English' })).toBe('in English');
+    expect(german.trouble({ trouble: null })).toBeNull();
+  });
+});
+
 describe('texts', () => {
   const english = new Texts(['en-GB']);
   const german = new Texts(['de-DE', 'en']);

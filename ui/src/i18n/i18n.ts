@@ -12,6 +12,13 @@ import { first as en } from './en/first';
 /** A message of the library with its values. */
 export type LibraryMessage = components['schemas']['SaidBody'];
 
+/** Something whose status can have a problem: the backup, a device, a folder. */
+interface WithTrouble {
+  trouble?: string | null;
+  trouble_said?: LibraryMessage | null;
+  trouble_code?: string | null;
+}
+
 /** A capture time, and which part of it is known. */
 export type CaptureTime = Pick<components['schemas']['Row'], 'taken_at' | 'taken_precision'>;
 
@@ -84,9 +91,12 @@ export class Texts {
 
   /** Translates messages of the library. Falls back to `english` if one of them is unknown. */
   messages(said: readonly LibraryMessage[], english: string): string {
-    const known = said.flatMap(({ sentence, values }) => {
+    const known = said.flatMap(({ sentence, values, parts = {} }) => {
       const text = libraryMessages[this.language][sentence] ?? (this.language === 'en' && sentence);
-      return text ? this.filled(text, values) : [];
+      const translated = { ...values };
+      for (const [name, part] of Object.entries(parts))
+        translated[name] = this.messages([part], values[name] ?? '');
+      return text ? this.filled(text, translated) : [];
     });
     return known.length > 0 && known.length === said.length ? known.join('; ') : english;
   }
@@ -98,7 +108,14 @@ export class Texts {
 
   /** Translates an error by its message or its code. Falls back to `english`. */
   problem(code: string, said: LibraryMessage | null | undefined, english: string): string {
-    return this.messages(said ? [said] : [], errorsByCode[this.language][code] ?? english);
+    const byCode = errorsByCode[this.language][code];
+    return this.messages(said ? [said] : [], byCode ? this.filled(byCode, { detail: english }) : english);
+  }
+
+  /** Translates the `trouble` of a status like an error. `null` if there is none. */
+  trouble({ trouble, trouble_said, trouble_code }: WithTrouble): string | null {
+    if (!trouble) return null;
+    return this.language === 'en' ? trouble : this.problem(trouble_code ?? '', trouble_said, trouble);
   }
 
   private filled(text: string, parameters: Record<string, string | number>): string {

@@ -30,11 +30,13 @@ export function householdProblems(ledger: Ledger, words: Texts): HouseholdProble
 
 function ofDevice(member: Member, words: Texts): HouseholdProblem[] {
   const device = words.isolated(shortName(member.name, NAME_MAX));
+  // The ledger has only the text of a voting backup's error. The backup's card tells more.
+  const trouble = words.trouble(member.role === 'bucket' ? { ...member, trouble_code: 'bucket' } : member);
   const said: [string, string, string | null][] = [
     ['full', words.t('notice.full', { device }), member.disk_full ? words.t('device.full') : null],
     ['clock', words.t('notice.clock', { device }), clock(member, words)],
     ['silent', words.t('notice.silent', { device }), silence(member, words)],
-    ['trouble', words.t('notice.device', { device }), member.trouble ?? null],
+    ['trouble', words.t('notice.device', { device }), trouble],
   ];
   return said.flatMap(([kind, title, body]) =>
     body === null ? [] : [{ key: `${kind}:${member.id}`, title, body }],

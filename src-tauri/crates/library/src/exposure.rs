@@ -39,8 +39,8 @@ impl FeatureError for ShowsMore {
         Code::Conflict("shown_through_link")
     }
 
-    fn said(&self) -> Option<&Message> {
-        Some(&self.0)
+    fn said(&self) -> Option<Message> {
+        Some(self.0.clone())
     }
 }
 

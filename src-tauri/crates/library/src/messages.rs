@@ -1,11 +1,15 @@
 //! Texts for people, which the UI translates.
 
+pub mod of_devices;
+
 pub use kinfolio_ingest::messages as of_imports;
-pub use kinfolio_messages::{Message, MessageText, united};
+pub use kinfolio_messages::{Message, MessageText, Trouble, united};
 
 kinfolio_messages::messages! {
     LINK_SHOWS_ONE_MORE = "everybody with a link to “{albums}” will see one more photo";
     LINK_SHOWS_MORE = "everybody with a link to “{albums}” will see {count} more photos";
+    BAD_PHONE_ADDRESS = "{variable} is not valid: write it like {example}";
+    CANNOT_LISTEN = "cannot listen on {address} ({error}): close the program that uses it, or set {variable}";
 }
 
 /// The messages of all crates.
@@ -16,7 +20,23 @@ pub fn of_all_crates() -> impl Iterator<Item = MessageText> {
         kinfolio_formats::messages::ALL,
         kinfolio_core::messages::ALL,
         kinfolio_ingest::messages::ALL,
+        kinfolio_backup::messages::ALL,
+        kinfolio_backup::messages::of_branches::ALL,
+        kinfolio_export::messages::ALL,
+        of_devices::ALL,
         ALL,
     ];
     below.into_iter().flatten().copied()
+}
+
+#[cfg(test)]
+mod tests {
+    /// A text is the key of its translation.
+    #[test]
+    fn no_text_is_listed_twice() {
+        let mut seen = std::collections::BTreeSet::new();
+        for text in super::of_all_crates() {
+            assert!(seen.insert(text.0), "{text:?}");
+        }
+    }
 }

@@ -11,6 +11,7 @@ use std::time::Duration;
 use kinfolio_access::{Credential, Grant, Scope, TokenHash, secrets, tokens};
 use kinfolio_catalog::SenderId;
 use kinfolio_core::error::{Code, LibraryError, Result};
+use kinfolio_messages::Message;
 use parking_lot::Mutex;
 use tokio::time::sleep;
 
@@ -58,7 +59,7 @@ impl PhoneError {
 #[derive(Default)]
 pub(crate) struct State {
     /// Where this device listens for phones, or why it cannot.
-    listening: Mutex<Option<Result<SocketAddr, String>>>,
+    listening: Mutex<Option<Result<SocketAddr, Message>>>,
 }
 
 /// A phone or a program with a token.
@@ -167,12 +168,12 @@ pub fn disk_space(library: &Library) -> (u64, u64) {
 }
 
 /// Where this device listens for phones, or why it cannot; `None` if it does not try.
-pub fn listening(library: &Library) -> Option<Result<SocketAddr, String>> {
+pub fn listening(library: &Library) -> Option<Result<SocketAddr, Message>> {
     library.inner.phones.listening.lock().clone()
 }
 
 /// Records the result for [`listening`].
-pub fn set_listening(library: &Library, result: Option<Result<SocketAddr, String>>) {
+pub fn set_listening(library: &Library, result: Option<Result<SocketAddr, Message>>) {
     *library.inner.phones.listening.lock() = result;
 }
 

@@ -41,6 +41,18 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'Der Backup-Speicher lehnt die Zugangsdaten ab. Geben Sie sie unter Haushalt → Backup neu ein.',
   bucket_delete_denied:
     'Dieses Gerät darf im Backup nichts löschen. Endgültig gelöschte Fotos bleiben deshalb dort. Erlauben Sie das Löschen bei Ihrem Anbieter.',
+  bucket_encrypted:
+    'Das Backup soll unverschlüsselt sein, enthält aber schon verschlüsselte Daten. Wählen Sie einen neuen, leeren Speicherort, oder lassen Sie es verschlüsselt.',
+  bucket_plain:
+    'Das Backup soll verschlüsselt sein, enthält aber schon unverschlüsselte Daten. Deshalb wird dort nichts mehr gesichert. Wählen Sie einen neuen, leeren Speicherort, oder lassen Sie es unverschlüsselt.',
+  bucket_keeps_files:
+    'Im Backup lässt sich nichts löschen. Endgültig gelöschte Fotos bleiben deshalb dort. Prüfen Sie bei Ihrem Anbieter die Berechtigungen und die Objektsperre.',
+  bucket_token_expires:
+    'Das SAS-Token für das Backup läuft ab. Erstellen Sie ein neues, und geben Sie es unter Haushalt → Backup ein.',
+  originals_archived:
+    'Ihr Anbieter hat Originale im Backup archiviert, sodass sie nicht lesbar sind. Holen Sie sie dort in eine normale Speicherklasse zurück, und schalten Sie die Regel ab, die sie archiviert.',
+  two_ledgers:
+    'Ein anderer PC verwendet dieses Backup getrennt von diesem. Auf der Seite „Haushalt“ steht, wie Sie beide zusammenführen.',
   bucket_locked:
     'Eine Objektsperre verhindert, dass im Backup Dateien gelöscht oder ersetzt werden. Warten Sie, bis sie endet, oder heben Sie sie auf.',
   bucket_missing:
@@ -101,6 +113,9 @@ export const errorsByCode: Partial<Record<string, string>> = {
   field_alike: 'Es gibt schon ein Feld mit einem fast gleichen Namen. Wählen Sie einen anderen.',
   field_unknown: 'Dieses Feld gibt es nicht mehr. Legen Sie es in den Einstellungen wieder an.',
   foreign_origin: 'Diese Seite darf hier nichts ändern. Öffnen Sie Kinfolio unter seiner eigenen Adresse.',
+  // This code has many causes, which only the library's own text tells apart.
+  import_failed:
+    'Der Import ist unvollständig. Behalten Sie die Quelle, und importieren Sie sie noch einmal. Technische Angabe: {detail}',
   import_unknown: 'Diesen Import gibt es nicht mehr. Starten Sie ihn noch einmal.',
   in_use: 'Diese Bibliothek ist schon in einem anderen Programm geöffnet. Beenden Sie es zuerst.',
   internal:

@@ -333,4 +333,121 @@ export const libraryMessages: Record<MessageText, string> = {
     'Ihr Benutzerkonto darf die Datei nicht lesen; ändern Sie ihre Zugriffsrechte und prüfen Sie noch einmal',
   'it cannot be read ({error}): connect its disk again or try another card reader, and check again':
     'die Datei ist nicht lesbar ({error}); schließen Sie ihren Datenträger neu an oder nehmen Sie einen anderen Kartenleser, und prüfen Sie noch einmal',
+  'cannot use {path}: {error}': 'der Zugriff auf {path} ist fehlgeschlagen: {error}',
+  'the backup {bucket} is full: free some space there, or raise its quota':
+    'das Backup {bucket} ist voll. Schaffen Sie dort Platz, oder erhöhen Sie das Speicherkontingent',
+  'the backup {bucket} does not permit this ({detail}): allow these credentials to read, write and list there':
+    'das Backup {bucket} lässt den Zugriff nicht zu ({detail}). Erlauben Sie dort das Lesen, Schreiben und Auflisten',
+  'the backup {bucket} failed ({detail}): try again later':
+    'beim Backup {bucket} ist ein Fehler aufgetreten ({detail}). Versuchen Sie es später noch einmal',
+  'the system denies access': 'vom Betriebssystem verweigert',
+  'no error code': 'ohne Fehlercode',
+  'no reason was given': 'ohne Angabe eines Grundes',
+  'segment {number} of the ledger in the backup {bucket} is damaged: a device that has its blocks writes it again while Kinfolio runs there':
+    'Abschnitt {number} des Änderungsverlaufs im Backup {bucket} ist beschädigt. Ein Gerät, das ihn noch hat, schreibt ihn neu, sobald Kinfolio dort läuft',
+  'the ledger in the backup {bucket} needs a newer version of Kinfolio (segment {number}: {reason}): update Kinfolio on this device; nothing was changed':
+    'das Backup {bucket} braucht eine neuere Version von Kinfolio (Abschnitt {number}: {reason}). Es wurde nichts geändert. Aktualisieren Sie Kinfolio auf diesem Gerät',
+  "a part of the household's ledger is missing in the backup {bucket}: it was reset to an older state, or something in it was deleted. This device writes the missing part again. Make sure that no person and no lifecycle rule deletes anything there":
+    'im Backup {bucket} fehlt ein Teil des Änderungsverlaufs: Es wurde auf einen älteren Stand zurückgesetzt, oder darin wurde etwas gelöscht. Dieses Gerät schreibt den fehlenden Teil neu. Sorgen Sie dafür, dass dort weder eine Person noch eine Lebenszyklusregel etwas löscht',
+  'the backup {bucket} holds the ledger of another household (segment {number}): use another address, or an empty folder in this one':
+    'das Backup {bucket} gehört zu einem anderen Haushalt (Abschnitt {number}). Verwenden Sie eine andere Adresse oder dort einen leeren Ordner',
+  "segment {number} of the ledger in the backup {bucket} was rejected: {reason}; either it was modified or there are two histories: keep the backup and this device's folder as they are, and compare with the household's other devices (`kinfolio verify`, `kinfolio devices`)":
+    'Abschnitt {number} des Änderungsverlaufs im Backup {bucket} wurde abgelehnt ({reason}). Entweder wurde er verändert, oder es gibt zwei Verläufe. Lassen Sie das Backup und den Ordner dieses Geräts unverändert, und vergleichen Sie mit den anderen Geräten (`kinfolio verify`, `kinfolio devices`)',
+  'a part of the ledger in the backup {bucket} is missing or was replaced (segment {number} begins at block {found}, not {expected}): if the backup keeps older versions of its files, restore them':
+    'ein Teil des Änderungsverlaufs im Backup {bucket} fehlt oder wurde ersetzt (Abschnitt {number} beginnt bei Block {found} statt {expected}). Falls das Backup ältere Versionen seiner Dateien aufbewahrt, stellen Sie diese wieder her',
+  'segment {number} of the ledger in the backup': 'Abschnitt {number} des Änderungsverlaufs im Backup',
+  'segment {number} of branch {branch} of the ledger in the backup':
+    'Abschnitt {number} in Zweig {branch} des Änderungsverlaufs im Backup',
+  '{segment} is missing or damaged, so the changes in block {first} are left out':
+    '{segment} fehlt oder ist beschädigt. Deshalb fehlen die Änderungen aus Block {first}',
+  '{segment} is missing or damaged, so the changes in blocks {first} to {last} are left out':
+    '{segment} fehlt oder ist beschädigt. Deshalb fehlen die Änderungen aus den Blöcken {first} bis {last}',
+  '{segment} is missing or damaged, so its changes from block {first} on are left out':
+    '{segment} fehlt oder ist beschädigt. Deshalb fehlen seine Änderungen ab Block {first}',
+  '{segment} has changes from block {first} on that no known device of this household signed, so they are left out':
+    '{segment} enthält ab Block {first} Änderungen, die kein bekanntes Gerät dieses Haushalts signiert hat. Sie werden nicht übernommen',
+  'an unknown device': '(unbekannt)',
+  "this device was removed, so it no longer uses the household's backup":
+    'dieses Gerät wurde entfernt und verwendet das Backup des Haushalts nicht mehr',
+  "a restore from this backup would leave out this device's photos and changes, because another PC has replaced the recovery key or removed this device. So the backup is no copy of them. Join that PC again, or choose another backup here":
+    'dieses Backup würde die Fotos und Änderungen dieses Geräts nicht zurückbringen, weil ein anderer PC den Wiederherstellungsschlüssel ersetzt oder dieses Gerät entfernt hat. Treten Sie dessen Haushalt wieder bei, oder wählen Sie hier ein anderes Backup',
+  '{count} originals that the household had stored are missing in the backup {bucket}, for example {first}. Make sure that no person and no lifecycle rule deletes anything there. If you have another copy of them, import it':
+    'im Backup {bucket} fehlen schon gesicherte Originale (Anzahl: {count}), zum Beispiel {first}. Sorgen Sie dafür, dass dort weder eine Person noch eine Lebenszyklusregel etwas löscht. Falls Sie eine andere Kopie haben, importieren Sie diese',
+  'the earlier backup {earlier} has the only copy of {count} of your originals, and they cannot be read there: connect it, so that they are copied to {bucket}':
+    'das frühere Backup {earlier} hat die einzige Kopie von {count} Ihrer Originale und ist nicht lesbar. Schließen Sie es an, damit alles nach {bucket} kopiert wird',
+  '{loss}. If you replaced the backup with an older copy, its originals are checked as well and stored again if they are missing. Leave the disk connected until nothing is waiting any more':
+    '{loss}. Falls Sie das Backup durch eine ältere Kopie ersetzt haben, werden auch die Originale geprüft und fehlende neu gesichert. Lassen Sie die Festplatte angeschlossen, bis alles gesichert ist',
+  'a file with changes from {name} in the backup {bucket} is not used, because {why}':
+    'eine Datei mit Änderungen des Geräts {name} im Backup {bucket} wird nicht verwendet, weil {why}',
+  'a file with changes from {name} in the backup was left out, because {why}':
+    'eine Datei mit Änderungen des Geräts {name} wurde nicht aus dem Backup übernommen, weil {why}',
+  'it is damaged': 'sie beschädigt ist',
+  'a later version of Kinfolio wrote it': 'sie von einer neueren Version von Kinfolio stammt',
+  'no device of this household signed it': 'kein Gerät dieses Haushalts sie signiert hat',
+  'it builds on changes of the household that this device does not have':
+    'sie auf Änderungen aufbaut, die diesem Gerät fehlen',
+  '{why}: update Kinfolio on this device': '{why}. Aktualisieren Sie Kinfolio auf diesem Gerät',
+  '{why}: that device is removed, so import its last photos again from where they came':
+    '{why}. Das genannte Gerät wurde entfernt. Importieren Sie seine letzten Fotos noch einmal von ihrer Quelle',
+  '{why}: switch that device on with the backup connected, so that it stores them again':
+    '{why}. Schalten Sie das genannte Gerät mit angeschlossenem Backup ein, damit es die Änderungen neu sichert',
+  'earlier changes are missing there: switch that device on with the backup connected':
+    'dort frühere Änderungen fehlen. Schalten Sie das genannte Gerät mit angeschlossenem Backup ein',
+  '{name} runs an older version of Kinfolio: update it there':
+    'auf {name} eine ältere Version von Kinfolio läuft. Aktualisieren Sie Kinfolio dort',
+  'some changes from {name} build on earlier ones that the backup lacks, so photos or edits may be missing':
+    'einige Änderungen des Geräts {name} bauen auf früheren auf, die nicht im Backup sind. Deshalb können Fotos oder Änderungen fehlen',
+  'the file {file} of the backup, which lists a branch of the ledger, is missing or damaged':
+    'die Datei {file} des Backups, die einen Zweig des Änderungsverlaufs verzeichnet, fehlt oder ist beschädigt',
+  'the backup has a part of the ledger to which no other file leads':
+    'das Backup enthält einen Teil des Änderungsverlaufs, auf den keine andere Datei verweist',
+  'links and tokens are off, because what is missing may have hidden a photo or revoked one of them: hide again what must be hidden, then switch them on in the app or with `kinfolio resume-access`':
+    'Links und Tokens sind abgeschaltet, weil die fehlenden Änderungen ein Foto verborgen oder einen Zugang widerrufen haben könnten. Verbergen Sie wieder, was verborgen sein muss, und schalten Sie Links und Tokens dann in der App oder mit `kinfolio resume-access` ein',
+  'the original {id} has no record, and is damaged in the backup':
+    'das Original {id} ist nirgends verzeichnet und im Backup beschädigt',
+  '1 original has no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden':
+    '1 Original ist im Backup nicht verzeichnet. Es liegt ohne Namen und Alben auf der Seite „Verborgen“, weil es verborgen gewesen sein könnte',
+  '{count} originals have no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden':
+    '{count} Originale sind im Backup nicht verzeichnet. Sie liegen ohne Namen und Alben auf der Seite „Verborgen“, weil sie verborgen gewesen sein könnten',
+  '{what}: start Kinfolio, and accept or dismiss them':
+    '{what}. Öffnen Sie die Bibliothek, und übernehmen oder verwerfen Sie die Änderungen',
+  'the removed device {name} has left photos or changes in the backup':
+    'das entfernte Gerät {name} hat Fotos oder Änderungen im Backup hinterlassen',
+  'changes from {name} could unhide photos or make a link show more':
+    'durch Änderungen des Geräts {name} könnten verborgene Fotos sichtbar werden oder Links mehr zeigen',
+  '{path} is not there, or is not the folder that was chosen: connect its disk, or choose it again':
+    '{path} fehlt oder ist nicht der gewählte Ordner. Schließen Sie seine Festplatte an, oder wählen Sie ihn noch einmal',
+  '{path} was left as it is, because it is not kept up to date: check the path':
+    '{path} bleibt unverändert, weil dieser Ordner nicht aktuell gehalten wird. Prüfen Sie den Pfad',
+  '{path} was left as it is, because it is a link: replace it with a folder':
+    '{path} ist eine Verknüpfung und bleibt unverändert. Ersetzen Sie sie durch einen Ordner',
+  "{path} was left as it is, because the library's copy is damaged: import this one":
+    '{path} bleibt erhalten, weil die Kopie in der Bibliothek beschädigt ist. Importieren Sie diese Datei',
+  "{path} was left as it is, because somebody else wrote or changed it, so it lacks the photo's details: delete it to get a new one":
+    '{path} wurde von jemand anderem geschrieben oder geändert und bleibt erhalten. Deshalb fehlen darin die Angaben zum Foto. Löschen Sie die Datei, um eine neue zu bekommen',
+  '{path}: {reason}': '{path}: {reason}',
+  '{variable} is not valid: write it like {example}':
+    '{variable} ist ungültig. Schreiben Sie den Wert wie {example}',
+  'cannot listen on {address} ({error}): close the program that uses it, or set {variable}':
+    'die Adresse {address} lässt sich nicht verwenden ({error}). Beenden Sie das Programm, das sie belegt, oder setzen Sie {variable}',
+  'it refuses this device: {why}': 'Es lehnt dieses Gerät ab und meldet aus seiner Sicht: {why}',
+  'the other device runs an older version of Kinfolio (protocol {there} there, {here} here): update Kinfolio there':
+    'Auf dem anderen Gerät läuft eine ältere Version von Kinfolio (Protokoll {there} dort, {here} hier). Aktualisieren Sie Kinfolio dort',
+  'the other device runs a newer version of Kinfolio (protocol {there} there, {here} here): update Kinfolio on this device':
+    'Auf dem anderen Gerät läuft eine neuere Version von Kinfolio (Protokoll {there} dort, {here} hier). Aktualisieren Sie Kinfolio auf diesem Gerät',
+  'it belongs to household {id}': 'Es gehört zum Haushalt {id}',
+  'its library is a copy of this one. Stop one of the two, and invite that PC as a new device':
+    'Seine Bibliothek ist eine Kopie von dieser. Beenden Sie eine der beiden, und laden Sie deren PC als neues Gerät ein',
+  'a copy of its library runs elsewhere. Stop one of the two, and invite that PC as a new device':
+    'Eine Kopie seiner Bibliothek läuft anderswo. Beenden Sie eine der beiden, und laden Sie deren PC als neues Gerät ein',
+  'its library is older than before: it was restored from a backup, or is a copy. It catches up before it votes again. If the original library is still in use, stop one of the two':
+    'Seine Bibliothek ist älter als zuvor: Sie wurde aus einem Backup zurückgespielt oder ist eine Kopie. Das Gerät holt auf, bevor es wieder Änderungen bestätigt. Falls die ursprüngliche Bibliothek noch läuft, beenden Sie eine der beiden',
+  'its block {height} is {hash}, which differs from the block of this device':
+    'Sein Änderungsverlauf weicht in Block {height} ({hash}) von dem dieses Geräts ab',
+  'it did not join the recovery after block {fork}, and continues with the devices that were considered lost. To make it join, run this command on it: kinfolio devices follow {device}':
+    'Es war an der Wiederherstellung nach Block {fork} nicht beteiligt und arbeitet mit den Geräten weiter, die als verloren galten. Damit es sich anschließt, führen Sie dort diesen Befehl aus: kinfolio devices follow {device}',
+  'it was recovered after block {fork} and continues without the devices that still use the earlier ledger. To join it, run: kinfolio devices follow {device}':
+    'Es wurde nach Block {fork} wiederhergestellt und arbeitet ohne die Geräte weiter, die noch den früheren Änderungsverlauf verwenden. Um sich ihm anzuschließen, führen Sie diesen Befehl aus: kinfolio devices follow {device}',
+  'it was recovered after block {fork}, and so was this device, so there are two ledgers. Choose one, and run this command on the other device: kinfolio devices follow {device}':
+    'Es wurde wie dieses Gerät nach Block {fork} wiederhergestellt, deshalb gibt es zwei Änderungsverläufe. Wählen Sie einen, und führen Sie auf dem anderen Gerät diesen Befehl aus: kinfolio devices follow {device}',
 };

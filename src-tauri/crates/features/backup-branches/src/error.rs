@@ -4,6 +4,9 @@ use std::time::Duration;
 
 use kinfolio_backup_store::BucketError;
 use kinfolio_core::error::{Code, FeatureError, LibraryError};
+use kinfolio_messages::Message;
+
+use crate::messages;
 
 /// Longest pause before a missing bucket is looked for again. To look costs almost nothing.
 pub const AWAY_PAUSE_MAX: Duration = Duration::from_secs(10);
@@ -28,6 +31,25 @@ impl FeatureError for Failed {
 
     fn code(&self) -> Code {
         bucket_code(&self.0)
+    }
+
+    /// These share their code with other errors, so the code does not say what to do.
+    fn said(&self) -> Option<Message> {
+        let (text, bucket, detail) = match &self.0 {
+            BucketError::Full { bucket } => return Some(messages::FULL.with("bucket", bucket)),
+            BucketError::Denied { bucket, detail } => (messages::DENIED, bucket, detail),
+            BucketError::Failed { bucket, detail } => (messages::FAILED, bucket, detail),
+            _ => return None,
+        };
+        let ours = [
+            messages::SYSTEM_DENIES,
+            messages::NO_CODE,
+            messages::NO_REASON,
+        ];
+        Some(
+            text.with("bucket", bucket)
+                .with_text("detail", detail, &ours),
+        )
     }
 }
 
@@ -70,6 +92,25 @@ pub fn as_bucket_error(error: &LibraryError) -> Option<&BucketError> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_message_says_the_same_as_its_error() {
+        let bucket = || "s3://home".to_owned();
+        for error in [
+            BucketError::Full { bucket: bucket() },
+            BucketError::Denied {
+                bucket: bucket(),
+                detail: "no error code".to_owned(),
+            },
+            BucketError::Failed {
+                bucket: bucket(),
+                detail: "SlowDown".to_owned(),
+            },
+        ] {
+            let trouble = kinfolio_messages::Trouble::from(&bucket_error(error));
+            assert_eq!(trouble.message.unwrap().to_string(), trouble.text);
+        }
+    }
 
     #[test]
     fn only_a_missing_bucket_is_looked_for_again_soon() {

@@ -15,6 +15,7 @@ mod confirmed;
 mod entries;
 mod error;
 pub mod joining;
+pub mod messages;
 pub mod segments;
 
 use kinfolio_backup_store::{Bucket, LedgerFile};

@@ -4,20 +4,19 @@
 use bytes::Bytes;
 use kinfolio_backup_store::{Bucket, LedgerFile};
 use kinfolio_core::error::{Code, FeatureError, LibraryError, Result};
+use kinfolio_messages::Message;
 use kinfolio_node::{Block, Excerpt, ExcerptError, Height, HouseholdId};
 
-use crate::{Part, bucket_error};
+use crate::{Part, bucket_error, messages};
 
 /// How far behind a missing segment others are looked for: enough to tell a gap from the end.
 const LOOK_BEHIND: [u64; 8] = [1, 2, 3, 4, 16, 64, 256, 1024];
 
 /// Why the ledger in a bucket cannot be used.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.message())]
 pub enum SegmentError {
     /// The object is not a valid segment, or it is damaged.
-    #[error(
-        "segment {number} of the ledger in the backup {bucket} is damaged: a device that has its blocks writes it again while Kinfolio runs there"
-    )]
     Unreadable {
         /// The bucket.
         bucket: String,
@@ -25,9 +24,6 @@ pub enum SegmentError {
         number: u64,
     },
     /// A newer version of Kinfolio wrote it.
-    #[error(
-        "the ledger in the backup {bucket} needs a newer version of Kinfolio (segment {number}: {reason}): update Kinfolio on this device; nothing was changed"
-    )]
     Newer {
         /// The bucket.
         bucket: String,
@@ -37,9 +33,6 @@ pub enum SegmentError {
         reason: ExcerptError,
     },
     /// Segments that existed before are missing.
-    #[error(
-        "a part of the household's ledger is missing in the backup {bucket}: it was reset to an older state, or something in it was deleted. This device writes the missing part again. Make sure that no person and no lifecycle rule deletes anything there"
-    )]
     Lost {
         /// The bucket.
         bucket: String,
@@ -51,9 +44,6 @@ pub enum SegmentError {
         blocks: Height,
     },
     /// The segment belongs to another household.
-    #[error(
-        "the backup {bucket} holds the ledger of another household (segment {number}): use another address, or an empty folder in this one"
-    )]
     OtherHousehold {
         /// The bucket.
         bucket: String,
@@ -61,9 +51,6 @@ pub enum SegmentError {
         number: u64,
     },
     /// A block in the segment does not continue the local chain.
-    #[error(
-        "segment {number} of the ledger in the backup {bucket} was rejected: {reason}; either it was modified or there are two histories: keep the backup and this device's folder as they are, and compare with the household's other devices (`kinfolio verify`, `kinfolio devices`)"
-    )]
     Unfit {
         /// The bucket.
         bucket: String,
@@ -73,9 +60,6 @@ pub enum SegmentError {
         reason: String,
     },
     /// The segment does not start where the previous one ends.
-    #[error(
-        "a part of the ledger in the backup {bucket} is missing or was replaced (segment {number} begins at block {found}, not {expected}): if the backup keeps older versions of its files, restore them"
-    )]
     Gap {
         /// The bucket.
         bucket: String,
@@ -88,7 +72,52 @@ pub enum SegmentError {
     },
 }
 
+impl SegmentError {
+    /// What people are told.
+    pub fn message(&self) -> Message {
+        match self {
+            Self::Unreadable { bucket, number } => messages::SEGMENT_DAMAGED
+                .with("bucket", bucket)
+                .with("number", number),
+            Self::Newer {
+                bucket,
+                number,
+                reason,
+            } => messages::SEGMENT_NEWER
+                .with("bucket", bucket)
+                .with("number", number)
+                .with("reason", reason),
+            Self::Lost { bucket, .. } => messages::SEGMENT_LOST.with("bucket", bucket),
+            Self::OtherHousehold { bucket, number } => messages::OTHER_HOUSEHOLD
+                .with("bucket", bucket)
+                .with("number", number),
+            Self::Unfit {
+                bucket,
+                number,
+                reason,
+            } => messages::SEGMENT_UNFIT
+                .with("bucket", bucket)
+                .with("number", number)
+                .with("reason", reason),
+            Self::Gap {
+                bucket,
+                number,
+                expected,
+                found,
+            } => messages::SEGMENT_GAP
+                .with("bucket", bucket)
+                .with("number", number)
+                .with("expected", expected)
+                .with("found", found),
+        }
+    }
+}
+
 impl FeatureError for SegmentError {
+    fn said(&self) -> Option<Message> {
+        Some(self.message())
+    }
+
     fn code(&self) -> Code {
         Code::Unreachable("bucket")
     }

@@ -17,9 +17,11 @@ use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::Result;
 use kinfolio_core::pending::{self, Finding, Listing, Source};
 use kinfolio_core::{peers, shown};
+use kinfolio_messages::Message;
 use kinfolio_node::{BundleError, DeviceId, EditRange, Holding, Intake, Owner, Role};
 use tokio::time::Instant;
 
+use crate::messages::{self, about_device, why_refused};
 use crate::work::Work;
 use crate::{Backup, ledger, new_blocks, pace};
 pub(crate) use gone::{left_out_of_restore, of_other_branches, take_for_restore};
@@ -215,7 +217,7 @@ impl Bundles {
         let name = |range: &EditRange| {
             names
                 .get(&range.author.device)
-                .map_or("an unknown device", String::as_str)
+                .map_or(messages::of_branches::UNKNOWN_DEVICE.0, String::as_str)
         };
         let authors = self
             .listing
@@ -229,16 +231,18 @@ impl Bundles {
             .iter()
             .filter(|((range, _), finding)| **finding != Finding::Late && !covered.has(range));
         // A refused bundle is the reason why others wait.
-        let trouble = unused.min_by_key(|(_, finding)| **finding == Finding::Open).and_then(|((range, _), finding)| {
-            let is_gone = !self.household.0.contains(&range.author.device) && names.contains_key(&range.author.device);
-            let name = name(range);
-            let why = why_unused(*finding, outdated.as_deref(), is_gone)?;
-            Some(format!(
-                "a file with changes from {name} in the backup {bucket} is not used, because {why}"
-            ))
-        });
+        let trouble = unused
+            .min_by_key(|(_, finding)| **finding == Finding::Open)
+            .and_then(|((range, _), finding)| {
+                let is_gone = !self.household.0.contains(&range.author.device)
+                    && names.contains_key(&range.author.device);
+                let name = name(range);
+                let why = why_unused(*finding, outdated.as_deref(), is_gone)?;
+                let unused = about_device(messages::BUNDLE_UNUSED, name);
+                Some(unused.with("bucket", bucket).with_part("why", why))
+            });
         match trouble {
-            Some(trouble) => backup.link().report_problem(Work::UnusedBundles, &trouble),
+            Some(trouble) => backup.link().report_problem(Work::UnusedBundles, trouble),
             None => backup.link().clear_problem(Work::UnusedBundles),
         }
         Ok(())
@@ -246,25 +250,20 @@ impl Bundles {
 }
 
 /// Why a bundle is not used, and the remedy.
-fn why_unused(finding: Finding, outdated: Option<&str>, is_gone: bool) -> Option<String> {
+fn why_unused(finding: Finding, outdated: Option<&str>, is_gone: bool) -> Option<Message> {
     Some(match finding {
-        Finding::Refused(error @ BundleError::Newer) => {
-            format!("{error}: update Kinfolio on this device")
+        Finding::Refused(error) => {
+            let advice = match error {
+                BundleError::Newer => messages::UPDATE_HERE,
+                _ if is_gone => messages::IMPORT_AGAIN,
+                _ => messages::STORE_AGAIN,
+            };
+            advice.with_part("why", why_refused(error))
         }
-        Finding::Refused(error) if is_gone => format!(
-            "{error}: that device is removed, so import its last photos again from where they came"
-        ),
-        Finding::Refused(error) => format!(
-            "{error}: switch that device on with the backup connected, so that it stores them again"
-        ),
-        Finding::Open if outdated.is_none() => {
-            "earlier changes are missing there: switch that device on with the backup connected"
-                .to_owned()
-        }
-        Finding::Open => format!(
-            "{} runs an older version of Kinfolio: update it there",
-            outdated?
-        ),
+        Finding::Open => match outdated {
+            Some(name) => messages::UPDATE_THERE.with("name", name),
+            None => messages::EARLIER_MISSING.into(),
+        },
         Finding::Good | Finding::Late => return None,
     })
 }

@@ -23,6 +23,7 @@ use kinfolio_core::services::BackupPlace;
 use kinfolio_core::shown;
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
 use kinfolio_environment::now_ms;
+use kinfolio_messages::Trouble;
 use tokio::time::Instant;
 
 use crate::error::BackupError;
@@ -120,7 +121,10 @@ pub(crate) async fn check_now(backup: &Backup, bucket: &Bucket) -> Result<usize>
 async fn examine(backup: &Backup, bucket: &Bucket) -> Result<()> {
     let mut remarks = bucket.examine().await.map_err(bucket_error)?;
     for refusal in remarks.extract_if(.., |one| one.kind == RemarkKind::RefusesDeletion) {
-        backup.link().report_problem(Work::Delete, &refusal.text);
+        backup.link().report_problem(
+            Work::Delete,
+            Trouble::coded("bucket_keeps_files", refusal.text),
+        );
     }
     backup.link().note(|status| status.remarks = remarks);
     Ok(())
@@ -135,7 +139,10 @@ fn warn_of_expiry(backup: &Backup) {
         .flat_map(|status| status.remarks);
     match remarks.find(|one| matches!(one.kind, RemarkKind::TokenExpires { at_ms } if at_ms < soon))
     {
-        Some(remark) => backup.link().report_problem(Work::Expiry, &remark.text),
+        Some(remark) => backup.link().report_problem(
+            Work::Expiry,
+            Trouble::coded("bucket_token_expires", remark.text),
+        ),
         None => backup.link().clear_problem(Work::Expiry),
     }
 }
@@ -213,7 +220,10 @@ fn show_archived(
     }
     let error = (count > 0).then_some(BackupError::Archived { bucket, count });
     match &error {
-        Some(error) => link.report_problem(Work::Archived, &error.to_string()),
+        Some(error) => link.report_problem(
+            Work::Archived,
+            Trouble::coded("originals_archived", error.to_string()),
+        ),
         None => link.clear_problem(Work::Archived),
     }
     error

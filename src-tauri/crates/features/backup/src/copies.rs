@@ -12,7 +12,7 @@ use kinfolio_core::services::{BackupCopies, BackupPlace, ByteStream, Presence};
 
 use crate::original_check::{self, open_at};
 use crate::work::Work;
-use crate::{Backup, check_request, moving, previews, rehearsal};
+use crate::{Backup, check_request, messages, moving, previews, rehearsal};
 
 #[async_trait]
 impl BackupCopies for Backup {
@@ -70,11 +70,11 @@ impl BackupCopies for Backup {
         link.note(|status| status.lost = lost.len() as u64);
         match (lost.first(), link.name()) {
             (Some(first), Some(bucket)) => {
-                let lost = lost.len();
-                let told = format!(
-                    "{lost} originals that the household had stored are missing in the backup {bucket}, for example {first}. Make sure that no person and no lifecycle rule deletes anything there. If you have another copy of them, import it"
-                );
-                link.report_problem(Work::Lost, &told);
+                let told = messages::ORIGINALS_LOST
+                    .with("count", lost.len())
+                    .with("bucket", bucket)
+                    .with("first", first);
+                link.report_problem(Work::Lost, told);
             }
             _ => link.clear_problem(Work::Lost),
         }

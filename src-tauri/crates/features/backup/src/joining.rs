@@ -22,14 +22,10 @@ use crate::keys::fingerprint;
 use crate::link::LateChanges;
 use crate::segment_position::own_parts;
 use crate::work::Work;
-use crate::{Backup, bundles, pace};
+use crate::{Backup, bundles, messages, pace};
 
 /// People are told about another branch until it has had no new work for this long.
 const NEWS_MS: i64 = 7 * 86_400 * 1000;
-
-const LEFT_OUT: &str = "a restore from this backup would leave out this device's photos and changes, because another \
-    PC has replaced the recovery key or removed this device. So the backup is no copy of them. Join that PC again, or \
-    choose another backup here";
 
 /// Looks for work on other branches regularly.
 pub(crate) struct Joining;
@@ -245,11 +241,11 @@ fn report(backup: &Backup, bucket: &Bucket, others: &Others) -> Result<()> {
         .news
         .filter(|(time_ms, _)| now_ms() - time_ms < NEWS_MS)
     {
-        Some((_, text)) => link.report_problem(Work::Diverged, &text),
+        Some((_, text)) => link.report_problem(Work::Diverged, news::as_trouble(text)),
         None => link.clear_problem(Work::Diverged),
     }
     if known.leaves_out_history {
-        link.report_problem(Work::LeftOut, LEFT_OUT);
+        link.report_problem(Work::LeftOut, messages::HISTORY_LEFT_OUT);
     } else {
         link.clear_problem(Work::LeftOut);
     }

@@ -348,7 +348,7 @@ async fn probe(backup: &Backup, bucket: &Bucket) -> Result<()> {
     let link = backup.link();
     match bucket.check_deletion().await {
         Err(error @ (BucketError::DeleteDenied { .. } | BucketError::Locked { .. })) => {
-            link.report_problem(Work::Delete, &error.to_string());
+            link.report_problem(Work::Delete, &bucket_error(error));
         }
         Ok(()) | Err(_) => link.clear_problem(Work::Delete),
     }

@@ -26,6 +26,7 @@ mod ledger;
 mod link;
 mod local;
 mod marker;
+pub mod messages;
 mod moving;
 mod new_blocks;
 mod numbered;

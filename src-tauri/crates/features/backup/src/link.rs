@@ -19,6 +19,7 @@ use kinfolio_core::opening::Parts;
 use kinfolio_core::services::BackupPlace;
 use kinfolio_environment::now_ms;
 use kinfolio_environment::threads::block_in_place;
+use kinfolio_messages::Trouble;
 use parking_lot::{Mutex, MutexGuard};
 use tokio::sync::watch;
 
@@ -80,7 +81,7 @@ struct State {
     name: Option<String>,
     status: Status,
     /// The current problem of each kind of work.
-    troubles: BTreeMap<Work, String>,
+    troubles: BTreeMap<Work, Trouble>,
 }
 
 impl Link {
@@ -202,7 +203,9 @@ impl Link {
         state.status.encrypted = bucket.is_encrypted();
         // The bucket is used as it is. The environment variable applies only to new buckets.
         if let Some(wrong) = wrong.filter(|_| self.environment.is_none()) {
-            state.troubles.insert(Work::Setting, wrong.to_string());
+            state
+                .troubles
+                .insert(Work::Setting, Trouble::from(&bucket_error(wrong)));
         }
         state.opened = Some(Arc::clone(&bucket));
         state.keys = fingerprint(&bucket);
@@ -286,16 +289,17 @@ impl Link {
             self.lock().lacks_key = true;
         }
         match error {
-            Some(error) => self.report_problem(work, &error.to_string()),
+            Some(error) => self.report_problem(work, error),
             None => self.clear_problem(work),
         }
     }
 
     /// Notes a problem, and logs it once.
-    pub(crate) fn report_problem(&self, work: Work, trouble: &str) {
+    pub(crate) fn report_problem(&self, work: Work, trouble: impl Into<Trouble>) {
+        let trouble = trouble.into();
         let mut now = self.lock();
-        let is_told = now.troubles.values().any(|told| told == trouble);
-        now.troubles.insert(work, trouble.to_owned());
+        let is_told = now.troubles.values().any(|told| told.text == trouble.text);
+        now.troubles.insert(work, trouble.clone());
         if !is_told {
             tracing::warn!("{trouble}");
         }
@@ -350,7 +354,8 @@ impl Link {
         let encrypted = self.agreed.borrow().bucket_encrypted;
         if (state.url.as_ref(), state.encrypted) != (url.as_ref(), encrypted) {
             let address = url.as_deref().map(str::parse::<Address>).transpose();
-            let trouble = address.as_ref().err().map(ToString::to_string);
+            let address = address.map_err(bucket_error);
+            let trouble = address.as_ref().err().map(Trouble::from);
             let found = self
                 .local
                 .get()

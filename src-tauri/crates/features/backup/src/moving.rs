@@ -19,7 +19,7 @@ use tokio::time::{Instant, sleep};
 
 use crate::original_check::{open_at, original_id};
 use crate::work::Work;
-use crate::{Backup, origin, storing};
+use crate::{Backup, messages, origin, storing};
 
 /// Photos looked up in one step.
 const LOOK_MAX: usize = 256;
@@ -103,10 +103,11 @@ impl Worker<Backup> for Moving {
             backup.link().clear_problem(Work::Moving);
             return Ok(Next::Change);
         };
-        let trouble = format!(
-            "the earlier backup {earlier} has the only copy of {count} of your originals, and they cannot be read there: connect it, so that they are copied to {bucket}"
-        );
-        backup.link().report_problem(Work::Moving, &trouble);
+        let trouble = messages::ONLY_IN_EARLIER
+            .with("earlier", earlier)
+            .with("count", count)
+            .with("bucket", &bucket);
+        backup.link().report_problem(Work::Moving, trouble);
         Ok(Next::Retry)
     }
 }

@@ -30,6 +30,7 @@ use kinfolio_core::founding::{
     check_name, create_folders, make_library, prepare, reset_unfinished,
 };
 use kinfolio_core::layout::Layout;
+use kinfolio_messages::Message;
 use kinfolio_node::{Height, IDENTITY_FOLDER, Node, NodeError, RecoveryKey, Restoring};
 use tokio::sync::watch;
 
@@ -61,7 +62,7 @@ pub struct Restored {
     /// Descriptions of the other branches of the household's history in the bucket.
     pub others: Vec<String>,
     /// What is missing in the bucket, and what waits for a person.
-    pub left_out: Vec<String>,
+    pub left_out: Vec<Message>,
 }
 
 /// The download progress of a restored library's originals.

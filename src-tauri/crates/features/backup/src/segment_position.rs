@@ -12,10 +12,10 @@ use kinfolio_core::layout::Layout;
 use kinfolio_core::services::BackupPlace;
 use kinfolio_node::{BlockHash, EpochId, Height};
 
-use crate::Backup;
 use crate::check_request::{self, of_disk};
 use crate::numbered::Numbered;
 use crate::work::Work;
+use crate::{Backup, messages};
 
 /// This device's place in the bucket.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -206,14 +206,14 @@ pub(crate) fn lost(backup: &Backup, bucket: &Bucket, part: &Part, number: u64, b
         number,
         blocks,
     };
-    let mut told = lost.to_string();
+    let mut told = lost.message();
     if bucket.is_folder() {
-        told.push_str(". If you replaced the backup with an older copy, its originals are checked as well and stored again if they are missing. Leave the disk connected until nothing is waiting any more");
+        told = messages::LOSS_ON_DISK.with_part("loss", told);
         check_request::request_check(backup, &bucket.to_string());
     } else {
         backup.link().notify_disk_change();
     }
-    backup.link().report_problem(Work::Loss, &told);
+    backup.link().report_problem(Work::Loss, told);
     if let Err(error) = backup.link().knowledge.request_repair(&bucket.to_string()) {
         tracing::warn!(%error, "cannot save that a backup must be repaired");
     }

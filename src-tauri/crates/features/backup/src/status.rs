@@ -4,7 +4,7 @@ use kinfolio_core::peers;
 use kinfolio_core::services::BackupPlace;
 
 use crate::link::Status;
-use crate::{Backup, disks};
+use crate::{Backup, disks, messages};
 
 /// The status of the bucket on this device. `None` if none is set.
 pub fn status(backup: &Backup) -> Option<Status> {
@@ -35,7 +35,7 @@ pub fn status(backup: &Backup) -> Option<Status> {
     // The backup has gone on without a removed device, which is no fault of the backup.
     let trouble = status.trouble.map(|trouble| {
         if peers::is_removed(backup) {
-            "this device was removed, so it no longer uses the household's backup".to_owned()
+            messages::REMOVED.into()
         } else {
             trouble
         }

@@ -4,19 +4,21 @@ use std::io;
 use std::path::PathBuf;
 
 use kinfolio_core::error::{Code, FeatureError};
+use kinfolio_messages::{Message, MessageText};
 
 use crate::ExportId;
+use crate::messages::FOLDER_MISSING;
 use crate::template::ParseTemplateError;
 
 /// Why an export failed.
 #[derive(Debug, thiserror::Error)]
 pub enum ExportError {
     /// A folder that is kept up to date is not there, or has lost its list of files.
-    #[error("{} is not there, or is not the folder that was chosen: connect its disk, or choose it again", .0.display())]
+    #[error("{}", FOLDER_MISSING.with("path", .0.display()))]
     FolderMissing(PathBuf),
     /// Something in such a folder has to stay as it is, for this reason.
-    #[error("{} was left as it is, because {}", .0.display(), .1)]
-    LeftAlone(PathBuf, &'static str),
+    #[error("{}", .1.with("path", .0.display()))]
+    LeftAlone(PathBuf, MessageText),
     /// No export has this id.
     #[error("there is no export with the id {id}: start it again")]
     Unknown {
@@ -117,6 +119,14 @@ pub enum ExportError {
 }
 
 impl FeatureError for ExportError {
+    fn said(&self) -> Option<Message> {
+        match self {
+            Self::FolderMissing(path) => Some(FOLDER_MISSING.with("path", path.display())),
+            Self::LeftAlone(path, why) => Some(why.with("path", path.display())),
+            _ => None,
+        }
+    }
+
     fn code(&self) -> Code {
         match self {
             Self::Unknown { .. } => Code::NotFound("export_unknown"),

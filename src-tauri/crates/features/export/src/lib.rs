@@ -12,6 +12,7 @@ mod drawing;
 mod error;
 mod existing;
 mod list;
+pub mod messages;
 mod names;
 mod part;
 mod progress;

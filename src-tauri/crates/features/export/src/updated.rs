@@ -13,11 +13,12 @@ use std::{fs, io};
 use kinfolio_core::background::{self, Change, Errors, Next, Worker};
 use kinfolio_core::error::Result;
 use kinfolio_core::files::StateFile;
+use kinfolio_messages::Trouble;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 
-use crate::{ExportError, Exporter, Template};
+use crate::{ExportError, Exporter, Template, messages};
 use own_files::OwnFiles;
 use tree::Tree;
 
@@ -42,7 +43,7 @@ pub struct Status {
     /// The photos that still have to be looked at or written.
     pub waiting: u64,
     /// Why some could not be written.
-    pub trouble: Option<String>,
+    pub trouble: Option<Trouble>,
 }
 
 #[derive(Default)]
@@ -128,11 +129,7 @@ async fn replace(exporter: &Exporter, path: &Path, with: Option<Folder>) -> Resu
     };
     let old: Vec<_> = all.extract_if(.., is_same).collect();
     if old.is_empty() && with.is_none() {
-        return Err(ExportError::LeftAlone(
-            path.to_owned(),
-            "it is not kept up to date: check the path",
-        )
-        .into());
+        return Err(ExportError::LeftAlone(path.to_owned(), messages::NOT_UPDATED).into());
     }
     all.extend(with);
     exporter.blocking(move || file.write(&all)).await?;
@@ -164,7 +161,7 @@ pub async fn update(exporter: &Exporter) -> Result<()> {
                 }
                 Err(error) => Status {
                     waiting: 0,
-                    trouble: Some(error.to_string()),
+                    trouble: Some(Trouble::from(&error)),
                 },
             };
             state.statuses.lock().insert(folder.path, status);

@@ -38,4 +38,5 @@ kinfolio_messages::messages! {
     NOT_PERMITTED = "some details are missing, because the key lacks the permission {permission}: add it, and import again";
     NOT_COUNTED = "the server did not say how many photos it has: compare the numbers yourself, or give the key the permission asset.statistics";
     NOT_OFFERED = "photos in the trash and in the locked folder of Immich are not copied";
+    ABOUT_FILE = "{path}: {reason}";
 }

@@ -15,6 +15,7 @@ use kinfolio_catalog::{LabelKind, labels};
 use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::files::StateFile;
 use kinfolio_environment::now_ms;
+use kinfolio_messages::Trouble;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
@@ -23,7 +24,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::file_list::FileList;
 use crate::import::{self, JobState, Request};
-use crate::{Ingest, unfinished};
+use crate::{Ingest, messages, unfinished};
 use scanner::Scanner;
 use seen::Seen;
 
@@ -58,7 +59,7 @@ pub struct Status {
     /// When the last of them was added, in Unix milliseconds.
     pub added_ms: Option<i64>,
     /// Why files could not be imported. They are tried again.
-    pub trouble: Option<String>,
+    pub trouble: Option<Trouble>,
     /// The files and folders that cannot be read now.
     pub rejected: FileList,
     /// What is in the folder now and is left out on purpose.
@@ -260,7 +261,8 @@ async fn watch(ingest: &Ingest, folder: &Folder) -> Option<()> {
             } else {
                 PAUSES.1
             };
-            failure.clone_from(&job.error);
+            let error = job.error_code.zip(job.error.clone());
+            failure = error.map(|(code, text)| Trouble::coded(code, text));
             if job.state == JobState::Done {
                 let note = move || {
                     scanner.imported(&job.paths, job.rejected.first(), job.left_out.first());
@@ -272,15 +274,14 @@ async fn watch(ingest: &Ingest, folder: &Folder) -> Option<()> {
         (status.is_missing, status.waiting) = (scanner.is_missing(), scanner.waiting());
         (status.rejected, status.left_out) = (scanner.rejected(), scanner.left_out.list());
         status.trouble = failure.or_else(|| {
-            status
-                .rejected
-                .first()
-                .first()
-                .map(|(path, reason)| format!("{path}: {reason}"))
+            let (path, reason) = status.rejected.first().first()?;
+            let about = messages::ABOUT_FILE.with("path", path);
+            Some(about.with_part("reason", reason.clone()).into())
         });
         if (status.is_missing, &status.trouble) != (before.is_missing, &before.trouble) {
             let path = folder.path.display();
-            tracing::info!(%path, is_missing = status.is_missing, trouble = status.trouble, "a watched folder changed");
+            let trouble = status.trouble.as_ref().map(|trouble| &trouble.text);
+            tracing::info!(%path, is_missing = status.is_missing, trouble, "a watched folder changed");
         }
         ingest.state.watched.running.lock().get_mut(&folder.path)?.1 = status.clone();
         sleep(pause).await;

@@ -2,6 +2,7 @@
 
 use kinfolio_library::household::Device;
 use kinfolio_library::ledger::Status;
+use kinfolio_library::messages::of_devices;
 use kinfolio_library::node::engine::VotingStatus;
 use kinfolio_library::node::{MemberStatus, Role};
 use kinfolio_library::rebuilding::Progress;
@@ -219,6 +220,9 @@ pub struct MemberBody {
     pub pruned: bool,
     /// Why the two devices cannot sync, and what to do.
     pub trouble: Option<String>,
+    /// The message of `trouble` for translation, if it has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub trouble_said: Option<SaidBody>,
     /// Edits made there that are in no block, according to its last report.
     pub pending: Option<u64>,
     /// Number of originals that it is known to hold, because it hashed or added them; `null` until they are counted.
@@ -317,6 +321,7 @@ impl MemberBody {
     #[must_use]
     pub fn new(device: &Device) -> Self {
         let member = &device.member;
+        let trouble = member.trouble.as_deref().and_then(of_devices::parse);
         Self {
             id: member.id.to_string(),
             name: member.name.clone(),
@@ -330,6 +335,7 @@ impl MemberBody {
             prune_at: prune_at(member),
             pruned: member.role == Role::Silent,
             trouble: member.trouble.clone(),
+            trouble_said: trouble.as_ref().map(SaidBody::from),
             pending: member.pending,
             originals: device.originals,
             sole_originals: device.sole,

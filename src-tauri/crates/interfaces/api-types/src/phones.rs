@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::State;
 use crate::import::Rejected;
+use crate::said::SaidBody;
 
 /// The household's phones.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -14,6 +15,9 @@ pub struct Phones {
     pub allowed: bool,
     /// Why this device cannot listen for them.
     pub trouble: Option<String>,
+    /// The message of `trouble` for translation, if it has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub trouble_said: Option<SaidBody>,
     /// Whether the household's certificate was made under a wrong clock, so that phones which refuse it must install it
     /// again.
     #[serde(default)]

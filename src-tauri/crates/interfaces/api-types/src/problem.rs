@@ -139,7 +139,7 @@ impl From<LibraryError> for Problem {
             problem.said = Some(Box::new((&query.said).into()));
         }
         if let LibraryError::Feature(error) = &error {
-            problem.said = error.said().map(|said| Box::new(said.into()));
+            problem.said = error.said().map(|said| Box::new((&said).into()));
         }
         problem
     }

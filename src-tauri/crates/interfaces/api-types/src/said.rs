@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use kinfolio_library::messages::Message;
+use kinfolio_library::messages::{Message, Trouble};
 use serde::{Deserialize, Serialize};
 
 /// A message and its values.
@@ -14,6 +14,10 @@ pub struct SaidBody {
     pub sentence: String,
     /// The values by placeholder.
     pub values: BTreeMap<String, String>,
+    /// The values that are messages themselves, by placeholder. `values` has them in English.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[cfg_attr(feature = "openapi", schema(no_recursion))]
+    pub parts: BTreeMap<String, SaidBody>,
 }
 
 /// All known messages, so that translations can be checked for completeness.
@@ -39,6 +43,18 @@ impl From<&Message> for SaidBody {
             values: values
                 .map(|(name, value)| (name.to_owned(), value.to_owned()))
                 .collect(),
+            parts: said
+                .parts()
+                .map(|(name, part)| (name.to_owned(), part.into()))
+                .collect(),
         }
     }
+}
+
+pub(crate) fn message_of(trouble: &Trouble) -> Option<SaidBody> {
+    trouble.message.as_ref().map(SaidBody::from)
+}
+
+pub(crate) fn code_of(trouble: &Trouble) -> Option<String> {
+    trouble.code.map(str::to_owned)
 }

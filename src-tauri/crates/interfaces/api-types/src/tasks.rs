@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::moment;
 use super::safety::LateChangesBody;
+use crate::said::{self, SaidBody};
 
 /// Tasks that only one device does for the household.
 #[derive(Clone, Debug, Serialize)]
@@ -45,6 +46,12 @@ pub struct BucketBody {
     pub votes: bool,
     /// The problem and what to do; `null` if no problem is known.
     pub trouble: Option<String>,
+    /// The message of `trouble` for translation, if it has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub trouble_said: Option<SaidBody>,
+    /// The stable code of `trouble`, if it has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub trouble_code: Option<String>,
     /// Only in `GET /api/v1/tasks`, and only with a problem: whether this device has no credentials for the cloud.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lacks_credentials: Option<bool>,
@@ -144,7 +151,9 @@ impl From<Status> for BucketBody {
             bucket: status.bucket,
             encrypted: status.encrypted,
             votes: status.votes,
-            trouble: status.trouble,
+            trouble: status.trouble.as_ref().map(ToString::to_string),
+            trouble_said: status.trouble.as_ref().and_then(said::message_of),
+            trouble_code: status.trouble.as_ref().and_then(said::code_of),
             lacks_credentials: None,
             originals: status.originals,
             waiting: status.waiting,

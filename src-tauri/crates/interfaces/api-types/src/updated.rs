@@ -4,6 +4,8 @@ use kinfolio_library::export::updated::{Folder, Status};
 use kinfolio_library::import::path_text;
 use serde::{Deserialize, Serialize};
 
+use crate::said::{self, SaidBody};
+
 /// The folders that this device keeps up to date.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
@@ -24,6 +26,12 @@ pub struct UpdatedFolder {
     pub waiting: Option<u64>,
     /// Why it is not up to date.
     pub trouble: Option<String>,
+    /// The message of `trouble` for translation, if it has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub trouble_said: Option<SaidBody>,
+    /// The stable code of `trouble`, if it has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub trouble_code: Option<String>,
 }
 
 /// A folder to keep up to date.
@@ -43,11 +51,14 @@ pub struct NewUpdatedFolder {
 
 impl From<(Option<Status>, Folder)> for UpdatedFolder {
     fn from((status, folder): (Option<Status>, Folder)) -> Self {
+        let trouble = status.as_ref().and_then(|status| status.trouble.as_ref());
         Self {
             path: path_text::write(&folder.path),
             template: folder.template,
             waiting: status.as_ref().map(|status| status.waiting),
-            trouble: status.and_then(|status| status.trouble),
+            trouble: trouble.map(ToString::to_string),
+            trouble_said: trouble.and_then(said::message_of),
+            trouble_code: trouble.and_then(said::code_of),
         }
     }
 }

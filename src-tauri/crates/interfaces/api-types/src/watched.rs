@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::moment;
 use crate::import::Rejected;
+use crate::said::{self, SaidBody};
 
 /// The folders that this device watches.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -36,6 +37,12 @@ pub struct WatchedFolder {
     pub added_at: Option<String>,
     /// Why files could not be imported. They are tried again.
     pub trouble: Option<String>,
+    /// The message of `trouble` for translation, if it has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub trouble_said: Option<SaidBody>,
+    /// The stable code of `trouble`, if it has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub trouble_code: Option<String>,
     /// The first thousand of those files.
     #[serde(default)]
     pub rejected: Vec<Rejected>,
@@ -83,7 +90,9 @@ impl From<(Folder, Option<Status>)> for WatchedFolder {
             waiting: status.waiting as u64,
             added: status.added,
             added_at: status.added_ms.map(moment),
-            trouble: status.trouble,
+            trouble: status.trouble.as_ref().map(ToString::to_string),
+            trouble_said: status.trouble.as_ref().and_then(said::message_of),
+            trouble_code: status.trouble.as_ref().and_then(said::code_of),
             rejected: Rejected::first_of(&status.rejected),
             left_out_count: status.left_out.count(),
             left_out: Rejected::first_of(&status.left_out),

@@ -12,6 +12,7 @@ use kinfolio_http_access::phones::only_for_phones;
 use kinfolio_http_server::serve;
 use kinfolio_http_server::tls::{LocalName, Tls};
 use kinfolio_library::Library;
+use kinfolio_library::messages::{self, Message};
 use kinfolio_library::phones;
 use mdns_sd::{ServiceDaemon, ServiceInfo};
 use tokio_util::sync::CancellationToken;
@@ -45,7 +46,10 @@ async fn follow_switch(library: Library) {
         let listening = async {
             while let Err(trouble) = listen(&library, &stop).await {
                 if phones::listening(&library).is_none() {
-                    tracing::warn!(trouble, "phones cannot reach this device");
+                    tracing::warn!(
+                        trouble = trouble.to_string(),
+                        "phones cannot reach this device"
+                    );
                 }
                 phones::set_listening(&library, Some(Err(trouble)));
                 if stop
@@ -62,16 +66,20 @@ async fn follow_switch(library: Library) {
     }
 }
 
-async fn listen(library: &Library, stop: &CancellationToken) -> Result<(), String> {
+async fn listen(library: &Library, stop: &CancellationToken) -> Result<(), Message> {
     let given = kinfolio_environment::text_variable(VARIABLE).map(|text| {
-        text.parse()
-            .map_err(|_| format!("{VARIABLE} is not valid: write it like {DEFAULT}"))
+        text.parse().map_err(|_| {
+            messages::BAD_PHONE_ADDRESS
+                .with("variable", VARIABLE)
+                .with("example", DEFAULT)
+        })
     });
     let address = given.transpose()?.unwrap_or(DEFAULT);
     let failed = |error| {
-        format!(
-            "cannot listen on {address} ({error}): close the program that uses it, or set {VARIABLE}"
-        )
+        messages::CANNOT_LISTEN
+            .with("address", address)
+            .with("error", error)
+            .with("variable", VARIABLE)
     };
     let listener = TcpListener::bind(address).await.map_err(failed)?;
     let address = listener.local_addr().map_err(failed)?;

@@ -14,6 +14,7 @@ use futures_util::future::BoxFuture;
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::backup::CloudCredentials;
 use kinfolio_api_types::household::JoinedBody;
+use kinfolio_api_types::said::SaidBody;
 use kinfolio_http_api::routes::backup::Root;
 use kinfolio_http_api::{extract, routes};
 use kinfolio_http_server::handler::boxed;
@@ -243,6 +244,8 @@ struct RestoredBody {
     others: Vec<String>,
     /// What is missing in the bucket, and what waits for a person.
     left_out: Vec<String>,
+    /// The same for translation.
+    left_out_said: Vec<SaidBody>,
     /// What no backup holds.
     not_restored: &'static [&'static str],
 }
@@ -286,7 +289,8 @@ async fn restore(
         device: source.device,
         as_of_ms: restored.as_of_ms,
         others: restored.others,
-        left_out: restored.left_out,
+        left_out: restored.left_out.iter().map(ToString::to_string).collect(),
+        left_out_said: restored.left_out.iter().map(SaidBody::from).collect(),
         not_restored: &NOT_RESTORED,
     };
     created(&*host, body).await

@@ -181,7 +181,8 @@ fn process_metrics(all: &mut Metrics) {
 #[rustfmt::skip]
 fn bucket_metrics(all: &mut Metrics, status: &backup::Status) {
     let label = |text: &Option<String>| text.clone().unwrap_or_default();
-    let labels = vec![("bucket", label(&status.bucket)), ("trouble", label(&status.trouble))];
+    let trouble = status.trouble.as_ref().map(ToString::to_string);
+    let labels = vec![("bucket", label(&status.bucket)), ("trouble", label(&trouble))];
     let up = vec![(labels, status.trouble.is_none().into())];
     all.labelled("bucket_up", "Whether nothing is known to be wrong with the bucket.", up);
     all.count("bucket_originals_waiting", "Originals that the bucket is not known to hold.", status.waiting);

@@ -287,7 +287,7 @@ pub trait FeatureError: Error + Send + Sync + 'static {
     fn code(&self) -> Code;
 
     /// The part of its text that the UI translates by itself.
-    fn said(&self) -> Option<&kinfolio_messages::Message> {
+    fn said(&self) -> Option<kinfolio_messages::Message> {
         None
     }
 

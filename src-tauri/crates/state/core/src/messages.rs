@@ -12,4 +12,5 @@ kinfolio_messages::messages! {
     SETTINGS_LOST = "the file {name} of this PC is empty, so its limits and addresses are the usual ones. If you had changed them, enter them again";
     FILE_PUT_BACK = "the file {name} of this PC was lost or damaged, and was put back from its copy. If that happens again, have the disk checked";
     FILE_LOST = "the file {name} of this PC was lost or damaged, and so was its copy. Look whether your devices, watched and updated folders and backup are as you left them";
+    FILE_FAILED = "cannot use {path}: {error}";
 }

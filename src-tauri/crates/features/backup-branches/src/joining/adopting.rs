@@ -12,6 +12,7 @@ use kinfolio_node::{
 };
 
 use super::held::{self, Held};
+use crate::messages::UNKNOWN_DEVICE;
 
 /// The author of the edits with which a restore answers a gap. They are about that restore alone, so no other branch
 /// adopts them.
@@ -376,7 +377,7 @@ impl Findings {
     /// The name of a device, for people.
     pub fn name(&self, device: DeviceId) -> String {
         let name = self.signers.name(device);
-        name.unwrap_or("an unknown device").to_owned()
+        name.unwrap_or(UNKNOWN_DEVICE.0).to_owned()
     }
 
     fn note_waiting(

@@ -1,11 +1,12 @@
 //! What people are told about other branches. The two sides have no other way to learn about each other.
 
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_messages::{Message, Trouble};
 use kinfolio_node::{Node, Status};
 
 use super::lines::Line;
 use super::reading::{Gap, Others};
-use crate::Part;
+use crate::{Part, messages};
 
 /// The time of the last work on another branch that may still be in use, and a message about it. Either a device
 /// started that branch, or the devices that a restored one left behind continue theirs.
@@ -77,32 +78,38 @@ fn what_to_do(line: &Line, here: &Status) -> String {
 /// A message about changes that no device of the household has signed, if there are any.
 pub fn of_forgery(others: &Others) -> Option<String> {
     others.gaps.iter().find_map(|((line, number), gap)| {
-        matches!(gap, Gap::Forged(_)).then(|| gap.in_words(line, *number))
+        matches!(gap, Gap::Forged(_)).then(|| gap.in_words(line, *number).to_string())
     })
+}
+
+/// A text of [`of_use`] or [`of_forgery`] for the status. Devices have only that text on their disks.
+pub fn as_trouble(text: String) -> Trouble {
+    match messages::FORGED.parse(&text, &[messages::BRANCH_SEGMENT, messages::SEGMENT]) {
+        Some(forgery) => forgery.into(),
+        None => Trouble::coded("two_ledgers", text),
+    }
 }
 
 impl Gap {
     /// Says what is left out, for the segment with this number on the branch with this name.
-    pub fn in_words(self, line: &str, number: u64) -> String {
+    pub fn in_words(self, line: &str, number: u64) -> Message {
         let segment = match line {
-            "-" => format!("segment {number} of the ledger in the backup"),
-            line => format!("segment {number} of branch {line} of the ledger in the backup"),
+            "-" => messages::SEGMENT.with("number", number),
+            line => messages::BRANCH_SEGMENT
+                .with("number", number)
+                .with("branch", line),
         };
-        match self {
-            Self::Lost(first, Some(last)) if first == last => format!(
-                "{segment} is missing or damaged, so the changes in block {first} are left out"
-            ),
-            Self::Lost(first, Some(last)) => format!(
-                "{segment} is missing or damaged, so the changes in blocks {first} to {last} are left out"
-            ),
-            Self::Lost(first, None) => format!(
-                "{segment} is missing or damaged, so its changes from block {first} on are left out"
-            ),
-            Self::Forged(height) => format!(
-                "{segment} has changes from block {height} on that no known device of this household signed, so they \
-                are left out"
-            ),
-        }
+        let message = match self {
+            Self::Lost(first, Some(last)) if first == last => {
+                messages::BLOCK_LOST.with("first", first)
+            }
+            Self::Lost(first, Some(last)) => messages::BLOCKS_LOST
+                .with("first", first)
+                .with("last", last),
+            Self::Lost(first, None) => messages::END_LOST.with("first", first),
+            Self::Forged(first) => messages::FORGED.with("first", first),
+        };
+        message.with_part("segment", segment)
     }
 }
 
@@ -113,4 +120,30 @@ pub fn gone_on(other: &str) -> String {
         would be two ledgers. To use this PC with it, run `kinfolio invite` there and `kinfolio join` here, in an \
         empty folder"
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_stored_forgery_is_told_apart_from_a_second_ledger() {
+        for branch in ["-", "ab12"] {
+            let forgery = Gap::Forged(7).in_words(branch, 2);
+            let read = as_trouble(forgery.to_string()).message.unwrap();
+            assert_eq!(read.to_string(), forgery.to_string());
+            assert_eq!(read.parts().next(), forgery.parts().next());
+        }
+        assert_eq!(as_trouble(gone_on("Spare")).code, Some("two_ledgers"));
+    }
+
+    /// A restore marks a gap as answered with the hash of this text.
+    #[test]
+    fn the_text_of_a_gap_stays() {
+        assert_eq!(
+            Gap::Lost(4, Some(6)).in_words("ab12", 2).to_string(),
+            "segment 2 of branch ab12 of the ledger in the backup is missing or damaged, so the changes in blocks 4 \
+            to 6 are left out"
+        );
+    }
 }

@@ -8,9 +8,11 @@ use kinfolio_backup_store::{Bucket, BundleFile};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::pending::{self, Finding, Listing};
 use kinfolio_core::shown;
+use kinfolio_messages::Message;
 use kinfolio_node::{BundleError, DeviceId, EditRange, Holding, Intake, Node};
 
 use super::{InBucket, list};
+use crate::messages::{self, about_device, why_refused};
 use crate::{Backup, new_blocks};
 
 /// How long a removal waits for the backup. What is not taken by then is offered to a person later.
@@ -116,7 +118,7 @@ pub(crate) async fn left_out_of_restore<T>(
     taken: &Taken,
     name: &(impl Fn(DeviceId) -> String + Sync),
     waiting: &BTreeMap<DeviceId, T>,
-) -> Result<Vec<(String, String)>> {
+) -> Result<Vec<(String, Message)>> {
     let holdings = holdings(node, &taken.listing).await?;
     let mut sentences = Vec::new();
     for ((key, finding), holding) in taken.listing.iter().zip(holdings) {
@@ -125,13 +127,11 @@ pub(crate) async fn left_out_of_restore<T>(
         let sentence = match (finding, holding) {
             _ if is_stranger(*finding) && waiting.contains_key(&device) => continue,
             (Finding::Refused(error), Holding::Missing | Holding::Late) => {
-                format!(
-                    "a file with changes from {name} in the backup was left out, because {error}"
-                )
+                about_device(messages::BUNDLE_LEFT_OUT, &name).with_part("why", why_refused(*error))
             }
-            (Finding::Good, _) if taken.in_order[key] == Finding::Open => format!(
-                "some changes from {name} build on earlier ones that the backup lacks, so photos or edits may be missing"
-            ),
+            (Finding::Good, _) if taken.in_order[key] == Finding::Open => {
+                about_device(messages::CHANGES_INCOMPLETE, &name)
+            }
             _ => continue,
         };
         sentences.push((hex::encode(key.0.to_bytes()), sentence));

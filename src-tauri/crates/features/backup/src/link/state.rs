@@ -2,6 +2,7 @@
 
 use kinfolio_backup_branches::joining::WaitReason;
 use kinfolio_backup_store::Remark;
+use kinfolio_messages::Trouble;
 use kinfolio_node::DeviceId;
 
 use crate::marker::Refused;
@@ -16,7 +17,7 @@ pub struct Status {
     /// Whether it votes in the household.
     pub votes: bool,
     /// What is wrong and what to do about it. `None` if no problem is known.
-    pub trouble: Option<String>,
+    pub trouble: Option<Trouble>,
     /// Originals that the household's records place there. `None` until they are counted.
     pub originals: Option<u64>,
     /// Originals of the household that it is not known to hold, whether or not it can be reached.

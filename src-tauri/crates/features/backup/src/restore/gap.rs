@@ -16,6 +16,7 @@ use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::files::StateFile;
 use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
 use kinfolio_environment::random;
+use kinfolio_messages::Message;
 use kinfolio_node::{Batch, EditId, EditRange, Incarnation, MEMBERS_MAX, Node};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
@@ -78,8 +79,8 @@ pub(super) async fn add(node: &Node, view: &View, turn: Turn, edits: Vec<Bytes>)
 
 /// Marks gaps as answered. Each has a text that identifies it, and a sentence. Returns the sentences of those that no
 /// earlier restore of this history has answered.
-pub(super) async fn keep_new(node: &Node, gaps: Vec<(String, String)>) -> Result<Vec<String>> {
-    let mark = |(identity, _): &(String, String)| {
+pub(super) async fn keep_new(node: &Node, gaps: Vec<(String, Message)>) -> Result<Vec<Message>> {
+    let mark = |(identity, _): &(String, Message)| {
         let [a, b, c, d, e, f, g, h, ..]: [u8; 32] = Sha256::digest(identity).into();
         first_edit(Turn::First, u64::from_le_bytes([a, b, c, d, e, f, g, h]))
     };

@@ -9,6 +9,7 @@ use kinfolio_backup_branches::segments::{self, SegmentError, following, intact};
 use kinfolio_backup_branches::{Part, as_bucket_error, bucket_error};
 use kinfolio_backup_store::Bucket;
 use kinfolio_core::error::{LibraryError, Result, node_error};
+use kinfolio_messages::Message;
 use kinfolio_node::{Excerpt, Height, HouseholdId, NodeError, Restoring, Voted};
 use tokio::sync::watch;
 
@@ -29,7 +30,7 @@ pub(super) struct Chain {
     /// Its parts. It has none if its first block is lost.
     pub(super) parts: Vec<Part>,
     /// Where and why it ends early: the branch, the segment and a sentence.
-    pub(super) stop: Option<((String, u64), String)>,
+    pub(super) stop: Option<((String, u64), Message)>,
     /// Messages about the branches that it leaves, and about its last block.
     pub(super) notes: Vec<String>,
 }

@@ -12,12 +12,14 @@ use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::purge_conflict::{taken_out_of_trash, without_details};
 use kinfolio_environment::random;
 use kinfolio_environment::threads::block_in_place;
+use kinfolio_messages::Message;
 use kinfolio_node::{Height, Node, Positions};
 
 use super::backup_choice;
 use super::gap::{self, Turn};
 use super::unrecorded::{self, Unrecorded};
 use crate::bundles::{left_out_of_restore, take_for_restore};
+use crate::messages::{self, about_device};
 
 /// Pending batches that are applied at a time.
 const BATCHES_AT_ONCE: usize = 64;
@@ -26,7 +28,7 @@ const BATCHES_AT_ONCE: usize = 64;
 #[derive(Default)]
 pub(super) struct Rest {
     /// What is missing, or waits for a person.
-    pub(super) left_out: Vec<String>,
+    pub(super) left_out: Vec<Message>,
     /// The height after the last block that the restored branch has in the backup.
     pub(super) end: Height,
 }
@@ -45,7 +47,7 @@ impl Source<'_> {
     pub(super) async fn take_rest(
         &self,
         entries: Entries,
-        stop: Option<((String, u64), String)>,
+        stop: Option<((String, u64), Message)>,
     ) -> Result<Rest> {
         let root = self.root;
         let node = self.node;
@@ -73,16 +75,18 @@ impl Source<'_> {
         let gaps = gaps.map(|(at, gap)| (at.clone(), gap.in_words(&at.0, at.1)));
         let mut gaps =
             Vec::from_iter(BTreeMap::from_iter(stop.into_iter().chain(gaps)).into_values());
-        gaps.extend(others.entries.lost.iter().map(|file| {
-            let file = file.path();
-            format!("the file {file} of the backup, which lists a branch of the ledger, is missing or damaged")
-        }));
-        // These sentences name their files.
-        let mut gaps = Vec::from_iter(gaps.into_iter().map(|gap| (gap.clone(), gap)));
+        gaps.extend(
+            others
+                .entries
+                .lost
+                .iter()
+                .map(|file| messages::BRANCH_LIST_LOST.with("file", file.path())),
+        );
+        // These sentences name their files. Ledgers keep the hashes of their English texts, so those must stay.
+        let mut gaps = Vec::from_iter(gaps.into_iter().map(|gap| (gap.to_string(), gap)));
         if gaps.is_empty() {
-            let sentence = "the backup has a part of the ledger to which no other file leads";
             let ends = found.segments.iter();
-            gaps.extend(ends.map(|end| (end.to_string(), sentence.to_owned())));
+            gaps.extend(ends.map(|end| (end.to_string(), messages::UNLISTED_SEGMENT.into())));
         }
         let name = |device| others.findings.name(device);
         gaps.extend(left_out_of_restore(node, &pending, &name, &others.findings.waiting).await?);
@@ -96,12 +100,7 @@ impl Source<'_> {
             let purged = std::mem::take(&mut findings.purged);
             let later = std::mem::take(&mut findings.settings);
             if gap::close_access((root, node), &view, purged, later).await? {
-                left_out.push(
-                    "links and tokens are off, because what is missing may have hidden a photo or revoked one of \
-                    them: hide again what must be hidden, then switch them on in the app or with `kinfolio \
-                    resume-access`"
-                        .to_owned(),
-                );
+                left_out.push(messages::ACCESS_PAUSED.into());
             }
         }
         drop(view);
@@ -145,7 +144,7 @@ impl Source<'_> {
         view: &View,
         others: &Others,
         found: Unrecorded,
-    ) -> Result<Vec<String>> {
+    ) -> Result<Vec<Message>> {
         let import = ImportId(random());
         let mut added = 0;
         let mut sentences = Vec::new();
@@ -165,8 +164,7 @@ impl Source<'_> {
                 continue;
             }
             if !unrecorded::download(self.root, self.bucket, (object, size)).await? {
-                let sentence =
-                    format!("the original {id} has no record, and is damaged in the backup");
+                let sentence = messages::UNRECORDED_DAMAGED.with("id", id);
                 sentences.extend((!is_known).then_some(sentence));
                 continue;
             }
@@ -195,13 +193,11 @@ impl Source<'_> {
             let edits = edits.iter().map(LibraryEdit::encode).collect();
             gap::add(self.node, view, turn, edits).await?;
         }
-        sentences.extend((added > 0).then(|| {
-            let originals = if added == 1 { "original has" } else { "originals have" };
-            format!(
-                "{added} {originals} no record in the backup: they are on the page Hidden, without their names and \
-                albums, because they may have been hidden"
-            )
-        }));
+        match added {
+            0 => {}
+            1 => sentences.push(messages::ONE_UNRECORDED.into()),
+            _ => sentences.push(messages::UNRECORDED.with("count", added)),
+        }
         Ok(sentences)
     }
 }
@@ -222,23 +218,15 @@ fn is_after_purge(view: &View, object: OriginalId) -> Result<bool> {
 }
 
 /// A sentence for each device whose work waits for a person. A branch with a replaced key is told among the branches.
-fn waiting(root: &Path, others: &Others) -> Result<Vec<String>> {
+fn waiting(root: &Path, others: &Others) -> Result<Vec<Message>> {
     let removed = others.findings.waiting.values();
     let removed = removed.filter(|one| one.reason == WaitReason::Removed);
-    let removed = removed.map(|one| {
-        format!(
-            "the removed device {} has left photos or changes in the backup",
-            one.name
-        )
-    });
+    let removed = removed.map(|one| about_device(messages::LEFT_BY_REMOVED, &one.name));
     let held = held::read(root)?.into_iter().filter(|one| one.is_asked);
-    let held = held.map(|one| {
-        format!(
-            "changes from {} could unhide photos or make a link show more",
-            one.name
-        )
-    });
-    let all = std::collections::BTreeSet::from_iter(removed.chain(held)).into_iter();
-    let advise = |what| format!("{what}: start Kinfolio, and accept or dismiss them");
-    Ok(all.map(advise).collect())
+    let held = held.map(|one| about_device(messages::COULD_SHOW_MORE, &one.name));
+    let mut all = Vec::from_iter(removed.chain(held));
+    all.sort_by_key(Message::to_string);
+    all.dedup();
+    let advise = |what| messages::WAITING.with_part("what", what);
+    Ok(all.into_iter().map(advise).collect())
 }

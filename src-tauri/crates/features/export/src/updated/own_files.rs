@@ -22,6 +22,7 @@ use kinfolio_stores::file_check::hash;
 
 use crate::ExportError;
 use crate::details::beside;
+use crate::messages;
 
 /// The photo, the relative path, and the hash of the content. Without a hash, the file is no longer ours.
 type Record = (PhotoId, PathBuf, Option<PhotoId>);
@@ -218,11 +219,7 @@ impl OwnFiles {
 
     fn expect_no_link(&self, file: &Path) -> Result<()> {
         match self.folders_of(file).find(|folder| folder.is_symlink()) {
-            Some(link) => Err(ExportError::LeftAlone(
-                link.to_owned(),
-                "it is a link: replace it with a folder",
-            )
-            .into()),
+            Some(link) => Err(ExportError::LeftAlone(link.to_owned(), messages::IS_LINK).into()),
             None => Ok(()),
         }
     }

@@ -10,6 +10,7 @@ use kinfolio_core::changed_photos::Position;
 use kinfolio_core::error::Result;
 use kinfolio_core::safety::Places;
 use kinfolio_formats::hash::Hash;
+use kinfolio_messages::Trouble;
 use kinfolio_stores::original_check::inspect;
 use parking_lot::Mutex;
 
@@ -19,7 +20,7 @@ use crate::details::{Details, beside};
 use crate::disk::{set_time, write_error};
 use crate::names::Names;
 use crate::part::Part;
-use crate::{ExportError, ExportId, Exporter, Purpose, Template, copy};
+use crate::{ExportError, ExportId, Exporter, Purpose, Template, copy, messages};
 
 /// Photos in one step.
 const STEP: usize = 32;
@@ -32,7 +33,7 @@ pub(super) struct Tree {
     /// Whether the library had hidden photos then.
     had_hidden: bool,
     waiting: BTreeSet<PhotoId>,
-    failed: BTreeMap<PhotoId, String>,
+    failed: BTreeMap<PhotoId, Trouble>,
     /// Sidecars that lack a change of their photo, and are not ours to replace.
     outdated: BTreeMap<PhotoId, PathBuf>,
 }
@@ -92,7 +93,7 @@ impl Tree {
             if let Some(id) = tree.waiting.pop_first()
                 && let Err(error) = tree.update(exporter, id).await
             {
-                tree.failed.insert(id, error.to_string());
+                tree.failed.insert(id, Trouble::from(&error));
             }
         }
         Ok(tree)
@@ -109,8 +110,9 @@ impl Tree {
 
     pub(super) fn status(&self) -> Status {
         let outdated = self.outdated.values().next().map(|path| {
-            let why = "somebody else wrote or changed it, so it lacks the photo's details: delete it to get a new one";
-            ExportError::LeftAlone(path.clone(), why).to_string()
+            messages::FOREIGN_SIDECAR
+                .with("path", path.display())
+                .into()
         });
         Status {
             waiting: (self.waiting.len() + self.failed.len() + self.outdated.len()) as u64,
@@ -292,11 +294,7 @@ fn can_do_without(exporter: &Exporter, view: &View, id: PhotoId, copy: &Path) ->
         && inspect(exporter.originals(), id, photo.size).is_some()
     {
         exporter.suspect_copies().here(id);
-        return Err(ExportError::LeftAlone(
-            copy.to_owned(),
-            "the library's copy is damaged: import this one",
-        )
-        .into());
+        return Err(ExportError::LeftAlone(copy.to_owned(), messages::LAST_GOOD_COPY).into());
     }
     // A file in place was hashed above.
     Ok(exporter.originals().can_read(&id) || !Places::of(exporter).lacks_copy(view, &id)?)

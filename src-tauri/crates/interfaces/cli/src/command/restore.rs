@@ -144,7 +144,7 @@ pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Res
             .collect(),
         trouble: originals.trouble,
         others,
-        left_out,
+        left_out: left_out.iter().map(ToString::to_string).collect(),
         configured_bucket: bucket
             .filter(|bucket| bucket.trim_end_matches('/') != address.trim_end_matches('/'))
             .filter(|bucket| {

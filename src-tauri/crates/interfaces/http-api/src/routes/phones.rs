@@ -82,12 +82,14 @@ pub(crate) async fn list_phones(State(library): State<Library>) -> Result<Json<P
         state: phone.listed.state.into(),
     };
     let left_out = phones::inbox::left_out(&library).await?;
+    let trouble = phones::listening(&library).and_then(Result::err);
     Ok(Json(Phones {
         left_out_count: left_out.count(),
         left_out: Rejected::first_of(&left_out),
         allowed: phones::are_allowed(&library),
         certificate_outdated: kinfolio_http_server::tls::root_has_wrong_dates(&library),
-        trouble: phones::listening(&library).and_then(Result::err),
+        trouble: trouble.as_ref().map(ToString::to_string),
+        trouble_said: trouble.as_ref().map(Into::into),
         addresses: addresses(&library),
         phones: phones::list(&library)?.into_iter().map(body).collect(),
     }))

@@ -4,11 +4,32 @@
 use std::io;
 use std::path::Path;
 
+use kinfolio_messages::Trouble;
 use kinfolio_node::NodeError;
 use kinfolio_stores::OriginalError;
 use kinfolio_stores::preview_store::PreviewError;
 
 use super::{LibraryError, Result};
+use crate::messages::FILE_FAILED;
+
+impl From<&LibraryError> for Trouble {
+    fn from(error: &LibraryError) -> Self {
+        let message = match error {
+            LibraryError::Feature(error) => error.said(),
+            // Its code would tell neither the file nor the system's reason.
+            LibraryError::Io { path, source, .. } => Some(
+                FILE_FAILED
+                    .with("path", path.display())
+                    .with("error", source),
+            ),
+            _ => None,
+        };
+        Self {
+            message,
+            ..Self::coded(error.code().name(), error.to_string())
+        }
+    }
+}
 
 /// Says in an I/O error what was done to which file.
 pub trait IoContext<T> {

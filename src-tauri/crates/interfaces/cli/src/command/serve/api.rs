@@ -212,7 +212,7 @@ struct Warnings(BTreeSet<String>);
 
 impl Warnings {
     fn tell(&mut self, library: &Library) {
-        let bucket = backup::status(library.backup()).and_then(|bucket| bucket.trouble);
+        let bucket = backup::status(library.backup()).and_then(|bucket| Some(bucket.trouble?.text));
         // The next check reads the catalogue again.
         let devices = household::devices(library).unwrap_or_default();
         let devices: Vec<_> = devices.iter().map(MemberBody::new).collect();
