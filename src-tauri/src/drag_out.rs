@@ -9,7 +9,7 @@ use axum::routing::post;
 use axum::{Json, Router};
 use kinfolio_api_types::Problem;
 use kinfolio_common::files;
-use kinfolio_library::catalog::PhotoId;
+use kinfolio_library::catalog::FileHash;
 use kinfolio_library::edit::Selection;
 use kinfolio_library::export::{self, Purpose, Request, Template};
 use serde::{Deserialize, Serialize};
@@ -48,7 +48,7 @@ pub fn router(drag: Arc<DragOut>) -> Router {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Photos {
-    ids: Vec<PhotoId>,
+    ids: Vec<FileHash>,
 }
 
 /// The dragged files. The page does not import them if they are dropped on it.
@@ -64,7 +64,7 @@ async fn begin(
     let library = drag.home.library().await.ok_or_else(closing)?;
     let window = drag.window.get().ok_or_else(closing)?;
     let _alone = drag.exporting.lock().await;
-    let folder = std::path::absolute(library.layout().dragged()).map_err(failed)?;
+    let folder = std::path::absolute(library.core().layout().dragged()).map_err(failed)?;
     let removed = files::ignore_missing(files::nonblocking::remove_dir_all(&folder).await);
     removed.map_err(failed)?;
     let request = Request {

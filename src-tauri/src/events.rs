@@ -18,7 +18,7 @@ pub fn tell_handed(app: &AppHandle) {
 /// Forwards events to the page until the library closes.
 pub async fn forward(app: AppHandle, library: Library) {
     let mut events = library.events();
-    let closing = library.closing();
+    let closing = library.core().tasks().closing();
     loop {
         let event = tokio::select! {
             event = events.recv() => event,
@@ -28,7 +28,7 @@ pub async fn forward(app: AppHandle, library: Library) {
             Ok(event) => event,
             // After missed events, the page reads everything again.
             Err(RecvError::Lagged(_)) => Event::Core(CoreEvent::Photos {
-                height: library.height(),
+                height: library.core().projection().height(),
                 ids: None,
             }),
             Err(RecvError::Closed) => return,

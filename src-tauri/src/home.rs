@@ -150,10 +150,10 @@ impl LibraryHost {
         let mut log = self.moving.lock().await;
         let layout = match &*self.stage.borrow() {
             Stage::Open(open)
-                if household::is_removed(&open.library)
+                if household::is_removed(open.library.core())
                     || restore::is_read_only(open.library.backup()) =>
             {
-                open.library.layout().clone()
+                open.library.core().layout().clone()
             }
             _ => return Ok(None),
         };
@@ -173,7 +173,7 @@ impl LibraryHost {
     async fn leave(&self, next: Stage, log: &mut Option<Logging>) {
         if let Stage::Open(open) = self.stage.send_replace(next) {
             // Remove the socket first, so that no client connects to a library that is closing.
-            let _ = files::remove_file(open.library.layout().socket());
+            let _ = files::remove_file(open.library.core().layout().socket());
             open.library.close().await;
         }
         tracing::info!("ended");
@@ -182,7 +182,7 @@ impl LibraryHost {
 
     /// Opens the library to the page and to the `kinfolio` command.
     fn enter(&self, library: Library) {
-        tracing::info!(device = %library.device(), "open in a window");
+        tracing::info!(device = %library.core().device(), "open in a window");
         let router = kinfolio_http::router(&library.without_hidden(), Access::Local);
         let for_commands = kinfolio_http::router(&library, Access::Local);
         tokio::spawn(serve_commands(library.clone(), for_commands));
@@ -263,9 +263,9 @@ impl welcome::Host for LibraryHost {
 
 /// Serves the library's own socket, through which the `kinfolio` command reaches the running app.
 async fn serve_commands(library: Library, router: Router) {
-    let path = library.layout().socket();
+    let path = library.core().layout().socket();
     match socket::bind(&path) {
-        Ok(listener) => serve::on_socket(listener, router, library.closing()).await,
+        Ok(listener) => serve::on_socket(listener, router, library.core().tasks().closing()).await,
         Err(error) => {
             tracing::error!(%error, path = %path.display(), "the `kinfolio` command cannot reach this app");
         }

@@ -9,7 +9,7 @@ use axum::routing::{delete, post};
 use axum::{Json, Router};
 use kinfolio_api_types::Problem;
 use kinfolio_http_server::media::MediaAddress;
-use kinfolio_library::catalog::PhotoId;
+use kinfolio_library::catalog::FileHash;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
@@ -80,7 +80,7 @@ async fn open(
     State(playing): State<Arc<PlayingVideos>>,
     Json(request): Json<MediaRequest>,
 ) -> Result<(StatusCode, Json<Opened>), Problem> {
-    let photo: PhotoId = request.photo.parse().map_err(|_| {
+    let photo: FileHash = request.photo.parse().map_err(|_| {
         let detail = "this is not the id of a photo: search for it again";
         Problem::new(StatusCode::NOT_FOUND, "photo_unknown", detail)
     })?;

@@ -179,7 +179,7 @@ async fn start(app: AppHandle, home: Arc<LibraryHost>) {
     while let Some(library) = home
         .library()
         .await
-        .filter(|library| !library.closing().is_cancelled())
+        .filter(|library| !library.core().tasks().closing().is_cancelled())
     {
         events::forward(app.clone(), library).await;
     }

@@ -529,8 +529,8 @@ fn the_openapi_document_matches_the_one_that_the_ui_was_generated_from() {
     let committed: serde_json::Value = serde_json::from_slice(&fs::read(path).unwrap()).unwrap();
     assert!(served == committed);
     assert!(client.get("/docs/").is(200).body.starts_with(b"<!"));
-    client.get("/docs/swagger-ui-bundle.js").is(200);
-    client.get("/docs/nothing.js").is(404);
+    let _ = client.get("/docs/swagger-ui-bundle.js").is(200);
+    let _ = client.get("/docs/nothing.js").is(404);
     let start = client.get("/docs/swagger-initializer.js").is(200).body;
     assert!(String::from_utf8(start).unwrap().contains("/openapi.json"));
     let metrics = String::from_utf8(client.get("/metrics").is(200).body).unwrap();

@@ -85,21 +85,6 @@ const CRATE_LINES_MAX: usize = 13_000;
 /// The same for a feature, for `core` and for `library`.
 const FEATURE_LINES_MAX: usize = 10_000;
 
-/// The crates above the ledger whose top-level modules still use each other. This list may only get shorter.
-const WITH_CYCLES: [&str; 11] = [
-    "api-types",
-    "backup-store",
-    "catalog",
-    "cli",
-    "edits",
-    "formats",
-    "http",
-    "ingest-pipeline",
-    "pixels",
-    "search",
-    "stores",
-];
-
 /// Packages under `tests/` and `bench/`, which may use all crates.
 const TESTS: [&str; 4] = [
     "kinfolio-tests",
@@ -229,6 +214,30 @@ fn the_programs_in_packages_lack_the_feature_for_tests() {
     assert_eq!(features(&["kinfolio-tests"]).trim(), "testing");
 }
 
+/// With another feature, `make test` would compile that dependency and all its users again after `make run`.
+#[test]
+fn tests_add_no_feature_to_a_dependency_of_the_programs() {
+    let dependencies = |selection: &str| -> BTreeSet<String> {
+        let mut tree = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+        tree.args(["tree", "--offline", "--prefix=none", "--format={p} {f}"]);
+        let listed = ran(tree.args(selection.split(' ')).current_dir(root())).succeeded();
+        let others = listed
+            .stdout
+            .lines()
+            .filter(|line| !line.starts_with("kinfolio-"));
+        others.map(|line| line.replace(" (*)", "")).collect()
+    };
+    let of_programs =
+        dependencies("--edges=normal,build --package=kinfolio-cli --package=kinfolio-desktop");
+    let of_tests = dependencies("--workspace --exclude=kinfolio-bench --exclude=kinfolio-fuzz");
+    assert!(of_programs.len() > 100, "{of_programs:?}");
+    let changed = &of_programs - &of_tests;
+    assert!(
+        changed.is_empty(),
+        "add the features that tests need to the workspace's Cargo.toml: {changed:#?}"
+    );
+}
+
 #[test]
 fn crates_are_small() {
     for (name, folder) in crates() {
@@ -246,7 +255,8 @@ fn crates_are_small() {
 
 #[test]
 fn the_modules_of_a_crate_form_no_cycle() {
-    for (name, folder) in crates() {
+    let desktop = ("desktop".to_owned(), root().join("src-tauri"));
+    for (name, folder) in crates().into_iter().chain([desktop]) {
         if ["base", "ledger"]
             .iter()
             .any(|layer| folder.parent().unwrap().ends_with(layer))
@@ -254,11 +264,7 @@ fn the_modules_of_a_crate_form_no_cycle() {
             continue;
         }
         let in_cycles = in_cycles(&modules(&folder.join("src")));
-        if WITH_CYCLES.contains(&&*name) {
-            assert!(!in_cycles.is_empty(), "take {name} off the list");
-        } else {
-            assert_eq!(in_cycles, [""; 0], "these modules of {name} use each other");
-        }
+        assert_eq!(in_cycles, [""; 0], "these modules of {name} use each other");
     }
 }
 
@@ -269,6 +275,7 @@ fn a_cycle_is_found_however_the_import_is_written() {
             ("a", "use crate::b::B;"),
             ("b", of_b),
             ("c", "use crate::a::A;"),
+            ("lib", "pub use a::{A,\n Exported};"),
         ];
         in_cycles(
             &modules
@@ -281,6 +288,7 @@ fn a_cycle_is_found_however_the_import_is_written() {
         "use crate::a::A;",
         "use crate::{Handle,\n a};",
         "fn f() { crate::a::g() }",
+        "use crate::Exported;",
     ] {
         assert_eq!(cycle(code), ["a", "b"], "{code}");
     }
@@ -309,8 +317,26 @@ fn modules(folder: &Path) -> BTreeMap<String, String> {
     modules
 }
 
+/// The names that the crate's root takes from its modules, each with its module.
+fn exported_by_root(modules: &BTreeMap<String, String>) -> BTreeMap<String, String> {
+    let root = modules.get("lib").map_or("", String::as_str);
+    let mut exported = BTreeMap::new();
+    for statement in root.split("pub use ").skip(1) {
+        let path = statement.split(';').next().unwrap();
+        let mut names = path
+            .trim_start_matches("crate::")
+            .split(|one: char| !one.is_alphanumeric() && one != '_');
+        let module = names.next().unwrap();
+        for name in names.filter(|name| !name.is_empty() && !modules.contains_key(*name)) {
+            exported.insert(name.to_owned(), module.to_owned());
+        }
+    }
+    exported
+}
+
 /// The modules that are part of a cycle. The crate's root puts their state together, so it does not count.
 fn in_cycles(modules: &BTreeMap<String, String>) -> Vec<String> {
+    let exported = exported_by_root(modules);
     let used_by = |code: &str| -> BTreeSet<String> {
         let code: String = code
             .lines()
@@ -330,6 +356,7 @@ fn in_cycles(modules: &BTreeMap<String, String>) -> Vec<String> {
                     .take_while(|one| one.is_alphanumeric() || *one == '_')
                     .collect()
             })
+            .map(|name: String| exported.get(&name).cloned().unwrap_or(name))
             .collect()
     };
     let mut uses: BTreeMap<_, _> = modules

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use kinfolio_catalog::{
-    Exposure, ImportId, Kind, Metadata, PhotoAdded, PhotoId, Position, Taken, TakenSource, WallTime,
+    Exposure, FileHash, ImportId, Kind, Metadata, PhotoAdded, Position, Taken, TakenSource,
+    WallTime,
 };
 
 use crate::prng::Prng;
@@ -40,7 +41,7 @@ pub fn photo(n: u64) -> PhotoAdded {
         lon: prng.roll(3_600_000) as f64 / 10_000.0 - 180.0,
     };
     PhotoAdded {
-        id: PhotoId(id),
+        id: FileHash(id),
         import: ImportId([0; 8]),
         uploader: None,
         name: format!("IMG_{n:07}.jpg"),

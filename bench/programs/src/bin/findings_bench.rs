@@ -8,8 +8,8 @@ use std::error::Error;
 use std::io::{self, Write};
 use std::path::PathBuf;
 
-use kinfolio_catalog::PhotoId;
-use kinfolio_core::files::AppendLog;
+use kinfolio_catalog::FileHash;
+use kinfolio_core::folder::files::AppendLog;
 use kinfolio_vision::{Findings, Job, ModelId};
 
 /// What follows the photo in a `Record` of `store.rs`.
@@ -17,7 +17,7 @@ type Rest = (Job, ModelId, u8, u32, (i64, [u8; 16]), Findings);
 
 fn main() -> Result<(), Box<dyn Error>> {
     let mut paths = std::env::args_os().skip(1).map(PathBuf::from);
-    let mut photos = BTreeMap::<PhotoId, Vec<Rest>>::new();
+    let mut photos = BTreeMap::<FileHash, Vec<Rest>>::new();
     AppendLog::read(&paths.next().ok_or("give a file of findings")?, |bytes| {
         if let Ok((photo, rest)) = postcard::from_bytes(bytes) {
             photos.entry(photo).or_default().push(rest);
@@ -34,7 +34,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     };
     let mut records = Vec::new();
     for (id, rests) in io::stdin().lines().zip(photos.values().cycle()) {
-        let id: PhotoId = id?.parse()?;
+        let id: FileHash = id?.parse()?;
         for rest in rests {
             records.push(postcard::to_stdvec(&(id, rest))?);
         }

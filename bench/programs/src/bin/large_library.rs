@@ -12,7 +12,7 @@ use std::time::Instant;
 use bytes::Bytes;
 use kinfolio_bench::photo::{TAGS, photo};
 use kinfolio_bench::prng::Prng;
-use kinfolio_catalog::{Change, LibraryEdit};
+use kinfolio_catalog::{LibraryEdit, PhotoChange};
 use kinfolio_library::{Founding, founding};
 use kinfolio_node::Node;
 
@@ -59,7 +59,7 @@ fn edit(n: u64, photos: u64) -> Bytes {
         return LibraryEdit::PhotoAdded(Box::new(photo(n))).encode();
     }
     let mut prng = Prng(n);
-    let mut change = Change::default();
+    let mut change = PhotoChange::default();
     match prng.roll(4) {
         0 => change.rating = Some(1 + prng.roll(5) as u8),
         1 => change.caption = Some(format!("What was to be said of it in edit {n}")),

@@ -9,7 +9,7 @@ use std::io::{self, Write};
 use std::time::Instant;
 use std::{env, fs};
 
-use kinfolio_metadata::PhotoId;
+use kinfolio_metadata::FileHash;
 use kinfolio_vision::{Clusters, Embedding, Job, Models};
 use serde_json::{Value, json};
 
@@ -80,10 +80,10 @@ fn clusters(count: usize) -> Value {
     json!({ "faces": count, "first_ms": first_ms, "ten_more_ms": ten_more_ms })
 }
 
-fn photo(number: usize) -> PhotoId {
+fn photo(number: usize) -> FileHash {
     let mut id = [0; 32];
     id[..8].copy_from_slice(&(number as u64).to_be_bytes());
-    PhotoId(id)
+    FileHash(id)
 }
 
 fn timed<T>(work: impl FnOnce() -> T) -> (T, f64) {

@@ -6,7 +6,7 @@ mod parts;
 use bytes::Bytes;
 use kinfolio_catalog::LibraryEdit;
 use kinfolio_core::error::Result;
-use kinfolio_core::submit::{Done, undoable_context};
+use kinfolio_core::writing::submit::{Done, undoable_context};
 
 use crate::Library;
 use crate::exposure::{self, Share};
@@ -45,8 +45,8 @@ impl Action {
             return self.write_locked(library, photos).await;
         }
         let here = library.clone();
-        let written = library.tasks().spawn(async move {
-            let _alone = here.undoing().lock().await;
+        let written = library.core().tasks().spawn(async move {
+            let _alone = here.core().writing().exclusive().await;
             self.write_locked(&here, photos).await
         });
         written.await?

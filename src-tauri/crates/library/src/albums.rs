@@ -8,13 +8,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kinfolio_catalog::{
-    FeatureLevel, LabelCount, LabelKind, LabelRename, Photo, PhotoId, Revision, SettingsChange,
-    View,
+    FeatureLevel, FileHash, LabelCount, LabelKind, LabelRename, PhotoFile, Revision,
+    SettingsChange, View,
 };
+use kinfolio_core::Core;
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::query::{self, Found};
-use kinfolio_core::submit::CommitState;
-use kinfolio_core::{features, labels, photo};
+use kinfolio_core::reading::query::{self, Found};
+use kinfolio_core::reading::{labels, photo};
+use kinfolio_core::writing::feature_level;
+use kinfolio_core::writing::submit::CommitState;
 use parking_lot::Mutex;
 use tokio::time::Instant;
 
@@ -45,9 +47,9 @@ struct Cached {
 /// The photos of an album in its order. Hidden photos are never among them.
 #[derive(Clone)]
 pub(crate) struct Members {
-    pub(crate) all: Arc<[PhotoId]>,
+    pub(crate) all: Arc<[FileHash]>,
     /// Those that its links show.
-    pub(crate) shared: Arc<[PhotoId]>,
+    pub(crate) shared: Arc<[FileHash]>,
 }
 
 impl Members {
@@ -66,12 +68,12 @@ pub struct Listed {
     /// Its settings.
     pub album: Album,
     /// Its chosen cover, unless that photo has left it.
-    pub cover: Option<Photo>,
+    pub cover: Option<PhotoFile>,
 }
 
 /// The settings of all albums that have any.
 pub(crate) fn settings(library: &Library) -> Result<Albums> {
-    let view = library.shown().view();
+    let view = library.core().projection().view();
     let mut cached = library.inner.albums.0.lock();
     if cached.revision != Some(view.revision()) {
         *cached = Cached {
@@ -83,18 +85,18 @@ pub(crate) fn settings(library: &Library) -> Result<Albums> {
     Ok(Arc::clone(&cached.settings))
 }
 
-/// All albums by name. With `of_items`, files that belong together count as one.
+/// All albums by name. With `of_whole_photos`, files that belong together count as one.
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn list(library: &Library, of_items: bool) -> Result<Vec<Listed>> {
-    let counts = counts(library, of_items).await?;
+pub async fn list(library: &Library, of_whole_photos: bool) -> Result<Vec<Listed>> {
+    let counts = counts(library, of_whole_photos).await?;
     let settings = settings(library)?;
     let read = move |view: &View| {
         let listed = counts.into_iter().map(|label| {
             let album = settings.get(&label.name).cloned().unwrap_or_default();
             let cover = album.cover.map(|id| view.photo(&id)).transpose()?.flatten();
-            let belongs = |photo: &Photo| {
+            let belongs = |photo: &PhotoFile| {
                 !photo.trashed && (album.search.is_some() || photo.albums.contains(&label.name))
             };
             Ok(Listed {
@@ -106,12 +108,12 @@ pub async fn list(library: &Library, of_items: bool) -> Result<Vec<Listed>> {
         });
         listed.collect::<Result<_>>()
     };
-    library.read(read).await
+    library.core().read(read).await
 }
 
 /// The albums by name. One with a link is there even if none of its photos is shown, so that the link can be revoked.
-async fn counts(library: &Library, of_items: bool) -> Result<Vec<LabelCount>> {
-    let mut counts = labels::list(library, LabelKind::Albums, of_items)
+async fn counts(library: &Library, of_whole_photos: bool) -> Result<Vec<LabelCount>> {
+    let mut counts = labels::list(library.core(), LabelKind::Albums, of_whole_photos)
         .await?
         .value;
     for (name, album) in settings(library)?.iter() {
@@ -127,7 +129,7 @@ async fn counts(library: &Library, of_items: bool) -> Result<Vec<LabelCount>> {
 }
 
 /// Whether the links of an album show a photo that is in it. Documents and other files are not shared.
-pub(crate) fn is_shown(photo: &Photo) -> bool {
+pub(crate) fn is_shown(photo: &PhotoFile) -> bool {
     !photo.trashed
         && !photo.purged
         && !photo.hidden
@@ -146,7 +148,7 @@ pub fn query(name: &str, album: &Album) -> String {
 /// An album's name in the household's spelling.
 pub(crate) async fn known(library: &Library, name: &str) -> Result<String> {
     let list = LabelKind::Albums;
-    let label = labels::known(library, list, list.label(name)?).await?;
+    let label = labels::known(library.core(), list, list.label(name)?).await?;
     if counts(library, false)
         .await?
         .iter()
@@ -167,14 +169,14 @@ pub(crate) async fn checked(
     let name = known(library, name).await?;
     for setting in settings {
         match setting {
-            AlbumSetting::Cover(Some(id)) => drop(photo::photo(library, *id).await?),
+            AlbumSetting::Cover(Some(id)) => drop(photo::photo(library.core(), *id).await?),
             AlbumSetting::Search(search @ Some(alone)) => {
-                query::parse(library, alone)?;
+                query::parse(library.core(), alone)?;
                 let album = Album {
                     search: search.clone(),
                     ..Album::default()
                 };
-                query::parse(library, &query(&name, &album))?;
+                query::parse(library.core(), &query(&name, &album))?;
             }
             _ => {}
         }
@@ -188,7 +190,7 @@ pub(crate) async fn write(
     name: &str,
     settings: Vec<AlbumSetting>,
 ) -> Result<CommitState> {
-    features::need(library, FeatureLevel::ALBUM_SETTINGS).await?;
+    feature_level::need(library.core(), FeatureLevel::ALBUM_SETTINGS).await?;
     let albums = settings
         .into_iter()
         .map(|setting| (name.to_owned(), setting))
@@ -208,8 +210,8 @@ pub(crate) async fn write(
 pub async fn reorder(
     library: &Library,
     name: &str,
-    moved: HashSet<PhotoId>,
-    before: Option<PhotoId>,
+    moved: HashSet<FileHash>,
+    before: Option<FileHash>,
 ) -> Result<CommitState> {
     let name = known(library, name).await?;
     let now = members(library, &name).await?.all;
@@ -217,7 +219,7 @@ pub async fn reorder(
         .iter()
         .position(|id| Some(*id) == before)
         .unwrap_or(now.len());
-    let staying = |ids: &[PhotoId]| {
+    let staying = |ids: &[FileHash]| {
         ids.iter()
             .copied()
             .filter(|id| !moved.contains(id))
@@ -233,7 +235,7 @@ pub async fn reorder(
         .get(&name)
         .is_some_and(|album| album.order == AlbumOrder::Manual);
     let mut changed = vec![AlbumSetting::Order(AlbumOrder::Manual)];
-    if features::level(library)? >= FeatureLevel::ALBUM_MOVES {
+    if feature_level::level(library.core())? >= FeatureLevel::ALBUM_MOVES {
         changed.push(AlbumSetting::Moved { photos, was_manual });
     }
     changed.push(AlbumSetting::Sequence(sequence));
@@ -246,12 +248,12 @@ pub async fn reorder(
 /// The album is unknown, or the index fails.
 pub async fn page(library: &Library, name: &str, from: usize, limit: usize) -> Result<Found> {
     let all = members(library, &known(library, name).await?).await?.all;
-    page_of(library, all, from, limit).await
+    page_of(library.core(), all, from, limit).await
 }
 
 pub(crate) async fn page_of(
-    library: &Library,
-    all: Arc<[PhotoId]>,
+    core: &Core,
+    all: Arc<[FileHash]>,
     from: usize,
     limit: usize,
 ) -> Result<Found> {
@@ -270,11 +272,11 @@ pub(crate) async fn page_of(
             ..Found::default()
         })
     };
-    library.read(read).await
+    core.read(read).await
 }
 
 /// The photos that the links of the album with exactly this name show.
-pub(crate) async fn shared(library: &Library, name: &str) -> Result<Arc<[PhotoId]>> {
+pub(crate) async fn shared(library: &Library, name: &str) -> Result<Arc<[FileHash]>> {
     Ok(members(library, name).await?.shared)
 }
 
@@ -309,13 +311,18 @@ pub(crate) async fn members(library: &Library, name: &str) -> Result<Members> {
         members.extend(matching);
         let mut photos = Vec::with_capacity(found.len());
         for id in found {
-            if members.contains(&id) || view.item(&id)?.iter().any(|file| members.contains(file)) {
+            if members.contains(&id)
+                || view
+                    .files_of_photo(&id)?
+                    .iter()
+                    .any(|file| members.contains(file))
+            {
                 photos.push(id);
             }
         }
         in_order(view, &album, photos)
     };
-    let all: Arc<[PhotoId]> = library.read(read).await?.into();
+    let all: Arc<[FileHash]> = library.core().read(read).await?.into();
     let shared = if waiting.is_empty() {
         all.clone()
     } else {
@@ -338,7 +345,7 @@ pub(crate) async fn members(library: &Library, name: &str) -> Result<Members> {
 }
 
 /// Sorts photos that are given newest first.
-fn in_order(view: &View, album: &Album, mut photos: Vec<PhotoId>) -> Result<Vec<PhotoId>> {
+fn in_order(view: &View, album: &Album, mut photos: Vec<FileHash>) -> Result<Vec<FileHash>> {
     if album.order != AlbumOrder::Newest {
         photos.reverse();
     }

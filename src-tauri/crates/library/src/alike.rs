@@ -11,12 +11,12 @@ use std::cmp::Reverse;
 use std::collections::{BTreeSet, HashMap};
 
 use kinfolio_catalog::{
-    Change, ChangeError, Kind, LibraryEdit, Photo, PhotoId, Role, Variant, View,
+    ChangeError, FileHash, Kind, LibraryEdit, PhotoChange, PhotoFile, Role, Variant, View,
 };
+use kinfolio_core::copies::safety::Places;
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::safety::Places;
-use kinfolio_core::selection::known;
-use kinfolio_core::submit::{Done, changes};
+use kinfolio_core::reading::selection::known;
+use kinfolio_core::writing::submit::{Done, changes};
 use kinfolio_formats::{frames, messages};
 use kinfolio_stores::{OriginalStore, original_check};
 
@@ -31,7 +31,7 @@ pub const GROUPS_MAX: usize = 500;
 #[derive(Clone, Debug)]
 pub struct Group {
     /// At least two photos, the best first.
-    pub photos: Vec<Photo>,
+    pub photos: Vec<PhotoFile>,
 }
 
 /// A page of groups.
@@ -43,8 +43,8 @@ pub struct Groups {
     pub groups: Vec<Group>,
 }
 
-/// Groups of photos that look alike: at most `limit`, after skipping the first `skip`. With `of_items`, files that
-/// belong together count as one, so that a RAW file and its JPEG are no group.
+/// Groups of photos that look alike: at most `limit`, after skipping the first `skip`. With `of_whole_photos`, files
+/// that belong together count as one, so that a RAW file and its JPEG are no group.
 ///
 /// # Errors
 /// The catalogue or the index cannot be read.
@@ -52,15 +52,21 @@ pub async fn groups(
     library: &Library,
     skip: usize,
     limit: usize,
-    of_items: bool,
+    of_whole_photos: bool,
 ) -> Result<Groups> {
-    library.wait_for_initial_index().await?;
+    library.core().projection().wait_for_initial_index().await?;
     let here = library.clone();
     library
+        .core()
+        .tasks()
         .blocking(move || {
-            let view = here.view();
-            let places = Places::of(&here);
-            let alike = here.index().alike(&view, of_items)?;
+            let view = here.core().view();
+            let places = Places::of(here.core());
+            let alike = here
+                .core()
+                .projection()
+                .index
+                .alike(&view, of_whole_photos)?;
             let some = alike.groups.iter().skip(skip).take(limit.min(GROUPS_MAX));
             let mut groups = Vec::new();
             for ids in some {
@@ -92,7 +98,7 @@ pub async fn groups(
 
 /// The order of photos that look alike, the best highest: by pixels, then by the number of other files and
 /// motion, then bytes, then rating and favourites, then the earlier date.
-fn worth(photo: &Photo, parts: usize) -> impl Ord + use<> {
+fn worth(photo: &PhotoFile, parts: usize) -> impl Ord + use<> {
     let pixels = u64::from(photo.metadata.width) * u64::from(photo.metadata.height);
     let liked = (photo.rating, photo.favorite);
     let first = (Reverse(photo.taken_at.wall_ms), photo.id);
@@ -105,16 +111,16 @@ fn worth(photo: &Photo, parts: usize) -> impl Ord + use<> {
     )
 }
 
-/// Keeps one of several photos, and moves the others to the trash. With `of_items`, this applies to all files that
-/// belong to them. Also returns the names of the files that stay because the kept photo has nothing like them.
+/// Keeps one of several photos, and moves the others to the trash. With `of_whole_photos`, this applies to all files
+/// that belong to them. Also returns the names of the files that stay because the kept photo has nothing like them.
 ///
 /// # Errors
 /// A photo is unknown or purged, no other photo is given, or the ledger cannot write.
 pub async fn keep(
     library: &Library,
-    kept: PhotoId,
-    mut others: Vec<PhotoId>,
-    of_items: bool,
+    kept: FileHash,
+    mut others: Vec<FileHash>,
+    of_whole_photos: bool,
     share: Share,
 ) -> Result<(Done, Vec<String>)> {
     others.sort_unstable();
@@ -124,13 +130,15 @@ pub async fn keep(
         return Err(LibraryError::BadChange(ChangeError::Nothing));
     }
     let count = 1 + others.len() as u64;
-    let places = Places::of(library);
-    let originals = library.originals().clone();
-    let merged = library.read(move |view| merge(view, &places, &originals, kept, others, of_items));
+    let places = Places::of(library.core());
+    let originals = library.core().stores().originals.clone();
+    let merged = library
+        .core()
+        .read(move |view| merge(view, &places, &originals, kept, others, of_whole_photos));
     let merged = merged.await?;
-    let trash = Change {
+    let trash = PhotoChange {
         trash: Some(true),
-        ..Change::default()
+        ..PhotoChange::default()
     };
     let mut edits = merged.gains;
     edits.extend(changes(&merged.replaced, &trash));
@@ -143,7 +151,7 @@ pub(crate) struct Merged {
     /// The edits of the photo that is kept.
     pub(crate) gains: Vec<LibraryEdit>,
     /// The files that can go to the trash.
-    pub(crate) replaced: Vec<PhotoId>,
+    pub(crate) replaced: Vec<FileHash>,
     /// The names of the others.
     pub(crate) stayed: Vec<String>,
 }
@@ -153,13 +161,13 @@ pub(crate) fn merge(
     view: &View,
     places: &Places,
     originals: &OriginalStore,
-    kept: PhotoId,
-    others: Vec<PhotoId>,
-    of_items: bool,
+    kept: FileHash,
+    others: Vec<FileHash>,
+    of_whole_photos: bool,
 ) -> Result<Merged> {
-    let files = |id: PhotoId| {
-        if of_items {
-            view.item(&id)
+    let files = |id: FileHash| {
+        if of_whole_photos {
+            view.files_of_photo(&id)
         } else {
             Ok(vec![id])
         }
@@ -171,7 +179,7 @@ pub(crate) fn merge(
         theirs.extend(files(id)?.into_iter().filter(|file| !own.contains(file)));
     }
     let mut remaining = Vec::new();
-    for file in view.photos(&view.item(&kept)?)? {
+    for file in view.photos(&view.files_of_photo(&kept)?)? {
         // A file whose original is lost or damaged replaces nothing. Neither does one in place that is not seen now.
         let is_spoilt_here = || {
             originals.path(&file.id).exists()
@@ -204,7 +212,7 @@ pub(crate) fn merge(
 }
 
 /// Whether the file was already damaged when it was imported, or is not decoded yet.
-fn may_be_damaged(photo: &Photo) -> bool {
+fn may_be_damaged(photo: &PhotoFile) -> bool {
     photo.metadata.is_undrawn || photo.metadata.warnings.iter().any(messages::is_damage)
 }
 
@@ -213,23 +221,24 @@ fn may_be_damaged(photo: &Photo) -> bool {
 fn is_replaced(
     view: &View,
     originals: &OriginalStore,
-    file: &Photo,
-    kept: &[Photo],
+    file: &PhotoFile,
+    kept: &[PhotoFile],
 ) -> Result<bool> {
     let of_kind = |kind| kept.iter().filter(move |one| one.metadata.kind == kind);
     let has_motion = kept
         .iter()
         .any(|one| one.metadata.motion.is_some() || one.metadata.kind == Kind::Video);
-    let is_as_long = |one: &Photo| match one.metadata.duration_ms.zip(file.metadata.duration_ms) {
+    let is_as_long = |one: &PhotoFile| match one.metadata.duration_ms.zip(file.metadata.duration_ms)
+    {
         Some((kept_ms, other_ms)) => kept_ms.saturating_add(1000) >= other_ms,
         None => one.size >= file.size,
     };
     let has_frames =
-        |one: &Photo| frames::may_have_several(&originals.path(&one.id), &one.metadata.mime);
-    let is_edited = |one: &Photo| one.role() == Role::Edited;
+        |one: &PhotoFile| frames::may_have_several(&originals.path(&one.id), &one.metadata.mime);
+    let is_edited = |one: &PhotoFile| one.role() == Role::Edited;
     let is_part = view.is_part(&file.id)?;
-    let item = view.photos(&view.item(&file.id)?)?;
-    let has_variants = item.iter().any(|one| {
+    let whole_photo = view.photos(&view.files_of_photo(&file.id)?)?;
+    let has_variants = whole_photo.iter().any(|one| {
         !matches!(
             one.metadata.grouping.variant,
             Variant::Plain | Variant::Notes
@@ -238,24 +247,24 @@ fn is_replaced(
     Ok(match file.role() {
         // Nobody has compared the back of a print, or the video from which a part was cut. Without the file that is
         // shown, they would take its place in albums and links.
-        Role::Edited | Role::Photo | Role::Video if item.len() > 1 && has_variants => false,
+        Role::Edited | Role::Photo | Role::Video if whole_photo.len() > 1 && has_variants => false,
         Role::Raw => of_kind(Kind::Raw).next().is_some(),
         Role::Video if is_part => has_motion,
         Role::Video => of_kind(Kind::Video).any(is_as_long),
         Role::Photo | Role::Edited if has_frames(file) => {
             let is_like =
-                |one: &Photo| one.metadata.mime == file.metadata.mime && one.size >= file.size;
+                |one: &PhotoFile| one.metadata.mime == file.metadata.mime && one.size >= file.size;
             kept.iter().any(|one| is_like(one) && has_frames(one))
         }
         Role::Photo if is_part => of_kind(Kind::Photo).count() > 1,
         Role::Photo if kept.iter().filter(|one| one.is_picture()).all(is_edited) => false,
         Role::Edited if !kept.iter().any(is_edited) => false,
         Role::Photo | Role::Edited => {
-            kept.iter().any(Photo::is_picture) && (has_motion || file.metadata.motion.is_none())
+            kept.iter().any(PhotoFile::is_picture) && (has_motion || file.metadata.motion.is_none())
         }
         // These stay if any file that they may be about does.
         Role::Companion | Role::Notes => {
-            let mut main = item;
+            let mut main = whole_photo;
             main.retain(|one| one.role() < Role::Companion);
             return main.iter().try_fold(true, |all, one| {
                 Ok(all && is_replaced(view, originals, one, kept)?)

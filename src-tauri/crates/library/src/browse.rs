@@ -4,18 +4,19 @@
 use std::time::Duration;
 
 use kinfolio_catalog::{
-    DeviceId, HistoryEntry, Kind, MonthCount, Photo, PhotoId, TimelineRow, View, YearMonth,
+    DeviceId, FileHash, HistoryEntry, Kind, MonthCount, PhotoFile, TimelineRow, View, YearMonth,
 };
+use kinfolio_core::Core;
+use kinfolio_core::copies::safety::Places;
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::safety::Places;
 use kinfolio_core::services::ByteStream;
 use kinfolio_pixels::playback;
 
 use crate::{Library, days};
 
 pub use crate::days::Day;
-pub use kinfolio_core::photo::{WithDeviceNames, photo, place};
-pub use kinfolio_core::shown::At;
+pub use kinfolio_core::reading::At;
+pub use kinfolio_core::reading::photo::{WithDeviceNames, photo, place};
 pub use kinfolio_replication::reading::preview;
 pub use kinfolio_stores::{PREVIEW_REVISION, PreviewSize};
 
@@ -25,10 +26,10 @@ pub use kinfolio_stores::{PREVIEW_REVISION, PreviewSize};
 /// It may contain a hidden photo that the caller does not see, or it cannot be had.
 pub async fn original(
     library: &Library,
-    photo: &Photo,
+    photo: &PhotoFile,
     range: Option<std::ops::Range<u64>>,
 ) -> Result<ByteStream> {
-    kinfolio_core::photo::expect_content(&library.view(), photo)?;
+    kinfolio_core::reading::photo::expect_content(&library.core().view(), photo)?;
     kinfolio_replication::reading::original(library.replication(), photo, range).await
 }
 
@@ -45,19 +46,21 @@ pub struct Months {
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn months(library: &Library, of_items: bool, only_dated: bool) -> Result<At<Months>> {
+pub async fn months(core: &Core, of_whole_photos: bool, only_dated: bool) -> Result<At<Months>> {
     let read = move |view: &View| {
         let view = if only_dated { &view.only_dated() } else { view };
         Ok(Months {
-            months: if of_items {
-                view.item_months()?
+            months: if of_whole_photos {
+                view.whole_photo_months()?
             } else {
                 view.months()?
             },
-            apart: only_dated.then(|| view.count_apart(of_items)).transpose()?,
+            apart: only_dated
+                .then(|| view.count_apart(of_whole_photos))
+                .transpose()?,
         })
     };
-    library.read_at(read).await
+    core.read_at(read).await
 }
 
 /// Up to `limit` of the photos that have only the time of their file, after skipping `from`.
@@ -65,13 +68,12 @@ pub async fn months(library: &Library, of_items: bool, only_dated: bool) -> Resu
 /// # Errors
 /// The catalogue cannot be read.
 pub async fn undated(
-    library: &Library,
+    core: &Core,
     from: usize,
     limit: usize,
-    of_items: bool,
+    of_whole_photos: bool,
 ) -> Result<At<Vec<TimelineRow>>> {
-    library
-        .read_at(move |view| Ok(view.undated(from, limit, of_items)?))
+    core.read_at(move |view| Ok(view.undated(from, limit, of_whole_photos)?))
         .await
 }
 
@@ -85,7 +87,7 @@ pub struct MonthPart {
     /// The most rows.
     pub limit: usize,
     /// Whether files that belong together are one row.
-    pub of_items: bool,
+    pub of_whole_photos: bool,
     /// Whether undated photos, and files that are no photos or videos, are left out.
     pub only_dated: bool,
 }
@@ -100,8 +102,8 @@ impl MonthPart {
         } else {
             catalog
         };
-        if self.of_items {
-            Ok(catalog.item_month(month, from, limit)?)
+        if self.of_whole_photos {
+            Ok(catalog.whole_photo_month(month, from, limit)?)
         } else {
             Ok(catalog.month(month, from, limit)?)
         }
@@ -112,8 +114,8 @@ impl MonthPart {
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn month(library: &Library, part: MonthPart) -> Result<At<Vec<TimelineRow>>> {
-    library.read_at(move |catalog| part.read(catalog)).await
+pub async fn month(core: &Core, part: MonthPart) -> Result<At<Vec<TimelineRow>>> {
+    core.read_at(move |catalog| part.read(catalog)).await
 }
 
 /// The days of the same photos on which one place dominates, newest first. Reads each photo's
@@ -121,29 +123,25 @@ pub async fn month(library: &Library, part: MonthPart) -> Result<At<Vec<Timeline
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn days(library: &Library, part: MonthPart) -> Result<At<Vec<Day>>> {
+pub async fn days(core: &Core, part: MonthPart) -> Result<At<Vec<Day>>> {
     let read = move |catalog: &View| days::of(catalog, &part.read(catalog)?);
-    library.read_at(read).await
+    core.read_at(read).await
 }
 
 /// Every edit of a photo, in ledger order, with pending ones last.
 ///
 /// # Errors
 /// [`LibraryError::PhotoUnknown`], or the catalogue cannot be read.
-pub async fn history(
-    library: &Library,
-    id: PhotoId,
-) -> Result<At<WithDeviceNames<Vec<HistoryEntry>>>> {
-    library
-        .read_at(move |catalog| {
-            if !catalog.contains(&id)? {
-                return Err(LibraryError::PhotoUnknown { id });
-            }
-            let what = catalog.history(&id)?;
-            let devices = catalog.devices()?;
-            Ok(WithDeviceNames { what, devices })
-        })
-        .await
+pub async fn history(core: &Core, id: FileHash) -> Result<At<WithDeviceNames<Vec<HistoryEntry>>>> {
+    core.read_at(move |catalog| {
+        if !catalog.contains(&id)? {
+            return Err(LibraryError::PhotoUnknown { id });
+        }
+        let what = catalog.history(&id)?;
+        let devices = catalog.devices()?;
+        Ok(WithDeviceNames { what, devices })
+    })
+    .await
 }
 
 /// A device or bucket that holds a photo's original.
@@ -160,11 +158,14 @@ pub struct Replica {
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn replicas(library: &Library, id: PhotoId) -> Result<Vec<Replica>> {
-    let here = library.device();
-    let places = Places::of(library).with_all_members();
-    let copies = library.read(move |view| places.copies(view, &id)).await?;
-    let stored = library.originals().holds(&id);
+pub async fn replicas(library: &Library, id: FileHash) -> Result<Vec<Replica>> {
+    let here = library.core().device();
+    let places = Places::of(library.core()).with_all_members();
+    let copies = library
+        .core()
+        .read(move |view| places.copies(view, &id))
+        .await?;
+    let stored = library.core().stores().originals.holds(&id);
     let mut replicas: Vec<_> = copies
         .devices
         .into_iter()
@@ -197,24 +198,25 @@ pub async fn replicas(library: &Library, id: PhotoId) -> Result<Vec<Replica>> {
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn left_in_place(library: &Library, id: PhotoId) -> Result<Vec<DeviceId>> {
-    let places = Places::of(library);
+pub async fn left_in_place(library: &Library, id: FileHash) -> Result<Vec<DeviceId>> {
+    let places = Places::of(library.core());
     library
+        .core()
         .read(move |view| Ok(places.copies(view, &id)?.in_place))
         .await
 }
 
 /// How long a video lasts, if its original is on this device and says so.
-pub async fn duration(library: &Library, photo: &Photo) -> Option<Duration> {
+pub async fn duration(core: &Core, photo: &PhotoFile) -> Option<Duration> {
     if photo.metadata.kind != Kind::Video {
         return None;
     }
-    let path = library.originals().path(&photo.id);
-    let read = library.blocking(move || Ok(playback::duration(&path)));
+    let path = core.stores().originals.path(&photo.id);
+    let read = core.tasks().blocking(move || Ok(playback::duration(&path)));
     read.await.ok().flatten()
 }
 
 /// Whether all previews on this device are as this version draws them. After an update, some are renewed first.
-pub fn previews_are_current(library: &Library) -> bool {
-    library.previews().is_current()
+pub fn previews_are_current(core: &Core) -> bool {
+    core.stores().previews.is_current()
 }

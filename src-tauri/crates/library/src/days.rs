@@ -3,9 +3,9 @@
 
 use std::collections::HashMap;
 
-use kinfolio_catalog::{PhotoId, TimelineRow, View};
+use kinfolio_catalog::{FileHash, TimelineRow, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::photo;
+use kinfolio_core::reading::photo;
 
 /// Photo records held in memory at a time.
 const RECORDS: usize = 256;
@@ -37,7 +37,7 @@ pub(crate) fn of(view: &View, rows: &[TimelineRow]) -> Result<Vec<Day>> {
     for rows in rows.chunk_by(|one, other| day_of(one) == day_of(other)) {
         let mut taken = Vec::with_capacity(rows.len());
         for rows in rows.chunks(RECORDS) {
-            let ids: Vec<PhotoId> = rows.iter().map(|row| row.id).collect();
+            let ids: Vec<FileHash> = rows.iter().map(|row| row.id).collect();
             let photos = view.photos(&ids)?;
             taken.extend(photos.iter().map(|photo| match photo.position {
                 None => PhotoPlace::Unknown,

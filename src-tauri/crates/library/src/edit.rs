@@ -1,11 +1,13 @@
 //! Changes photos. Up to [`PHOTOS_MAX`] change in one atomic batch, and more in parts.
 
-use kinfolio_catalog::{Change, LabelKind, LibraryEdit, SettingsChange, WallTime};
+use kinfolio_catalog::{LabelKind, LibraryEdit, PhotoChange, SettingsChange, WallTime};
+use kinfolio_core::Core;
 use kinfolio_core::error::Result;
-use kinfolio_core::items::Items;
-use kinfolio_core::selection::selected;
-use kinfolio_core::submit::changes;
-use kinfolio_core::{features, labels};
+use kinfolio_core::reading::labels;
+use kinfolio_core::reading::selection::selected;
+use kinfolio_core::reading::whole_photos::WholePhotos;
+use kinfolio_core::writing::feature_level;
+use kinfolio_core::writing::submit::changes;
 
 use crate::action::Action;
 use crate::albums::{self, AlbumSetting};
@@ -13,8 +15,8 @@ use crate::error::EditError;
 use crate::{Library, exposure, fields, pictures};
 
 pub use crate::exposure::Share;
-pub use kinfolio_core::selection::{PHOTOS_MAX, Selection};
-pub use kinfolio_core::submit::{CommitState, Done};
+pub use kinfolio_core::reading::selection::{PHOTOS_MAX, Selection};
+pub use kinfolio_core::writing::submit::{CommitState, Done};
 
 /// Applies `change` to every photo of `selection`, or to none: everything is checked first. Only a change of more than
 /// [`PHOTOS_MAX`] photos can stop halfway. The catalogue shows the change when this returns.
@@ -25,22 +27,23 @@ pub use kinfolio_core::submit::{CommitState, Done};
 pub async fn apply(
     library: &Library,
     selection: Selection,
-    change: Change,
+    change: PhotoChange,
     share: Share,
 ) -> Result<Done> {
     let change = change.checked()?;
     let change = fields::checked(library, change)?;
-    let change = as_known(library, change).await?;
-    features::need(library, change.level()).await?;
-    let Items { files, count } = affected(library, selection, &change).await?;
+    let change = as_known(library.core(), change).await?;
+    feature_level::need(library.core(), change.level()).await?;
+    let WholePhotos { files, count } = affected(library, selection, &change).await?;
     let files = library
+        .core()
         .read(move |view| Ok(view.in_import_order(files)?))
         .await?;
     let action = Action::allowed(library, changes(&files, &change).collect(), share).await?;
     let done = action.write(library, count).await?;
     if change.hidden == Some(true) {
         // The map and the facets come from the index alone. If that fails, the edit is still made.
-        let _ = library.wait_until_indexed().await;
+        let _ = library.core().projection().wait_until_indexed().await;
     }
     Ok(done)
 }
@@ -69,25 +72,31 @@ pub async fn album(
 }
 
 /// The files that get a change. Hiding and archiving apply to all files of a photo.
-async fn affected(library: &Library, selection: Selection, change: &Change) -> Result<Items> {
-    let Items { files, count } = match change.adjustments {
+async fn affected(
+    library: &Library,
+    selection: Selection,
+    change: &PhotoChange,
+) -> Result<WholePhotos> {
+    let WholePhotos { files, count } = match change.adjustments {
         Some(adjustments) => pictures::adjustable(library, selection, adjustments).await?,
         None => selected(library.searcher(), selection).await?,
     };
     let files = if change.sets_visibility() {
-        let files = kinfolio_core::items::of(library, files).await?.files;
+        let files = kinfolio_core::reading::whole_photos::of(library.core(), files)
+            .await?
+            .files;
         kinfolio_ingest::with_takeout_jsons(library.ingest(), files).await?
     } else {
         files
     };
-    Ok(Items { files, count })
+    Ok(WholePhotos { files, count })
 }
 
 /// The change with its labels in the household's spelling.
-async fn as_known(library: &Library, change: Change) -> Result<Change> {
-    let known = library.read(move |view| {
+async fn as_known(core: &Core, change: PhotoChange) -> Result<PhotoChange> {
+    let known = core.read(move |view| {
         let of = |list, labels| labels::as_known(view, list, labels);
-        Ok(Change {
+        Ok(PhotoChange {
             add_tags: of(LabelKind::Tags, change.add_tags)?,
             remove_tags: of(LabelKind::Tags, change.remove_tags)?,
             add_albums: of(LabelKind::Albums, change.add_albums)?,

@@ -3,7 +3,7 @@
 use std::io;
 use std::sync::Arc;
 
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 use kinfolio_core::error::{Code, FeatureError};
 use kinfolio_node::DeviceId;
 use kinfolio_pixels::ffmpeg::FfmpegError;
@@ -122,7 +122,7 @@ pub enum EditError {
     #[error("the photo {id} is not in the trash: move it there before you delete it permanently")]
     NotInTrash {
         /// The first such photo.
-        id: PhotoId,
+        id: FileHash,
     },
     /// Some photos have only one known copy, or none.
     #[error(
@@ -132,7 +132,7 @@ pub enum EditError {
         /// How many photos have no other copy and were not confirmed.
         count: u64,
         /// The first of them.
-        id: PhotoId,
+        id: FileHash,
     },
     /// The household has not defined this custom field.
     #[error("the household has no field `{name}` ({known}): define it first")]

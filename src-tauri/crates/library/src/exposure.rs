@@ -5,11 +5,11 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use kinfolio_catalog::{
-    Change, LabelKind, LabelRename, LibraryEdit, Naming, OwnPlace, Photo, PhotoId, Regrouped,
-    SettingsChange, View,
+    FileHash, LabelKind, LabelRename, LibraryEdit, Naming, OwnPlace, PhotoChange, PhotoFile,
+    Regrouped, SettingsChange, View,
 };
 use kinfolio_core::error::{Code, FeatureError, Result};
-use kinfolio_core::{labels, query};
+use kinfolio_core::reading::{labels, query};
 
 use crate::Library;
 use crate::albums::{self, Album, AlbumSetting, is_shown};
@@ -65,7 +65,7 @@ pub(crate) async fn check(library: &Library, edits: &[LibraryEdit], share: Share
         let searches = album.search.into_iter().collect();
         (name.clone(), Target { name, searches })
     };
-    let shared = library.read(labels::shared_albums).await?;
+    let shared = library.core().read(labels::shared_albums).await?;
     let targets: Targets = shared.into_iter().map(target).collect();
     let warning = match edits {
         _ if targets.is_empty() => None,
@@ -92,7 +92,7 @@ async fn of_searches(
             continue;
         };
         let found = query::all(library.searcher(), search, true).await?;
-        let add = |photo: &mut Photo| photo.albums.push(name.clone());
+        let add = |photo: &mut PhotoFile| photo.albums.push(name.clone());
         let warning = of_files(library, [target].into(), &found, &BTreeMap::new(), add).await?;
         if warning.is_some() {
             return Ok(warning);
@@ -125,7 +125,7 @@ async fn of_edits(
     }
     let edits = edits.to_vec();
     let read = move |view: &View| Ok((view.regrouped_by(&edits)?, edits));
-    let (regrouped, edits) = library.with_hidden().read(read).await?;
+    let (regrouped, edits) = library.with_hidden().core().read(read).await?;
     let mut by_file = BTreeMap::from_iter(regrouped.keys().map(|id| (*id, Vec::new())));
     for edit in &edits {
         if let LibraryEdit::Change { photos, .. } | LibraryEdit::FoundIn { photos, .. } = edit {
@@ -139,7 +139,7 @@ async fn of_edits(
         !matches!(edits.last(), Some(LibraryEdit::Change { change, .. }) if change.trash == Some(true))
     });
     let files: Vec<_> = by_file.keys().copied().collect();
-    let change = |photo: &mut Photo| {
+    let change = |photo: &mut PhotoFile| {
         for edit in &by_file[&photo.id] {
             match edit {
                 LibraryEdit::Change { change, .. } => apply(change, photo),
@@ -175,8 +175,13 @@ async fn of_rename(
         targets.retain(|_, target| !target.searches.is_empty());
     }
     let asked = rename.clone();
-    files.extend(library.read(move |view| Ok(view.labelled(&asked)?)).await?);
-    let relabel = |photo: &mut Photo| {
+    files.extend(
+        library
+            .core()
+            .read(move |view| Ok(view.labelled(&asked)?))
+            .await?,
+    );
+    let relabel = |photo: &mut PhotoFile| {
         let labels = labels_of(photo, rename.list);
         let old: Vec<_> = labels
             .extract_if(.., |label| rename.affects(label))
@@ -197,9 +202,9 @@ async fn of_rename(
 async fn of_files(
     library: &Library,
     targets: Targets,
-    files: &[PhotoId],
-    regrouped: &BTreeMap<PhotoId, Regrouped>,
-    change: impl Fn(&mut Photo),
+    files: &[FileHash],
+    regrouped: &BTreeMap<FileHash, Regrouped>,
+    change: impl Fn(&mut PhotoFile),
 ) -> Result<Option<Message>> {
     if targets.is_empty() {
         return Ok(None);
@@ -209,7 +214,7 @@ async fn of_files(
     let everything = library.with_hidden();
     for some in files.chunks(PHOTOS_PER_STEP) {
         let some = Vec::from_iter(some.iter().map(|id| (*id, regrouped.get(id).copied())));
-        let read = everything.read(move |view| {
+        let read = everything.core().read(move |view| {
             let mut shown = Vec::new();
             for (id, after) in some {
                 let is_shown = match after {
@@ -263,7 +268,7 @@ async fn of_files(
     })
 }
 
-fn labels_of(photo: &mut Photo, list: LabelKind) -> &mut Vec<String> {
+fn labels_of(photo: &mut PhotoFile, list: LabelKind) -> &mut Vec<String> {
     match list {
         LabelKind::Tags => &mut photo.tags,
         LabelKind::Albums => &mut photo.albums,
@@ -272,7 +277,7 @@ fn labels_of(photo: &mut Photo, list: LabelKind) -> &mut Vec<String> {
 }
 
 /// Makes a record what it would be after a change, as far as searches look at it.
-fn apply(change: &Change, photo: &mut Photo) {
+fn apply(change: &PhotoChange, photo: &mut PhotoFile) {
     for list in LabelKind::ALL {
         let labels = labels_of(photo, list);
         labels.retain(|label| !change.removes(list).contains(label));

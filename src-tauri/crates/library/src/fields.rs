@@ -4,11 +4,11 @@
 
 use std::collections::BTreeMap;
 
-use kinfolio_catalog::{Change, ChangeError, FieldType, SettingsChange, SettingsError, field};
+use kinfolio_catalog::{ChangeError, FieldType, PhotoChange, SettingsChange, SettingsError, field};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::query;
-use kinfolio_core::settings::settings;
-use kinfolio_core::submit::CommitState;
+use kinfolio_core::household::settings::settings;
+use kinfolio_core::reading::query;
+use kinfolio_core::writing::submit::CommitState;
 use kinfolio_search::{Query, Sort, folded};
 
 use crate::Library;
@@ -38,7 +38,7 @@ pub struct CustomField {
 /// The index cannot be read.
 pub async fn list(library: &Library) -> Result<Vec<CustomField>> {
     let mut fields = Vec::new();
-    for (name, of) in settings(library).fields {
+    for (name, of) in settings(library.core()).fields {
         let count = query::count(library.searcher(), &format!("field.{name}:*")).await?;
         fields.push(CustomField { name, of, count });
     }
@@ -51,12 +51,12 @@ pub async fn list(library: &Library) -> Result<Vec<CustomField>> {
 /// # Errors
 /// The index cannot be read.
 pub async fn offered(library: &Library) -> Result<Vec<CustomField>> {
-    let defined = settings(library).fields;
-    library.wait_until_indexed().await?;
+    let defined = settings(library.core()).fields;
+    library.core().projection().wait_until_indexed().await?;
     let here = library.clone();
     let look = move || {
-        let view = here.view();
-        let index = here.index();
+        let view = here.core().view();
+        let index = &here.core().projection().index;
         let names = index.own_names()?;
         let unknown = |name: &String| defined.keys().all(|one| folded(one) != *name);
         let mut offered = Vec::new();
@@ -79,7 +79,7 @@ pub async fn offered(library: &Library) -> Result<Vec<CustomField>> {
         }
         Ok(offered)
     };
-    library.blocking(look).await
+    library.core().tasks().blocking(look).await
 }
 
 /// The type of a field with these values.
@@ -99,7 +99,7 @@ fn type_of(values: &[&str]) -> FieldType {
 /// The name or the choices are invalid, another field's name differs only in case or accents, there
 /// are too many fields, or the ledger cannot write.
 pub async fn define(library: &Library, name: &str, of: FieldType) -> Result<CommitState> {
-    let known = settings(library).fields;
+    let known = settings(library.core()).fields;
     let alike = known.keys().find(|one| folded(one) == folded(name));
     if let Some(alike) = alike.filter(|alike| *alike != name) {
         let name = name.to_owned();
@@ -146,7 +146,7 @@ async fn set(library: &Library, name: &str, of: Option<FieldType>) -> Result<Com
 /// Finds a field by its name, ignoring case. Returns its name in the household's spelling and its
 /// type.
 fn known(library: &Library, name: &str) -> Result<(String, FieldType)> {
-    let known = settings(library).fields;
+    let known = settings(library.core()).fields;
     let alike = known.iter().find(|(one, _)| folded(one) == folded(name));
     if let Some((name, of)) = known.get_key_value(name).or(alike) {
         return Ok((name.clone(), of.clone()));
@@ -164,7 +164,7 @@ fn known(library: &Library, name: &str) -> Result<(String, FieldType)> {
 ///
 /// # Errors
 /// A field is not defined, or does not accept the value.
-pub(crate) fn checked(library: &Library, mut change: Change) -> Result<Change> {
+pub(crate) fn checked(library: &Library, mut change: PhotoChange) -> Result<PhotoChange> {
     let asked = std::mem::take(&mut change.fields);
     for (name, value) in asked {
         let found = known(library, &name);
@@ -186,7 +186,7 @@ pub(crate) fn checked(library: &Library, mut change: Change) -> Result<Change> {
 
 /// The household's saved searches, sorted by name.
 pub fn searches(library: &Library) -> BTreeMap<String, String> {
-    settings(library).searches
+    settings(library.core()).searches
 }
 
 /// Saves a search under a name, and replaces an earlier one with that name.
@@ -194,7 +194,7 @@ pub fn searches(library: &Library) -> BTreeMap<String, String> {
 /// # Errors
 /// The query or the name is invalid, there are too many, or the ledger cannot write.
 pub async fn save_search(library: &Library, name: &str, query: String) -> Result<CommitState> {
-    query::parse(library, &query)?;
+    query::parse(library.core(), &query)?;
     let known = searches(library);
     let many = kinfolio_catalog::settings::SEARCHES_MAX;
     if known.len() >= many && !known.contains_key(name) {

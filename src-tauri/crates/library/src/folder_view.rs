@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kinfolio_catalog::View;
-use kinfolio_catalog::{LabelKind, Photo, Revision};
+use kinfolio_catalog::{LabelKind, PhotoFile, Revision};
 use kinfolio_core::error::Result;
-use kinfolio_core::{labels, query};
+use kinfolio_core::reading::{labels, query};
 use parking_lot::Mutex;
 
 use crate::phones::inbox::{Content, Entry};
@@ -31,7 +31,7 @@ impl FolderView {
     /// # Errors
     /// The index fails, or the folder has too many photos.
     pub async fn list(&self, library: &Library, parts: &[&str]) -> Result<Listing> {
-        let revision = library.shown().view().revision();
+        let revision = library.core().projection().view().revision();
         if let Some((.., listing)) = self
             .0
             .lock()
@@ -58,6 +58,7 @@ impl FolderView {
 async fn read(library: &Library, parts: &[&str]) -> Result<BTreeMap<String, Entry>> {
     let months = async || -> Result<BTreeSet<String>> {
         Ok(library
+            .core()
             .read(|view| Ok(view.with_archived().months()?))
             .await?
             .iter()
@@ -75,7 +76,7 @@ async fn read(library: &Library, parts: &[&str]) -> Result<BTreeMap<String, Entr
             ));
         }
         ["People"] => {
-            let people = labels::list(library, LabelKind::People, false).await?;
+            let people = labels::list(library.core(), LabelKind::People, false).await?;
             return Ok(folders(people.value.into_iter().map(|person| person.name)));
         }
         ["Years"] => {
@@ -119,6 +120,7 @@ async fn read(library: &Library, parts: &[&str]) -> Result<BTreeMap<String, Entr
         ["Years", _, month] => match month.parse() {
             Ok(month) => {
                 library
+                    .core()
                     .read(move |view| {
                         Ok(view
                             .with_archived()
@@ -143,7 +145,7 @@ async fn read(library: &Library, parts: &[&str]) -> Result<BTreeMap<String, Entr
         }
         Ok(files(open))
     };
-    library.read(read).await
+    library.core().read(read).await
 }
 
 fn folders(names: impl Iterator<Item = String>) -> BTreeMap<String, Entry> {
@@ -154,7 +156,7 @@ fn folders(names: impl Iterator<Item = String>) -> BTreeMap<String, Entry> {
 }
 
 /// Of photos with the same name, the first that was added keeps it. The others get the beginning of their id.
-fn files(mut photos: Vec<Photo>) -> BTreeMap<String, Entry> {
+fn files(mut photos: Vec<PhotoFile>) -> BTreeMap<String, Entry> {
     photos.sort_by_key(|photo| (photo.block.unwrap_or(u64::MAX), photo.id));
     let mut all = BTreeMap::new();
     let mut taken = BTreeSet::new();

@@ -12,11 +12,12 @@ use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::Path;
 use std::time::Duration;
 
+use kinfolio_core::Core;
 use kinfolio_core::error::{LibraryError, Result, node_error};
-use kinfolio_core::founding::check_name;
-use kinfolio_core::rebuilding::Reporter;
-use kinfolio_core::submit::CommitState;
-use kinfolio_core::{features, wrong_clock};
+use kinfolio_core::lifecycle::founding::check_name;
+use kinfolio_core::projection::rebuilding::Reporter;
+use kinfolio_core::writing::submit::CommitState;
+use kinfolio_core::writing::{feature_level, wrong_clock};
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{
     Admission, Change, DeviceId, EditState, Invitation, InvitationId, InvitationState,
@@ -28,8 +29,8 @@ use crate::Library;
 use crate::error::HouseholdError;
 
 pub use kinfolio_catalog::{Placement, Settings, SettingsChange, Span};
-pub use kinfolio_core::peers::is_removed;
-pub use kinfolio_core::settings::settings;
+pub use kinfolio_core::household::peers::is_removed;
+pub use kinfolio_core::household::settings::settings;
 pub use recovery::{follow, recover};
 pub use settings::{change_settings, choose, conflicts};
 pub use voter::set_bucket_voter;
@@ -53,8 +54,8 @@ const ATTEMPTS: usize = 20;
 /// Same as [`Library::open`].
 pub async fn open(root: &Path, reporter: &Reporter) -> Result<Library> {
     let library = Library::open_reporting(root, Some(NetworkOptions::default()), reporter).await?;
-    if status(&library).members.len() > 1
-        && let Err(error) = listen(&library).await
+    if status(library.core()).members.len() > 1
+        && let Err(error) = listen(library.core()).await
     {
         tracing::warn!(%error, "cannot listen for the other devices; this device still connects to them");
     }
@@ -62,8 +63,8 @@ pub async fn open(root: &Path, reporter: &Reporter) -> Result<Library> {
 }
 
 /// The status of the household and this device.
-pub fn status(library: &Library) -> Status {
-    library.node().status()
+pub fn status(core: &Core) -> Status {
+    core.node().status()
 }
 
 /// A device of the household.
@@ -97,15 +98,15 @@ pub struct Device {
 /// # Errors
 /// The catalogue cannot be read.
 pub fn devices(library: &Library) -> Result<Vec<Device>> {
-    let levels = library.catalog().snapshot()?.levels()?;
-    let here = library.device();
-    let settings = settings(library);
-    let counts = library.copy_counts().borrow().clone();
-    let mut members = library.node().status().members;
+    let levels = library.core().projection().catalog.snapshot()?.levels()?;
+    let here = library.core().device();
+    let settings = settings(library.core());
+    let counts = library.core().copies().counts.borrow().clone();
+    let mut members = library.core().node().status().members;
     let clock_wrong = wrong_clock::put_right(here, &mut members);
-    let own = library.node().network_addresses();
-    let belongs = library.belongs() && !is_removed(library);
-    let bucket = library.backup_place().name();
+    let own = library.core().node().network_addresses();
+    let belongs = library.core().belongs() && !is_removed(library.core());
+    let bucket = library.core().copies().backup_place.name();
     let held = |member: &MemberStatus| counts.as_ref()?.on(member.id);
     let stored = || counts.as_ref()?.bucket(bucket.as_ref()?);
     let device = |member: MemberStatus| {
@@ -127,9 +128,9 @@ pub fn devices(library: &Library) -> Result<Vec<Device>> {
             clock_wrong: clock_wrong && member.id == here,
             shows_hidden: member.id != here
                 && member.role != Role::Bucket
-                && kinfolio_core::purge_conflict::is_older(&levels, &member),
+                && kinfolio_core::writing::purge_conflict::is_older(&levels, &member),
             outdated: member.id != here
-                && features::is_outdated(levels.announced_by(member.id), &member),
+                && feature_level::is_outdated(levels.announced_by(member.id), &member),
             member,
         }
     };
@@ -149,7 +150,7 @@ pub async fn invite(
     admission: Admission,
     time: Duration,
 ) -> Result<Invitation> {
-    let household = status(library);
+    let household = status(library.core());
     match household.standing {
         VotingStatus::Removed => {
             let household = household.household;
@@ -160,9 +161,9 @@ pub async fn invite(
         }
         VotingStatus::Good | VotingStatus::Healing | VotingStatus::Forked { .. } => {}
     }
-    listen(library).await?;
-    let invited = library.node().invite(role, admission, time);
-    invited.map_err(|error| node_error(library.layout().root(), error))
+    listen(library.core()).await?;
+    let invited = library.core().node().invite(role, admission, time);
+    invited.map_err(|error| node_error(library.core().layout().root(), error))
 }
 
 /// Accepts the device that uses an invitation of this device and shows these check words.
@@ -170,9 +171,9 @@ pub async fn invite(
 /// # Errors
 /// This device has not created such an invitation since it started, no device is asking with it, or
 /// the check words differ.
-pub fn let_in(library: &Library, invitation: InvitationId, check_words: &str) -> Result<()> {
-    let done = library.node().let_in(invitation, check_words);
-    done.map_err(|error| node_error(library.layout().root(), error))
+pub fn let_in(core: &Core, invitation: InvitationId, check_words: &str) -> Result<()> {
+    let done = core.node().let_in(invitation, check_words);
+    done.map_err(|error| node_error(core.layout().root(), error))
 }
 
 /// Withdraws an invitation of this device that was not used yet. A device that is waiting with it
@@ -181,16 +182,16 @@ pub fn let_in(library: &Library, invitation: InvitationId, check_words: &str) ->
 /// # Errors
 /// This device has not created such an invitation since it started, or a device was already
 /// accepted with it.
-pub fn withdraw(library: &Library, invitation: InvitationId) -> Result<()> {
-    let withdrawn = library.node().withdraw(invitation);
-    withdrawn.map_err(|error| node_error(library.layout().root(), error))
+pub fn withdraw(core: &Core, invitation: InvitationId) -> Result<()> {
+    let withdrawn = core.node().withdraw(invitation);
+    withdrawn.map_err(|error| node_error(core.layout().root(), error))
 }
 
 /// The invitations that this device has created since it started, and their status. Invitations
 /// whose device has been removed since are left out.
 pub fn invitations(library: &Library) -> Vec<InvitationStatus> {
-    let members = status(library).members;
-    let mut given = library.node().invitations();
+    let members = status(library.core()).members;
+    let mut given = library.core().node().invitations();
     given.retain(|one| match &one.state {
         InvitationState::Used {
             device,
@@ -206,13 +207,13 @@ pub fn invitations(library: &Library) -> Vec<InvitationStatus> {
 ///
 /// # Errors
 /// No port is free.
-pub async fn listen(library: &Library) -> Result<()> {
-    if library.node().reachable_at().is_some() {
+pub async fn listen(core: &Core) -> Result<()> {
+    if core.node().reachable_at().is_some() {
         return Ok(());
     }
     let listener = bind_for_peers().map_err(HouseholdError::NoPort)?;
-    let listening = library.node().listen(listener).await;
-    listening.map_err(|error| node_error(library.layout().root(), error))
+    let listening = core.node().listen(listener).await;
+    listening.map_err(|error| node_error(core.layout().root(), error))
 }
 
 /// Binds the address in [`PEER_VARIABLE`]. Without that, binds all addresses at the default port, or at any free port
@@ -250,7 +251,7 @@ pub async fn rename(library: &Library, device: DeviceId, name: &str) -> Result<C
             name: name.to_owned(),
         }))
     };
-    change(library, wanted).await
+    change(library.core(), wanted).await
 }
 
 /// Changes a device's role.
@@ -269,7 +270,7 @@ pub async fn set_role(library: &Library, device: DeviceId, role: Role) -> Result
         }
         Ok((member.role != role).then_some(Change::Role { device, role }))
     };
-    change(library, wanted).await
+    change(library.core(), wanted).await
 }
 
 /// Removes a device permanently. Its key is rejected from that block on. Its pending edits that are
@@ -278,7 +279,7 @@ pub async fn set_role(library: &Library, device: DeviceId, role: Role) -> Result
 /// # Errors
 /// There is no such device, it is the last voter, or the ledger cannot write.
 pub(crate) async fn remove(library: &Library, device: DeviceId) -> Result<CommitState> {
-    if !member(&library.node().status(), device)?.reachable {
+    if !member(&library.core().node().status(), device)?.reachable {
         kinfolio_backup::take_before_removal(library.backup(), device).await;
     }
     let wanted = |status: &Status| {
@@ -291,21 +292,21 @@ pub(crate) async fn remove(library: &Library, device: DeviceId) -> Result<Commit
         }
         Ok(Some(Change::Remove { device }))
     };
-    change(library, wanted).await
+    change(library.core(), wanted).await
 }
 
 /// Writes the change that `wanted` returns. Repeats until there is none, or until the change waits
 /// for a quorum.
 async fn change(
-    library: &Library,
+    core: &Core,
     wanted: impl Fn(&Status) -> Result<Option<Change>>,
 ) -> Result<CommitState> {
     for _ in 0..ATTEMPTS {
-        let Some(change) = wanted(&library.node().status())? else {
+        let Some(change) = wanted(&core.node().status())? else {
             return Ok(CommitState::Committed);
         };
-        let receipt = library.node().change_members(change).await;
-        let receipt = receipt.map_err(|error| library.submit_error(error))?;
+        let receipt = core.node().change_members(change).await;
+        let receipt = receipt.map_err(|error| core.submit_error(error))?;
         if receipt.state == EditState::Pending {
             return Ok(CommitState::Pending);
         }

@@ -1,11 +1,10 @@
 //! Tasks that only one device does for the household: which device has which task, and for how
 //! long.
 
+use kinfolio_core::Core;
 use kinfolio_core::error::Result;
 use kinfolio_environment::now_ms;
 use kinfolio_node::{DeviceId, Height};
-
-use crate::Library;
 
 /// A task that a device has claimed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,10 +25,10 @@ pub struct Claimed {
 ///
 /// # Errors
 /// The ledger cannot be read.
-pub async fn list(library: &Library) -> Result<Vec<Claimed>> {
-    let held = library.node().tasks().await;
-    let held = held.map_err(|error| library.submit_error(error))?;
-    let members = library.node().status().members;
+pub async fn list(core: &Core) -> Result<Vec<Claimed>> {
+    let held = core.node().tasks().await;
+    let held = held.map_err(|error| core.submit_error(error))?;
+    let members = core.node().status().members;
     let name = |by: DeviceId| {
         let member = members.iter().find(|member| member.id == by);
         member.map(|member| member.name.clone())

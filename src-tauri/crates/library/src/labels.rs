@@ -4,23 +4,23 @@
 
 use kinfolio_catalog::{LabelKind, LabelRename, LibraryEdit};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::submit::Done;
+use kinfolio_core::writing::submit::Done;
 
 use crate::Library;
 use crate::action::Action;
 use crate::exposure::Share;
 
-pub use kinfolio_core::labels::{as_known, known, list, shared_albums};
+pub use kinfolio_core::reading::labels::{as_known, known, list, shared_albums};
 
 /// Creates a label without photos. Does nothing if it already exists.
 ///
 /// # Errors
 /// The text is not a valid label for that list, or the ledger cannot write.
 pub async fn make(library: &Library, list: LabelKind, label: &str) -> Result<Done> {
-    let label = known(library, list, list.label(label)?).await?;
-    let existing = self::list(library, list, false).await?.value;
+    let label = known(library.core(), list, list.label(label)?).await?;
+    let existing = self::list(library.core(), list, false).await?.value;
     if existing.iter().any(|one| one.name == label) {
-        return Ok(Done::nothing(library));
+        return Ok(Done::nothing(library.core()));
     }
     let edits = vec![LibraryEdit::LabelMade { list, label }];
     // It has no photos that a link could show.
@@ -42,10 +42,10 @@ pub async fn rename(
     share: Share,
 ) -> Result<Done> {
     let to = to.map(|to| list.label(to)).transpose()?;
-    let from = known(library, list, list.label(from)?).await?;
+    let from = known(library.core(), list, list.label(from)?).await?;
     let moved = LabelRename { list, from, to };
     let asked = moved.clone();
-    let found = library.read(move |view| {
+    let found = library.core().read(move |view| {
         let labels = view.labels(asked.list)?.into_iter();
         let labels: Vec<_> = labels.filter(|one| asked.affects(&one.name)).collect();
         Ok((labels, view.labelled(&asked)?.len() as u64))
@@ -56,7 +56,7 @@ pub async fn rename(
         return Err(LibraryError::LabelUnknown { list, label });
     }
     if moved.to.as_ref() == Some(&moved.from) {
-        return Ok(Done::nothing(library));
+        return Ok(Done::nothing(library.core()));
     }
     for one in &labels {
         moved.check_new_name(&one.name)?;

@@ -4,13 +4,15 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use kinfolio_catalog::LibraryEdit;
-use kinfolio_core::checkpoint::{self, CheckpointVerification};
-use kinfolio_core::copy_counts::{self, CopyCounts};
+use kinfolio_core::Core;
+use kinfolio_core::copies::copy_counts::{self, CopyCounts};
+use kinfolio_core::copies::safety::{self, SafetyCounts};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::features::{self, Features};
-use kinfolio_core::files::small_files::{self, LostFile};
-use kinfolio_core::safety::{self, SafetyCounts};
-use kinfolio_core::{changing, rebuilding};
+use kinfolio_core::folder::files::small_files::{self, LostFile};
+use kinfolio_core::projection::checkpoint::{self, CheckpointVerification};
+use kinfolio_core::projection::rebuilding;
+use kinfolio_core::writing::feature_level::{self, Features};
+use kinfolio_core::writing::large_changes;
 use kinfolio_node::{
     Address, Block, ConsistencyProof, Edit, EditName, InclusionProof, Receipt, Status as NodeStatus,
 };
@@ -19,7 +21,7 @@ use kinfolio_replication::scrub;
 use crate::error::HouseholdError;
 use crate::{Library, household};
 
-pub use kinfolio_core::copy_counts::Overdue;
+pub use kinfolio_core::copies::copy_counts::Overdue;
 
 /// Blocks read from disk at a time, so that a long list needs little memory.
 const BLOCKS_PER_READ: usize = 64;
@@ -78,33 +80,37 @@ pub struct Status {
 /// # Errors
 /// The catalogue cannot be read.
 pub async fn status(library: &Library) -> Result<Status> {
-    copy_counts::wait_for_first(library).await;
-    copy_counts::refresh(library).await?;
-    let photos = library.read(|catalog| Ok(catalog.count()?)).await?;
+    copy_counts::wait_for_first(library.core()).await;
+    copy_counts::refresh(library.core()).await?;
+    let photos = library.core().read(|catalog| Ok(catalog.count()?)).await?;
     let (lost, overdue) = {
-        let counts = library.copy_counts().borrow();
+        let counts = library.core().copies().counts.borrow();
         let overdue = counts.as_ref().map(|counts| counts.overdue.clone());
         (counts.as_ref().map(CopyCounts::lost), overdue)
     };
     Ok(Status {
-        node: library.node().status(),
+        node: library.core().node().status(),
         devices: household::devices(library)?,
-        restored: library.node().is_restored(),
+        restored: library.core().node().is_restored(),
         is_read_only: kinfolio_backup::restore::is_read_only(library.backup()),
         is_access_paused: kinfolio_backup::restore::is_access_paused(library.backup()),
         lost_files: lost_files(library).await?,
         photos,
         scrub: scrub::status(library.replication()),
         bucket: kinfolio_backup::status(library.backup()),
-        proving: checkpoint::proving(library),
-        changing: changing::progress(library),
-        indexing: rebuilding::index(library).await?,
-        features: features::features(library).await?,
-        unknown_settings: library.settings().unknown.clone(),
-        coming: library.download_progress().borrow().missing,
-        safety: safety::counts(library),
+        proving: checkpoint::proving(library.core()),
+        changing: large_changes::progress(library.core()),
+        indexing: rebuilding::index(library.core()).await?,
+        features: feature_level::features(library.core()).await?,
+        unknown_settings: library.core().settings().unknown.clone(),
+        coming: library.core().copies().downloads.borrow().missing,
+        safety: safety::counts(library.core()),
         transfers: household::network::transfers(library),
-        addresses: library.node().network_addresses().unwrap_or_default(),
+        addresses: library
+            .core()
+            .node()
+            .network_addresses()
+            .unwrap_or_default(),
         lost,
         overdue: overdue.unwrap_or_default(),
     })
@@ -112,8 +118,10 @@ pub async fn status(library: &Library) -> Result<Status> {
 
 /// The loss of the secrets is reported for as long as it keeps access closed, and no longer.
 async fn lost_files(library: &Library) -> Result<Vec<LostFile>> {
-    let root = library.layout().root().to_owned();
+    let root = library.core().layout().root().to_owned();
     let mut lost = library
+        .core()
+        .tasks()
         .blocking(move || Ok(small_files::lost(&root)))
         .await?;
     lost.retain(|file| file.name != small_files::SECRETS);
@@ -133,13 +141,13 @@ async fn lost_files(library: &Library) -> Result<Vec<LostFile>> {
 /// # Errors
 /// The chain cannot be read.
 pub async fn blocks<T: Send + 'static>(
-    library: &Library,
+    core: &Core,
     from: u64,
     limit: usize,
     view: impl Fn(&Block) -> T + Send + 'static,
 ) -> Result<Vec<T>> {
-    let node = library.node().clone();
-    library
+    let node = core.node().clone();
+    core.tasks()
         .blocking(move || {
             let mut seen = Vec::new();
             while seen.len() < limit {
@@ -160,9 +168,9 @@ pub async fn blocks<T: Send + 'static>(
 ///
 /// # Errors
 /// The chain cannot be read.
-pub async fn block(library: &Library, height: u64) -> Result<Option<Block>> {
-    let node = library.node().clone();
-    library
+pub async fn block(core: &Core, height: u64) -> Result<Option<Block>> {
+    let node = core.node().clone();
+    core.tasks()
         .blocking(move || node.block(height).map_err(LibraryError::Node))
         .await
 }
@@ -176,7 +184,7 @@ pub const ENTRY_BYTES_MAX: usize = 64 << 10;
 /// # Errors
 /// The entry is empty, too large, or looks like an edit of the library; or the ledger cannot be
 /// written.
-pub async fn append(library: &Library, entry: Bytes) -> Result<Receipt> {
+pub async fn append(core: &Core, entry: Bytes) -> Result<Receipt> {
     if entry.is_empty() || entry.len() > ENTRY_BYTES_MAX {
         return Err(HouseholdError::BadEntry {
             reason: format!(
@@ -193,8 +201,8 @@ pub async fn append(library: &Library, entry: Bytes) -> Result<Receipt> {
         }
         .into());
     }
-    let submitted = library.node().submit(vec![entry]).await;
-    submitted.map_err(|error| library.submit_error(error))
+    let submitted = core.node().submit(vec![entry]).await;
+    submitted.map_err(|error| core.submit_error(error))
 }
 
 /// Waits until the chain and the catalogue on this device include everything that was acknowledged
@@ -202,11 +210,11 @@ pub async fn append(library: &Library, entry: Bytes) -> Result<Receipt> {
 ///
 /// # Errors
 /// No majority of the voters answers within `timeout`, or the ledger cannot be read.
-pub async fn consistent(library: &Library, timeout: Duration) -> Result<()> {
+pub async fn consistent(core: &Core, timeout: Duration) -> Result<()> {
     let waited = tokio::time::timeout(timeout, async {
-        let height = library.node().wait_until_current().await;
-        let height = height.map_err(|error| library.submit_error(error))?;
-        library.wait_until_shown(height).await
+        let height = core.node().wait_until_current().await;
+        let height = height.map_err(|error| core.submit_error(error))?;
+        core.projection().wait_until_shown(height).await
     });
     waited.await.unwrap_or(Err(HouseholdError::NoQuorum.into()))
 }
@@ -216,16 +224,16 @@ pub async fn consistent(library: &Library, timeout: Duration) -> Result<()> {
 /// # Errors
 /// The chain cannot be read.
 pub async fn prove_inclusion(
-    library: &Library,
+    core: &Core,
     edit: EditName,
     height: Option<u64>,
 ) -> Result<Option<(InclusionProof, Edit)>> {
-    let node = library.node().clone();
+    let node = core.node().clone();
     let prove = move || {
         node.prove_inclusion(edit, height)
             .map_err(LibraryError::Node)
     };
-    library.blocking(prove).await
+    core.tasks().blocking(prove).await
 }
 
 /// Proves that the chain up to the block at `new` (by default the tip) continues the chain up to
@@ -234,12 +242,12 @@ pub async fn prove_inclusion(
 /// # Errors
 /// The chain cannot be read.
 pub async fn prove_consistency(
-    library: &Library,
+    core: &Core,
     old: u64,
     new: Option<u64>,
 ) -> Result<Option<ConsistencyProof>> {
-    let node = library.node().clone();
+    let node = core.node().clone();
     let new = new.unwrap_or(node.tip().height);
     let prove = move || node.prove_consistency(old, new).map_err(LibraryError::Node);
-    library.blocking(prove).await
+    core.tasks().blocking(prove).await
 }

@@ -43,10 +43,8 @@ pub mod verify;
 pub mod videos;
 pub mod withheld;
 
-use std::ops::Deref;
 use std::sync::Arc;
 
-use kinfolio_core::Core;
 use tokio::sync::{Mutex, broadcast};
 
 pub use error::HouseholdError;
@@ -56,20 +54,22 @@ pub use kinfolio_access::secrets;
 pub use kinfolio_backup as backup;
 pub use kinfolio_backup::restore;
 pub use kinfolio_catalog as catalog;
-pub use kinfolio_core::background::worker_pauses;
-pub use kinfolio_core::device_settings::{DeviceSettings, Limits};
+pub use kinfolio_core::Core;
+pub use kinfolio_core::copies::safety;
 pub use kinfolio_core::error::{Code, LibraryError};
 pub use kinfolio_core::event::PHOTOS_NAMED_MAX;
-pub use kinfolio_core::features::Features;
-pub use kinfolio_core::files::{StateFile, small_files};
-pub use kinfolio_core::folder_access::FolderError;
-pub use kinfolio_core::founding::{self, Founding};
-pub use kinfolio_core::layout::{self, device_name};
-pub use kinfolio_core::token::Token;
-pub use kinfolio_core::{
-    changes, checkpoint, file_names, items, location, outgoing, query, rebuilding, safety,
-    wrong_clock,
-};
+pub use kinfolio_core::folder::device_settings::{DeviceSettings, Limits};
+pub use kinfolio_core::folder::files::{StateFile, small_files};
+pub use kinfolio_core::folder::layout::{self, device_name};
+pub use kinfolio_core::folder::permissions::FolderError;
+pub use kinfolio_core::folder::token::Token;
+pub use kinfolio_core::lifecycle::founding::{self, Founding};
+pub use kinfolio_core::lifecycle::location;
+pub use kinfolio_core::outgoing;
+pub use kinfolio_core::projection::{checkpoint, rebuilding};
+pub use kinfolio_core::reading::{change_feed, file_names, query, whole_photos};
+pub use kinfolio_core::writing::feature_level::Features;
+pub use kinfolio_core::writing::wrong_clock;
 pub use kinfolio_export as export;
 pub use kinfolio_formats::details::LibraryEntry;
 pub use kinfolio_ingest::{Origin, check, delivered, file_list, import, upload, watched};
@@ -134,6 +134,11 @@ impl Library {
         &self.inner.readers[usize::from(self.shows_hidden)]
     }
 
+    /// Its core, with hidden photos only if this handle has them.
+    pub fn core(&self) -> &Core {
+        self.searcher()
+    }
+
     /// Who may use it.
     pub fn access(&self) -> &access::Access {
         &self.inner.access
@@ -180,11 +185,9 @@ impl Library {
     }
 }
 
-impl Deref for Library {
-    type Target = Core;
-
-    fn deref(&self) -> &Core {
-        self.searcher()
+impl kinfolio_core::tasks::worker::Host for Library {
+    fn core(&self) -> &Core {
+        Self::core(self)
     }
 }
 

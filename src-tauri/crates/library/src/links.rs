@@ -10,8 +10,8 @@ use kinfolio_catalog::Span;
 use kinfolio_catalog::album::{AlbumSetting, Link, LinkHash};
 use kinfolio_common::hex_id;
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::settings::settings;
-use kinfolio_core::submit::CommitState;
+use kinfolio_core::household::settings::settings;
+use kinfolio_core::writing::submit::CommitState;
 use kinfolio_environment::{now_ms, random};
 use sha2::{Digest, Sha256};
 
@@ -94,7 +94,7 @@ pub async fn create(
     library: &Library,
     new: NewLink,
 ) -> Result<(String, Listed, CommitState), LinkError> {
-    let address = settings(library)
+    let address = settings(library.core())
         .public_address
         .ok_or(LinkError::NoAddress)?;
     let album = albums::known(library, &new.album).await?;

@@ -9,14 +9,14 @@ use kinfolio_access::Access;
 use kinfolio_access::secrets::Secrets;
 use kinfolio_backup::restore::ContinuationCheck;
 use kinfolio_backup::{Backup, Link};
-use kinfolio_core::background;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::event::Listener;
-use kinfolio_core::layout::Layout;
-use kinfolio_core::opening::{Parts, Stores};
-use kinfolio_core::peers::FileKind;
-use kinfolio_core::query::Searcher;
-use kinfolio_core::rebuilding::Reporter;
+use kinfolio_core::folder::layout::Layout;
+use kinfolio_core::household::peers::FileKind;
+use kinfolio_core::lifecycle::opening::{Locked, Parts};
+use kinfolio_core::projection::rebuilding::Reporter;
+use kinfolio_core::reading::query::Searcher;
+use kinfolio_core::tasks::worker;
 use kinfolio_export::Exporter;
 use kinfolio_ingest::Ingest;
 use kinfolio_node::{FileOptions, FileRefused, NetworkOptions};
@@ -73,9 +73,9 @@ impl Library {
     /// Stops all work, stores the last changes in the backup, and seals the ledger. Afterwards every use case fails.
     /// The library can be opened again as soon as the caller's clones are dropped.
     pub async fn close(&self) {
-        self.stop_tasks().await;
+        self.core().stop_tasks().await;
         kinfolio_backup::finish(self.backup()).await;
-        kinfolio_core::Core::close(self).await;
+        self.core().close().await;
     }
 }
 
@@ -94,7 +94,7 @@ impl Opened {
         mut options: Option<NetworkOptions>,
         reporter: &Reporter,
     ) -> Result<Self> {
-        let stores = Stores::open(layout.clone())?;
+        let locked = Locked::open(layout.clone())?;
         let secrets = Arc::new(Secrets::read(layout.secrets())?);
         let findings = Arc::new(kinfolio_recognition::State::new(layout));
         if let Some(options) = &mut options {
@@ -102,7 +102,7 @@ impl Opened {
             let findings = findings.clone();
             let files =
                 FileProvider::new(
-                    stores.served.clone(),
+                    locked.served.clone(),
                     move |file, offset| match FileKind::of(file) {
                         Some(FileKind::Findings) => {
                             kinfolio_recognition::serve(findings.clone(), file.id, offset).boxed()
@@ -124,7 +124,7 @@ impl Opened {
         }
         let network = NetworkSettings::read(layout)?;
         let permission = Arc::new(ContinuationCheck::of(layout.root()));
-        let parts = stores.with_ledger(options, Some(permission), reporter)?;
+        let parts = locked.with_ledger(options, Some(permission), reporter)?;
         network.apply(&parts.node);
         let link = Arc::new(Link::new(layout, &parts)?);
         Ok(Self {
@@ -192,11 +192,11 @@ impl Opened {
             inner,
             shows_hidden: true,
         };
-        background::start(&library, videos::Converting::default());
-        background::start(&library, crate::purge::held::ReleasingPurges);
+        worker::start(&library, videos::Converting::default());
+        worker::start(&library, crate::purge::held::ReleasingPurges);
         // A short command reaches no other device, so it would take all of them for lost.
         if is_node {
-            background::start(&library, crate::household::removal::FinishingRemovals);
+            worker::start(&library, crate::household::removal::FinishingRemovals);
             kinfolio_export::updated::start(library.exporter());
         }
         Ok(library)

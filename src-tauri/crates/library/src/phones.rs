@@ -10,6 +10,7 @@ use std::time::Duration;
 
 use kinfolio_access::{Credential, Grant, Scope, TokenHash, secrets, tokens};
 use kinfolio_catalog::SenderId;
+use kinfolio_core::Core;
 use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_messages::Message;
 use parking_lot::Mutex;
@@ -17,7 +18,7 @@ use tokio::time::sleep;
 
 use crate::Library;
 
-pub use kinfolio_core::settings::allows_phones as are_allowed;
+pub use kinfolio_core::household::settings::allows_phones as are_allowed;
 pub use kinfolio_formats::endings::{MOVIES, PICTURES};
 
 /// The names of the secrets with each device's addresses begin with this. They change too often for the ledger.
@@ -81,7 +82,7 @@ impl Sender {
             Credential::Token(hash) => sender_id(&hash),
             Credential::AdminToken | Credential::Password(_) => SenderId([0; 8]),
         };
-        are_allowed(library)
+        are_allowed(library.core())
             .then_some(Self {
                 id,
                 scope: grant.scope,
@@ -109,7 +110,7 @@ impl Sender {
             .into_iter()
             .find(|one| sender_id(&one.hash) == self.id);
         token.map_or_else(
-            || library.node().status().household,
+            || library.core().node().status().household,
             |listed| listed.token.name,
         )
     }
@@ -133,7 +134,7 @@ pub struct Phone {
 /// # Errors
 /// The catalogue cannot be read.
 pub fn list(library: &Library) -> Result<Vec<Phone>> {
-    let view = library.shown().view();
+    let view = library.core().projection().view();
     let phones = tokens::list(library.access())?
         .into_iter()
         .filter(|listed| listed.token.scope.is_phone());
@@ -149,21 +150,21 @@ pub fn list(library: &Library) -> Result<Vec<Phone>> {
 
 /// Waits until phones are allowed, or until they are not.
 pub async fn wait_until_allowed(library: &Library, wanted: bool) {
-    let mut shown = library.watch_shown();
-    while are_allowed(library) != wanted && shown.changed().await.is_ok() {
+    let mut shown = library.core().projection().watch_shown();
+    while are_allowed(library.core()) != wanted && shown.changed().await.is_ok() {
         sleep(LOOK_PAUSE).await;
     }
 }
 
 /// The name that all devices of the household answer to in their network.
-pub fn host_name(library: &Library) -> String {
-    let id = library.node().status().household_id.to_string();
+pub fn host_name(core: &Core) -> String {
+    let id = core.node().status().household_id.to_string();
     format!("kinfolio-{}.local", &id[..6])
 }
 
 /// The free and the total bytes of the library's disk; 0 if they are unknown.
-pub fn disk_space(library: &Library) -> (u64, u64) {
-    fs4::statvfs(library.layout().root())
+pub fn disk_space(core: &Core) -> (u64, u64) {
+    fs4::statvfs(core.layout().root())
         .map_or((0, 0), |disk| (disk.available_space(), disk.total_space()))
 }
 
@@ -182,7 +183,7 @@ pub fn set_listening(library: &Library, result: Option<Result<SocketAddr, Messag
 /// # Errors
 /// They cannot be stored.
 pub async fn publish_addresses(library: &Library, addresses: &[SocketAddr]) -> Result<()> {
-    let name = format!("{ADDRESSES}{}", library.device());
+    let name = format!("{ADDRESSES}{}", library.core().device());
     let value = serde_json::to_string(addresses).ok();
     if secrets::get(library.access(), &name).map(|secret| secret.value) == value {
         Ok(())
@@ -194,8 +195,8 @@ pub async fn publish_addresses(library: &Library, addresses: &[SocketAddr]) -> R
 /// The last known addresses of the household's devices, each with the device's name. This device comes first.
 pub fn addresses(library: &Library) -> Vec<(String, SocketAddr)> {
     let known = secrets::all(library.access(), ADDRESSES);
-    let mut members = library.node().status().members;
-    members.sort_by_key(|member| member.id != library.device());
+    let mut members = library.core().node().status().members;
+    members.sort_by_key(|member| member.id != library.core().device());
     let of_member = members.into_iter().flat_map(|member| {
         let text = known
             .get(&member.id.to_string())

@@ -7,13 +7,14 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use kinfolio_catalog::{
-    Adjustments, AdjustmentsError, Change, Crop, FeatureLevel, Photo, PhotoId, Tone, View,
+    Adjustments, AdjustmentsError, Crop, FeatureLevel, FileHash, PhotoChange, PhotoFile, Tone, View,
 };
+use kinfolio_core::Core;
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::features;
-use kinfolio_core::items::Items;
-use kinfolio_core::selection::{Selection, resolve};
-use kinfolio_core::submit::{Done, changes};
+use kinfolio_core::reading::selection::{Selection, resolve};
+use kinfolio_core::reading::whole_photos::WholePhotos;
+use kinfolio_core::writing::feature_level;
+use kinfolio_core::writing::submit::{Done, changes};
 use kinfolio_messages::Message;
 use kinfolio_pixels::preview;
 use kinfolio_replication::reading;
@@ -28,21 +29,21 @@ use crate::exposure::Share;
 async fn pictures<T: Send + 'static>(
     library: &Library,
     selection: Selection,
-    keep: impl Fn(&Photo) -> Result<T> + Send + 'static,
+    keep: impl Fn(&PhotoFile) -> Result<T> + Send + 'static,
 ) -> Result<Vec<T>> {
-    let of_items = selection.is_of_items();
+    let of_whole_photos = selection.is_of_whole_photos();
     let files = resolve(library.searcher(), selection).await?.files;
     let read = move |view: &View| {
         let mut kept = Vec::new();
         for id in files {
-            let is_shown = !of_items || view.item(&id)?.first() == Some(&id);
-            if is_shown && let Some(photo) = view.photo(&id)?.filter(Photo::is_picture) {
+            let is_shown = !of_whole_photos || view.files_of_photo(&id)?.first() == Some(&id);
+            if is_shown && let Some(photo) = view.photo(&id)?.filter(PhotoFile::is_picture) {
                 kept.push(keep(&photo)?);
             }
         }
         Ok(kept)
     };
-    library.read(read).await
+    library.core().read(read).await
 }
 
 /// The pictures in a selection, if these adjustments leave pixels of each.
@@ -50,8 +51,8 @@ pub(crate) async fn adjustable(
     library: &Library,
     selection: Selection,
     adjustments: Adjustments,
-) -> Result<Items> {
-    let with_pixels = move |photo: &Photo| {
+) -> Result<WholePhotos> {
+    let with_pixels = move |photo: &PhotoFile| {
         let size = (photo.metadata.width, photo.metadata.height);
         let (width, height) = adjustments.size(size);
         if size.0 > 0 && (width == 0 || height == 0) {
@@ -62,7 +63,7 @@ pub(crate) async fn adjustable(
     };
     let files = pictures(library, selection, with_pixels).await?;
     let count = files.len() as u64;
-    Ok(Items { files, count })
+    Ok(WholePhotos { files, count })
 }
 
 /// Turns pictures by quarters clockwise, all or none, as one action. Videos and other files stay as they are.
@@ -73,25 +74,25 @@ pub(crate) async fn adjustable(
 /// # Errors
 /// A photo is unknown, the query is invalid, a device needs an update, or the ledger cannot write.
 pub async fn rotate(library: &Library, selection: Selection, turns: u8) -> Result<Done> {
-    features::need(library, FeatureLevel::ADJUSTMENTS).await?;
+    feature_level::need(library.core(), FeatureLevel::ADJUSTMENTS).await?;
     // Two rotations at the same time would begin from the same values.
-    let _alone = library.undoing().lock().await;
+    let _alone = library.core().writing().exclusive().await;
     let turned = pictures(library, selection, move |photo| {
         Ok((photo.adjustments.turned(turns), photo.id))
     })
     .await?;
     let count = turned.len() as u64;
-    let mut by_result = BTreeMap::<Adjustments, Vec<PhotoId>>::new();
+    let mut by_result = BTreeMap::<Adjustments, Vec<FileHash>>::new();
     for (adjustments, id) in turned {
         by_result.entry(adjustments).or_default().push(id);
     }
     let mut edits = Vec::new();
     for (adjustments, files) in by_result {
-        let change = Change {
+        let change = PhotoChange {
             adjustments: Some(adjustments),
-            ..Change::default()
+            ..PhotoChange::default()
         };
-        features::need(library, change.level()).await?;
+        feature_level::need(library.core(), change.level()).await?;
         edits.extend(changes(&files, &change));
     }
     let action = Action::allowed(library, edits, Share::Yes).await?;
@@ -102,8 +103,8 @@ pub async fn rotate(library: &Library, selection: Selection, turns: u8) -> Resul
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn adjustments(library: &Library, id: PhotoId) -> Result<Adjustments> {
-    library.read(move |view| Ok(view.adjustments(&id)?)).await
+pub async fn adjustments(core: &Core, id: FileHash) -> Result<Adjustments> {
+    core.read(move |view| Ok(view.adjustments(&id)?)).await
 }
 
 /// A photo's preview with these adjustments.
@@ -112,7 +113,7 @@ pub async fn adjustments(library: &Library, id: PhotoId) -> Result<Adjustments> 
 /// Those of [`browse::preview`].
 pub async fn preview(
     library: &Library,
-    id: PhotoId,
+    id: FileHash,
     size: PreviewSize,
     adjustments: Adjustments,
 ) -> Result<Bytes> {
@@ -128,15 +129,15 @@ pub async fn preview(
     .await?;
     let draw =
         move || preview::adjusted(&stored, adjustments, size.px()).map_err(|why| undrawn(id, &why));
-    Ok(library.blocking(draw).await?.into())
+    Ok(library.core().tasks().blocking(draw).await?.into())
 }
 
 /// A picture that stands in for a photo's preview until that is drawn, if there is one.
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn placeholder(library: &Library, id: PhotoId) -> Result<Option<Bytes>> {
-    if library.view().withholds(&id)? {
+pub async fn placeholder(library: &Library, id: FileHash) -> Result<Option<Bytes>> {
+    if library.core().view().withholds(&id)? {
         Ok(None)
     } else {
         kinfolio_ingest::drawing::placeholder(library.ingest(), id).await
@@ -147,9 +148,11 @@ pub async fn placeholder(library: &Library, id: PhotoId) -> Result<Option<Bytes>
 ///
 /// # Errors
 /// Those of [`browse::preview`].
-pub async fn improvement(library: &Library, id: PhotoId) -> Result<Tone> {
+pub async fn improvement(library: &Library, id: FileHash) -> Result<Tone> {
     let stored = stored_preview(library, id, PreviewSize::Small).await?;
     library
+        .core()
+        .tasks()
         .blocking(move || preview::improvement(&stored).map_err(|why| undrawn(id, &why)))
         .await
 }
@@ -158,22 +161,24 @@ pub async fn improvement(library: &Library, id: PhotoId) -> Result<Tone> {
 ///
 /// # Errors
 /// Those of [`browse::preview`].
-pub async fn restoration(library: &Library, id: PhotoId) -> Result<[Tone; 3]> {
+pub async fn restoration(library: &Library, id: FileHash) -> Result<[Tone; 3]> {
     let stored = stored_preview(library, id, PreviewSize::Small).await?;
     library
+        .core()
+        .tasks()
         .blocking(move || preview::restoration(&stored).map_err(|why| undrawn(id, &why)))
         .await
 }
 
 /// Previews are read without the photo's record, so hidden ones are refused here.
-async fn stored_preview(library: &Library, id: PhotoId, size: PreviewSize) -> Result<Bytes> {
-    if library.view().withholds(&id)? {
+async fn stored_preview(library: &Library, id: FileHash, size: PreviewSize) -> Result<Bytes> {
+    if library.core().view().withholds(&id)? {
         return Err(LibraryError::PhotoUnknown { id });
     }
     reading::preview(library.replication(), id, size).await
 }
 
-fn undrawn(id: PhotoId, why: &Message) -> LibraryError {
+fn undrawn(id: FileHash, why: &Message) -> LibraryError {
     LibraryError::NoPreview {
         id,
         reason: why.to_string(),

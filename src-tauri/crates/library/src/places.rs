@@ -2,9 +2,11 @@
 
 use kinfolio_catalog::own_place::OWN_PLACES_MAX;
 use kinfolio_catalog::{FeatureLevel, LibraryEdit, OwnPlace, PlaceChange};
+use kinfolio_core::Core;
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::submit::CommitState;
-use kinfolio_core::{features, query};
+use kinfolio_core::reading::query;
+use kinfolio_core::writing::feature_level;
+use kinfolio_core::writing::submit::CommitState;
 use kinfolio_search::folded;
 
 use crate::action::Action;
@@ -16,8 +18,8 @@ use crate::{Library, albums};
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn list(library: &Library) -> Result<Vec<OwnPlace>> {
-    let mut places = library.read(|view| Ok(view.own_places()?)).await?;
+pub async fn list(core: &Core) -> Result<Vec<OwnPlace>> {
+    let mut places = core.read(|view| Ok(view.own_places()?)).await?;
     places.sort_by_cached_key(|place| folded(&place.name));
     Ok(places)
 }
@@ -28,7 +30,7 @@ pub async fn list(library: &Library) -> Result<Vec<OwnPlace>> {
 /// The place is unknown or not valid, its name is taken, a device needs an update, or the ledger cannot write.
 pub async fn change(library: &Library, change: PlaceChange) -> Result<CommitState> {
     let change = change.checked()?;
-    let mut others = list(library).await?;
+    let mut others = list(library.core()).await?;
     if let Some(name) = change.from.clone() {
         let at = others.iter().position(|place| place.name == name);
         others.remove(at.ok_or(EditError::PlaceUnknown { name })?);
@@ -45,7 +47,7 @@ pub async fn change(library: &Library, change: PlaceChange) -> Result<CommitStat
     {
         return Err(EditError::PlaceTaken { name }.into());
     }
-    features::need(library, FeatureLevel::OWN_PLACES).await?;
+    feature_level::need(library.core(), FeatureLevel::OWN_PLACES).await?;
     // Links leave out what an album gains by that, until somebody has reviewed it.
     let action = Action::allowed(library, vec![LibraryEdit::Place(change)], Share::Yes).await?;
     Ok(action.write(library, 0).await?.settled)
@@ -73,9 +75,10 @@ pub async fn reviews(library: &Library) -> Result<Vec<Review>> {
             continue;
         };
         let consent = library
+            .core()
             .read(move |view| Ok(view.place_consent(&name)?))
             .await?;
-        let (Some(consent), Ok(query)) = (consent, query::parse(library, &search)) else {
+        let (Some(consent), Ok(query)) = (consent, query::parse(library.core(), &search)) else {
             continue;
         };
         let waiting = if consent.is_complete() {

@@ -9,13 +9,13 @@ pub(crate) mod held;
 
 use std::collections::BTreeSet;
 
-use kinfolio_catalog::{LibraryEdit, PhotoId, View};
+use kinfolio_catalog::{FileHash, LibraryEdit, View};
+use kinfolio_core::copies::safety::Places;
 use kinfolio_core::error::Result;
-use kinfolio_core::items::Items;
-use kinfolio_core::purge_conflict;
-use kinfolio_core::safety::Places;
-use kinfolio_core::selection::{Selection, resolve};
-use kinfolio_core::submit::{CommitState, Done, PHOTOS_PER_PAYLOAD, edit_context, send};
+use kinfolio_core::reading::selection::{Selection, resolve};
+use kinfolio_core::reading::whole_photos::WholePhotos;
+use kinfolio_core::writing::purge_conflict;
+use kinfolio_core::writing::submit::{CommitState, Done, PHOTOS_PER_PAYLOAD, edit_context, send};
 use kinfolio_node::MemberStatus;
 
 use crate::Library;
@@ -30,13 +30,13 @@ use crate::error::EditError;
 pub async fn purge(
     library: &Library,
     selection: Selection,
-    last_copies: Vec<PhotoId>,
+    last_copies: Vec<FileHash>,
 ) -> Result<Done> {
-    let Items { files, count } = resolve(library.searcher(), selection).await?;
+    let WholePhotos { files, count } = resolve(library.searcher(), selection).await?;
     if files.is_empty() {
         return Ok(Done {
             settled: CommitState::Committed,
-            height: library.height(),
+            height: library.core().projection().height(),
             photos: 0,
         });
     }
@@ -58,7 +58,7 @@ pub async fn purge(
     })
 }
 
-async fn record(library: &Library, files: &[PhotoId]) -> Result<Done> {
+async fn record(library: &Library, files: &[FileHash]) -> Result<Done> {
     let context = edit_context();
     let payloads = files.chunks(PHOTOS_PER_PAYLOAD).map(|photos| {
         LibraryEdit::Purged {
@@ -66,7 +66,7 @@ async fn record(library: &Library, files: &[PhotoId]) -> Result<Done> {
         }
         .encode_on(context)
     });
-    Ok(send(library, payloads.collect())
+    Ok(send(library.core(), payloads.collect())
         .await?
         .done(files.len() as u64))
 }
@@ -77,7 +77,7 @@ pub struct Consequences {
     /// Number of photos that would be purged.
     pub photos: u64,
     /// Those without another good copy. They must be confirmed individually.
-    pub last_copies: Vec<PhotoId>,
+    pub last_copies: Vec<FileHash>,
     /// Offline devices. One of them may have restored a photo from the trash without the others
     /// knowing.
     pub away: Vec<MemberStatus>,
@@ -88,8 +88,8 @@ pub struct Consequences {
 /// # Errors
 /// A photo is unknown or not in the trash, or the query is invalid.
 pub async fn consequences(library: &Library, selection: Selection) -> Result<Consequences> {
-    let Items { files, count } = resolve(library.searcher(), selection).await?;
-    let away = purge_conflict::away(library);
+    let WholePhotos { files, count } = resolve(library.searcher(), selection).await?;
+    let away = purge_conflict::away(library.core());
     Ok(Consequences {
         photos: count,
         last_copies: last_copies_of(library, files).await?,
@@ -98,8 +98,8 @@ pub async fn consequences(library: &Library, selection: Selection) -> Result<Con
 }
 
 /// Those of `photos` with fewer than two known good copies. All of `photos` must be in the trash.
-async fn last_copies_of(library: &Library, mut photos: Vec<PhotoId>) -> Result<Vec<PhotoId>> {
-    let places = Places::of(library);
+async fn last_copies_of(library: &Library, mut photos: Vec<FileHash>) -> Result<Vec<FileHash>> {
+    let places = Places::of(library.core());
     let look = move |catalog: &View| {
         for &id in &photos {
             if !catalog.photo(&id)?.is_some_and(|photo| photo.trashed) {
@@ -116,5 +116,5 @@ async fn last_copies_of(library: &Library, mut photos: Vec<PhotoId>) -> Result<V
         });
         failed.map_or(Ok(photos), Err)
     };
-    library.read(look).await
+    library.core().read(look).await
 }

@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use kinfolio_common::files::{self, ignore_missing};
 use kinfolio_core::error::{IoContext, LibraryError, Result};
-use kinfolio_core::files::lock;
-use kinfolio_core::layout::Layout;
-use kinfolio_core::rebuilding::{self, Rebuilding, Reporter};
+use kinfolio_core::folder::files::lock;
+use kinfolio_core::folder::layout::Layout;
+use kinfolio_core::projection::rebuilding::{self, Rebuilding, Reporter};
 use tokio::time::timeout;
 
 use crate::Library;
@@ -52,14 +52,18 @@ pub async fn reindex(root: &Path, reporter: &Reporter) -> Result<Reindexed> {
     }
     let library = Library::open_reporting(root, None, reporter).await?;
     let made = async {
-        let mut indexed = pin!(library.wait_until_indexed());
+        let mut indexed = pin!(library.core().projection().wait_until_indexed());
         while timeout(REPORT_EVERY, &mut indexed)
             .await
             .ok()
             .transpose()?
             .is_none()
         {
-            reporter.send_replace(rebuilding::index(&library).await?.map(Rebuilding::Index));
+            reporter.send_replace(
+                rebuilding::index(library.core())
+                    .await?
+                    .map(Rebuilding::Index),
+            );
         }
         reporter.send_replace(None);
         state(&library).await
@@ -77,10 +81,10 @@ pub async fn reindex(root: &Path, reporter: &Reporter) -> Result<Reindexed> {
 /// The hash of the catalogue's state, and the number of photos.
 async fn state(library: &Library) -> Result<([u8; 32], u64)> {
     let here = library.clone();
-    let hashed = library.blocking(move || {
-        let snapshot = here.catalog().snapshot()?;
+    let hashed = library.core().tasks().blocking(move || {
+        let snapshot = here.core().projection().catalog.snapshot()?;
         Ok(snapshot.state_hash()?)
     });
-    let photos = library.read(|catalog| Ok(catalog.count()?)).await?;
+    let photos = library.core().read(|catalog| Ok(catalog.count()?)).await?;
     Ok((hashed.await?, photos))
 }

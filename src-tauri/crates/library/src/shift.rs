@@ -3,10 +3,10 @@
 //! The ledger stores each new time, not the amount. If two devices correct the same photos without knowing of each
 //! other, the photos move once.
 
-use kinfolio_catalog::{Change, LibraryEdit, Photo, Precision, WallTime};
+use kinfolio_catalog::{LibraryEdit, PhotoChange, PhotoFile, Precision, WallTime};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::selection::{Selection, resolve};
-use kinfolio_core::submit::Done;
+use kinfolio_core::reading::selection::{Selection, resolve};
+use kinfolio_core::writing::submit::Done;
 
 use crate::Library;
 use crate::action::Action;
@@ -30,30 +30,30 @@ pub async fn apply(
     share: Share,
 ) -> Result<Done> {
     // Two shifts at the same time would begin from the same times.
-    let _alone = library.undoing().lock().await;
-    let items = resolve(library.searcher(), selection).await?;
-    if items.files.len() > FILES_MAX {
-        let given = items.files.len() as u64;
+    let _alone = library.core().writing().exclusive().await;
+    let whole_photos = resolve(library.searcher(), selection).await?;
+    if whole_photos.files.len() > FILES_MAX {
+        let given = whole_photos.files.len() as u64;
         let max = FILES_MAX as u64;
         return Err(LibraryError::TooManyPhotos { given, max });
     }
-    let read = library.read(move |view| {
+    let read = library.core().read(move |view| {
         let mut edits = Vec::new();
-        for id in &items.files {
+        for id in &whole_photos.files {
             let Some(taken_at) = view.photo(id)?.and_then(|photo| shifted(&photo, by_ms)) else {
                 continue;
             };
-            let change = Change {
+            let change = PhotoChange {
                 taken_at: Some(taken_at),
-                ..Change::default()
+                ..PhotoChange::default()
             };
             edits.push(LibraryEdit::Change {
                 photos: vec![*id],
                 change,
             });
         }
-        let stay = (items.files.len() - edits.len()) as u64;
-        let photos = items
+        let stay = (whole_photos.files.len() - edits.len()) as u64;
+        let photos = whole_photos
             .count
             .saturating_sub(stay)
             .max(u64::from(!edits.is_empty()));
@@ -65,7 +65,7 @@ pub async fn apply(
 }
 
 /// The new time. With a position, it gets the UTC offset that was in force there, which daylight saving may change.
-fn shifted(photo: &Photo, by_ms: i64) -> Option<WallTime> {
+fn shifted(photo: &PhotoFile, by_ms: i64) -> Option<WallTime> {
     let old = photo.taken_at;
     let wall_ms = old.wall_ms.saturating_add(by_ms);
     let offset_minutes = match old.precision {
@@ -91,18 +91,18 @@ fn shifted(photo: &Photo, by_ms: i64) -> Option<WallTime> {
 
 #[cfg(test)]
 mod tests {
-    use kinfolio_catalog::PhotoId;
-    use kinfolio_core::submit::undoable_context;
+    use kinfolio_catalog::FileHash;
+    use kinfolio_core::writing::submit::undoable_context;
 
     use super::*;
 
     #[test]
     fn the_maximum_number_of_files_fits_in_one_batch() {
         let taken_at = Some("0001-01-01T00:00:00.001-11:30".parse().unwrap());
-        let photos = vec![PhotoId([9; 32])];
-        let change = Change {
+        let photos = vec![FileHash([9; 32])];
+        let change = PhotoChange {
             taken_at,
-            ..Change::default()
+            ..PhotoChange::default()
         };
         let payload = LibraryEdit::Change { photos, change }.encode_on(undoable_context());
         assert!(

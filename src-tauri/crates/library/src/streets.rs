@@ -8,7 +8,9 @@ use std::{fs, io};
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
 use kinfolio_common::files::{self, ignore_missing};
+use kinfolio_core::Core;
 use kinfolio_core::error::{Code, IoContext, LibraryError, Result};
+use kinfolio_core::folder::layout::Layout;
 use kinfolio_environment::random;
 use tokio::io::AsyncWriteExt;
 
@@ -72,8 +74,8 @@ impl StreetsError {
 ///
 /// # Errors
 /// Their folder cannot be read.
-pub async fn list(library: &Library) -> Result<Vec<StreetMap>> {
-    let folder = library.layout().streets();
+pub async fn list(core: &Core) -> Result<Vec<StreetMap>> {
+    let folder = core.layout().streets();
     let read = move || {
         let entries = match fs::read_dir(&folder) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
@@ -94,7 +96,7 @@ pub async fn list(library: &Library) -> Result<Vec<StreetMap>> {
         maps.sort_by(|one, other| one.name.cmp(&other.name));
         Ok(maps)
     };
-    library.blocking(read).await
+    core.tasks().blocking(read).await
 }
 
 /// Checks a file and adds it. It replaces a map with the same name. If this fails, nothing of it is kept.
@@ -106,8 +108,8 @@ pub async fn add(
     name: &str,
     bytes: impl Stream<Item = io::Result<Bytes>>,
 ) -> Result<(), StreetsError> {
-    let to = path(library, name)?;
-    let folder = library.layout().streets();
+    let to = path(library.core().layout(), name)?;
+    let folder = library.core().layout().streets();
     let part = Part(folder.join(format!("{}.part", hex::encode(random::<8>()))));
     let failed = |source| LibraryError::io("write", &folder, source);
     tokio::fs::create_dir_all(&folder).await.map_err(failed)?;
@@ -123,6 +125,8 @@ pub async fn add(
     file.sync_all().await.map_err(failed)?;
     let written = part.0.clone();
     let checked = library
+        .core()
+        .tasks()
         .blocking(move || Ok(Archive::open(&written).and_then(|mut archive| archive.check())))
         .await?;
     checked.map_err(|why| StreetsError::Archive {
@@ -157,7 +161,7 @@ pub async fn copy(library: &Library, name: &str, from: &Path) -> Result<(), Stre
 /// # Errors
 /// The name is not valid, or the file cannot be deleted.
 pub async fn remove(library: &Library, name: &str) -> Result<(), StreetsError> {
-    let path = path(library, name)?;
+    let path = path(library.core().layout(), name)?;
     let removed = ignore_missing(files::nonblocking::remove_file(&path).await);
     Ok(removed.doing("delete", &path)?)
 }
@@ -173,11 +177,11 @@ pub async fn tile(
     x: u32,
     y: u32,
 ) -> Result<Option<Vec<u8>>, StreetsError> {
-    let path = path(library, name)?;
+    let path = path(library.core().layout(), name)?;
     if matches!(tokio::fs::try_exists(&path).await, Ok(false)) {
         return Err(StreetsError::Unknown(name.to_owned()));
     }
-    let read = library.blocking(move || {
+    let read = library.core().tasks().blocking(move || {
         Ok(Archive::open(&path).and_then(|mut archive| archive.tile(zoom, x, y)))
     });
     read.await?.map_err(|why| StreetsError::Archive {
@@ -192,9 +196,9 @@ fn is_name(name: &str) -> bool {
     is_plain && name.len() <= NAME_BYTES_MAX && name.to_lowercase().ends_with(ENDING)
 }
 
-fn path(library: &Library, name: &str) -> Result<PathBuf, StreetsError> {
+fn path(layout: &Layout, name: &str) -> Result<PathBuf, StreetsError> {
     is_name(name)
-        .then(|| library.layout().streets().join(name))
+        .then(|| layout.streets().join(name))
         .ok_or(StreetsError::Name)
 }
 

@@ -2,8 +2,8 @@
 
 use kinfolio_catalog::LabelKind;
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::query;
-use kinfolio_core::settings::settings;
+use kinfolio_core::household::settings::settings;
+use kinfolio_core::reading::query;
 use kinfolio_search::{Named, Query, folded};
 
 use crate::Library;
@@ -34,12 +34,14 @@ pub async fn suggest(library: &Library, typed: &str) -> Result<Vec<Suggestion>> 
     if typed.is_empty() {
         return Ok(Vec::new());
     }
-    library.wait_for_initial_index().await?;
+    library.core().projection().wait_for_initial_index().await?;
     let here = library.clone();
     library
+        .core()
+        .tasks()
         .blocking(move || {
-            let view = here.view();
-            let index = here.index();
+            let view = here.core().view();
+            let index = &here.core().projection().index;
             let mut found = Vec::new();
             for (field, list) in [
                 ("tag", LabelKind::Tags),
@@ -57,7 +59,7 @@ pub async fn suggest(library: &Library, typed: &str) -> Result<Vec<Suggestion>> 
                 found.extend(names.map(|(name, count)| suggestion(field, name, count)));
             }
             found.sort_by_key(|one| std::cmp::Reverse(one.count));
-            let own = settings(&here).fields.into_keys();
+            let own = settings(here.core()).fields.into_keys();
             let own = own.filter(|name| begins(name, &typed)).map(|name| {
                 let field = format!("field.{name}");
                 Suggestion {

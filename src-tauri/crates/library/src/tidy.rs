@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use kinfolio_catalog::{Answer, Change, FeatureLevel, LibraryEdit, PhotoId, View};
+use kinfolio_catalog::{Answer, FeatureLevel, FileHash, LibraryEdit, PhotoChange, View};
+use kinfolio_core::copies::safety::Places;
 use kinfolio_core::error::{Code, FeatureError, Result};
-use kinfolio_core::features;
-use kinfolio_core::safety::Places;
-use kinfolio_core::submit::{Done, PHOTOS_PER_PAYLOAD};
+use kinfolio_core::writing::feature_level;
+use kinfolio_core::writing::submit::{Done, PHOTOS_PER_PAYLOAD};
 
 pub use kinfolio_tidy::{Card, Folder, Proposal, Reason, Step, version};
 
@@ -33,7 +33,7 @@ pub struct Decision {
     /// The ids of the proposals, or the [`version`] of the card. `None` for whatever it has now.
     pub seen: Option<HashSet<u64>>,
     /// Photos for which they are dismissed in any case.
-    pub except: HashSet<PhotoId>,
+    pub except: HashSet<FileHash>,
     /// The answer.
     pub verdict: Verdict,
 }
@@ -61,7 +61,7 @@ pub struct Plan {
     edits: Vec<LibraryEdit>,
     /// The names of the copies that stay, because the better photo's original is lost or damaged.
     pub stayed: Vec<String>,
-    photos: HashSet<PhotoId>,
+    photos: HashSet<FileHash>,
 }
 
 /// Works out what a decision changes.
@@ -69,7 +69,7 @@ pub struct Plan {
 /// # Errors
 /// [`TidyError::Changed`], a device needs an update, or the catalogue cannot be read.
 pub async fn plan(library: &Library, decision: Decision) -> Result<Plan> {
-    features::need(library, FeatureLevel::PROPOSALS).await?;
+    feature_level::need(library.core(), FeatureLevel::PROPOSALS).await?;
     let all = library.tidy().proposals().await?;
     let here = library.clone();
     let planned = library.tidy().read(move |view| {
@@ -110,20 +110,20 @@ impl Plan {
         proposal: &Proposal,
         decision: &Decision,
     ) -> Result<()> {
-        let answered = |accepted| Change {
+        let answered = |accepted| PhotoChange {
             answer: Some(Answer {
                 topic: proposal.topic,
                 accepted,
             }),
-            ..Change::default()
+            ..PhotoChange::default()
         };
-        let mut copies = BTreeMap::<PhotoId, Vec<PhotoId>>::new();
+        let mut copies = BTreeMap::<FileHash, Vec<FileHash>>::new();
         for &(id, step) in &proposal.steps {
             let mut change = answered(true);
             match step {
                 _ if decision.verdict == Verdict::Dismiss => change = answered(false),
                 _ if decision.except.contains(&id) => {
-                    self.push(view.item(&id)?, answered(false));
+                    self.push(view.files_of_photo(&id)?, answered(false));
                     continue;
                 }
                 Step::Ask => continue,
@@ -138,13 +138,13 @@ impl Plan {
                 Step::Album => change.add_albums.push(proposal.title.clone()),
             }
             self.photos.insert(id);
-            self.push(view.item(&id)?, change);
+            self.push(view.files_of_photo(&id)?, change);
         }
         for (kept, copies) in copies {
             let merged = alike::merge(
                 view,
-                &Places::of(library),
-                library.originals(),
+                &Places::of(library.core()),
+                &library.core().stores().originals,
                 kept,
                 copies,
                 true,
@@ -156,7 +156,7 @@ impl Plan {
                 // An answer in an edit of its own would count as work, and keep a copy that another device has trashed.
                 self.push(
                     merged.replaced,
-                    Change {
+                    PhotoChange {
                         trash: Some(true),
                         replaced_by: Some(kept),
                         ..answered(true)
@@ -168,7 +168,7 @@ impl Plan {
     }
 
     /// Files that follow each other with the same change share an edit.
-    fn push(&mut self, files: Vec<PhotoId>, new: Change) {
+    fn push(&mut self, files: Vec<FileHash>, new: PhotoChange) {
         match self.edits.last_mut() {
             Some(LibraryEdit::Change { photos, change })
                 if *change == new && photos.len() < PHOTOS_PER_PAYLOAD =>

@@ -8,12 +8,13 @@ mod redo;
 
 use std::collections::HashSet;
 
-use kinfolio_catalog::{Action, ActionKind, EditId, LibraryEdit, PhotoId, View};
-use kinfolio_core::changing;
-use kinfolio_core::copy_counts::CopyCounts;
+use kinfolio_catalog::{Action, ActionKind, EditId, FileHash, LibraryEdit, View};
+use kinfolio_core::Core;
+use kinfolio_core::copies::copy_counts::CopyCounts;
+use kinfolio_core::copies::safety::Places;
 use kinfolio_core::error::Result;
-use kinfolio_core::safety::Places;
-use kinfolio_core::submit::{CommitState, edit_context, send};
+use kinfolio_core::writing::large_changes;
+use kinfolio_core::writing::submit::{CommitState, edit_context, send};
 
 use crate::Library;
 use crate::error::EditError;
@@ -54,10 +55,10 @@ pub struct Undone {
 /// [`EditError::NothingToUndo`], or a ledger that cannot write.
 pub async fn undo(library: &Library) -> Result<Undone> {
     // Two undos at the same time would refer to the same action.
-    let _alone = library.undoing().lock().await;
+    let _alone = library.core().writing().exclusive().await;
     let mut redo = library.inner.redo.lock().await;
-    let device = library.device();
-    let last = library.read(move |view| {
+    let device = library.core().device();
+    let last = library.core().read(move |view| {
         let Some(action) = view.last_action(device)? else {
             return Ok(None);
         };
@@ -67,13 +68,13 @@ pub async fn undo(library: &Library) -> Result<Undone> {
         Ok(Some((view.to_undo(device)?.0, edits, action)))
     });
     let (idle, edits, action) = last.await?.ok_or(EditError::NothingToUndo)?;
-    let _changing = changing::begin(library, action.photos);
+    let _changing = large_changes::begin(library.core(), action.photos);
     let undoing = |name| LibraryEdit::Undo(name).encode_on(edit_context());
     if !idle.is_empty() {
-        send(library, idle.into_iter().map(undoing).collect()).await?;
+        send(library.core(), idle.into_iter().map(undoing).collect()).await?;
     }
-    let sent = send(library, vec![undoing(action.name)]).await?;
-    let came = library.read(move |view| {
+    let sent = send(library.core(), vec![undoing(action.name)]).await?;
+    let came = library.core().read(move |view| {
         Ok((
             view.undone_by(&sent.first)?,
             view.to_undo(device)?.1,
@@ -111,7 +112,7 @@ fn undone_parts(view: &View, edits: &[LibraryEdit], undo: &EditId) -> Result<u64
     Ok(parts.len() as u64)
 }
 
-fn files_of(edits: &[LibraryEdit]) -> impl Iterator<Item = &PhotoId> {
+fn files_of(edits: &[LibraryEdit]) -> impl Iterator<Item = &FileHash> {
     edits.iter().flat_map(|edit| match edit {
         LibraryEdit::Change { photos, .. } | LibraryEdit::Found { photos, .. } => photos.as_slice(),
         _ => &[],
@@ -153,11 +154,13 @@ pub struct Consequences {
 /// # Errors
 /// [`EditError::NothingToUndo`], or a catalogue that cannot be read.
 pub async fn consequences(library: &Library) -> Result<Consequences> {
-    let device = library.device();
-    let places = Places::of(library);
+    let device = library.core().device();
+    let places = Places::of(library.core());
     // Usually the count shows that no original is lost. Then only purged ones must be searched for.
     let lost = library
-        .copy_counts()
+        .core()
+        .copies()
+        .counts
         .borrow()
         .as_ref()
         .map(CopyCounts::lost);
@@ -188,7 +191,7 @@ pub async fn consequences(library: &Library) -> Result<Consequences> {
         }
         Ok(Some(foreseen))
     };
-    let foreseen = library.read(look).await?;
+    let foreseen = library.core().read(look).await?;
     foreseen.ok_or(EditError::NothingToUndo.into())
 }
 
@@ -196,9 +199,8 @@ pub async fn consequences(library: &Library) -> Result<Consequences> {
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn latest_changed_nothing(library: &Library) -> Result<bool> {
-    let device = library.device();
-    library
-        .read(move |view| Ok(!view.to_undo(device)?.0.is_empty()))
+pub async fn latest_changed_nothing(core: &Core) -> Result<bool> {
+    let device = core.device();
+    core.read(move |view| Ok(!view.to_undo(device)?.0.is_empty()))
         .await
 }

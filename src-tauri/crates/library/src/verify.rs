@@ -6,10 +6,10 @@ mod index;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use kinfolio_catalog::{LibraryEdit, PhotoId, Placement};
+use kinfolio_catalog::{FileHash, LibraryEdit, Placement};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::in_place;
-use kinfolio_core::layout::Layout;
+use kinfolio_core::folder::layout::Layout;
+use kinfolio_core::stores::in_place;
 use kinfolio_formats::names::escaped_path;
 use kinfolio_node::{Block, DeviceId, Payload};
 use kinfolio_stores::file_check::{self, OriginalFault};
@@ -161,9 +161,9 @@ pub fn ledger(root: &Path, visit: impl FnMut(&Block)) -> Result<Report> {
 struct SpokenOf {
     here: Option<DeviceId>,
     /// The originals with their length in bytes.
-    expected: BTreeMap<PhotoId, u64>,
+    expected: BTreeMap<FileHash, u64>,
     /// Purged, left in place or not kept here, as far as the edits alone show.
-    excused: BTreeSet<PhotoId>,
+    excused: BTreeSet<FileHash>,
     placement: Placement,
 }
 
@@ -212,7 +212,7 @@ impl SpokenOf {
         }
     }
 
-    fn may_be_missing(&self, id: &PhotoId) -> bool {
+    fn may_be_missing(&self, id: &FileHash) -> bool {
         self.placement != Placement::All || self.excused.contains(id)
     }
 }
@@ -234,7 +234,10 @@ fn shown(fault: OriginalFault) -> Option<Fault> {
         }
         OriginalFault::Unexpected { path } => {
             let name = path.rsplit('/').next().unwrap_or_default();
-            if name.parse().is_ok_and(|id: PhotoId| id.to_string() == name) {
+            if name
+                .parse()
+                .is_ok_and(|id: FileHash| id.to_string() == name)
+            {
                 return None;
             }
             original(path, "this is not a valid name for an original".to_owned())

@@ -11,9 +11,11 @@ use std::time::Duration;
 use bytes::{Bytes, BytesMut};
 use futures_util::StreamExt;
 use futures_util::stream::{self, BoxStream};
-use kinfolio_catalog::{EmbeddedVideo, Kind, Photo, PhotoId};
+use kinfolio_catalog::{EmbeddedVideo, FileHash, Kind, PhotoFile};
 use kinfolio_common::files::is_disk_full;
+use kinfolio_core::Core;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
+use kinfolio_core::stores::Stores;
 use kinfolio_environment::activity;
 use kinfolio_node::OpenedFile;
 use kinfolio_pixels::ffmpeg::FfmpegError;
@@ -76,7 +78,7 @@ enum State {
 /// The conversions in progress on this device.
 #[derive(Debug, Default)]
 pub(crate) struct Conversions {
-    running: Mutex<HashMap<PhotoId, Conversion>>,
+    running: Mutex<HashMap<FileHash, Conversion>>,
 }
 
 /// Returns a version of the video `id` that every browser plays. Starts to convert it if there is none yet, and waits
@@ -84,8 +86,8 @@ pub(crate) struct Conversions {
 ///
 /// # Errors
 /// There is no such video, its original is on no device that is online, or it cannot be converted.
-pub async fn playable(library: &Library, id: PhotoId) -> Result<Playable> {
-    let photo = find_video(library, id).await?;
+pub async fn playable(library: &Library, id: FileHash) -> Result<Playable> {
+    let photo = find_video(library.core(), id).await?;
     if let Some(ready) = ready(library, id).await? {
         return Ok(ready);
     }
@@ -102,7 +104,7 @@ pub async fn playable(library: &Library, id: PhotoId) -> Result<Playable> {
     let begun = conversion.state.wait_for(is_begun).await;
     let begun = begun.map(|state| state.clone());
     match begun {
-        Ok(State::Failed(error)) => Err(failed(library, &error)),
+        Ok(State::Failed(error)) => Err(failed(library.core(), &error)),
         Ok(State::Written(_)) => Ok(Playable::Converting(conversion)),
         Ok(State::Done) => ready(library, id).await?.ok_or(LibraryError::Closing),
         Err(_) => Err(LibraryError::Closing),
@@ -113,9 +115,9 @@ pub async fn playable(library: &Library, id: PhotoId) -> Result<Playable> {
 ///
 /// # Errors
 /// There is no such video, its original is on no device that is online, or ffmpeg is missing.
-pub async fn sound(library: &Library, id: PhotoId) -> Result<Option<Sound>> {
-    let photo = find_video(library, id).await?;
-    let originals = library.originals();
+pub async fn sound(library: &Library, id: FileHash) -> Result<Option<Sound>> {
+    let photo = find_video(library.core(), id).await?;
+    let originals = &library.core().stores().originals;
     if !originals.can_read(&id) {
         // A video that is being watched arrives only as fast as it plays, so its end would come too late.
         if let Some(beginning) = originals.arriving(&id)
@@ -126,11 +128,11 @@ pub async fn sound(library: &Library, id: PhotoId) -> Result<Option<Sound>> {
         fetch_original(library.replication(), &photo).await?;
     }
     let sound = playback::sound(&originals.path(&id)).await;
-    sound.map_err(|error| failed(library, &Arc::new(error)))
+    sound.map_err(|error| failed(library.core(), &Arc::new(error)))
 }
 
-async fn find_video(library: &Library, id: PhotoId) -> Result<Photo> {
-    let photo = library
+async fn find_video(core: &Core, id: FileHash) -> Result<PhotoFile> {
+    let photo = core
         .find_photo(id)
         .await?
         .ok_or(LibraryError::PhotoUnknown { id })?;
@@ -144,12 +146,18 @@ async fn find_video(library: &Library, id: PhotoId) -> Result<Photo> {
     Ok(photo)
 }
 
-async fn ready(library: &Library, id: PhotoId) -> Result<Option<Playable>> {
+async fn ready(library: &Library, id: FileHash) -> Result<Option<Playable>> {
     let here = library.clone();
     let open = move || {
-        let path = here.converted_videos().path(&id);
+        let path = here.core().stores().converted_videos.path(&id);
         let failed = |source| LibraryError::io("open", &path, source);
-        let Some(file) = here.converted_videos().get(&id).map_err(failed)? else {
+        let Some(file) = here
+            .core()
+            .stores()
+            .converted_videos
+            .get(&id)
+            .map_err(failed)?
+        else {
             return Ok(None);
         };
         let size = file.metadata().map_err(failed)?.len();
@@ -159,7 +167,7 @@ async fn ready(library: &Library, id: PhotoId) -> Result<Option<Playable>> {
             duration: playback::duration(&path),
         }))
     };
-    library.blocking(open).await
+    library.core().tasks().blocking(open).await
 }
 
 /// Starts to convert a video whose original is here, unless that is in progress, or to store the version `offered` by
@@ -167,7 +175,7 @@ async fn ready(library: &Library, id: PhotoId) -> Result<Option<Playable>> {
 /// not done `gently`.
 fn convert(
     library: &Library,
-    id: PhotoId,
+    id: FileHash,
     within: Option<EmbeddedVideo>,
     gently: bool,
     offered: Option<OpenedFile>,
@@ -186,9 +194,11 @@ fn convert(
             .filter(unwatched)
             .for_each(|one| one.stop.cancel());
     }
-    let folder = library.layout().root();
+    let folder = library.core().layout().root();
     let draft = library
-        .converted_videos()
+        .core()
+        .stores()
+        .converted_videos
         .draft()
         .doing("write to", folder)?;
     let (state, watched) = watch::channel(State::Written(0));
@@ -196,7 +206,7 @@ fn convert(
         draft,
         state: watched,
         readers: Arc::default(),
-        stop: library.closing().child_token(),
+        stop: library.core().tasks().closing().child_token(),
         gently,
     };
     running.insert(id, conversion.clone());
@@ -204,11 +214,12 @@ fn convert(
     let draft = conversion.draft.clone();
     let stop = conversion.stop.clone();
     library
+        .core()
         .tasks()
         .spawn(activity::track("conversion", async move {
-            let original = here.originals().path(&id);
+            let original = here.core().stores().originals.path(&id);
             let written = |bytes| drop(state.send_replace(State::Written(bytes)));
-            let videos = here.converted_videos();
+            let videos = &here.core().stores().converted_videos;
             let converted = async {
                 match offered {
                     Some(OpenedFile { size, pieces }) => {
@@ -226,7 +237,7 @@ fn convert(
             match converted {
                 None => tracing::debug!(%id, "the conversion of a video was stopped"),
                 Some(Ok(())) => {
-                    limit(&here, id);
+                    limit(here.core().stores(), id);
                     state.send_replace(State::Done);
                 }
                 Some(Err(error)) => {
@@ -239,29 +250,29 @@ fn convert(
 }
 
 /// Deletes the converted videos that are too many after `new`.
-fn limit(library: &Library, new: PhotoId) {
-    if let Err(error) = library.converted_videos().limit(BYTES_MAX, &new) {
+fn limit(stores: &Stores, new: FileHash) {
+    if let Err(error) = stores.converted_videos.limit(BYTES_MAX, &new) {
         tracing::warn!(%error, "old converted videos were not deleted");
     }
 }
 
-fn failed(library: &Library, error: &Arc<FfmpegError>) -> LibraryError {
+fn failed(core: &Core, error: &Arc<FfmpegError>) -> LibraryError {
     match &**error {
-        FfmpegError::Store(source) if is_disk_full(source) => library.disk_full(),
+        FfmpegError::Store(source) if is_disk_full(source) => core.disk_full(),
         _ => VideoError::NotConverted(Arc::clone(error)).into(),
     }
 }
 
 impl Conversions {
     /// Whether somebody is already waiting for the conversion of `id`.
-    fn is_watched(&self, id: PhotoId) -> bool {
+    fn is_watched(&self, id: FileHash) -> bool {
         let running = self.running.lock();
         let conversion = running.get(&id);
         conversion.is_some_and(|one| !one.gently && !one.stop.is_cancelled())
     }
 
     /// Forgets the conversion of `id` that `stop` stops. Another one may have taken its place.
-    fn forget(&self, id: PhotoId, stop: &CancellationToken) {
+    fn forget(&self, id: FileHash, stop: &CancellationToken) {
         let mut running = self.running.lock();
         let is_this = |one: &Conversion| one.stop == *stop;
         if running.get(&id).is_some_and(is_this) {

@@ -2,7 +2,7 @@
 //! others get access.
 
 use kinfolio_catalog::album::AlbumSetting;
-use kinfolio_catalog::{LibraryEdit, PhotoId, View};
+use kinfolio_catalog::{FileHash, LibraryEdit, View};
 use kinfolio_core::error::Result;
 use kinfolio_node::Payload;
 
@@ -35,7 +35,7 @@ pub fn is_withheld(view: &View, payload: &Payload, is_admin: bool) -> Result<boo
     // The ids are found without knowing the kind of edit, so this also holds for kinds that are added later.
     let fields = bytes.windows(usize::from(ID_BYTES) + 1);
     let ids = fields.filter_map(|field| field.strip_prefix(&[ID_BYTES])?.try_into().ok());
-    Ok(is_secret || is_among(view, ids.map(PhotoId))?)
+    Ok(is_secret || is_among(view, ids.map(FileHash))?)
 }
 
 /// Whether a text has the id of a photo that the view leaves out.
@@ -51,7 +51,7 @@ pub fn is_in_text(view: &View, text: &str) -> Result<bool> {
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub fn is_among(view: &View, ids: impl Iterator<Item = PhotoId>) -> Result<bool> {
+pub fn is_among(view: &View, ids: impl Iterator<Item = FileHash>) -> Result<bool> {
     if !view.withholds_any()? {
         return Ok(false);
     }

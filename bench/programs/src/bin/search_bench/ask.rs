@@ -127,7 +127,7 @@ async fn search(
 ) -> Result<Found, Box<dyn Error>> {
     let wanted = Wanted {
         forms: true,
-        of_items: false,
+        of_whole_photos: false,
         query: text.to_owned(),
         limit,
         cursor,

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use kinfolio_bench::prng::Prng;
 use kinfolio_library::catalog::{
-    Exposure, ImportId, Kind, Metadata, PhotoAdded, PhotoId, Position, READING_REVISION, Taken,
+    Exposure, FileHash, ImportId, Kind, Metadata, PhotoAdded, Position, READING_REVISION, Taken,
     TakenSource, WallTime,
 };
 
@@ -253,7 +253,7 @@ impl World {
             prng.roll(10) < 4
         };
         PhotoAdded {
-            id: PhotoId(id),
+            id: FileHash(id),
             import: ImportId((n / 5_000).to_be_bytes()),
             uploader: None,
             name: self.name(n, at, &mut prng, kind),

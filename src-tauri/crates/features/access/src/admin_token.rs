@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use kinfolio_core::error::Result;
-use kinfolio_core::token::Token;
+use kinfolio_core::folder::token::Token;
 
 use crate::Access;
 
@@ -47,5 +47,5 @@ pub async fn renew_admin_token(access: &Access) -> Result<Token> {
         here.node().set_entry_token(token.secret());
         Ok(known.insert(AdminToken { path, token }).token.clone())
     };
-    access.blocking(renew).await
+    access.tasks().blocking(renew).await
 }

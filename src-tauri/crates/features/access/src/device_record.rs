@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use kinfolio_core::error::Result;
-use kinfolio_core::files::StateFile;
+use kinfolio_core::folder::files::StateFile;
 use kinfolio_environment::{now_ms, random};
 use parking_lot::{Mutex, MutexGuard};
 use serde::{Deserialize, Serialize};

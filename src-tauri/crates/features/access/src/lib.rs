@@ -12,7 +12,8 @@ pub mod webhooks;
 
 use std::sync::Arc;
 
-use kinfolio_core::{Core, background};
+use kinfolio_core::Core;
+use kinfolio_core::tasks::worker;
 use parking_lot::Mutex;
 
 use secrets::Secrets;
@@ -53,7 +54,7 @@ impl Access {
             state,
         };
         if is_node {
-            background::start(&access, secrets::Fetching::default());
+            worker::start(&access, secrets::Fetching::default());
         }
         access
     }

@@ -52,6 +52,7 @@ pub async fn hashed(access: &Access, password: &str) -> Result<String, AccessErr
     let password = normalised(password).ok_or(AccessError::BadPassword)?;
     let _hashing = HASHING.acquire().await;
     access
+        .tasks()
         .blocking(move || Ok(hash(&password)))
         .await?
         .ok_or(AccessError::BadPassword)
@@ -63,7 +64,7 @@ pub async fn is_right(access: &Access, hash: String, given: &str) -> Result<bool
         return Ok(false);
     };
     let hashing = HASHING.acquire().await;
-    let is_right = access.blocking(move || {
+    let is_right = access.tasks().blocking(move || {
         // The caller may be gone before this ends.
         let _hashing = hashing;
         let verify = |hash| Argon2::default().verify_password(given.as_bytes(), &hash);

@@ -11,14 +11,15 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::{TryStreamExt, stream};
 use kinfolio_catalog::{FeatureLevel, SettingsChange};
-use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::features;
-use kinfolio_core::files::StateFile;
-use kinfolio_core::peers::FileKind;
-use kinfolio_core::settings::settings;
-use kinfolio_core::submit::record_settings;
+use kinfolio_core::folder::files::StateFile;
+use kinfolio_core::household::peers::FileKind;
+use kinfolio_core::household::settings::settings;
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
+use kinfolio_core::writing::feature_level;
+use kinfolio_core::writing::submit::record_settings;
 use kinfolio_environment::{now_ms, random};
+use kinfolio_node::Node;
 use kinfolio_node::{DeviceId, OpenedFile, Role};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
@@ -192,7 +193,10 @@ pub async fn set(access: &Access, name: &str, value: Option<String>) -> Result<(
         let written_ms = now_ms().max(after);
         entries.insert(name, Entry { written_ms, value });
     };
-    access.blocking(move || here.secrets.change(write)).await?;
+    access
+        .tasks()
+        .blocking(move || here.secrets.change(write))
+        .await?;
     if let Err(error) = announce(access).await {
         tracing::info!(%error, "the other devices get a changed secret later");
     }
@@ -215,7 +219,7 @@ async fn announce(access: &Access) -> Result<()> {
     if !access.belongs() || access.node().status().members.len() < 2 {
         return Ok(());
     }
-    features::need(access, FeatureLevel::TOKENS).await?;
+    feature_level::need(access, FeatureLevel::TOKENS).await?;
     let change = SettingsChange {
         secrets_version: Some(u64::from_be_bytes(random())),
         ..SettingsChange::default()
@@ -233,7 +237,7 @@ pub(crate) struct Fetching {
 impl Worker<Access> for Fetching {
     const ERRORS: Errors<Access> =
         Errors::Log("the household's secrets cannot be stored on this device");
-    const CHANGES: &'static [Change] = &[Change::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Household];
 
     async fn round(&mut self, access: &Access) -> Result<Next> {
         let version = settings(access).secrets_version;
@@ -256,14 +260,15 @@ impl Worker<Access> for Fetching {
             if self.asked.contains_key(&device) {
                 continue;
             }
-            let Ok(Some(others)) = tokio::time::timeout(TIMEOUT, fetch(access, device)).await
+            let Ok(Some(others)) =
+                tokio::time::timeout(TIMEOUT, fetch(access.node(), device)).await
             else {
                 next = Next::Retry;
                 continue;
             };
             let here = access.clone();
             let store = move || here.secrets.change(|entries| merge(entries, others));
-            access.blocking(store).await?;
+            access.tasks().blocking(store).await?;
             self.asked
                 .insert(device, (version, tokio::time::Instant::now()));
         }
@@ -271,10 +276,10 @@ impl Worker<Access> for Fetching {
     }
 }
 
-async fn fetch(access: &Access, device: DeviceId) -> Option<Entries> {
+async fn fetch(node: &Node, device: DeviceId) -> Option<Entries> {
     let kind = FileKind::Secrets;
     let id = [0; 32];
-    let opened = access.node().fetch(device, kind.file(id), 0).await;
+    let opened = node.fetch(device, kind.file(id), 0).await;
     let mut pieces = opened.ok()?.pieces;
     let mut bytes = Vec::new();
     while let Some(piece) = pieces.try_next().await.ok()? {

@@ -191,5 +191,8 @@ fn mac(access: &Access, text: &str) -> Result<Hmac<Sha256>> {
 
 async fn save(access: &Access) -> Result<()> {
     let here = access.clone();
-    access.blocking(move || here.state.record.save()).await
+    access
+        .tasks()
+        .blocking(move || here.state.record.save())
+        .await
 }

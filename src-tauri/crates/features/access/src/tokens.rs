@@ -6,9 +6,9 @@ use std::sync::Arc;
 use kinfolio_catalog::settings::{NamedToken, TOKENS_MAX, TokenChanges, is_token_name};
 use kinfolio_catalog::{FeatureLevel, Revision, SettingsChange, Span};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::features;
-use kinfolio_core::submit::CommitState;
-use kinfolio_core::submit::record_settings;
+use kinfolio_core::writing::feature_level;
+use kinfolio_core::writing::submit::CommitState;
+use kinfolio_core::writing::submit::record_settings;
 use kinfolio_environment::{now_ms, random};
 use parking_lot::Mutex;
 use sha2::{Digest, Sha256};
@@ -56,7 +56,7 @@ pub(crate) fn hash(token: &str) -> TokenHash {
 }
 
 fn all(access: &Access) -> Result<Arc<Tokens>> {
-    let view = access.shown().view();
+    let view = access.projection().view();
     let mut cache = access.state.tokens.read.lock();
     match &*cache {
         Some((revision, tokens)) if *revision == view.revision() => Ok(Arc::clone(tokens)),
@@ -143,7 +143,7 @@ pub async fn create(
         Scope::Family => FeatureLevel::FAMILY_PHONES,
         _ => FeatureLevel::TOKENS,
     };
-    features::need(access, level).await?;
+    feature_level::need(access, level).await?;
     let secret = format!("{PREFIX}{}", hex::encode(random::<32>()));
     let created_ms = now_ms();
     let token = NamedToken {

@@ -4,8 +4,8 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use kinfolio_catalog::PhotoId;
-use kinfolio_core::files::StateFile;
+use kinfolio_catalog::FileHash;
+use kinfolio_core::folder::files::StateFile;
 use parking_lot::RwLock;
 use serde::{Deserialize, Serialize};
 
@@ -32,7 +32,7 @@ impl Archived {
     }
 
     /// Whether this original cannot be read in the backup with this name.
-    pub(crate) fn has(&self, name: &str, id: &PhotoId) -> bool {
+    pub(crate) fn has(&self, name: &str, id: &FileHash) -> bool {
         let found = self.found.read();
         found.name == name
             && found
@@ -47,7 +47,7 @@ impl Archived {
     }
 
     /// Notes the originals that cannot be read in a backup. `None` stands for all. Returns whether that is news.
-    pub(crate) fn set(&self, name: &str, originals: Option<BTreeSet<PhotoId>>) -> bool {
+    pub(crate) fn set(&self, name: &str, originals: Option<BTreeSet<FileHash>>) -> bool {
         let (name, originals) = match originals {
             Some(all) if all.is_empty() => ("", None),
             _ => (

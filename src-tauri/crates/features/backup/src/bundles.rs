@@ -13,10 +13,11 @@ use bytes::Bytes;
 use kinfolio_backup_branches::bucket_error;
 use kinfolio_backup_branches::joining::read_bundle;
 use kinfolio_backup_store::{Bucket, BundleFile};
-use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::Result;
-use kinfolio_core::pending::{self, Finding, Listing, Source};
-use kinfolio_core::{peers, shown};
+use kinfolio_core::household::peers;
+use kinfolio_core::household::pending::{self, Finding, Listing, Source};
+use kinfolio_core::projection::updating;
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_messages::Message;
 use kinfolio_node::{BundleError, DeviceId, EditRange, Holding, Intake, Owner, Role};
 use tokio::time::Instant;
@@ -133,7 +134,7 @@ impl Bundles {
         }
         if is_new {
             pace::note_news(backup);
-            shown::update(backup).await?;
+            updating::update(backup).await?;
         }
         Ok(is_new)
     }
@@ -213,7 +214,7 @@ impl Bundles {
 
     /// Says which changes in the backup are not shown here, and why.
     fn report(&self, backup: &Backup, bucket: &Bucket) -> Result<()> {
-        let names = BTreeMap::from_iter(backup.shown().view().devices()?);
+        let names = BTreeMap::from_iter(backup.projection().view().devices()?);
         let name = |range: &EditRange| {
             names
                 .get(&range.author.device)
@@ -323,11 +324,11 @@ pub(crate) struct Carrying {
 impl Worker<Backup> for Carrying {
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Bundles, error));
-    const CHANGES: &'static [Change] = &[
-        Change::Pending,
-        Change::Ledger,
-        Change::Household,
-        Change::BackupDisk,
+    const TRIGGERS: &'static [Trigger] = &[
+        Trigger::Pending,
+        Trigger::Ledger,
+        Trigger::Household,
+        Trigger::BackupDisk,
     ];
     const COLLECT: Duration = Duration::from_millis(300);
 

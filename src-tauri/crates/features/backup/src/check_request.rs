@@ -3,8 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use kinfolio_core::backup_name::disk_of;
-use kinfolio_core::files::StateFile;
-use kinfolio_core::layout::Layout;
+use kinfolio_core::folder::files::StateFile;
+use kinfolio_core::folder::layout::Layout;
 
 use crate::Backup;
 

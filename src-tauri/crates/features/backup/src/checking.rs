@@ -13,15 +13,15 @@ use std::time::Duration;
 use futures_util::{StreamExt, stream};
 use kinfolio_backup_branches::{as_bucket_error, bucket_error};
 use kinfolio_backup_store::{Bucket, BucketError, Inventory, OriginalId, RemarkKind};
-use kinfolio_catalog::{BackupFolder, Cursor, FeatureLevel, LibraryEdit, PhotoId};
+use kinfolio_catalog::{BackupFolder, Cursor, FeatureLevel, FileHash, LibraryEdit};
 use kinfolio_common::files;
-use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::backup_name::address_of;
 use kinfolio_core::error::{IoContext, Result};
-use kinfolio_core::files::StateFile;
+use kinfolio_core::folder::files::StateFile;
+use kinfolio_core::projection::updating;
 use kinfolio_core::services::BackupPlace;
-use kinfolio_core::shown;
-use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
+use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
 use kinfolio_environment::now_ms;
 use kinfolio_messages::Trouble;
 use tokio::time::Instant;
@@ -61,7 +61,7 @@ impl Worker<Backup> for Checking {
     const IS_BULK: bool = true;
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Check, error));
-    const CHANGES: &'static [Change] = &[Change::BackupDisk, Change::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::BackupDisk, Trigger::Household];
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let link = backup.link();
@@ -157,7 +157,7 @@ async fn check(
     let _turn = backup.state.checking.lock().await;
     // Originals that were purged while this device was off must not be stored again. Other work reports any error.
     if new_blocks::fetch(backup).await.is_ok_and(|is_new| is_new) {
-        shown::update(backup).await?;
+        updating::update(backup).await?;
     }
     let name = bucket.to_string();
     let path = check_request::path(backup.layout(), &name);
@@ -209,7 +209,7 @@ async fn check(
 fn show_archived(
     backup: &Backup,
     bucket: String,
-    originals: BTreeSet<PhotoId>,
+    originals: BTreeSet<FileHash>,
 ) -> Option<BackupError> {
     let link = backup.link();
     let count = originals.len();
@@ -244,7 +244,7 @@ async fn record_disk(backup: &Backup, name: &str) -> Result<()> {
 
 /// Records this device's backup folder, unless the ledger has it already.
 pub(crate) async fn record_folder(backup: &Backup, found: BackupFolder) -> Result<()> {
-    let view = backup.shown().view();
+    let view = backup.projection().view();
     let is_news = view.levels()?.level() >= FeatureLevel::BACKUP_FOLDERS
         && view.backup_folders()?.get(&backup.device().0) != Some(&found);
     drop(view);
@@ -255,7 +255,7 @@ pub(crate) async fn record_folder(backup: &Backup, found: BackupFolder) -> Resul
 }
 
 /// An original, its name in the bucket, and its length in bytes.
-type Stored = (PhotoId, OriginalId, u64);
+type Stored = (FileHash, OriginalId, u64);
 
 /// A batch of originals that the ledger lists in this bucket, from photos that changed after a
 /// cursor, and the cursor that the batch reaches.
@@ -279,8 +279,8 @@ async fn stored(backup: &Backup, name: &str, seen: Cursor) -> Result<(Vec<Stored
 #[derive(Default)]
 struct Faults {
     /// They are missing, have the wrong length, or are damaged and were in the sample.
-    missing: Vec<PhotoId>,
-    archived: Vec<PhotoId>,
+    missing: Vec<FileHash>,
+    archived: Vec<FileHash>,
 }
 
 /// Checks a batch. The sample of all batches together has about `budget` bytes.
@@ -312,7 +312,7 @@ async fn faults(
 }
 
 /// Records in the ledger that the bucket does not hold these originals.
-pub(crate) async fn take_back(backup: &Backup, name: &str, missing: &[PhotoId]) -> Result<()> {
+pub(crate) async fn take_back(backup: &Backup, name: &str, missing: &[FileHash]) -> Result<()> {
     for part in missing.chunks(PHOTOS_PER_PAYLOAD) {
         let edit = LibraryEdit::Lost {
             originals: part.to_vec(),

@@ -11,8 +11,8 @@ use std::time::Duration;
 use kinfolio_backup_branches::bucket_error;
 use kinfolio_backup_store::{Bucket, BucketError};
 use kinfolio_catalog::CHECKPOINT_FORMAT;
-use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_node::TaskName;
 
 use crate::checkpoint_manifest::{last_manifest, read_manifest};
@@ -53,7 +53,7 @@ fn is_due(edits: u64, last: Option<u64>) -> bool {
 impl Worker<Backup> for Checkpoints {
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Checkpoints, error));
-    const CHANGES: &'static [Change] = &[Change::Ledger, Change::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Ledger, Trigger::Household];
     const COLLECT: Duration = Duration::from_secs(2);
     const PAUSES: (Duration, Duration) = (Duration::from_secs(5), Duration::from_secs(600));
 
@@ -146,19 +146,20 @@ async fn has_card(bucket: &Bucket, number: u64) -> Result<bool> {
 /// Stores checkpoint `number`, and deletes the ones that it replaces.
 async fn store(backup: &Backup, bucket: &Bucket, number: u64, last: Option<u64>) -> Result<Stored> {
     let here = backup.clone();
-    let left = backup.blocking(move || spool::left(&here)).await?;
-    let manifest =
-        match left.filter(|manifest| manifest.is_legible() && is_due(manifest.edits, last)) {
-            Some(manifest) => manifest,
-            None => {
-                clear(backup, bucket, number.checked_sub(1)).await?;
-                let here = backup.clone();
-                let Some(manifest) = backup.blocking(move || spool::fill(&here)).await? else {
-                    return Ok(Stored::Unfit);
-                };
-                manifest
-            }
-        };
+    let left = backup.tasks().blocking(move || spool::left(&here)).await?;
+    let manifest = match left
+        .filter(|manifest| manifest.is_legible() && is_due(manifest.edits, last))
+    {
+        Some(manifest) => manifest,
+        None => {
+            clear(backup, bucket, number.checked_sub(1)).await?;
+            let here = backup.clone();
+            let Some(manifest) = backup.tasks().blocking(move || spool::fill(&here)).await? else {
+                return Ok(Stored::Unfit);
+            };
+            manifest
+        }
+    };
     // A checkpoint that is ahead of the ledger in the bucket is useless.
     ledger::reach(backup, bucket, manifest.tip.height).await?;
     let bytes = spool::read(backup.layout()).await?;
@@ -200,7 +201,7 @@ async fn clear(backup: &Backup, bucket: &Bucket, last: Option<u64>) -> Result<()
         return Ok(());
     }
     let here = backup.clone();
-    if let Some(ours) = backup.blocking(move || spool::left(&here)).await? {
+    if let Some(ours) = backup.tasks().blocking(move || spool::left(&here)).await? {
         let mut is_named = false;
         for number in last.map_or(0..0, |last| last.saturating_sub(1)..last + 1) {
             let manifest = read_manifest(bucket, number).await?;

@@ -6,9 +6,9 @@ use kinfolio_backup_branches::bucket_error;
 use kinfolio_backup_store::{Address, Contents};
 use kinfolio_catalog::{BackupFolder, SettingsChange};
 use kinfolio_core::error::Result;
-use kinfolio_core::files::write_durably;
-use kinfolio_core::settings::settings;
-use kinfolio_core::submit::{CommitState, record_settings};
+use kinfolio_core::folder::files::write_durably;
+use kinfolio_core::household::settings::settings;
+use kinfolio_core::writing::submit::{CommitState, record_settings};
 
 use crate::Backup;
 use crate::checking::record_folder;
@@ -69,7 +69,9 @@ pub async fn record(backup: &Backup, change: SettingsChange) -> Result<CommitSta
     let settled = record_settings(backup, change).await?;
     if chooses_backup {
         local.change(|local| local.restored_from = None)?;
-        backup.follow_settings()?;
+        backup
+            .projection()
+            .follow_settings(&*backup.copies().backup_place)?;
     }
     Ok(settled)
 }

@@ -6,7 +6,7 @@ use async_trait::async_trait;
 use futures_util::{StreamExt, TryStreamExt};
 use kinfolio_backup_branches::bucket_error;
 use kinfolio_backup_store::BucketError;
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 use kinfolio_core::error::Result;
 use kinfolio_core::services::{BackupCopies, BackupPlace, ByteStream, Presence};
 
@@ -16,7 +16,7 @@ use crate::{Backup, check_request, messages, moving, previews, rehearsal};
 
 #[async_trait]
 impl BackupCopies for Backup {
-    async fn fetch(&self, id: PhotoId, size: u64, offset: u64) -> Result<Option<ByteStream>> {
+    async fn fetch(&self, id: FileHash, size: u64, offset: u64) -> Result<Option<ByteStream>> {
         let Some(bucket) = self.link().open().await else {
             return Ok(None);
         };
@@ -27,18 +27,18 @@ impl BackupCopies for Backup {
                 let here = self.clone();
                 let bytes = bytes.inspect_err(move |error| {
                     if let BucketError::Damaged { .. } = error {
-                        here.suspect_copies().bucket(id);
+                        here.copies().suspects.bucket(id);
                     }
                 });
                 Ok(Some(bytes.map_err(std::io::Error::other).boxed()))
             }
             Err(BucketError::Missing { .. }) => {
-                self.suspect_copies().bucket(id);
+                self.copies().suspects.bucket(id);
                 moving::fetch_elsewhere(self, &bucket, id, size, offset).await
             }
             Err(error) => {
                 if let BucketError::Damaged { .. } = error {
-                    self.suspect_copies().bucket(id);
+                    self.copies().suspects.bucket(id);
                 }
                 Err(bucket_error(error))
             }
@@ -47,7 +47,7 @@ impl BackupCopies for Backup {
 
     async fn fetch_from_origin(
         &self,
-        id: PhotoId,
+        id: FileHash,
         size: u64,
         offset: u64,
     ) -> Result<Option<ByteStream>> {
@@ -65,7 +65,7 @@ impl BackupCopies for Backup {
         }
     }
 
-    fn found_missing(&self, lost: &BTreeSet<PhotoId>) {
+    fn found_missing(&self, lost: &BTreeSet<FileHash>) {
         let link = self.link();
         link.note(|status| status.lost = lost.len() as u64);
         match (lost.first(), link.name()) {
@@ -90,7 +90,7 @@ impl BackupCopies for Backup {
 
     fn request_scrub(&self) -> Result<()> {
         if let Some(address) = self.link().address() {
-            for name in self.shown().view().stored_at(&address)?.keys() {
+            for name in self.projection().view().stored_at(&address)?.keys() {
                 rehearsal::request(self, name);
             }
         }
@@ -101,7 +101,7 @@ impl BackupCopies for Backup {
         self.link().note(|status| status.arrived += count);
     }
 
-    async fn fetch_previews(&self, id: PhotoId) -> Result<bool> {
+    async fn fetch_previews(&self, id: FileHash) -> Result<bool> {
         previews::fetch(self, id).await
     }
 
@@ -109,11 +109,11 @@ impl BackupCopies for Backup {
         crate::watching::look(self).await
     }
 
-    async fn holds_now(&self, id: PhotoId, size: u64, verified_ms: i64) -> Result<Option<String>> {
+    async fn holds_now(&self, id: FileHash, size: u64, verified_ms: i64) -> Result<Option<String>> {
         original_check::holds_now(self, id, size, verified_ms).await
     }
 
-    async fn lacks(&self, id: PhotoId, size: u64) -> Result<bool> {
+    async fn lacks(&self, id: FileHash, size: u64) -> Result<bool> {
         original_check::lacks(self, id, size).await
     }
 }

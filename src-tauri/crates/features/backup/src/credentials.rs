@@ -7,8 +7,8 @@ use std::path::Path;
 use kinfolio_backup_branches::{as_bucket_error, bucket_error};
 use kinfolio_backup_store::{Address, Bucket, BucketError};
 use kinfolio_core::error::Result;
-use kinfolio_core::files::StateFile;
-use kinfolio_core::layout::Layout;
+use kinfolio_core::folder::files::StateFile;
+use kinfolio_core::folder::layout::Layout;
 use parking_lot::Mutex;
 
 pub use kinfolio_backup_store::Credentials;

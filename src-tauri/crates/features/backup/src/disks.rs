@@ -11,14 +11,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinfolio_backup_branches::bucket_error;
 use kinfolio_backup_store::Bucket;
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 use kinfolio_common::files;
 use kinfolio_core::backup_name::address_of;
-use kinfolio_core::copy_counts::{CopyCounts, OnDisk};
+use kinfolio_core::copies::copy_counts::{CopyCounts, OnDisk};
 use kinfolio_core::error::{IoContext, LibraryError, Result};
+use kinfolio_core::folder::layout::Layout;
+use kinfolio_core::household::settings::settings;
 use kinfolio_core::services::BackupPlace;
-use kinfolio_core::settings::settings;
 use kinfolio_environment::threads::block_in_place;
+use kinfolio_node::Node;
 use kinfolio_node::TaskName;
 
 use crate::checking::take_back;
@@ -70,7 +72,7 @@ pub(crate) async fn marked(backup: &Backup, bucket: &Bucket) -> Result<Marked> {
         [disk] if disk != FIRST => Mark::again(household, disk),
         _ => Mark::new(household, first),
     };
-    let name = put_mark(backup, bucket, mark).await?;
+    let name = put_mark(backup.node(), bucket, mark).await?;
     if let Some(token) = token {
         finish(backup, task, token).await?;
     }
@@ -82,9 +84,9 @@ pub(crate) async fn marked(backup: &Backup, bucket: &Bucket) -> Result<Marked> {
 }
 
 /// Writes a bucket's marker and returns the bucket's new name. `None` if another device was faster.
-async fn put_mark(backup: &Backup, bucket: &Bucket, mark: Mark) -> Result<Option<String>> {
+async fn put_mark(node: &Node, bucket: &Bucket, mark: Mark) -> Result<Option<String>> {
     bucket.reach().await.map_err(bucket_error)?;
-    let household = backup.node().status().household_id;
+    let household = node.status().household_id;
     if intact_mark(bucket, household).await?.is_some() {
         return Ok(None);
     }
@@ -195,7 +197,7 @@ async fn empty_place(backup: &Backup) -> Result<Bucket> {
 
 async fn start(backup: &Backup, bucket: &Bucket, is_first: bool) -> Result<()> {
     let mark = Mark::new(backup.node().status().household_id, is_first);
-    put_mark(backup, bucket, mark).await?;
+    put_mark(backup.node(), bucket, mark).await?;
     backup.link().open().await.transpose().map(drop)
 }
 
@@ -221,7 +223,7 @@ async fn forget_copies(backup: &Backup, address: &str, disk: &str) -> Result<()>
     let core = backup.showing_hidden(true);
     let look = core.read(move |view| {
         let folders = view.backup_folders()?;
-        let mut held = BTreeMap::<_, Vec<PhotoId>>::new();
+        let mut held = BTreeMap::<_, Vec<FileHash>>::new();
         view.visit_copies(&devices, |original, copies| {
             for (name, _) in copies
                 .buckets
@@ -247,7 +249,7 @@ async fn forget_copies(backup: &Backup, address: &str, disk: &str) -> Result<()>
 
 /// The disks that alternate at the bucket's address, the first one first.
 pub(crate) fn disks(
-    backup: &Backup,
+    layout: &Layout,
     here: Option<String>,
     counts: Option<&CopyCounts>,
 ) -> Vec<Disk> {
@@ -264,7 +266,7 @@ pub(crate) fn disks(
         here: here.as_ref() == Some(&name),
         originals: held.originals,
         sole: held.sole,
-        seen_ms: segment_position::noted_ms(backup.layout(), &name),
+        seen_ms: segment_position::noted_ms(layout, &name),
     };
     known.into_iter().map(disk).collect()
 }
@@ -286,9 +288,12 @@ mod tests {
         let fast = open();
         let late = open();
         let mark = |first| Mark::new(backup.node().status().household_id, first);
-        let first = put_mark(&backup, &fast, mark(true)).await.unwrap();
+        let first = put_mark(backup.node(), &fast, mark(true)).await.unwrap();
         assert_eq!(first.as_deref(), Some(&*address));
-        assert_eq!(put_mark(&backup, &late, mark(false)).await.unwrap(), None);
+        assert_eq!(
+            put_mark(backup.node(), &late, mark(false)).await.unwrap(),
+            None
+        );
         let mark = mark_of(&late).await.unwrap().unwrap();
         assert_eq!(mark.name(&address), address);
         backup.close().await;

@@ -9,11 +9,12 @@ use kinfolio_backup_branches::joining::{
 };
 use kinfolio_backup_branches::{self as branches, Part, as_bucket_error, bucket_error, segments};
 use kinfolio_backup_store::{Bucket, BucketError};
-use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::shown;
+use kinfolio_core::projection::updating;
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_environment::now_ms;
 use kinfolio_node::DeviceId;
+use kinfolio_node::Node;
 use kinfolio_node::engine::VotingStatus;
 use tokio::sync::watch;
 
@@ -33,7 +34,7 @@ pub(crate) struct Joining;
 impl Worker<Backup> for Joining {
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Reach, error));
-    const CHANGES: &'static [Change] = &[Change::BackupDisk];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::BackupDisk];
     const NEEDS_PROOF: bool = false;
 
     fn own_changes(backup: &Backup) -> Option<watch::Receiver<()>> {
@@ -41,7 +42,7 @@ impl Worker<Backup> for Joining {
     }
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
-        backup.after_first_photos().await;
+        backup.tasks().after_first_photos().await;
         let Some(bucket) = backup.link().open().await.transpose()? else {
             return Ok(Next::Change);
         };
@@ -106,7 +107,7 @@ async fn join(
     let state = format!("{} {:?}", names.join(" "), counts(others));
     others.of = of;
 
-    let lines = to_adopt(backup, others.lines(backup.node(), &parts));
+    let lines = to_adopt(backup.node(), others.lines(backup.node(), &parts));
     let mut strangers = bundles::of_other_branches(backup).await?;
     strangers.retain(|(range, _)| !others.examined.contains(range));
     let known = knowledge.of(&name);
@@ -124,7 +125,7 @@ async fn join(
     }
     if is_new {
         let root = backup.layout().root();
-        let view = backup.shown().view();
+        let view = backup.projection().view();
         let mut adopter = Adopter::new(backup.node(), root, view)?;
         adopter.accepted = accepted;
         for device in knowledge.removed() {
@@ -141,7 +142,7 @@ async fn join(
             let batches = adopter.adopted;
             tracing::info!(batches, "adopted changes from another branch of the ledger");
             drop(adopter);
-            shown::update(backup).await?;
+            updating::update(backup).await?;
             bundles::of_other_branches(backup).await?;
         }
         let forgery = news::of_forgery(others).map(|text| (now_ms(), text));
@@ -167,8 +168,8 @@ async fn join(
 }
 
 /// The branches with blocks that this device lacks, and that it will not get as blocks.
-fn to_adopt(backup: &Backup, mut lines: Vec<Line>) -> Vec<Line> {
-    let status = backup.node().status();
+fn to_adopt(node: &Node, mut lines: Vec<Line>) -> Vec<Line> {
+    let status = node.status();
     let tip = status.tip.height;
     let mut later = Vec::new();
     let own = lines.iter().find(|one| one.first_other.is_none());
@@ -301,7 +302,7 @@ pub async fn settle_late_changes(backup: &Backup, device: DeviceId, accepts: boo
             let adopted = backup.node().adopt(copies).await;
             adopted.map_err(LibraryError::Submit)?;
             held::write(root, &all_held)?;
-            shown::update(backup).await?;
+            updating::update(backup).await?;
         }
         (waiting, false) => {
             let keys = waiting.into_iter().flat_map(Waiting::dismissal);

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use kinfolio_backup_branches::Fork;
 use kinfolio_core::error::Result;
-use kinfolio_core::files::StateFile;
+use kinfolio_core::folder::files::StateFile;
 use kinfolio_node::{DeviceId, Height};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};

@@ -24,8 +24,8 @@ use std::time::Duration;
 use kinfolio_backup_branches::segments::{SegmentError, has, read};
 use kinfolio_backup_branches::{self as branches, Part, bucket_error};
 use kinfolio_backup_store::{Bucket, BucketError};
-use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_node::{Excerpt, Height};
 use tokio::time::{Instant, sleep};
 
@@ -142,7 +142,7 @@ impl Default for Ledger {
 impl Worker<Backup> for Ledger {
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Ledger, error));
-    const CHANGES: &'static [Change] = &[Change::Ledger, Change::BackupDisk];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Ledger, Trigger::BackupDisk];
     const COLLECT: Duration = GATHER;
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {

@@ -50,8 +50,9 @@ mod work;
 use std::sync::Arc;
 use std::time::Duration;
 
+use kinfolio_core::Core;
 use kinfolio_core::services::{BackupPlace, PhotoFiles};
-use kinfolio_core::{Core, background};
+use kinfolio_core::tasks::worker;
 use tokio::sync::Mutex;
 
 pub use bundles::take_before_removal;
@@ -115,20 +116,20 @@ impl Backup {
 /// background until the library closes. A long-running process needs this, a short command does
 /// not.
 pub fn start(backup: &Backup, files: Arc<dyn PhotoFiles>) {
-    background::start(backup, storing::Storing::new(files));
-    background::start(backup, bundles::Carrying::default());
-    background::start(backup, moving::Moving::default());
-    background::start(backup, purging::Purging::default());
-    background::start(backup, checking::Checking::default());
-    background::start(backup, watching::Watching);
-    background::start(backup, ledger::Ledger::default());
-    background::start(backup, checkpoints::Checkpoints::default());
-    background::start(backup, voting::Voting);
-    background::start(backup, restore::RecordingBackupChoice);
-    background::start(backup, new_blocks::NewBlocks::default());
-    background::start(backup, joining::Joining);
-    background::start(backup, rehearsal::Rehearsing);
-    background::start(backup, restore::RepeatingPurges);
+    worker::start(backup, storing::Storing::new(files));
+    worker::start(backup, bundles::Carrying::default());
+    worker::start(backup, moving::Moving::default());
+    worker::start(backup, purging::Purging::default());
+    worker::start(backup, checking::Checking::default());
+    worker::start(backup, watching::Watching);
+    worker::start(backup, ledger::Ledger::default());
+    worker::start(backup, checkpoints::Checkpoints::default());
+    worker::start(backup, voting::Voting);
+    worker::start(backup, restore::RecordingBackupChoice);
+    worker::start(backup, new_blocks::NewBlocks::default());
+    worker::start(backup, joining::Joining);
+    worker::start(backup, rehearsal::Rehearsing);
+    worker::start(backup, restore::RepeatingPurges);
 }
 
 /// Stores the last changes while the library closes. The PC may stay off for weeks.

@@ -11,11 +11,11 @@ use std::sync::Arc;
 
 use kinfolio_backup_branches::{Part, as_bucket_error, bucket_error};
 use kinfolio_backup_store::{Address, Bucket, BucketError, Contents, Seal};
-use kinfolio_catalog::{PhotoId, Settings};
+use kinfolio_catalog::{FileHash, Settings};
 use kinfolio_core::backup_name::address_of;
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::layout::Layout;
-use kinfolio_core::opening::Parts;
+use kinfolio_core::folder::layout::Layout;
+use kinfolio_core::lifecycle::opening::Parts;
 use kinfolio_core::services::BackupPlace;
 use kinfolio_environment::now_ms;
 use kinfolio_environment::threads::block_in_place;
@@ -427,7 +427,7 @@ impl BackupPlace for Link {
         self.knowledge.leaves_out_history(name)
     }
 
-    fn is_archived(&self, name: &str, id: &PhotoId) -> bool {
+    fn is_archived(&self, name: &str, id: &FileHash) -> bool {
         self.archived.has(name, id)
     }
 

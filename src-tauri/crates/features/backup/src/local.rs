@@ -9,7 +9,7 @@ use kinfolio_backup_store::{Address, Bucket};
 use kinfolio_common::platform::{self, is_same_file_system};
 use kinfolio_core::backup_name::address_of;
 use kinfolio_core::error::Result;
-use kinfolio_core::files::StateFile;
+use kinfolio_core::folder::files::StateFile;
 use kinfolio_environment::PerProcess;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};

@@ -9,7 +9,7 @@ use kinfolio_backup_branches::{AWAY_PAUSE_MAX, Part, bucket_error};
 use kinfolio_backup_store::{Bucket, BucketError};
 use kinfolio_catalog::Catalog;
 use kinfolio_core::error::{Code, FeatureError, Result};
-use kinfolio_core::layout::Layout;
+use kinfolio_core::folder::layout::Layout;
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_environment::{now_ms, random};
 use kinfolio_node::{HouseholdId, Node};

@@ -9,12 +9,12 @@ use std::time::Duration;
 use futures_util::{StreamExt, TryStreamExt};
 use kinfolio_backup_branches::bucket_error;
 use kinfolio_backup_store::{Bucket, BucketError};
-use kinfolio_catalog::{Cursor, Height, PhotoId};
-use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_catalog::{Cursor, FileHash, Height};
 use kinfolio_core::backup_name::address_of;
+use kinfolio_core::copies::safety::Places;
 use kinfolio_core::error::Result;
-use kinfolio_core::safety::Places;
 use kinfolio_core::services::ByteStream;
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use tokio::time::{Instant, sleep};
 
 use crate::original_check::{open_at, original_id};
@@ -30,7 +30,7 @@ const REST_MAX: Duration = Duration::from_secs(30);
 
 /// Originals that are neither here nor in the bucket, each with the number of other addresses that had it. Another
 /// PC may still store one under its own path, and the catalogue does not list that as a change.
-type Awaited = BTreeMap<PhotoId, usize>;
+type Awaited = BTreeMap<FileHash, usize>;
 
 #[derive(Default)]
 pub(crate) struct Moving {
@@ -39,12 +39,12 @@ pub(crate) struct Moving {
     seen: Cursor,
     awaited: Awaited,
     /// Originals that no device has and that could not be copied, and the backups that have them.
-    stranded: (BTreeSet<PhotoId>, BTreeSet<String>),
+    stranded: (BTreeSet<FileHash>, BTreeSet<String>),
 }
 
 /// An original that may be in a backup.
 struct Candidate {
-    id: PhotoId,
+    id: FileHash,
     size: u64,
     generation: Height,
     /// The other addresses at which it was stored.
@@ -55,7 +55,7 @@ struct Candidate {
 impl Worker<Backup> for Moving {
     const IS_BULK: bool = true;
     const ERRORS: Errors<Backup> = Errors::Log("cannot copy originals from an earlier backup");
-    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::BackupDisk];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::BackupDisk];
     const COLLECT: Duration = Duration::from_secs(2);
     const PAUSES: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(30));
 
@@ -114,7 +114,7 @@ impl Worker<Backup> for Moving {
 
 impl Moving {
     /// The awaited originals whose records have changed.
-    async fn changed_records(&self, backup: &Backup, bucket: &Bucket) -> Result<Vec<PhotoId>> {
+    async fn changed_records(&self, backup: &Backup, bucket: &Bucket) -> Result<Vec<FileHash>> {
         if self.awaited.is_empty() {
             return Ok(Vec::new());
         }
@@ -138,7 +138,7 @@ impl Moving {
         Ok(changed)
     }
 
-    async fn copy(&mut self, backup: &Backup, bucket: &Bucket, ids: Vec<PhotoId>) -> Result<()> {
+    async fn copy(&mut self, backup: &Backup, bucket: &Bucket, ids: Vec<FileHash>) -> Result<()> {
         let mut stored = Vec::new();
         let mut stranded = Vec::new();
         let (candidates, awaited) = absent(backup, bucket.to_string(), ids.clone()).await?;
@@ -176,7 +176,7 @@ impl Moving {
 async fn absent(
     backup: &Backup,
     name: String,
-    ids: Vec<PhotoId>,
+    ids: Vec<FileHash>,
 ) -> Result<(Vec<Candidate>, Awaited)> {
     let here = backup.clone();
     let places = Places::of(backup);
@@ -184,7 +184,7 @@ async fn absent(
         let mut found = Vec::new();
         let mut awaited = Awaited::new();
         for (id, generation) in view.not_stored(&name, &ids)? {
-            if here.originals().can_read(&id) {
+            if here.stores().originals.can_read(&id) {
                 continue;
             }
             let addresses = other_addresses(view.stored(&id)?, &name);
@@ -221,7 +221,7 @@ fn other_addresses(stored: Vec<(String, i64)>, name: &str) -> Vec<String> {
 pub(crate) async fn fetch_elsewhere(
     backup: &Backup,
     bucket: &Bucket,
-    id: PhotoId,
+    id: FileHash,
     size: u64,
     offset: u64,
 ) -> Result<Option<ByteStream>> {

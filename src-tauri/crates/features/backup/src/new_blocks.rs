@@ -9,8 +9,9 @@ use std::time::Duration;
 use kinfolio_backup_branches::segments::{SegmentError, check, has, read};
 use kinfolio_backup_branches::{Part, entries, newest};
 use kinfolio_backup_store::Bucket;
-use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
+use kinfolio_node::Node;
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{Excerpt, NodeError, Role, SubmitError};
 
@@ -40,7 +41,7 @@ pub(crate) struct NewBlocks {
 impl Worker<Backup> for NewBlocks {
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::NewBlocks, error));
-    const CHANGES: &'static [Change] = &[Change::Household, Change::BackupDisk];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Household, Trigger::BackupDisk];
     const DELAY: Duration = OTHERS_FIRST;
     const NEEDS_PROOF: bool = false;
 
@@ -48,7 +49,7 @@ impl Worker<Backup> for NewBlocks {
         // While other devices are reachable, they have all blocks. Afterwards this device continues
         // at another place, as it does after an error.
         let mut place = self.place.take();
-        if !is_alone(backup) {
+        if !is_alone(backup.node()) {
             return Ok(Next::Change);
         }
         let Some(bucket) = backup.link().open().await.transpose()? else {
@@ -69,14 +70,14 @@ impl Worker<Backup> for NewBlocks {
 
 /// Downloads the new blocks now, if this device has no quorum. Returns whether there were any.
 pub async fn fetch(backup: &Backup) -> Result<bool> {
-    Ok(is_alone(backup) && look(backup, &mut None).await?)
+    Ok(is_alone(backup.node()) && look(backup, &mut None).await?)
 }
 
 /// Whether no reachable group of devices is sure to know everything that was decided, while this
 /// device still follows the household. If the bucket votes, this device and the bucket can be a
 /// quorum, but only the bucket knows what others have decided.
-fn is_alone(backup: &Backup) -> bool {
-    let status = backup.node().status();
+fn is_alone(node: &Node) -> bool {
+    let status = node.status();
     let follows = matches!(status.standing, VotingStatus::Good | VotingStatus::Healing);
     let me = status.device.id;
     let others = status
@@ -106,7 +107,7 @@ async fn look(backup: &Backup, place: &mut Option<Place>) -> Result<bool> {
             Some(before) => before.number,
             None => find(backup, &bucket, &part).await?,
         };
-        while is_alone(backup) && has(&bucket, &part, number).await? {
+        while is_alone(backup.node()) && has(&bucket, &part, number).await? {
             let Some(segment) = read(&bucket, &part, number).await? else {
                 break;
             };

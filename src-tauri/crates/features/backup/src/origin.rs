@@ -9,8 +9,8 @@ use std::sync::Arc;
 use kinfolio_backup_branches::bucket_error;
 use kinfolio_backup_store::{Bucket, BucketError, Contents, Seal};
 use kinfolio_core::error::{LibraryError, Result, node_error};
-use kinfolio_core::files::StateFile;
-use kinfolio_core::layout::Layout;
+use kinfolio_core::folder::files::StateFile;
+use kinfolio_core::folder::layout::Layout;
 use kinfolio_node::{Height, recovery_key};
 use tokio::sync::OnceCell;
 

@@ -6,9 +6,9 @@ use bytes::Bytes;
 use futures_util::stream::BoxStream;
 use kinfolio_backup_branches::bucket_error;
 use kinfolio_backup_store::{Bucket, BucketError, Contents, OriginalId};
-use kinfolio_catalog::{Height, PhotoId};
+use kinfolio_catalog::{FileHash, Height};
 use kinfolio_core::error::Result;
-use kinfolio_core::settings::settings;
+use kinfolio_core::household::settings::settings;
 use kinfolio_environment::now_ms;
 
 use crate::Backup;
@@ -21,7 +21,7 @@ use crate::Backup;
 /// The bucket fails.
 pub(crate) async fn holds_now(
     backup: &Backup,
-    id: PhotoId,
+    id: FileHash,
     size: u64,
     verified_ms: i64,
 ) -> Result<Option<String>> {
@@ -44,7 +44,7 @@ pub(crate) async fn holds_now(
         Ok(()) => Ok(Some(bucket.to_string())),
         Err(error @ (BucketError::Missing { .. } | BucketError::Damaged { .. })) => {
             tracing::warn!(%id, %error, "the bucket no longer holds a good copy of an original that it should hold");
-            backup.suspect_copies().bucket(id);
+            backup.copies().suspects.bucket(id);
             Ok(None)
         }
         Err(BucketError::Archived { .. }) => Ok(None),
@@ -53,7 +53,7 @@ pub(crate) async fn holds_now(
 }
 
 /// The original's name in the bucket.
-pub(crate) async fn object(backup: &Backup, id: PhotoId) -> Result<OriginalId> {
+pub(crate) async fn object(backup: &Backup, id: FileHash) -> Result<OriginalId> {
     let generation = backup.read(move |catalog| Ok(catalog.generation(&id)?));
     Ok(original_id(id, generation.await?))
 }
@@ -63,7 +63,7 @@ pub(crate) async fn object(backup: &Backup, id: PhotoId) -> Result<OriginalId> {
 ///
 /// # Errors
 /// Same as [`holds_now`].
-pub(crate) async fn lacks(backup: &Backup, id: PhotoId, size: u64) -> Result<bool> {
+pub(crate) async fn lacks(backup: &Backup, id: FileHash, size: u64) -> Result<bool> {
     let Some(bucket) = backup.link().open().await.transpose()? else {
         return Ok(false);
     };
@@ -80,7 +80,7 @@ pub(crate) async fn lacks(backup: &Backup, id: PhotoId, size: u64) -> Result<boo
     }
 }
 /// The name of a photo's original in the bucket.
-pub(crate) const fn original_id(id: PhotoId, generation: Height) -> OriginalId {
+pub(crate) const fn original_id(id: FileHash, generation: Height) -> OriginalId {
     OriginalId::new(id.0).with_generation(generation)
 }
 

@@ -3,7 +3,7 @@
 
 use kinfolio_backup_branches::bucket_error;
 use kinfolio_backup_store::{Bucket, OriginalId};
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 use kinfolio_core::error::{Result, preview_error};
 use kinfolio_stores::PreviewSize;
 
@@ -14,7 +14,7 @@ use crate::original_check::object;
 pub(crate) async fn store(
     backup: &Backup,
     bucket: &Bucket,
-    id: PhotoId,
+    id: FileHash,
     object: OriginalId,
 ) -> Result<()> {
     let here = backup.clone();
@@ -24,11 +24,13 @@ pub(crate) async fn store(
         }
         if let Some(photo) = view.photo(&id)?.filter(|photo| photo.metadata.is_undrawn) {
             // The import reports what goes wrong here.
-            let _ = here
-                .previews()
-                .drawing(&id, here.originals(), photo.metadata.orientation);
+            let _ = here.stores().previews.drawing(
+                &id,
+                &here.stores().originals,
+                photo.metadata.orientation,
+            );
         }
-        let get = |size| here.previews().get(&id, size).ok().flatten();
+        let get = |size| here.stores().previews.get(&id, size).ok().flatten();
         Ok(get(PreviewSize::Small).zip(get(PreviewSize::Large)))
     });
     let Some((small, large)) = read.await? else {
@@ -42,7 +44,7 @@ pub(crate) async fn store(
 }
 
 /// Gets the previews of a pending photo. Returns whether they are here now.
-pub(crate) async fn fetch(backup: &Backup, id: PhotoId) -> Result<bool> {
+pub(crate) async fn fetch(backup: &Backup, id: FileHash) -> Result<bool> {
     if !backup
         .read(move |view| Ok(view.is_pending_photo(&id)?))
         .await?
@@ -58,6 +60,7 @@ pub(crate) async fn fetch(backup: &Backup, id: PhotoId) -> Result<bool> {
     };
     let here = backup.clone();
     backup
+        .tasks()
         .blocking(move || {
             let parts = both.split_first_chunk().and_then(|(length, rest)| {
                 rest.split_at_checked(u32::from_le_bytes(*length) as usize)
@@ -66,7 +69,8 @@ pub(crate) async fn fetch(backup: &Backup, id: PhotoId) -> Result<bool> {
                 return Ok(false);
             };
             let keep = |size, jpeg| {
-                here.previews()
+                here.stores()
+                    .previews
                     .keep(&id, size, jpeg)
                     .map_err(|error| preview_error(here.layout().root(), error))
             };

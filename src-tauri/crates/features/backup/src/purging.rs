@@ -12,13 +12,13 @@ use std::time::Duration;
 use futures_util::{StreamExt, stream};
 use kinfolio_backup_branches::{as_bucket_error, bucket_error};
 use kinfolio_backup_store::{Bucket, BucketError};
-use kinfolio_catalog::{Height, Leftovers, LibraryEdit, PhotoId};
-use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_catalog::{FileHash, Height, Leftovers, LibraryEdit};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::pending;
-use kinfolio_core::purge_conflict::{self, Fate, add_again, fate};
+use kinfolio_core::household::pending;
 use kinfolio_core::services::BackupPlace;
-use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
+use kinfolio_core::writing::purge_conflict::{self, Fate, add_again, fate};
+use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
 use kinfolio_environment::now_ms;
 use kinfolio_node::MemberStatus;
 use kinfolio_node::{TaskName, TaskState};
@@ -56,7 +56,7 @@ impl Purging {
 impl Worker<Backup> for Purging {
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Purge, error));
-    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let Some(address) = backup.link().name() else {
@@ -110,7 +110,10 @@ impl Worker<Backup> for Purging {
         };
         self.claimed = Some(task.clone());
         // Use the catalogue as of the claim: another device may have done the work before.
-        backup.wait_until_shown(backup.node().tip().height).await?;
+        backup
+            .projection()
+            .wait_until_shown(backup.node().tip().height)
+            .await?;
         let before = lot.since;
         let (lot, seen) = match first(backup, &address).await? {
             Some((lot, seen)) if lot.since == before => (lot, seen),
@@ -198,7 +201,7 @@ async fn delete_one(
     backup: &Backup,
     bucket: &Bucket,
     address: &str,
-    (id, generation): (PhotoId, Height),
+    (id, generation): (FileHash, Height),
     others: &[MemberStatus],
 ) -> Result<bool> {
     if is_needed(backup, bucket, id, generation, others.to_vec()).await? {
@@ -224,7 +227,7 @@ async fn delete_one(
 async fn is_needed(
     backup: &Backup,
     bucket: &Bucket,
-    id: PhotoId,
+    id: FileHash,
     generation: Height,
     others: Vec<MemberStatus>,
 ) -> Result<bool> {
@@ -242,7 +245,7 @@ async fn is_needed(
         return Ok(stays);
     };
     // A device that has the file adds it by itself.
-    if !backup.originals().can_read(&id) {
+    if !backup.stores().originals.can_read(&id) {
         match bucket
             .verify_original(original_id(id, generation), photo.size)
             .await
@@ -260,7 +263,7 @@ async fn record(
     backup: &Backup,
     address: &str,
     seen: Height,
-    mut gone: Vec<(PhotoId, Height)>,
+    mut gone: Vec<(FileHash, Height)>,
 ) -> Result<()> {
     gone.sort_unstable_by_key(|(id, generation)| (*generation, *id));
     let of_one_life = gone.chunk_by(|(_, one), (_, other)| one == other);

@@ -9,8 +9,8 @@ use std::time::Duration;
 use kinfolio_backup_branches::bucket_error;
 use kinfolio_backup_store::Bucket;
 use kinfolio_catalog::Cursor;
-use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{Code, FeatureError, LibraryError, Result};
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_environment::now_ms;
 use tokio::sync::watch;
 
@@ -180,7 +180,7 @@ impl Worker<Backup> for Rehearsing {
     const IS_BULK: bool = true;
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Rehearsal, error));
-    const CHANGES: &'static [Change] = &[Change::BackupDisk, Change::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::BackupDisk, Trigger::Household];
     const PAUSES: (Duration, Duration) = (Duration::from_secs(2), AFTER_LOSS);
 
     fn own_changes(backup: &Backup) -> Option<watch::Receiver<()>> {

@@ -21,15 +21,15 @@ use kinfolio_backup_branches::joining::Own;
 use kinfolio_backup_branches::segments::intact;
 use kinfolio_backup_branches::{Entries, Part, bucket_error, newest as newest_branch, with_forks};
 use kinfolio_backup_store::{Bucket, Contents};
-use kinfolio_catalog::{Cursor, PhotoId};
-use kinfolio_core::checkpoint::{CheckpointVerification, mark_unproven};
-use kinfolio_core::device_settings::DeviceSettings;
+use kinfolio_catalog::{Cursor, FileHash};
 use kinfolio_core::error::{Code, FeatureError, LibraryError, Result, node_error};
-use kinfolio_core::files::write_durably;
-use kinfolio_core::founding::{
+use kinfolio_core::folder::device_settings::DeviceSettings;
+use kinfolio_core::folder::files::write_durably;
+use kinfolio_core::folder::layout::Layout;
+use kinfolio_core::lifecycle::founding::{
     check_name, create_folders, make_library, prepare, reset_unfinished,
 };
-use kinfolio_core::layout::Layout;
+use kinfolio_core::projection::checkpoint::{CheckpointVerification, mark_unproven};
 use kinfolio_messages::Message;
 use kinfolio_node::{Height, IDENTITY_FOLDER, Node, NodeError, RecoveryKey, Restoring};
 use tokio::sync::watch;
@@ -71,7 +71,7 @@ pub struct Originals {
     /// Number of originals here.
     pub here: u64,
     /// Originals that are not available at the moment, and why.
-    pub missing: Vec<(PhotoId, String)>,
+    pub missing: Vec<(FileHash, String)>,
     /// Why the rest was not downloaded. `None` if each one was tried.
     pub trouble: Option<String>,
 }
@@ -277,7 +277,7 @@ pub fn as_of_ms(backup: &Backup) -> Result<Option<i64>> {
     let tip = backup.node().tip().height;
     let last = backup.node().block(tip).map_err(LibraryError::Node)?;
     let mut newest = last.map(|last| last.header().timestamp_ms);
-    let view = backup.shown().view();
+    let view = backup.projection().view();
     if let Some(id) = view
         .pending_changes(Cursor::default(), usize::MAX)?
         .0
@@ -302,9 +302,9 @@ pub fn as_of_ms(backup: &Backup) -> Result<Option<i64>> {
 pub async fn originals(backup: &Backup, progress: impl Fn(u64, u64)) -> Result<Originals> {
     let counted = backup.read(|view| Ok(view.count()? + view.count_trashed()?));
     let all = counted.await?;
-    let mut coming = backup.download_progress().subscribe();
-    let mut proving = backup.proving().subscribe();
-    let closing = backup.closing();
+    let mut coming = backup.copies().downloads.subscribe();
+    let mut proving = backup.projection().verification.subscribe();
+    let closing = backup.tasks().closing();
     loop {
         let now = coming.borrow_and_update().clone();
         if now.settled || now.trouble.is_some() {

@@ -7,8 +7,8 @@ use kinfolio_backup_branches::segments::{SegmentError, has, intact, read};
 use kinfolio_backup_branches::{Fork, Part, parts, with_forks};
 use kinfolio_backup_store::Bucket;
 use kinfolio_core::error::Result;
-use kinfolio_core::files::StateFile;
-use kinfolio_core::layout::Layout;
+use kinfolio_core::folder::files::StateFile;
+use kinfolio_core::folder::layout::Layout;
 use kinfolio_core::services::BackupPlace;
 use kinfolio_node::{BlockHash, EpochId, Height};
 

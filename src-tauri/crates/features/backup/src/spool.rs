@@ -11,8 +11,9 @@ use futures_util::Stream;
 use kinfolio_catalog::{CHECKPOINT_FORMAT, Snapshot};
 use kinfolio_common::files::{self, ignore_missing};
 use kinfolio_core::error::{IoContext, LibraryError, Result};
-use kinfolio_core::files::write_durably;
-use kinfolio_core::layout::Layout;
+use kinfolio_core::folder::files::write_durably;
+use kinfolio_core::folder::layout::Layout;
+use kinfolio_core::tasks::Tasks;
 use kinfolio_node::Tip;
 use sha2::{Digest, Sha256};
 use tokio_util::io::ReaderStream;
@@ -40,7 +41,7 @@ pub(crate) fn left(backup: &Backup) -> Result<Option<CheckpointManifest>> {
 /// Writes the current catalogue to the file. `None` if it does not match the chain at the moment.
 pub(crate) fn fill(backup: &Backup) -> Result<Option<CheckpointManifest>> {
     let status = backup.node().status();
-    let snapshot = backup.catalog().snapshot()?;
+    let snapshot = backup.projection().catalog.snapshot()?;
     let Some(height) = snapshot.height() else {
         return Ok(None);
     };
@@ -53,7 +54,7 @@ pub(crate) fn fill(backup: &Backup) -> Result<Option<CheckpointManifest>> {
     }
     let layout = backup.layout();
     let path = layout.spooled();
-    let Some((sha256, size)) = write(backup, &snapshot, &path)? else {
+    let Some((sha256, size)) = write(backup.tasks(), &snapshot, &path)? else {
         return Ok(None);
     };
     let manifest = CheckpointManifest {
@@ -69,9 +70,9 @@ pub(crate) fn fill(backup: &Backup) -> Result<Option<CheckpointManifest>> {
 }
 
 /// Writes the rows, and returns the hash and the length. `None` if the library closes.
-fn write(backup: &Backup, snapshot: &Snapshot, path: &Path) -> Result<Option<([u8; 32], u64)>> {
+fn write(tasks: &Tasks, snapshot: &Snapshot, path: &Path) -> Result<Option<([u8; 32], u64)>> {
     let failed = |source| LibraryError::io("write", path, source);
-    let closing = backup.closing();
+    let closing = tasks.closing();
     let mut file = BufWriter::new(File::create(path).map_err(failed)?);
     let mut hash = Sha256::new();
     let mut size = 0;

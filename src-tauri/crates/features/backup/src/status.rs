@@ -1,6 +1,6 @@
 //! The status of the backup, as people see it.
 
-use kinfolio_core::peers;
+use kinfolio_core::household::peers;
 use kinfolio_core::services::BackupPlace;
 
 use crate::link::Status;
@@ -14,7 +14,7 @@ pub fn status(backup: &Backup) -> Option<Status> {
     let blocks = backup.node().tip().height + 1;
     // The disk may take seconds, so it is asked before the counts are locked.
     let connected = backup.link().shown_as_connected();
-    let counts = backup.copy_counts().borrow();
+    let counts = backup.copies().counts.borrow();
     let name = backup.link().name();
     let knowledge = &backup.link().knowledge;
     let known = knowledge.of(name.as_deref().unwrap_or_default());
@@ -54,7 +54,7 @@ pub fn status(backup: &Backup) -> Option<Status> {
             .blocks
             .map(|held| blocks.saturating_sub(held) + changes_behind.min(1))
             .filter(|behind| *behind > 0 || is_checked),
-        disks: disks::disks(backup, connected, counts.as_ref()),
+        disks: disks::disks(backup.layout(), connected, counts.as_ref()),
         ..status
     })
 }

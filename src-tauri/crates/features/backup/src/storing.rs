@@ -18,11 +18,11 @@ use futures_util::future::join_all;
 use futures_util::{StreamExt, TryStreamExt, stream};
 use kinfolio_backup_branches::bucket_error;
 use kinfolio_backup_store::{Bucket, BucketError, Put};
-use kinfolio_catalog::{LibraryEdit, PhotoId};
-use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_catalog::{FileHash, LibraryEdit};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::services::{BackupPlace, PhotoFiles};
-use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
+use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
 use kinfolio_environment::now_ms;
 use kinfolio_node::Height;
 use tokio::time::Instant;
@@ -74,26 +74,26 @@ impl Worker<Backup> for Storing {
     const IS_BULK: bool = true;
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Originals, error));
-    const CHANGES: &'static [Change] = &[
-        Change::Catalogue,
-        Change::BackupDisk,
-        Change::Household,
-        Change::InPlace,
-        Change::Repair,
+    const TRIGGERS: &'static [Trigger] = &[
+        Trigger::Catalogue,
+        Trigger::BackupDisk,
+        Trigger::Household,
+        Trigger::InPlace,
+        Trigger::Repair,
     ];
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let link = backup.link();
         let is_new = self.waiting.switch_to(link.name().as_deref());
         let downloaded = link.status().map_or(0, |status| status.arrived)
-            + backup.download_progress().borrow().here
-            + *backup.in_place().arrivals().borrow();
+            + backup.copies().downloads.borrow().here
+            + *backup.stores().in_place.arrivals().borrow();
         if self.waiting.len() == 0
             && std::mem::replace(&mut self.downloaded, downloaded) != downloaded
         {
             self.waiting.look_again();
         }
-        let repaired = *backup.suspect_copies().repairs().borrow();
+        let repaired = *backup.copies().suspects.repairs().borrow();
         if std::mem::replace(&mut self.repaired, repaired) != repaired {
             self.waiting.retry_failed();
         }
@@ -151,7 +151,7 @@ async fn round(
     let mut claimed = claim(backup, waiting, free).await?;
     if let Some(token) = claimed.iter().filter_map(|one| one.token).max() {
         // Originals that were purged before the claim are not uploaded: see `purging`.
-        backup.wait_until_shown(token).await?;
+        backup.projection().wait_until_shown(token).await?;
         look(backup, waiting, &address).await?;
         claimed.retain(|one| waiting.holds(one.id, one.generation));
     }
@@ -165,7 +165,7 @@ async fn round(
 }
 
 async fn look(backup: &Backup, waiting: &mut UploadQueue, address: &str) -> Result<()> {
-    let originals = backup.originals().clone();
+    let originals = backup.stores().originals.clone();
     let address = address.to_owned();
     let mut looking = std::mem::take(waiting);
     let looked = backup.read(move |catalog| {
@@ -240,8 +240,8 @@ async fn store(
 }
 
 /// Whether an original was left in place, and cannot be read there now. It may come back by itself.
-fn is_file_away(backup: &Backup, id: &PhotoId) -> bool {
-    backup.in_place().contains(id) && !backup.originals().can_read(id)
+fn is_file_away(backup: &Backup, id: &FileHash) -> bool {
+    backup.stores().in_place.contains(id) && !backup.stores().originals.can_read(id)
 }
 
 /// Uploads an original. If the local file is damaged, it is downloaded again first.
@@ -269,7 +269,7 @@ async fn upload(
 
 async fn put(backup: &Backup, bucket: &Bucket, one: &Claimed) -> Result<(), BucketError> {
     let id = original_id(one.id, one.generation);
-    let opened = backup.originals().open_range(&one.id, None).await;
+    let opened = backup.stores().originals.open_range(&one.id, None).await;
     let put = match opened {
         Ok(original) => {
             let mut bytes = original.stream.map_err(io::Error::other).boxed();
@@ -332,7 +332,7 @@ async fn record(
 pub(crate) async fn record_stored(
     backup: &Backup,
     bucket: &Bucket,
-    mut stored: Vec<(Height, PhotoId)>,
+    mut stored: Vec<(Height, FileHash)>,
 ) -> Result<()> {
     if stored.is_empty() {
         return Ok(());

@@ -3,10 +3,10 @@
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use kinfolio_core::founding::{Founding, found};
-use kinfolio_core::layout::Layout;
-use kinfolio_core::opening::Stores;
-use kinfolio_core::rebuilding::Reporter;
+use kinfolio_core::folder::layout::Layout;
+use kinfolio_core::lifecycle::founding::{Founding, found};
+use kinfolio_core::lifecycle::opening::Locked;
+use kinfolio_core::projection::rebuilding::Reporter;
 
 use crate::{Backup, Link};
 
@@ -18,7 +18,7 @@ pub(crate) async fn new_backup(folder: &Path) -> (Backup, PathBuf) {
     let household = "Test".to_owned();
     let device = "Here".to_owned();
     found(layout.root(), &Founding { household, device }).unwrap();
-    let parts = Stores::open(layout.clone())
+    let parts = Locked::open(layout.clone())
         .unwrap()
         .with_ledger(None, None, &Reporter::default())
         .unwrap();

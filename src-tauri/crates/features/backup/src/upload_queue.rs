@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kinfolio_catalog::{Cursor, Height, PhotoId, View};
+use kinfolio_catalog::{Cursor, FileHash, Height, View};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_stores::OriginalStore;
 use tokio::time::Instant;
@@ -23,9 +23,9 @@ pub(crate) struct UploadQueue {
     seen: Cursor,
     /// From where on originals were left out because they were not here.
     skipped: Option<Cursor>,
-    originals: BTreeMap<PhotoId, Original>,
+    originals: BTreeMap<FileHash, Original>,
     /// Those that could not be stored. They do not count as waiting.
-    failed: BTreeMap<PhotoId, Original>,
+    failed: BTreeMap<FileHash, Original>,
     /// Whether the last uploads have ended with a problem of the bucket.
     pub(crate) is_failing: bool,
 }
@@ -64,7 +64,7 @@ impl UploadQueue {
         self.switch_to(Some(bucket));
         let known: Vec<_> = self.originals.keys().copied().collect();
         let missing = BTreeSet::from_iter(catalog.not_stored(bucket, &known)?);
-        let is_missing = |id: &PhotoId, one: &Original| missing.contains(&(*id, one.generation));
+        let is_missing = |id: &FileHash, one: &Original| missing.contains(&(*id, one.generation));
         self.originals.retain(|id, one| is_missing(id, one));
         while self.originals.len() < WAITING_MAX && self.seen != catalog.cursor() {
             let (ids, seen) = catalog.changes(self.seen, LOOK_MAX)?;
@@ -93,7 +93,7 @@ impl UploadQueue {
     }
 
     /// Whether this generation of an original must still be stored.
-    pub(crate) fn holds(&self, id: PhotoId, generation: Height) -> bool {
+    pub(crate) fn holds(&self, id: FileHash, generation: Height) -> bool {
         self.originals
             .get(&id)
             .is_some_and(|one| one.generation == generation)
@@ -111,7 +111,7 @@ impl UploadQueue {
 
     /// At most `limit` originals that can be tried now, with their lengths in bytes and their
     /// generations.
-    pub(crate) fn ready(&self, limit: usize, now: Instant) -> Vec<(PhotoId, u64, Height)> {
+    pub(crate) fn ready(&self, limit: usize, now: Instant) -> Vec<(FileHash, u64, Height)> {
         let ready = self
             .originals
             .iter()
@@ -123,20 +123,20 @@ impl UploadQueue {
     }
 
     /// Postpones an original until `then`.
-    pub(crate) fn put_off(&mut self, id: PhotoId, then: Instant) {
+    pub(crate) fn put_off(&mut self, id: FileHash, then: Instant) {
         if let Some(original) = self.originals.get_mut(&id) {
             original.not_before = Some(then);
         }
     }
 
     /// Removes an original that is not here any more, until [`UploadQueue::look_again`].
-    pub(crate) fn skip(&mut self, id: PhotoId) {
+    pub(crate) fn skip(&mut self, id: FileHash) {
         self.forget(id);
         self.skipped = Some(Cursor::default());
     }
 
     /// Removes an original that could not be stored, until [`UploadQueue::retry_failed`].
-    pub(crate) fn fail(&mut self, id: PhotoId) {
+    pub(crate) fn fail(&mut self, id: FileHash) {
         self.failed.extend(self.originals.remove_entry(&id));
     }
 
@@ -146,7 +146,7 @@ impl UploadQueue {
     }
 
     /// Removes an original.
-    pub(crate) fn forget(&mut self, id: PhotoId) {
+    pub(crate) fn forget(&mut self, id: FileHash) {
         self.originals.remove(&id);
     }
 }

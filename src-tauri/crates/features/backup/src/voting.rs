@@ -7,8 +7,8 @@ use std::time::Duration;
 use bytes::Bytes;
 use kinfolio_backup_branches::bucket_error;
 use kinfolio_backup_store::{Bucket, BucketError, Version};
-use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_environment::activity;
 use kinfolio_node::{DeviceId, Height, Member, Registers, VoteError};
 
@@ -83,7 +83,7 @@ pub(crate) struct Voting;
 impl Worker<Backup> for Voting {
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Vote, error));
-    const CHANGES: &'static [Change] = &[Change::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Household];
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let node = backup.node();

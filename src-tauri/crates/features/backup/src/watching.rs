@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use kinfolio_backup_branches::as_bucket_error;
 use kinfolio_backup_store::{Bucket, BucketError, Contents};
-use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::Result;
-use kinfolio_core::peers;
+use kinfolio_core::household::peers;
 use kinfolio_core::services::{BackupPlace, Presence};
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_environment::now_ms;
 
 use crate::{Backup, original_check, storing};
@@ -27,7 +27,7 @@ pub(crate) struct Watching;
 impl Worker<Backup> for Watching {
     const IS_BULK: bool = true;
     const ERRORS: Errors<Backup> = Errors::Log("cannot record that the backup is still there");
-    const CHANGES: &'static [Change] = &[Change::BackupDisk];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::BackupDisk];
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let Some(name) = backup.link().name() else {
@@ -86,7 +86,7 @@ async fn presence_of(bucket: &Bucket) -> Presence {
 /// originals is verified and recorded again.
 async fn tell_other_devices(backup: &Backup, name: &str) -> Result<()> {
     let disk = {
-        let counts = backup.copy_counts().borrow();
+        let counts = backup.copies().counts.borrow();
         counts.as_ref().and_then(|all| all.disks.get(name).copied())
     };
     let Some((verified_ms, id)) = disk.and_then(|disk| disk.last_verified) else {

@@ -6,11 +6,11 @@ use std::path::Path;
 
 use bytes::Bytes;
 use futures_util::{StreamExt, TryStreamExt, stream};
-use kinfolio_catalog::{Kind, Photo, TakenSource};
+use kinfolio_catalog::{Kind, PhotoFile, TakenSource};
 use kinfolio_common::limits::FREE_BYTES_MIN;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
+use kinfolio_core::household::settings;
 use kinfolio_core::services::ByteStream;
-use kinfolio_core::settings;
 use kinfolio_environment::PerProcess;
 use kinfolio_formats::embedded::embed;
 use kinfolio_formats::endings::{MOVIES, PICTURES};
@@ -37,7 +37,7 @@ static CLEANING: PerProcess<Semaphore> = PerProcess::new(|| Semaphore::new(2));
 /// A photo in the form in which it leaves.
 pub struct PhotoCopy {
     /// Its record, with the name, size and media type of the copy.
-    pub photo: Photo,
+    pub photo: PhotoFile,
     /// Its bytes.
     pub content: Content,
     /// What it lacks.
@@ -60,7 +60,11 @@ pub use drawing::Drawn;
 ///
 /// # Errors
 /// The purpose leaves it out, its original cannot be had, or it cannot be drawn or converted.
-pub async fn make(exporter: &Exporter, mut photo: Photo, purpose: Purpose) -> Result<PhotoCopy> {
+pub async fn make(
+    exporter: &Exporter,
+    mut photo: PhotoFile,
+    purpose: Purpose,
+) -> Result<PhotoCopy> {
     let keeps = purpose.keeps();
     let id = photo.id;
     if photo.hidden && !keeps.hidden {
@@ -69,7 +73,7 @@ pub async fn make(exporter: &Exporter, mut photo: Photo, purpose: Purpose) -> Re
     if photo.purged {
         return Err(LibraryError::Purged { id });
     }
-    kinfolio_core::photo::expect_content(&exporter.view(), &photo)?;
+    kinfolio_core::reading::photo::expect_content(&exporter.view(), &photo)?;
     photo.name = name(&photo, purpose);
     let mut warning = None;
     let content = if leaves_as_is(exporter, &photo, purpose).await? {
@@ -94,7 +98,7 @@ pub async fn make(exporter: &Exporter, mut photo: Photo, purpose: Purpose) -> Re
     })
 }
 
-async fn leaves_as_is(exporter: &Exporter, photo: &Photo, purpose: Purpose) -> Result<bool> {
+async fn leaves_as_is(exporter: &Exporter, photo: &PhotoFile, purpose: Purpose) -> Result<bool> {
     let keeps = purpose.keeps();
     let is_as_released = matches!(purpose, Purpose::Send(chosen) if !chosen.clean_videos);
     Ok(match (keeps.as_is, photo.metadata.kind) {
@@ -120,12 +124,13 @@ async fn leaves_as_is(exporter: &Exporter, photo: &Photo, purpose: Purpose) -> R
     })
 }
 
-async fn video(exporter: &Exporter, photo: &mut Photo, keeps: Keeps) -> Result<TempPath> {
+async fn video(exporter: &Exporter, photo: &mut PhotoFile, keeps: Keeps) -> Result<TempPath> {
     let _turn = CLEANING.acquire().await;
     exporter.files.fetch_original(photo).await?;
     let scratch = exporter.layout().scratch();
     let size = photo.size;
     let file = exporter
+        .tasks()
         .blocking(move || scratch_file(&scratch, size))
         .await?;
     let container = Container {
@@ -133,7 +138,12 @@ async fn video(exporter: &Exporter, photo: &mut Photo, keeps: Keeps) -> Result<T
         taken: taken(photo),
         position: photo.position.filter(|_| keeps.place),
     };
-    let written = clean_video::write(&exporter.originals().path(&photo.id), &file, container).await;
+    let written = clean_video::write(
+        &exporter.stores().originals.path(&photo.id),
+        &file,
+        container,
+    )
+    .await;
     written.map_err(|error| match error {
         FfmpegError::Missing => ExportError::NoFfmpeg,
         FfmpegError::Failed { reason } => ExportError::VideoNotCopied(reason),
@@ -170,7 +180,7 @@ fn scratch_file(folder: &Path, size: u64) -> Result<TempPath> {
 }
 
 /// The name of a photo for a purpose. A neutral one is the day and the beginning of the id: `2019-07-14-3fa85f64.jpg`.
-pub(crate) fn name(photo: &Photo, purpose: Purpose) -> String {
+pub(crate) fn name(photo: &PhotoFile, purpose: Purpose) -> String {
     if purpose.keeps().name {
         return photo.name.clone();
     }
@@ -198,7 +208,7 @@ fn has_ending(name: &str, endings: &[&str]) -> bool {
 }
 
 /// Makes a record describe its copy. The name gets the first ending, unless it has one of them.
-fn retype(photo: &mut Photo, endings: &[&str], mime: &str, size: u64) {
+fn retype(photo: &mut PhotoFile, endings: &[&str], mime: &str, size: u64) {
     if !has_ending(&photo.name, endings) {
         let stem = photo
             .name
@@ -240,7 +250,7 @@ impl PhotoCopy {
         details: Details,
         updates_exif: bool,
     ) -> Result<Option<Bytes>> {
-        let Photo {
+        let PhotoFile {
             id,
             size,
             ref metadata,
@@ -261,6 +271,7 @@ impl PhotoCopy {
             embed::with_details
         };
         exporter
+            .tasks()
             .blocking(move || {
                 Ok(write(&file, &id, details.sidecar.as_deref(), &details.now).map(Bytes::from))
             })

@@ -10,11 +10,11 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use kinfolio_catalog::album::{Album, AlbumOrder};
-use kinfolio_catalog::{Change, LabelKind, Photo, PhotoId, Revision, View, WallTime};
+use kinfolio_catalog::{FileHash, LabelKind, PhotoChange, PhotoFile, Revision, View, WallTime};
 use kinfolio_catalog::{Taken, TakenSource};
 use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 use kinfolio_core::error::Result;
-use kinfolio_core::past::Past;
+use kinfolio_core::reading::earlier_values::Past;
 use kinfolio_formats::details::{AlbumPlace, Described, Removed};
 use kinfolio_formats::xmp::writer::{CurrentDetails, FaceRegions, merged_sidecar, new_sidecar};
 use kinfolio_formats::xmp::{checksum, face_regions, packed};
@@ -47,7 +47,7 @@ pub(crate) struct NewSidecar {
 ///
 /// # Errors
 /// The photo is unknown, or the catalogue cannot be read.
-pub async fn xmp(exporter: &Exporter, id: PhotoId) -> Result<String> {
+pub async fn xmp(exporter: &Exporter, id: FileHash) -> Result<String> {
     let photo = exporter.record(id).await?;
     Ok(Details::read(exporter, &photo).await?.sidecar().text)
 }
@@ -70,7 +70,7 @@ impl AlbumCache {
 
 impl Details {
     /// Those of a photo's original.
-    pub(crate) async fn read(exporter: &Exporter, photo: &Photo) -> Result<Self> {
+    pub(crate) async fn read(exporter: &Exporter, photo: &PhotoFile) -> Result<Self> {
         let here = exporter.clone();
         let photo = photo.clone();
         let read = move |view: &View| {
@@ -78,7 +78,7 @@ impl Details {
             let mut now = current(&photo, &past);
             now.faces = regions(view, &photo)?;
             now.facts.album_places =
-                album_places(&photo, &here.state.albums.of(&here.shown().view())?);
+                album_places(&photo, &here.state.albums.of(&here.projection().view())?);
             Ok(Self {
                 now,
                 sidecar: past.sidecar().and_then(packed::unpack),
@@ -92,7 +92,7 @@ impl Details {
     }
 
     /// Those of its drawn copy, which is upright and has the adjustments in its pixels.
-    pub(crate) fn of_drawn(mut self, photo: &Photo, keeps: Keeps) -> Self {
+    pub(crate) fn of_drawn(mut self, photo: &PhotoFile, keeps: Keeps) -> Self {
         if !keeps.details {
             let all = self.now.facts;
             let facts = Described {
@@ -159,7 +159,7 @@ impl Details {
     }
 }
 
-fn regions(view: &View, photo: &Photo) -> Result<FaceRegions> {
+fn regions(view: &View, photo: &PhotoFile) -> Result<FaceRegions> {
     let file = &photo.metadata;
     let mut named = named_areas(&view.people_in(&photo.id)?);
     // The faces of a video are from several frames, and their rectangles mean nothing to other programs.
@@ -178,7 +178,7 @@ fn regions(view: &View, photo: &Photo) -> Result<FaceRegions> {
     })
 }
 
-fn album_places(photo: &Photo, albums: &Albums) -> Vec<AlbumPlace> {
+fn album_places(photo: &PhotoFile, albums: &Albums) -> Vec<AlbumPlace> {
     let places = photo.albums.iter().filter_map(|name| {
         let album = albums.get(name)?;
         let cover = album.cover == Some(photo.id);
@@ -196,7 +196,7 @@ fn album_places(photo: &Photo, albums: &Albums) -> Vec<AlbumPlace> {
 }
 
 /// When a photo was taken. `None` if only the time of a change to its file is known.
-pub(crate) fn taken(photo: &Photo) -> Option<WallTime> {
+pub(crate) fn taken(photo: &PhotoFile) -> Option<WallTime> {
     let read = photo.metadata.taken;
     let is_of_file = matches!(
         read.source,
@@ -205,7 +205,7 @@ pub(crate) fn taken(photo: &Photo) -> Option<WallTime> {
     (photo.taken_by_hand || !is_of_file || photo.taken_at != read.at).then_some(photo.taken_at)
 }
 
-fn current(photo: &Photo, past: &Past) -> CurrentDetails {
+fn current(photo: &PhotoFile, past: &Past) -> CurrentDetails {
     let metadata = &photo.metadata;
     let facts = Described {
         tags: photo.tags.clone(),
@@ -251,7 +251,7 @@ fn current(photo: &Photo, past: &Past) -> CurrentDetails {
 }
 
 /// What people removed of the details from files.
-fn removed(photo: &Photo, past: &Past) -> Removed {
+fn removed(photo: &PhotoFile, past: &Past) -> Removed {
     let labels = |list: LabelKind, has: &[String]| {
         let mut gone: Vec<String> = Vec::new();
         for label in past.said_by_files().flat_map(|by| by.adds(list)) {
@@ -261,7 +261,7 @@ fn removed(photo: &Photo, past: &Past) -> Removed {
         }
         gone
     };
-    let had = |so: fn(&Change) -> bool| past.said_by_files().any(so);
+    let had = |so: fn(&PhotoChange) -> bool| past.said_by_files().any(so);
     let fields = past.said_by_files().flat_map(|by| by.fields.keys());
     let fields = fields.filter(|name| !photo.fields.iter().any(|field| field.0 == **name));
     Removed {

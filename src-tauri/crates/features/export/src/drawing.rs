@@ -1,7 +1,7 @@
 //! Draws JPEG copies of photos from their originals.
 
 use bytes::Bytes;
-use kinfolio_catalog::{Adjustments, Kind, Photo};
+use kinfolio_catalog::{Adjustments, Kind, PhotoFile};
 use kinfolio_core::error::{IoContext, LibraryError, Result, preview_error};
 use kinfolio_environment::PerProcess;
 use kinfolio_formats::embedded::{embed, for_drawn_copy};
@@ -34,7 +34,7 @@ pub struct Drawn {
 
 impl Drawn {
     /// A raw file is drawn from the JPEG in it, which some cameras keep small. All leave out the sensor's margin.
-    pub(crate) fn warning(&self, photo: &Photo, keeps: Keeps) -> Option<ExportError> {
+    pub(crate) fn warning(&self, photo: &PhotoFile, keeps: Keeps) -> Option<ExportError> {
         let (width, height) = self.details.now.faces.pixels;
         let full = photo
             .adjustments
@@ -61,23 +61,31 @@ impl Drawn {
 /// [`LibraryError::NoPreview`] for files that cannot be displayed; [`LibraryError::OriginalMissing`].
 pub async fn whole(
     exporter: &Exporter,
-    photo: &Photo,
+    photo: &PhotoFile,
     adjustments: Adjustments,
     edge: Option<u32>,
 ) -> Result<Bytes> {
     let id = photo.id;
     let orientation = photo.metadata.orientation;
     draw(exporter, photo, move |here| {
-        let drawn = here
-            .previews()
-            .whole(&id, here.originals(), orientation, adjustments, edge);
+        let drawn = here.stores().previews.whole(
+            &id,
+            &here.stores().originals,
+            orientation,
+            adjustments,
+            edge,
+        );
         drawn.map_err(|error| preview_error(here.layout().root(), error))
     })
     .await
 }
 
 /// Draws a picture. It has no metadata of the original but those that the purpose keeps.
-pub(crate) async fn jpeg(exporter: &Exporter, photo: &Photo, purpose: Purpose) -> Result<Drawn> {
+pub(crate) async fn jpeg(
+    exporter: &Exporter,
+    photo: &PhotoFile,
+    purpose: Purpose,
+) -> Result<Drawn> {
     let keeps = purpose.keeps();
     let how = Rendering {
         orientation: photo.metadata.orientation,
@@ -90,12 +98,15 @@ pub(crate) async fn jpeg(exporter: &Exporter, photo: &Photo, purpose: Purpose) -
     let file = photo.metadata.clone();
     let taken = taken(photo);
     let copy = move |here: &Exporter| {
-        let drawn = here.previews().render(&id, here.originals(), how);
+        let drawn = here
+            .stores()
+            .previews
+            .render(&id, &here.stores().originals, how);
         let drawn = drawn.map_err(|error| match preview_error(here.layout().root(), error) {
             LibraryError::NoPreview { reason, .. } => ExportError::NotDrawn(reason).into(),
             error => error,
         })?;
-        let path = here.originals().path(&id);
+        let path = here.stores().originals.path(&id);
         if keeps.details {
             let original = std::fs::read(&path).doing("read", &path)?;
             details.sidecar = Some(for_drawn_copy(&original, details.sidecar.as_deref()));
@@ -121,7 +132,7 @@ pub(crate) async fn jpeg(exporter: &Exporter, photo: &Photo, purpose: Purpose) -
 /// Runs work that reads the original, which is downloaded if it is not here.
 async fn draw<T: Send + 'static>(
     exporter: &Exporter,
-    photo: &Photo,
+    photo: &PhotoFile,
     work: impl FnOnce(&Exporter) -> Result<T> + Send + 'static,
 ) -> Result<T> {
     if photo.purged {
@@ -135,5 +146,5 @@ async fn draw<T: Send + 'static>(
         let _turn = turn;
         work(&here)
     };
-    exporter.blocking(drawing).await
+    exporter.tasks().blocking(drawing).await
 }

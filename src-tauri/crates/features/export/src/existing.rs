@@ -5,7 +5,7 @@ use std::fs::{self, File};
 use std::io::Read;
 use std::path::Path;
 
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 use kinfolio_formats::embedded::embed;
 use kinfolio_formats::xmp::writer::is_of_other;
@@ -84,7 +84,7 @@ pub(crate) fn at(path: &Path, copy: &PhotoCopy, request: &Request) -> Option<Exi
 }
 
 /// Whether an earlier export wrote this sidecar for another photo.
-pub(crate) fn is_sidecar_of_other(sidecar: &Path, photo: &PhotoId) -> bool {
+pub(crate) fn is_sidecar_of_other(sidecar: &Path, photo: &FileHash) -> bool {
     let mut text = Vec::new();
     let read = File::open(sidecar)
         .and_then(|file| file.take(SIDECAR_BYTES_MAX as u64).read_to_end(&mut text));

@@ -27,14 +27,14 @@ use std::fs;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use kinfolio_catalog::{Photo, PhotoId};
+use kinfolio_catalog::{FileHash, PhotoFile};
 use kinfolio_common::hex_id;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::event::Listener;
-use kinfolio_core::jobs::{self, Entry, Jobs};
-use kinfolio_core::query::{self, Searcher};
-use kinfolio_core::selection::Selection;
+use kinfolio_core::reading::query::{self, Searcher};
+use kinfolio_core::reading::selection::Selection;
 use kinfolio_core::services::PhotoFiles;
+use kinfolio_core::tasks::jobs::{self, Entry, Jobs};
 use kinfolio_environment::activity;
 use kinfolio_environment::random;
 use tokio::sync::{Semaphore, SemaphorePermit, watch};
@@ -131,7 +131,7 @@ pub struct Job {
 #[derive(Clone, Debug)]
 pub struct Failed {
     /// Its id.
-    pub id: PhotoId,
+    pub id: FileHash,
     /// Its file name, or its id if there is no such photo.
     pub name: String,
     /// The reason.
@@ -232,7 +232,7 @@ impl Exporter {
         }
     }
 
-    async fn record(&self, id: PhotoId) -> Result<Photo> {
+    async fn record(&self, id: FileHash) -> Result<PhotoFile> {
         self.read(move |view| view.photo(&id)?.ok_or(LibraryError::PhotoUnknown { id }))
             .await
     }
@@ -283,10 +283,10 @@ pub async fn start(exporter: &Exporter, request: Request) -> Result<Job> {
         let made = fs::create_dir_all(&to);
         made.map_err(|source| ExportError::Folder { path: to, source }.into())
     };
-    exporter.blocking(make).await?;
+    exporter.tasks().blocking(make).await?;
     let job = Job::new(ExportId(random()), request.to.clone());
     let (publisher, watcher) = watch::channel(job.clone());
-    let stop = exporter.closing().child_token();
+    let stop = exporter.tasks().closing().child_token();
     exporter.state.jobs.add(watcher, stop.clone());
     let run = run::run(exporter.clone(), request, publisher, stop);
     exporter.tasks().spawn(activity::track("export", run));

@@ -8,12 +8,12 @@ use std::collections::{BTreeMap, HashSet, VecDeque};
 use std::path::Path;
 
 use futures_util::{Stream, StreamExt, stream};
-use kinfolio_catalog::{FieldType, Kind, Photo, PhotoId, Precision, WallTime};
+use kinfolio_catalog::{FieldType, FileHash, Kind, PhotoFile, Precision, WallTime};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::photo;
-use kinfolio_core::query::{Wanted, parse, search};
-use kinfolio_core::selection::Selection;
-use kinfolio_core::settings::settings;
+use kinfolio_core::household::settings::settings;
+use kinfolio_core::reading::photo;
+use kinfolio_core::reading::query::{Wanted, parse, search};
+use kinfolio_core::reading::selection::Selection;
 use kinfolio_environment::random;
 
 use crate::part::Part;
@@ -130,11 +130,11 @@ struct Listing {
 }
 
 enum Rest {
-    Ids(VecDeque<PhotoId>),
+    Ids(VecDeque<FileHash>),
     Query {
         query: String,
-        except: HashSet<PhotoId>,
-        of_items: bool,
+        except: HashSet<FileHash>,
+        of_whole_photos: bool,
         cursor: Option<String>,
     },
     Nothing,
@@ -143,16 +143,16 @@ enum Rest {
 impl Rest {
     fn of(photos: Selection) -> Self {
         match photos {
-            // An item has one row, that of its photo.
-            Selection::Ids(ids) | Selection::Items(ids) => Self::Ids(ids.into()),
+            // A photo has one row, that of its photo.
+            Selection::Ids(ids) | Selection::WholePhotos(ids) => Self::Ids(ids.into()),
             Selection::Query {
                 query,
                 except,
-                of_items,
+                of_whole_photos,
             } => Self::Query {
                 query,
                 except,
-                of_items,
+                of_whole_photos,
                 cursor: None,
             },
         }
@@ -181,7 +181,7 @@ impl Listing {
             Rest::Query {
                 query,
                 except,
-                of_items,
+                of_whole_photos,
                 cursor,
             } => {
                 let wanted = Wanted {
@@ -190,7 +190,7 @@ impl Listing {
                     cursor: cursor.take(),
                     sort: None,
                     forms: false,
-                    of_items: *of_items,
+                    of_whole_photos: *of_whole_photos,
                 };
                 let mut page = search(&self.exporter.searcher, wanted).await?;
                 page.photos.retain(|photo| !except.contains(&photo.id));
@@ -219,7 +219,7 @@ struct Table {
 }
 
 impl Table {
-    fn photo(&self, photo: &Photo) -> String {
+    fn photo(&self, photo: &PhotoFile) -> String {
         let metadata = &photo.metadata;
         let text = |text: &str| Cell::Text(text.to_owned());
         let list = |labels: &[String]| Cell::Text(labels.join("; "));

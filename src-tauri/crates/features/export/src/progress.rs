@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 use kinfolio_core::error::LibraryError;
 use tokio::sync::watch;
 use tokio::time::Instant;
@@ -61,19 +61,19 @@ impl Progress {
         (self.exporter.listener)(told);
     }
 
-    pub(crate) fn fail(&mut self, id: PhotoId, name: &str, error: &LibraryError) {
+    pub(crate) fn fail(&mut self, id: FileHash, name: &str, error: &LibraryError) {
         self.change(|job| {
             job.failed_count += 1;
             list(&mut job.failed, id, name, error);
         });
     }
 
-    pub(crate) fn warn(&mut self, id: PhotoId, name: &str, warning: impl Into<LibraryError>) {
+    pub(crate) fn warn(&mut self, id: FileHash, name: &str, warning: impl Into<LibraryError>) {
         self.change(|job| list(&mut job.warned, id, name, &warning.into()));
     }
 }
 
-fn list(all: &mut Vec<Failed>, id: PhotoId, name: &str, error: &LibraryError) {
+fn list(all: &mut Vec<Failed>, id: FileHash, name: &str, error: &LibraryError) {
     if all.len() < FAILED_MAX {
         all.push(Failed {
             id,

@@ -7,10 +7,10 @@ use std::mem;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use kinfolio_catalog::{Crop, Kind, LabelKind, PhotoId};
+use kinfolio_catalog::{Crop, FileHash, Kind, LabelKind};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::selection::Selection;
-use kinfolio_core::{labels, query};
+use kinfolio_core::reading::selection::Selection;
+use kinfolio_core::reading::{labels, query};
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
@@ -44,7 +44,7 @@ pub(crate) async fn run(
         is_full: false,
     };
     let ended = export.all().await;
-    let by_a_person = export.stop.is_cancelled() && !exporter.closing().is_cancelled();
+    let by_a_person = export.stop.is_cancelled() && !exporter.tasks().closing().is_cancelled();
     export.progress.change(|job| {
         job.current = None;
         job.state = match ended {
@@ -69,7 +69,7 @@ struct Export<'a> {
     /// The albums that the query asks for, the shortest name first.
     named_albums: Vec<String>,
     /// What the searches of albums find, if each album is written.
-    smart_albums: Vec<(String, HashSet<PhotoId>)>,
+    smart_albums: Vec<(String, HashSet<FileHash>)>,
     /// The device number of the target disk.
     device: u64,
     /// Whether that disk had no space for a photo.
@@ -91,7 +91,7 @@ impl Export<'_> {
         let request = Arc::clone(&self.request);
         let _turn = self.unless_stopped(exporter.state.turn()).await?;
         let to = request.to.clone();
-        self.device = exporter.blocking(move || device_of(&to)).await?;
+        self.device = exporter.tasks().blocking(move || device_of(&to)).await?;
         if let Selection::Query { query, .. } = &request.photos {
             let query = query::parse(exporter, query)?;
             let albums = labels::list(exporter, LabelKind::Albums, false).await?;
@@ -124,7 +124,7 @@ impl Export<'_> {
     }
 
     /// Exports the files of a photo, or lists why they failed. Returns an error only if the export was stopped.
-    async fn photo(&mut self, files: Vec<PhotoId>) -> Result<()> {
+    async fn photo(&mut self, files: Vec<FileHash>) -> Result<()> {
         let mut copies = Vec::new();
         for id in files {
             let mut name = id.to_string();
@@ -137,7 +137,7 @@ impl Export<'_> {
         let albums = self.albums(&copies);
         let request = Arc::clone(&self.request);
         let mut names = mem::take(&mut self.names);
-        let placing = self.exporter.blocking(move || {
+        let placing = self.exporter.tasks().blocking(move || {
             let places: Vec<_> = albums
                 .iter()
                 .map(|album| places(&mut names, &request, &copies, album))
@@ -165,7 +165,7 @@ impl Export<'_> {
         Ok(())
     }
 
-    async fn copy(&mut self, id: PhotoId, name: &mut String) -> Result<PhotoCopy> {
+    async fn copy(&mut self, id: FileHash, name: &mut String) -> Result<PhotoCopy> {
         let photo = self.unless_stopped(self.exporter.record(id)).await?;
         name.clone_from(&photo.name);
         self.progress
@@ -226,7 +226,7 @@ impl Export<'_> {
         vec![named.or(all.first()).cloned().unwrap_or_default()]
     }
 
-    fn fail(&mut self, id: PhotoId, name: &str, error: &LibraryError) -> Result<()> {
+    fn fail(&mut self, id: FileHash, name: &str, error: &LibraryError) -> Result<()> {
         if self.stop.is_cancelled() {
             return Err(LibraryError::Closing);
         }

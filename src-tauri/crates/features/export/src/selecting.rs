@@ -3,10 +3,10 @@
 use std::collections::HashSet;
 use std::time::Duration;
 
-use kinfolio_catalog::{PhotoId, View};
+use kinfolio_catalog::{FileHash, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::query::{self, Wanted, search};
-use kinfolio_core::selection::{Selection, selected};
+use kinfolio_core::reading::query::{self, Wanted, search};
+use kinfolio_core::reading::selection::{Selection, selected};
 
 use crate::Exporter;
 use crate::purpose::Purpose;
@@ -24,7 +24,7 @@ const INDEX_PATIENCE: Duration = Duration::from_secs(5);
 pub async fn check(exporter: &Exporter, selection: &Selection) -> Result<()> {
     match selection {
         Selection::Query { query, .. } => query::parse(exporter, query).map(drop),
-        Selection::Ids(ids) | Selection::Items(ids) => {
+        Selection::Ids(ids) | Selection::WholePhotos(ids) => {
             selected(&exporter.searcher, Selection::Ids(ids.clone()))
                 .await
                 .map(drop)
@@ -37,17 +37,17 @@ pub(crate) async fn photos(
     exporter: &Exporter,
     selection: Selection,
     purpose: Purpose,
-) -> Result<Vec<Vec<PhotoId>>> {
+) -> Result<Vec<Vec<FileHash>>> {
     // Other people get only the file that is shown.
-    let with_parts = selection.is_of_items() && purpose.keeps().details;
+    let with_parts = selection.is_of_whole_photos() && purpose.keeps().details;
     let ids = match selection {
-        Selection::Ids(ids) | Selection::Items(ids) => ids,
+        Selection::Ids(ids) | Selection::WholePhotos(ids) => ids,
         Selection::Query {
             query,
             except,
-            of_items,
+            of_whole_photos,
         } => {
-            let mut found = found_by(exporter, query, of_items).await?;
+            let mut found = found_by(exporter, query, of_whole_photos).await?;
             found.retain(|id| !except.contains(id));
             found
         }
@@ -57,7 +57,7 @@ pub(crate) async fn photos(
         let mut photos = Vec::new();
         for id in ids {
             if left.contains(&id) {
-                let mut files = view.item(&id)?;
+                let mut files = view.files_of_photo(&id)?;
                 files.retain(|file| left.remove(file) || with_parts);
                 files.extend(left.take(&id));
                 photos.push(files);
@@ -68,8 +68,13 @@ pub(crate) async fn photos(
     exporter.read(group).await
 }
 
-async fn found_by(exporter: &Exporter, query: String, of_items: bool) -> Result<Vec<PhotoId>> {
-    let indexed = tokio::time::timeout(INDEX_PATIENCE, exporter.wait_until_indexed()).await;
+async fn found_by(
+    exporter: &Exporter,
+    query: String,
+    of_whole_photos: bool,
+) -> Result<Vec<FileHash>> {
+    let indexed =
+        tokio::time::timeout(INDEX_PATIENCE, exporter.projection().wait_until_indexed()).await;
     if !matches!(indexed, Ok(Ok(()))) {
         // If a full disk blocks the index, an export of the photos that it knows is even more useful.
         tracing::warn!(
@@ -85,7 +90,7 @@ async fn found_by(exporter: &Exporter, query: String, of_items: bool) -> Result<
             cursor,
             sort: None,
             forms: false,
-            of_items,
+            of_whole_photos,
         };
         let page = search(&exporter.searcher, wanted).await?;
         found.extend(page.photos.iter().map(|photo| photo.id));

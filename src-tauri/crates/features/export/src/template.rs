@@ -6,7 +6,7 @@
 use std::path::PathBuf;
 use std::str::FromStr;
 
-use kinfolio_catalog::Photo;
+use kinfolio_catalog::PhotoFile;
 
 /// The default template: all photos in the folder itself, under their own names.
 pub const TEMPLATE: &str = "{name}";
@@ -100,7 +100,7 @@ impl Template {
 
     /// The path of a photo relative to the export folder. From the second photo with the same path
     /// on, `number` is part of the name.
-    pub(crate) fn path(&self, photo: &Photo, album: &str, number: u32) -> PathBuf {
+    pub(crate) fn path(&self, photo: &PhotoFile, album: &str, number: u32) -> PathBuf {
         let mut path = PathBuf::new();
         for (at, part) in (1..).zip(&self.parts) {
             let mut name = String::new();
@@ -122,7 +122,7 @@ impl Template {
     }
 }
 
-fn filled(hole: &str, photo: &Photo, album: &str) -> String {
+fn filled(hole: &str, photo: &PhotoFile, album: &str) -> String {
     let taken = photo.taken_at.to_string();
     let day = |range: std::ops::Range<usize>| taken.get(range).unwrap_or("0").to_owned();
     let (stem, ext) = match photo.name.rsplit_once('.') {

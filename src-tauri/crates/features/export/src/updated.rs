@@ -10,9 +10,10 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{fs, io};
 
-use kinfolio_core::background::{self, Change, Errors, Next, Worker};
 use kinfolio_core::error::Result;
-use kinfolio_core::files::StateFile;
+use kinfolio_core::folder::files::StateFile;
+use kinfolio_core::folder::layout::Layout;
+use kinfolio_core::tasks::worker::{self, Errors, Next, Trigger, Worker};
 use kinfolio_messages::Trouble;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
@@ -54,8 +55,8 @@ pub(crate) struct State {
     added: watch::Sender<()>,
 }
 
-fn list_file(exporter: &Exporter) -> StateFile<Vec<Folder>> {
-    StateFile::json(exporter.layout().updated_folders())
+fn list_file(layout: &Layout) -> StateFile<Vec<Folder>> {
+    StateFile::json(layout.updated_folders())
 }
 
 /// The folders. They have no status until this process has looked at them.
@@ -63,7 +64,7 @@ fn list_file(exporter: &Exporter) -> StateFile<Vec<Folder>> {
 /// # Errors
 /// The list cannot be read.
 pub fn list(exporter: &Exporter) -> Result<Vec<(Option<Status>, Folder)>> {
-    let folders = list_file(exporter).read()?;
+    let folders = list_file(exporter.layout()).read()?;
     let statuses = exporter.state.updated.statuses.lock();
     Ok(folders
         .into_iter()
@@ -106,7 +107,7 @@ pub async fn add(exporter: &Exporter, folder: Folder) -> Result<()> {
         }
         OwnFiles::begin(&path, here.device())
     };
-    exporter.blocking(prepare).await?;
+    exporter.tasks().blocking(prepare).await?;
     replace(exporter, &folder.path.clone(), Some(folder)).await
 }
 
@@ -120,7 +121,7 @@ pub async fn remove(exporter: &Exporter, path: &Path) -> Result<()> {
 
 async fn replace(exporter: &Exporter, path: &Path, with: Option<Folder>) -> Result<()> {
     let state = &exporter.state.updated;
-    let file = list_file(exporter);
+    let file = list_file(exporter.layout());
     let mut trees = state.trees.lock().await;
     let mut all = file.read()?.unwrap_or_default();
     let real = fs::canonicalize(path).ok();
@@ -132,7 +133,7 @@ async fn replace(exporter: &Exporter, path: &Path, with: Option<Folder>) -> Resu
         return Err(ExportError::LeftAlone(path.to_owned(), messages::NOT_UPDATED).into());
     }
     all.extend(with);
-    exporter.blocking(move || file.write(&all)).await?;
+    exporter.tasks().blocking(move || file.write(&all)).await?;
     for folder in old {
         trees.remove(&folder.path);
         state.statuses.lock().remove(&folder.path);
@@ -172,14 +173,14 @@ pub async fn update(exporter: &Exporter) -> Result<()> {
 
 /// Updates the folders after each change, until the library closes.
 pub fn start(exporter: &Exporter) {
-    background::start(exporter, UpdatingFolders);
+    worker::start(exporter, UpdatingFolders);
 }
 
 struct UpdatingFolders;
 
 impl Worker<Exporter> for UpdatingFolders {
     const ERRORS: Errors<Exporter> = Errors::Log("no folder is kept up to date");
-    const CHANGES: &'static [Change] = &[Change::Catalogue];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue];
     const COLLECT: Duration = Duration::from_secs(2);
 
     fn own_changes(exporter: &Exporter) -> Option<watch::Receiver<()>> {
@@ -190,7 +191,7 @@ impl Worker<Exporter> for UpdatingFolders {
         if list(exporter)?.is_empty() {
             return Ok(Next::Change);
         }
-        exporter.after_first_photos().await;
+        exporter.tasks().after_first_photos().await;
         update(exporter).await?;
         Ok(Next::Within(RETRY))
     }

@@ -9,9 +9,9 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use futures_util::{StreamExt, TryStreamExt, stream};
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::selection::Selection;
+use kinfolio_core::reading::selection::Selection;
 use kinfolio_core::services::ByteStream;
 use parking_lot::Mutex;
 use rawzip::ZipArchiveWriter;
@@ -40,7 +40,7 @@ pub trait Permit: Send + Sync + 'static {
     fn is_valid(&self) -> bool;
 
     /// Whether it still includes this photo. Nothing is said about one that it does not include.
-    fn includes(&self, _id: PhotoId) -> impl Future<Output = Result<bool>> + Send {
+    fn includes(&self, _id: FileHash) -> impl Future<Output = Result<bool>> + Send {
         async { Ok(true) }
     }
 }
@@ -53,7 +53,7 @@ pub fn zip(
     permit: impl Permit,
 ) -> ByteStream {
     let (sender, receiver) = mpsc::channel(4);
-    let closing = exporter.closing();
+    let closing = exporter.tasks().closing();
     let buffer = Buffer::default();
     let zip = Zip {
         exporter: exporter.clone(),
@@ -123,7 +123,7 @@ impl<P: Permit> Zip<P> {
         self.output.send().await
     }
 
-    async fn copy(&mut self, id: PhotoId) -> Result<Option<PhotoCopy>> {
+    async fn copy(&mut self, id: FileHash) -> Result<Option<PhotoCopy>> {
         let photo = self.exporter.read(move |view| Ok(view.photo(&id)?)).await?;
         let (Some(photo), true) = (photo, self.permit.includes(id).await?) else {
             return Ok(None);

@@ -12,7 +12,7 @@ use crate::sidecar_finder::read_bounded;
 use kinfolio_common::limits::TAKEOUT_JSON_BYTES_MAX;
 use kinfolio_formats::taken::Evidence;
 use kinfolio_formats::takeout::{self, JsonKind, names};
-use kinfolio_metadata::PhotoId;
+use kinfolio_metadata::FileHash;
 
 /// Photos in a Takeout have names of at most this length without their extension, in characters.
 const STEM_MAX: usize = 47;
@@ -32,7 +32,7 @@ pub struct LateJson {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DescribedPhoto {
     /// The photo's id.
-    pub id: PhotoId,
+    pub id: FileHash,
     /// Its name when it was imported.
     pub name: String,
     /// Its size in bytes.
@@ -43,14 +43,14 @@ pub struct DescribedPhoto {
 #[derive(Debug, Default)]
 pub struct EarlierJsons {
     /// By the name of their folder and their own without `.json`. `None` if several files have both.
-    files: HashMap<(String, String), Option<PhotoId>>,
+    files: HashMap<(String, String), Option<FileHash>>,
     /// The files about albums, by the name of their folder.
-    albums: HashMap<String, PhotoId>,
+    albums: HashMap<String, FileHash>,
 }
 
 impl EarlierJsons {
     /// Adds a file of the library, if it has the name of a JSON file.
-    pub fn add(&mut self, folder: &str, name: &str, id: PhotoId) {
+    pub fn add(&mut self, folder: &str, name: &str, id: FileHash) {
         if let Some(name) = names::folded(name).strip_suffix(".json") {
             if names::is_album(name) && !names::is_year(&folder_name(folder)) {
                 self.albums.insert(folder_name(folder), id);
@@ -61,12 +61,12 @@ impl EarlierJsons {
     }
 
     /// The JSON about the album that this folder is.
-    pub fn album(&self, folder: &str) -> Option<PhotoId> {
+    pub fn album(&self, folder: &str) -> Option<FileHash> {
         self.albums.get(&folder_name(folder)).copied()
     }
 
     /// The JSON about the photo with this name in this folder.
-    pub fn find(&self, folder: &str, photo: &str) -> Option<PhotoId> {
+    pub fn find(&self, folder: &str, photo: &str) -> Option<FileHash> {
         let folder = folder_name(folder);
         let mut names = names::candidates(&names::folded(photo)).into_iter();
         *names.find_map(|name| self.files.get(&(folder.clone(), name)))?

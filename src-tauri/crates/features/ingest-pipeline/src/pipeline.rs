@@ -37,7 +37,7 @@ use kinfolio_formats::details::{Described, LibraryEntry};
 use kinfolio_formats::sidecars::SidecarDetails;
 use kinfolio_formats::taken::FileDates;
 use kinfolio_messages::Message;
-use kinfolio_metadata::{Kind, Metadata, PhotoId};
+use kinfolio_metadata::{FileHash, Kind, Metadata};
 use kinfolio_pixels::source::Source;
 use kinfolio_stores::Cancel;
 use kinfolio_stores::metadata;
@@ -237,7 +237,7 @@ impl Pipeline {
         work::run(&self, paths, sink, cancel)
     }
 
-    fn is_recorded(&self, id: &PhotoId) -> bool {
+    fn is_recorded(&self, id: &FileHash) -> bool {
         self.duplicates.presence(id) == Presence::Recorded
     }
 
@@ -253,7 +253,7 @@ impl Pipeline {
     fn inspect(
         &self,
         source: Source,
-        id: &PhotoId,
+        id: &FileHash,
         name: &str,
         modified: Option<SystemTime>,
         beside: SidecarDetails,

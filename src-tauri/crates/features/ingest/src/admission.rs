@@ -8,12 +8,12 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use jiff::tz::TimeZone;
-use kinfolio_catalog::{ActionId, Change, EditContext, ImportId, LabelKind, PhotoId};
+use kinfolio_catalog::{ActionId, EditContext, FileHash, ImportId, LabelKind, PhotoChange};
 use kinfolio_core::error::Result;
-use kinfolio_core::features;
-use kinfolio_core::photo::GUEST_FOLDER;
-use kinfolio_core::settings::{self, settings};
-use kinfolio_core::submit::{Sent, edit_context};
+use kinfolio_core::household::settings::{self, settings};
+use kinfolio_core::reading::photo::GUEST_FOLDER;
+use kinfolio_core::writing::feature_level;
+use kinfolio_core::writing::submit::{Sent, edit_context};
 use kinfolio_formats::Described;
 use kinfolio_ingest_pipeline::{Candidate, Pipeline, PipelineOptions};
 use kinfolio_messages::Message;
@@ -43,7 +43,7 @@ pub(crate) enum Verdict {
 /// What was written so far.
 #[derive(Default)]
 pub(crate) struct Written {
-    pub(crate) added: Vec<PhotoId>,
+    pub(crate) added: Vec<FileHash>,
     /// The number of photos where a file filled in a missing or estimated value.
     pub(crate) completed: u64,
     /// Files that say something else than their photo, with the differences.
@@ -68,14 +68,14 @@ pub(crate) struct Admission {
     pub(crate) albums: Vec<String>,
     batch: Batch,
     /// The files that stay in place, until that is written with the batch.
-    in_place: Vec<(PhotoId, FileInPlace)>,
+    in_place: Vec<(FileHash, FileInPlace)>,
     /// The same for files whose original this device has already.
-    duplicates_in_place: Vec<(PhotoId, FileInPlace)>,
+    duplicates_in_place: Vec<(FileHash, FileInPlace)>,
     merger: MetadataMerger,
     arrangements: Arrangements,
     folders: Folders,
     /// Existing photos whose files this source has brought too, until that is written.
-    delivered: Vec<PhotoId>,
+    delivered: Vec<FileHash>,
     pub(crate) written: Written,
 }
 
@@ -83,7 +83,8 @@ pub(crate) struct Admission {
 impl Drop for Admission {
     fn drop(&mut self) {
         self.ingest
-            .claims()
+            .stores()
+            .claims
             .release(self.batch.ids().iter().copied());
     }
 }
@@ -122,8 +123,8 @@ impl Admission {
             ..PipelineOptions::default()
         };
         Pipeline::new(
-            ingest.originals().clone(),
-            ingest.previews().clone(),
+            ingest.stores().originals.clone(),
+            ingest.stores().previews.clone(),
             Box::new(self.finder()),
             options,
         )
@@ -147,9 +148,9 @@ impl Admission {
         };
         if let Some(file) = prepared.in_place {
             self.in_place.push((id, file));
-        } else if !ingest.originals().holds(&id) {
+        } else if !ingest.stores().originals.holds(&id) {
             // Previews that were drawn meanwhile must go too. The next start would also delete them.
-            let _ = ingest.previews().remove(&id);
+            let _ = ingest.stores().previews.remove(&id);
             return Ok(Verdict::Vanished);
         }
         let mut described = if self.rights.has_labels {
@@ -159,8 +160,8 @@ impl Admission {
         };
         // A new version of a file in place must not show what the earlier one hides. It gets no labels, because it
         // may be another photo altogether.
-        if let Some(earlier) = ingest.in_place().at(&prepared.path)
-            && let Some(earlier) = ingest.shown().view().photo(&earlier)?
+        if let Some(earlier) = ingest.stores().in_place.at(&prepared.path)
+            && let Some(earlier) = ingest.projection().view().photo(&earlier)?
         {
             described.hidden |= earlier.hidden;
             described.archived |= earlier.archived;
@@ -172,9 +173,9 @@ impl Admission {
         self.note_undefined(&described);
         self.arrangements.note(id, true, &described.album_places);
         // The record of a new photo has no adjustments.
-        let adjusted = Change {
+        let adjusted = PhotoChange {
             adjustments: described.adjustments,
-            ..Change::default()
+            ..PhotoChange::default()
         };
         self.merger.note(id, String::new(), adjusted, &[]);
         let source = ImportSource {
@@ -185,7 +186,7 @@ impl Admission {
             tags: &self.tags,
             albums: &self.albums,
             fields: &settings(&ingest).fields,
-            level: features::level(&ingest)?,
+            level: feature_level::level(&ingest)?,
         };
         let mut warnings = prepared.metadata.warnings.clone();
         warnings.extend(prepared.advice);
@@ -208,7 +209,7 @@ impl Admission {
     /// The description without the albums that are closed to the origin. An uploader arranges no album.
     fn allowed(&self, mut described: Described) -> Result<Described> {
         let albums = record::united(LabelKind::Albums, &[], &described.albums);
-        let view = self.ingest.shown().view();
+        let view = self.ingest.projection().view();
         described.albums = self.origin.allowed_albums(&view, albums)?;
         if self.origin.uploader().is_some() {
             described.album_places.clear();

@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, HashSet};
 
 use kinfolio_catalog::album::{AlbumOrder, AlbumSetting, SEQUENCE_MAX};
-use kinfolio_catalog::{FeatureLevel, LabelKind, PhotoId, SettingsChange, View};
+use kinfolio_catalog::{FeatureLevel, FileHash, LabelKind, SettingsChange, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::{features, submit};
+use kinfolio_core::writing::{feature_level, submit};
 use kinfolio_formats::details::AlbumPlace;
 
 use crate::Ingest;
@@ -16,16 +16,16 @@ pub(crate) struct Arrangements(BTreeMap<String, Arrangement>);
 
 struct Arrangement {
     /// One of its photos.
-    member: PhotoId,
+    member: FileHash,
     has_new_photos: bool,
     order: AlbumOrder,
     folder: Option<String>,
-    cover: Option<PhotoId>,
-    numbered: Vec<(usize, PhotoId)>,
+    cover: Option<FileHash>,
+    numbered: Vec<(usize, FileHash)>,
 }
 
 impl Arrangements {
-    pub(crate) fn note(&mut self, id: PhotoId, is_new: bool, places: &[AlbumPlace]) {
+    pub(crate) fn note(&mut self, id: FileHash, is_new: bool, places: &[AlbumPlace]) {
         for place in places {
             let Ok(name) = LabelKind::Albums.label(&place.album) else {
                 continue;
@@ -51,7 +51,7 @@ impl Arrangements {
 
     /// Records them. Their photos must be recorded already.
     pub(crate) async fn write(self, ingest: &Ingest) -> Result<()> {
-        if self.0.is_empty() || features::level(ingest)? < FeatureLevel::ALBUM_SETTINGS {
+        if self.0.is_empty() || feature_level::level(ingest)? < FeatureLevel::ALBUM_SETTINGS {
             return Ok(());
         }
         for change in ingest.read(move |view| self.changes(view)).await? {

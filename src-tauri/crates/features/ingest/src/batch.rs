@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use bytes::Bytes;
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 use tokio::time::Instant;
 
 /// The first photos of an import are sent one by one, so that they appear at once.
@@ -22,7 +22,7 @@ const WAIT_MAX: Duration = Duration::from_secs(1);
 /// Records that wait to be sent together.
 #[derive(Debug, Default)]
 pub(crate) struct Batch {
-    ids: Vec<PhotoId>,
+    ids: Vec<FileHash>,
     payloads: Vec<Bytes>,
     bytes: usize,
     /// When the first of them was added.
@@ -33,7 +33,7 @@ pub(crate) struct Batch {
 
 impl Batch {
     /// Adds a record.
-    pub(crate) fn push(&mut self, id: PhotoId, payload: Bytes, now: Instant) {
+    pub(crate) fn push(&mut self, id: FileHash, payload: Bytes, now: Instant) {
         self.begun.get_or_insert(now);
         self.bytes += payload.len();
         self.ids.push(id);
@@ -55,7 +55,7 @@ impl Batch {
     }
 
     /// Empties it, and returns the photos.
-    pub(crate) fn take(&mut self) -> Vec<PhotoId> {
+    pub(crate) fn take(&mut self) -> Vec<FileHash> {
         let sent = self.sent + self.ids.len() as u64;
         std::mem::replace(
             self,
@@ -72,7 +72,7 @@ impl Batch {
         self.payloads.push(payload);
     }
 
-    pub(crate) fn ids(&self) -> &[PhotoId] {
+    pub(crate) fn ids(&self) -> &[FileHash] {
         &self.ids
     }
 
@@ -91,7 +91,7 @@ mod tests {
             for i in 0..count {
                 let payload = Bytes::from(vec![0; bytes_each]);
                 batch.push(
-                    PhotoId([u8::try_from(i % 256).unwrap(); 32]),
+                    FileHash([u8::try_from(i % 256).unwrap(); 32]),
                     payload,
                     begun,
                 );
@@ -104,7 +104,7 @@ mod tests {
         for i in 0..records {
             let payload = Bytes::from(vec![0; bytes_each]);
             batch.push(
-                PhotoId([u8::try_from(i % 256).unwrap(); 32]),
+                FileHash([u8::try_from(i % 256).unwrap(); 32]),
                 payload,
                 begun,
             );

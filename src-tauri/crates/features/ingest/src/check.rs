@@ -5,12 +5,12 @@ mod copies;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use kinfolio_catalog::{ImportId, PhotoId};
+use kinfolio_catalog::{FileHash, ImportId};
+use kinfolio_core::copies::safety::{Absent, Safety};
 use kinfolio_core::error::Result;
-use kinfolio_core::jobs::{self, Jobs};
-use kinfolio_core::past::Past;
-use kinfolio_core::safety::{Absent, Safety};
+use kinfolio_core::reading::earlier_values::Past;
 use kinfolio_core::services::BackupCopies;
+use kinfolio_core::tasks::jobs::{self, Jobs};
 use kinfolio_environment::{activity, random};
 use kinfolio_formats::names::escaped_path;
 use kinfolio_ingest_pipeline::messages::{DELETED_HERE, DENIED, EMPTY, MISSING, UNREADABLE};
@@ -159,7 +159,7 @@ fn run(
             Content::Unknown(reason) => (Verdict::Failed, with_advice(reason)),
         };
         publisher.send_modify(|check| check.files[verdict as usize].push(&scratch, (path, reason)));
-        if ingest.closing().is_cancelled() {
+        if ingest.tasks().closing().is_cancelled() {
             stop.cancel();
         }
     };
@@ -213,10 +213,10 @@ fn has_no_files(path: &Path) -> bool {
 fn judge(
     ingest: &Ingest,
     current: &CurrentCopies,
-    id: PhotoId,
+    id: FileHash,
     left_out: Option<Message>,
 ) -> Result<(Verdict, Message)> {
-    let view = ingest.shown().view();
+    let view = ingest.projection().view();
     let Some(photo) = view.photo(&id)? else {
         return Ok((
             Verdict::Missing,
@@ -233,9 +233,9 @@ fn judge(
     let copies = current.recorded(&view, &id)?;
     // This is the last moment at which the file can repair it.
     let is_damaged = copies.is_on(ingest.device())
-        && original_check::inspect(&ingest.originals().stored(), id, photo.size).is_some();
+        && original_check::inspect(&ingest.stores().originals.stored(), id, photo.size).is_some();
     if is_damaged {
-        ingest.suspect_copies().here(id);
+        ingest.copies().suspects.here(id);
     }
     let (verdict, reason) = match copies.safety {
         _ if photo.purged => (Verdict::Missing, DELETED_HERE),

@@ -1,21 +1,25 @@
 //! Records that a further source was told that a photo is there. That source may delete its file, so the photo has to
 //! outlast the undo of its import, whether that comes before or after.
 
-use kinfolio_catalog::{Change, FeatureLevel, HistoryEvent, LibraryEdit, PhotoId, SenderId, View};
+use kinfolio_catalog::{
+    FeatureLevel, FileHash, HistoryEvent, LibraryEdit, PhotoChange, SenderId, View,
+};
+use kinfolio_core::Core;
 use kinfolio_core::error::Result;
-use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, edit_context, payloads, send};
-use kinfolio_core::{Core, features, labels};
+use kinfolio_core::reading::labels;
+use kinfolio_core::writing::feature_level;
+use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, edit_context, payloads, send};
 
 /// Records it once for each of these photos, unless the same `sender` has uploaded it. A photo that a person has moved
 /// to the trash stays there. One that comes back leaves the albums that links show.
 ///
 /// # Errors
 /// The ledger cannot write.
-pub async fn record(core: &Core, sender: Option<SenderId>, ids: Vec<PhotoId>) -> Result<()> {
+pub async fn record(core: &Core, sender: Option<SenderId>, ids: Vec<FileHash>) -> Result<()> {
     if ids.is_empty() {
         return Ok(());
     }
-    let is_supported = features::level(core)? >= FeatureLevel::WHOLE_PHOTOS;
+    let is_supported = feature_level::level(core)? >= FeatureLevel::WHOLE_PHOTOS;
     let look = core.read(move |view| {
         let mut new = Vec::new();
         let mut undone = Vec::new();
@@ -42,10 +46,10 @@ pub async fn record(core: &Core, sender: Option<SenderId>, ids: Vec<PhotoId>) ->
         Ok((new, undone, shared))
     });
     let (new, undone, remove_albums) = look.await?;
-    let restore = Change {
+    let restore = PhotoChange {
         remove_albums,
         trash: Some(false),
-        ..Change::default()
+        ..PhotoChange::default()
     };
     let delivered = new.chunks(PHOTOS_PER_PAYLOAD).map(|photos| {
         let photos = photos.to_vec();
@@ -61,7 +65,7 @@ pub async fn record(core: &Core, sender: Option<SenderId>, ids: Vec<PhotoId>) ->
 }
 
 /// Whether the last thing that moved a photo to or from the trash was the undo of its import.
-pub(crate) fn is_import_undone(view: &View, id: &PhotoId) -> Result<bool> {
+pub(crate) fn is_import_undone(view: &View, id: &FileHash) -> Result<bool> {
     let mut added = None;
     let mut is_undone = false;
     for entry in view.history(id)? {

@@ -10,12 +10,13 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::{StreamExt, stream};
-use kinfolio_catalog::{Drawing, FeatureLevel, LibraryEdit, PhotoId, Placement};
-use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_catalog::{Drawing, FeatureLevel, FileHash, LibraryEdit, Placement};
 use kinfolio_core::error::{Code, Result, preview_error};
-use kinfolio_core::peers::within_reach;
-use kinfolio_core::submit::send;
-use kinfolio_core::{features, settings};
+use kinfolio_core::household::peers::within_reach;
+use kinfolio_core::household::settings;
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
+use kinfolio_core::writing::feature_level;
+use kinfolio_core::writing::submit::send;
 use kinfolio_stores::{OriginalError, PreviewError, PreviewSize};
 use parking_lot::Mutex;
 use tokio::sync::watch;
@@ -36,21 +37,23 @@ const UNREADABLE_PAUSE: Duration = Duration::from_secs(30);
 /// The photos whose placeholders were shown, the latest first.
 #[derive(Default)]
 pub(crate) struct LookedAt {
-    photos: Mutex<VecDeque<PhotoId>>,
+    photos: Mutex<VecDeque<FileHash>>,
     wake: watch::Sender<()>,
 }
 
 /// Whether an import may record photos undrawn. A device that keeps only some originals could drop one too early.
 pub(crate) fn may_defer(ingest: &Ingest) -> Result<bool> {
-    Ok(features::level(ingest)? >= FeatureLevel::LATER_PREVIEWS
-        && settings::placement(ingest) == Placement::All)
+    Ok(
+        feature_level::level(ingest)? >= FeatureLevel::LATER_PREVIEWS
+            && settings::placement(ingest) == Placement::All,
+    )
 }
 
 /// The small picture inside an undrawn photo that this device has added. Its previews are drawn next.
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn placeholder(ingest: &Ingest, id: PhotoId) -> Result<Option<Bytes>> {
+pub async fn placeholder(ingest: &Ingest, id: FileHash) -> Result<Option<Bytes>> {
     let here = ingest.clone();
     ingest
         .read(move |view| {
@@ -64,13 +67,13 @@ pub async fn placeholder(ingest: &Ingest, id: PhotoId) -> Result<Option<Bytes>> 
             photos.push_front(id);
             photos.truncate(LOOKED_AT_MAX);
             drop(photos);
-            let previews = here.previews();
+            let previews = &here.stores().previews;
             let is_drawn = previews.path(&id, PreviewSize::Small).is_file();
             wake(&here);
             Ok(if is_drawn {
                 None
             } else {
-                previews.placeholder(&id, here.originals())
+                previews.placeholder(&id, &here.stores().originals)
             })
         })
         .await
@@ -84,8 +87,8 @@ pub(crate) fn wake(ingest: &Ingest) {
 /// The photos, each after all that somebody is looking at by then.
 pub(crate) fn after_those_looked_at(
     ingest: &Ingest,
-    mut photos: impl Iterator<Item = PhotoId>,
-) -> impl Iterator<Item = PhotoId> {
+    mut photos: impl Iterator<Item = FileHash>,
+) -> impl Iterator<Item = FileHash> {
     let looked_at = || ingest.state.looked_at.photos.lock().pop_front();
     iter::from_fn(move || looked_at().or_else(|| photos.next()))
 }
@@ -94,13 +97,14 @@ pub(crate) fn after_those_looked_at(
 /// previews cannot be stored, and that error is returned at the end.
 pub(crate) async fn draw_all(
     ingest: &Ingest,
-    photos: impl Iterator<Item = PhotoId> + Send,
+    photos: impl Iterator<Item = FileHash> + Send,
 ) -> Result<()> {
     let mut drawn = stream::iter(photos)
         .map(|id| {
             let here = ingest.clone();
-            ingest.spawn_bulk(async move {
+            ingest.tasks().spawn_bulk(async move {
                 here.clone()
+                    .tasks()
                     .blocking(move || Ok((id, draw(&here, id)?)))
                     .await
             })
@@ -132,20 +136,20 @@ pub(crate) async fn draw_all(
 }
 
 /// `None` if there is nothing to record.
-fn draw(ingest: &Ingest, id: PhotoId) -> Result<Option<Drawing>> {
-    let photo = ingest.shown().view().photo(&id)?;
+fn draw(ingest: &Ingest, id: FileHash) -> Result<Option<Drawing>> {
+    let photo = ingest.projection().view().photo(&id)?;
     let Some(photo) = photo.filter(|photo| photo.metadata.is_undrawn && !photo.purged) else {
         return Ok(None);
     };
-    let previews = ingest.previews();
+    let previews = &ingest.stores().previews;
     let failed = |error| preview_error(ingest.layout().root(), error);
-    match previews.drawing(&id, ingest.originals(), photo.metadata.orientation) {
-        Ok(drawing) if ingest.shown().view().contains_unpurged(&id)? => Ok(Some(drawing)),
+    match previews.drawing(&id, &ingest.stores().originals, photo.metadata.orientation) {
+        Ok(drawing) if ingest.projection().view().contains_unpurged(&id)? => Ok(Some(drawing)),
         // A purge may have deleted its other files meanwhile.
         Ok(_) => previews.remove(&id).map(|()| None).map_err(failed),
         Err(PreviewError::Original(error)) => {
             if matches!(error, OriginalError::Damaged { .. }) {
-                ingest.suspect_copies().here(id);
+                ingest.copies().suspects.here(id);
             }
             Ok(None)
         }
@@ -163,7 +167,7 @@ pub(crate) struct DrawingLeftovers {
 
 impl Worker<Ingest> for DrawingLeftovers {
     const ERRORS: Errors<Ingest> = Errors::Log("some previews are not drawn yet");
-    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];
     const COLLECT: Duration = Duration::from_millis(200);
 
     fn own_changes(ingest: &Ingest) -> Option<watch::Receiver<()>> {
@@ -187,7 +191,7 @@ impl Worker<Ingest> for DrawingLeftovers {
         let readable = photos
             .clone()
             .into_iter()
-            .filter(|id| ingest.originals().can_read(id));
+            .filter(|id| ingest.stores().originals.can_read(id));
         draw_all(
             ingest,
             after_those_looked_at(ingest, readable.take_while(|_| goes_on())),
@@ -202,7 +206,7 @@ impl Worker<Ingest> for DrawingLeftovers {
     }
 }
 
-async fn leftovers(ingest: &Ingest) -> Result<Vec<PhotoId>> {
+async fn leftovers(ingest: &Ingest) -> Result<Vec<FileHash>> {
     let others = within_reach(ingest, None);
     ingest
         .read(move |view| {

@@ -10,11 +10,12 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use kinfolio_catalog::{
-    Change, EditContext, FeatureLevel, LabelKind, LibraryEdit, Photo, PhotoId, Position, View,
+    EditContext, FeatureLevel, FileHash, LabelKind, LibraryEdit, PhotoChange, PhotoFile, Position,
+    View,
 };
 use kinfolio_core::error::Result;
-use kinfolio_core::past::Past;
-use kinfolio_core::settings::settings;
+use kinfolio_core::household::settings::settings;
+use kinfolio_core::reading::earlier_values::Past;
 use kinfolio_formats::Described;
 use kinfolio_formats::xmp::packed;
 use kinfolio_messages::Message;
@@ -49,11 +50,11 @@ pub(crate) fn together(edits: Vec<Bytes>) -> Vec<Vec<Bytes>> {
 }
 
 /// Converts a file's metadata to a change of its photo.
-pub(crate) fn change_of(ingest: &Ingest, described: Described) -> Change {
+pub(crate) fn change_of(ingest: &Ingest, described: Described) -> PhotoChange {
     let fields = own_fields(&settings(ingest).fields, &described.fields).into_iter();
     let position = described.position;
     let position = position.and_then(|at| Position::new(at.lat, at.lon));
-    Change {
+    PhotoChange {
         add_tags: united(LabelKind::Tags, &[], &described.tags),
         add_albums: united(LabelKind::Albums, &[], &described.albums),
         add_people: united(LabelKind::People, &[], &described.people),
@@ -72,21 +73,21 @@ pub(crate) fn change_of(ingest: &Ingest, described: Described) -> Change {
             .sidecar
             .filter(|packed| !packed::is_own(packed))
             .map(Vec::from),
-        ..Change::default()
+        ..PhotoChange::default()
     }
 }
 
 /// Photos with metadata from files that is not written yet.
 #[derive(Debug, Default)]
 pub(crate) struct MetadataMerger {
-    waiting: BTreeMap<PhotoId, Vec<Told>>,
+    waiting: BTreeMap<FileHash, Vec<Told>>,
 }
 
 /// The metadata from one file.
 #[derive(Debug)]
 struct Told {
     path: String,
-    change: Change,
+    change: PhotoChange,
     /// Albums that the user asked for.
     asked: Vec<String>,
 }
@@ -106,9 +107,9 @@ pub(crate) struct MergedEdits {
 #[derive(Default)]
 struct News {
     /// Values for fields that are still empty, and new labels.
-    fills: Change,
+    fills: PhotoChange,
     /// `fills`, plus the values that differ from the current ones.
-    all: Change,
+    all: PhotoChange,
     /// The differences, for the user.
     differing: Vec<Message>,
 }
@@ -116,8 +117,14 @@ struct News {
 impl MetadataMerger {
     /// Adds what the file at `path` says about its photo, and the albums that the user chose for
     /// it.
-    pub(crate) fn note(&mut self, id: PhotoId, path: String, change: Change, asked: &[String]) {
-        if change == Change::default() && asked.is_empty() {
+    pub(crate) fn note(
+        &mut self,
+        id: FileHash,
+        path: String,
+        change: PhotoChange,
+        asked: &[String],
+    ) {
+        if change == PhotoChange::default() && asked.is_empty() {
             return;
         }
         let all = self.waiting.entry(id).or_default();
@@ -170,7 +177,7 @@ impl MetadataMerger {
             }
         };
         // Keyed by their bytes without the photos.
-        let mut alike: BTreeMap<Bytes, (Change, Vec<PhotoId>)> = BTreeMap::new();
+        let mut alike: BTreeMap<Bytes, (PhotoChange, Vec<FileHash>)> = BTreeMap::new();
         for (id, told) in self.waiting {
             let Some(photo) = view.photo(&id)?.filter(|photo| !photo.purged) else {
                 continue;
@@ -183,7 +190,7 @@ impl MetadataMerger {
             {
                 change.title.take_if(|_| level < FeatureLevel::TITLES);
                 for (photos, change) in take_decisions(view, &photo, &mut change)? {
-                    if change != Change::default() && level >= change.level() {
+                    if change != PhotoChange::default() && level >= change.level() {
                         united
                             .edits
                             .push(LibraryEdit::Change { photos, change }.encode_on(context));
@@ -199,12 +206,12 @@ impl MetadataMerger {
                         }
                     }
                 }
-                united.completed += u64::from(news.fills != Change::default());
+                united.completed += u64::from(news.fills != PhotoChange::default());
                 if !news.differing.is_empty() {
                     united.differing.push((path, news.differing));
                 }
                 let change = if keeps_all { news.all } else { news.fills };
-                if change != Change::default() {
+                if change != PhotoChange::default() {
                     let key = edit(Vec::new(), change.clone()).encode();
                     let all = alike.entry(key).or_insert((change, Vec::new()));
                     all.1.push(id);
@@ -219,7 +226,7 @@ impl MetadataMerger {
 }
 
 /// Adds another file's metadata. Returns it if the two contradict each other.
-fn joined(to: &mut Change, other: Change) -> Option<Change> {
+fn joined(to: &mut PhotoChange, other: PhotoChange) -> Option<PhotoChange> {
     fn fits<T: PartialEq>(one: Option<&T>, other: Option<&T>) -> bool {
         one.is_none() || other.is_none() || one == other
     }
@@ -266,14 +273,14 @@ fn joined(to: &mut Change, other: Change) -> Option<Change> {
 /// Each becomes an edit of its own, because older devices skip those that hide or archive.
 fn take_decisions(
     view: &View,
-    photo: &Photo,
-    told: &mut Change,
-) -> Result<Vec<(Vec<PhotoId>, Change)>> {
+    photo: &PhotoFile,
+    told: &mut PhotoChange,
+) -> Result<Vec<(Vec<FileHash>, PhotoChange)>> {
     if !told.sets_visibility() && told.adjustments.is_none() && told.separate.is_none() {
         return Ok(Vec::new());
     }
     let past = Past::of(view, &photo.id)?;
-    let visibility = Change {
+    let visibility = PhotoChange {
         hidden: told
             .hidden
             .take()
@@ -282,25 +289,25 @@ fn take_decisions(
             .archived
             .take()
             .filter(|_| !past.said(|by| by.archived.is_some())),
-        ..Change::default()
+        ..PhotoChange::default()
     };
-    let picture = Change {
+    let picture = PhotoChange {
         adjustments: told
             .adjustments
             .take()
             .filter(|_| photo.is_picture() && !past.said(|by| by.adjustments.is_some())),
         separate: told.separate.take(),
-        ..Change::default()
+        ..PhotoChange::default()
     };
     Ok(vec![
         (vec![photo.id], picture),
-        (view.item(&photo.id)?, visibility),
+        (view.files_of_photo(&photo.id)?, visibility),
     ])
 }
 
 /// The new part of a file's metadata. Values that the photo had at any time before are not new: the
 /// user has changed them since, or still sees them.
-fn news(view: &View, photo: &Photo, told: Change) -> Result<News> {
+fn news(view: &View, photo: &PhotoFile, told: PhotoChange) -> Result<News> {
     let mut told = without(told, photo);
     let mut news = News::default();
     // Usually the same sidecar as before, which is cheap to find out.
@@ -311,7 +318,7 @@ fn news(view: &View, photo: &Photo, told: Change) -> Result<News> {
     {
         told.sidecar = None;
     }
-    if told == Change::default() {
+    if told == PhotoChange::default() {
         return Ok(news);
     }
     let past = Past::of(view, &photo.id)?;
@@ -367,7 +374,7 @@ fn news(view: &View, photo: &Photo, told: Change) -> Result<News> {
         all.favorite = Some(true);
     }
     let taken = told.taken_at;
-    let is_same = |by: &Change, wall_ms| by.taken_at.is_some_and(|at| at.wall_ms == wall_ms);
+    let is_same = |by: &PhotoChange, wall_ms| by.taken_at.is_some_and(|at| at.wall_ms == wall_ms);
     if let Some(at) = taken.filter(|one| !past.knew(|by| is_same(by, one.wall_ms))) {
         if past.said(|by| by.taken_at.is_some()) {
             differing.push(messages::DATE_DIFFERS.with("told", at));
@@ -376,7 +383,7 @@ fn news(view: &View, photo: &Photo, told: Change) -> Result<News> {
         }
         all.taken_at = Some(at);
     }
-    let is_same = |by: &Change, at| by.position.flatten().is_some_and(|one| is_near(one, at));
+    let is_same = |by: &PhotoChange, at| by.position.flatten().is_some_and(|one| is_near(one, at));
     if let Some(at) = told
         .position
         .flatten()
@@ -407,7 +414,7 @@ fn news(view: &View, photo: &Photo, told: Change) -> Result<News> {
 }
 
 /// The file's metadata without the values that the photo already shows.
-fn without(mut told: Change, photo: &Photo) -> Change {
+fn without(mut told: PhotoChange, photo: &PhotoFile) -> PhotoChange {
     told.add_tags.retain(|label| !photo.tags.contains(label));
     told.add_albums
         .retain(|label| !photo.albums.contains(label));

@@ -3,16 +3,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
-use kinfolio_catalog::{LibraryEdit, Photo, PhotoId, View};
+use kinfolio_catalog::{FileHash, LibraryEdit, PhotoFile, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::submit::PHOTOS_PER_PAYLOAD;
+use kinfolio_core::writing::submit::PHOTOS_PER_PAYLOAD;
 
 /// The duplicates of one import, by folder.
 #[derive(Default)]
-pub(crate) struct Folders(BTreeMap<String, BTreeSet<PhotoId>>);
+pub(crate) struct Folders(BTreeMap<String, BTreeSet<FileHash>>);
 
 impl Folders {
-    pub(crate) fn note(&mut self, id: PhotoId, folder: String) {
+    pub(crate) fn note(&mut self, id: FileHash, folder: String) {
         if !folder.is_empty() {
             self.0.entry(folder).or_default().insert(id);
         }
@@ -28,8 +28,8 @@ impl Folders {
                     .strip_suffix(&folder)
                     .is_some_and(|above| above.is_empty() || above.ends_with('/'))
             };
-            let lacks = |photo: &Photo| {
-                photo.other_folders.len() < Photo::OTHER_FOLDERS_MAX
+            let lacks = |photo: &PhotoFile| {
+                photo.other_folders.len() < PhotoFile::OTHER_FOLDERS_MAX
                     && !photo.folders().any(is_same)
             };
             let mut new = Vec::new();

@@ -5,11 +5,11 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::time::Duration;
 
-use kinfolio_catalog::{DeviceId, LibraryEdit, PhotoId, Sha1, UploadNote};
-use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_catalog::{DeviceId, FileHash, LibraryEdit, Sha1, UploadNote};
 use kinfolio_core::error::Result;
-use kinfolio_core::settings::allows_phones;
-use kinfolio_core::submit::send;
+use kinfolio_core::household::settings::allows_phones;
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
+use kinfolio_core::writing::submit::send;
 use ring::digest::{Context, SHA1_FOR_LEGACY_USE_ONLY, SHA256};
 use tokio::time::{Instant, sleep};
 
@@ -34,7 +34,7 @@ pub(crate) struct Hashing {
 impl Worker<Ingest> for Hashing {
     const IS_BULK: bool = true;
     const ERRORS: Errors<Ingest> = Errors::Log("the SHA-1 of photos is not recorded yet");
-    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];
     const COLLECT: Duration = Duration::from_secs(2);
 
     async fn round(&mut self, ingest: &Ingest) -> Result<Next> {
@@ -72,6 +72,7 @@ impl Worker<Ingest> for Hashing {
                 let here = ingest.clone();
                 let began = Instant::now();
                 let sha1 = ingest
+                    .tasks()
                     .blocking(move || Ok(sha1(&here, id).ok().flatten()))
                     .await?;
                 notes.extend(sha1.map(|sha1| UploadNote::Sha1(id, sha1)));
@@ -95,13 +96,13 @@ impl Worker<Ingest> for Hashing {
 }
 
 /// `None` if this device's copy is damaged, or the library closes.
-fn sha1(ingest: &Ingest, id: PhotoId) -> io::Result<Option<Sha1>> {
-    let mut file = File::open(ingest.originals().path(&id))?;
+fn sha1(ingest: &Ingest, id: FileHash) -> io::Result<Option<Sha1>> {
+    let mut file = File::open(ingest.stores().originals.path(&id))?;
     let mut piece = vec![0; 256 << 10];
     let mut sha1 = Context::new(&SHA1_FOR_LEGACY_USE_ONLY);
     let mut sha256 = Context::new(&SHA256);
     while let length @ 1.. = file.read(&mut piece)?
-        && !ingest.closing().is_cancelled()
+        && !ingest.tasks().closing().is_cancelled()
     {
         sha1.update(&piece[..length]);
         sha256.update(&piece[..length]);

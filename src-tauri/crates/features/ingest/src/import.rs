@@ -15,10 +15,10 @@ pub(crate) mod source_snapshot;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use kinfolio_catalog::{ImportId, LabelKind, PhotoId, labels};
+use kinfolio_catalog::{FileHash, ImportId, LabelKind, labels};
 use kinfolio_core::error::{IoContext, LibraryError, Result};
-use kinfolio_core::jobs::{self, Jobs};
-use kinfolio_core::rebuilding::Progress;
+use kinfolio_core::projection::rebuilding::Progress;
+use kinfolio_core::tasks::jobs::{self, Jobs};
 use kinfolio_environment::activity;
 use kinfolio_environment::random;
 use kinfolio_ingest_pipeline::pipeline::room;
@@ -115,7 +115,7 @@ pub struct Job {
     /// The stable error code of the failure.
     pub error_code: Option<&'static str>,
     /// The ids of the added photos. Set only once the import is over, and not in events.
-    pub ids: Vec<PhotoId>,
+    pub ids: Vec<FileHash>,
     /// Whether it leaves files in place.
     pub in_place: bool,
     /// The paths to import.
@@ -243,6 +243,7 @@ pub async fn start(ingest: &Ingest, request: Request) -> Result<Job> {
     let folder = ingest.layout().imports();
     let here = ingest.clone();
     let (plan, waiting) = ingest
+        .tasks()
         .blocking(move || {
             if request.in_place {
                 let folder_of = |path: &PathBuf| {
@@ -253,7 +254,7 @@ pub async fn start(ingest: &Ingest, request: Request) -> Result<Job> {
                     }
                 };
                 let folders = Vec::from_iter(request.paths.iter().filter_map(folder_of));
-                here.in_place().add_folders(folders)?;
+                here.stores().in_place.add_folders(folders)?;
             }
             let plan = Plan {
                 download: request.download,
@@ -300,7 +301,7 @@ pub async fn room(ingest: &Ingest, paths: Vec<PathBuf>) -> Result<(Needed, u64)>
         let needed = room::needed(&paths, &root, Instant::now() + COUNTING_TIME_MAX);
         Ok((needed, fs4::available_space(&root).doing("measure", &root)?))
     };
-    ingest.blocking(measure).await
+    ingest.tasks().blocking(measure).await
 }
 
 /// Imports files that a worker has found, and returns when that has ended.
@@ -340,7 +341,10 @@ pub(crate) async fn automatically(
 /// The journals cannot be read.
 pub async fn resume(ingest: &Ingest) -> Result<Vec<Job>> {
     let folder = ingest.layout().imports();
-    let plans = ingest.blocking(move || journal::read_all(&folder)).await?;
+    let plans = ingest
+        .tasks()
+        .blocking(move || journal::read_all(&folder))
+        .await?;
     let fresh = plans
         .into_iter()
         .filter(|plan| !ingest.state.imports.is_running(plan.id));
@@ -367,7 +371,7 @@ pub async fn unfinished(ingest: &Ingest) -> Result<Vec<Job>> {
         });
         Ok(jobs.collect())
     };
-    ingest.blocking(left).await
+    ingest.tasks().blocking(left).await
 }
 
 /// All imports since the library was opened, oldest first.
@@ -400,7 +404,10 @@ pub async fn cancel(ingest: &Ingest, id: ImportId) -> Result<Job> {
 /// The journals cannot be read.
 pub async fn give_up(ingest: &Ingest) -> Result<Vec<Job>> {
     let folder = ingest.layout().imports();
-    let plans = ingest.blocking(move || journal::read_all(&folder)).await?;
+    let plans = ingest
+        .tasks()
+        .blocking(move || journal::read_all(&folder))
+        .await?;
     let mut given_up = Vec::new();
     for plan in plans {
         let running = ingest.state.imports.find(plan.id).map(|entry| entry.now());
@@ -417,7 +424,7 @@ pub async fn give_up(ingest: &Ingest) -> Result<Vec<Job>> {
                         ..Job::new(&plan)
                     })
                 };
-                given_up.push(ingest.blocking(forget).await?);
+                given_up.push(ingest.tasks().blocking(forget).await?);
             }
         }
     }

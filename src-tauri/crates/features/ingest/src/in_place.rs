@@ -8,11 +8,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::time::Duration;
 
-use kinfolio_catalog::{LibraryEdit, PhotoId, View};
-use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_catalog::{FileHash, LibraryEdit, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::in_place::Presence;
-use kinfolio_core::submit::send;
+use kinfolio_core::stores::in_place::Presence;
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
+use kinfolio_core::writing::submit::send;
 use tokio::time::Instant;
 
 use crate::Ingest;
@@ -31,28 +31,28 @@ const SETTLE_TIME: Duration = Duration::from_secs(3);
 #[derive(Default)]
 pub(crate) struct FollowingFiles {
     /// The hashes of the changed files that the last round has seen.
-    changed: BTreeSet<PhotoId>,
+    changed: BTreeSet<FileHash>,
 }
 
 /// What to do about some of the originals.
 #[derive(Default)]
 struct Findings {
     /// The ledger lacks that they are in place.
-    present: Vec<PhotoId>,
+    present: Vec<FileHash>,
     /// The ledger still says so.
-    gone: Vec<PhotoId>,
+    gone: Vec<FileHash>,
     /// This device has a recorded copy now.
-    stored: Vec<PhotoId>,
+    stored: Vec<FileHash>,
     /// The changed files by their hashes.
-    new_versions: BTreeMap<PhotoId, PathBuf>,
+    new_versions: BTreeMap<FileHash, PathBuf>,
 }
 
 impl Worker<Ingest> for FollowingFiles {
     const ERRORS: Errors<Ingest> = Errors::Log("cannot check the files that were left in place");
-    const CHANGES: &'static [Change] = &[Change::InPlace];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::InPlace];
 
     async fn round(&mut self, ingest: &Ingest) -> Result<Next> {
-        ingest.after_first_photos().await;
+        ingest.tasks().after_first_photos().await;
         let began = Instant::now();
         let here = ingest.clone();
         let ids = ingest.read(move |view| followed(&here, view)).await?;
@@ -63,7 +63,7 @@ impl Worker<Ingest> for FollowingFiles {
         for step in ids.chunks(STEP) {
             let here = ingest.clone();
             let step = step.to_vec();
-            let mut findings = ingest.blocking(move || look(&here, &step)).await?;
+            let mut findings = ingest.tasks().blocking(move || look(&here, &step)).await?;
             new_versions.append(&mut findings.new_versions);
             record(ingest, findings).await?;
         }
@@ -87,8 +87,8 @@ impl Worker<Ingest> for FollowingFiles {
 }
 
 /// The originals that this device or the ledger lists as in place.
-fn followed(ingest: &Ingest, view: &View) -> Result<Vec<PhotoId>> {
-    let in_place = ingest.in_place();
+fn followed(ingest: &Ingest, view: &View) -> Result<Vec<FileHash>> {
+    let in_place = &ingest.stores().in_place;
     for id in view.in_place(ingest.device())? {
         if !in_place.contains(&id)
             && let Some(photo) = view.photo(&id)?
@@ -100,13 +100,19 @@ fn followed(ingest: &Ingest, view: &View) -> Result<Vec<PhotoId>> {
     Ok(Vec::from_iter(in_place.ids()))
 }
 
-fn look(ingest: &Ingest, ids: &[PhotoId]) -> Result<Findings> {
+fn look(ingest: &Ingest, ids: &[FileHash]) -> Result<Findings> {
     let mut presences = BTreeMap::new();
     for &id in ids {
-        presences.extend(ingest.in_place().find(id)?.map(|presence| (id, presence)));
+        presences.extend(
+            ingest
+                .stores()
+                .in_place
+                .find(id)?
+                .map(|presence| (id, presence)),
+        );
     }
     // Finding may have taken long, so the catalogue is read afterwards.
-    let view = ingest.shown().view();
+    let view = ingest.projection().view();
     let mut findings = Findings::default();
     for (id, copies) in view.copy_locations(ids, ingest.device())? {
         let Some(presence) = presences.remove(&id).filter(|_| !copies.purged) else {
@@ -114,9 +120,9 @@ fn look(ingest: &Ingest, ids: &[PhotoId]) -> Result<Findings> {
         };
         let new_version = new_version(&view, id, &presence)?;
         let may_return = matches!(presence, Presence::Here | Presence::Away);
-        if ingest.originals().holds(&id) {
+        if ingest.stores().originals.holds(&id) {
             if !copies.held {
-                ingest.suspect_copies().here(id);
+                ingest.copies().suspects.here(id);
             } else if new_version.is_none() && presence != Presence::Away {
                 findings.stored.push(id);
             }
@@ -125,7 +131,7 @@ fn look(ingest: &Ingest, ids: &[PhotoId]) -> Result<Findings> {
         } else {
             findings.gone.extend(copies.in_place.then_some(id));
             if copies.held_elsewhere {
-                ingest.suspect_copies().here(id);
+                ingest.copies().suspects.here(id);
             }
         }
         findings.new_versions.extend(new_version);
@@ -136,9 +142,9 @@ fn look(ingest: &Ingest, ids: &[PhotoId]) -> Result<Findings> {
 /// The file that has taken the place of an original, unless the library knows it or nobody wants the photo.
 fn new_version(
     view: &View,
-    earlier: PhotoId,
+    earlier: FileHash,
     presence: &Presence,
-) -> Result<Option<(PhotoId, PathBuf)>> {
+) -> Result<Option<(FileHash, PathBuf)>> {
     let Presence::Changed(path, id) = presence else {
         return Ok(None);
     };
@@ -167,6 +173,7 @@ async fn record(ingest: &Ingest, findings: Findings) -> Result<()> {
     }
     let here = ingest.clone();
     ingest
-        .blocking(move || here.in_place().forget(findings.stored))
+        .tasks()
+        .blocking(move || here.stores().in_place.forget(findings.stored))
         .await
 }

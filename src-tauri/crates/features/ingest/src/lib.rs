@@ -27,8 +27,9 @@ pub mod watched;
 
 use std::sync::Arc;
 
+use kinfolio_core::Core;
 use kinfolio_core::event::Listener;
-use kinfolio_core::{Core, background};
+use kinfolio_core::tasks::worker;
 
 pub use error::IngestError;
 pub use origin::{Guest, Origin};
@@ -62,12 +63,12 @@ impl Ingest {
             listener,
         };
         if is_node {
-            background::start(&ingest, upload::resumable::Expiring);
-            background::start(&ingest, in_place::FollowingFiles::default());
-            background::start(&ingest, hashing::Hashing::default());
-            background::start(&ingest, drawing::DrawingLeftovers::default());
+            worker::start(&ingest, upload::resumable::Expiring);
+            worker::start(&ingest, in_place::FollowingFiles::default());
+            worker::start(&ingest, hashing::Hashing::default());
+            worker::start(&ingest, drawing::DrawingLeftovers::default());
         }
-        background::start(&ingest, reread::Rereading::default());
+        worker::start(&ingest, reread::Rereading::default());
         ingest
     }
 

@@ -4,7 +4,7 @@
 //! the photos that it has added itself. [`Origin::may_change`] decides that for all protocols.
 
 use kinfolio_catalog::settings::Scope;
-use kinfolio_catalog::{ImportId, PhotoId, SenderId, View};
+use kinfolio_catalog::{FileHash, ImportId, SenderId, View};
 use kinfolio_core::error::Result;
 use sha2::{Digest, Sha256};
 
@@ -94,13 +94,13 @@ impl Origin {
     ///
     /// # Errors
     /// The catalogue cannot be read.
-    pub fn may_change(&self, view: &View, id: &PhotoId) -> Result<bool> {
+    pub fn may_change(&self, view: &View, id: &FileHash) -> Result<bool> {
         let uploader = self.uploader();
         Ok(self.may_know(view, id)? && (uploader.is_none() || view.uploader(id)? == uploader))
     }
 
     /// Whether it may learn what is recorded about a photo whose bytes it has.
-    pub(crate) fn may_know(&self, view: &View, id: &PhotoId) -> Result<bool> {
+    pub(crate) fn may_know(&self, view: &View, id: &FileHash) -> Result<bool> {
         Ok(self.sees_hidden() || !view.is_hidden(id)?)
     }
 
@@ -115,7 +115,7 @@ impl Origin {
     /// The catalogue cannot be read.
     pub fn allowed_albums(&self, view: &View, mut albums: Vec<String>) -> Result<Vec<String>> {
         if matches!(self, Self::Sender(_, scope) if scope.is_phone()) && !albums.is_empty() {
-            let shared = kinfolio_core::labels::shared_albums(view)?;
+            let shared = kinfolio_core::reading::labels::shared_albums(view)?;
             albums.retain(|name| !shared.contains_key(name));
         }
         Ok(albums)

@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 
 use kinfolio_catalog::{
-    Change, FeatureLevel, FieldType, ImportId, Kind, LabelKind, LibraryEdit, Metadata, PhotoAdded,
-    PhotoId, Position, Taken, TakenSource, WallTime,
+    FeatureLevel, FieldType, FileHash, ImportId, Kind, LabelKind, LibraryEdit, Metadata,
+    PhotoAdded, PhotoChange, Position, Taken, TakenSource, WallTime,
 };
+use kinfolio_core::Core;
 use kinfolio_core::error::Result;
-use kinfolio_core::{Core, features};
+use kinfolio_core::writing::feature_level;
 use kinfolio_formats::{Described, folder_name};
 use kinfolio_ingest_pipeline::Prepared;
 use kinfolio_search::folded;
@@ -40,16 +41,16 @@ pub(crate) async fn announce_level(core: &Core, file: &Prepared) -> Result<()> {
         None if core.node().status().quorum => FeatureLevel::READ_AGAIN,
         None => return Ok(()),
     };
-    if features::level(core)? < needed {
+    if feature_level::level(core)? < needed {
         // With older devices, the file is recorded as they would record it.
-        let _ = features::need(core, needed).await;
+        let _ = feature_level::need(core, needed).await;
     }
     Ok(())
 }
 
 /// The edit that adds an original to the library.
 pub(crate) fn added(
-    id: PhotoId,
+    id: FileHash,
     size: u64,
     metadata: Metadata,
     described: Described,
@@ -142,9 +143,9 @@ pub(crate) fn own_fields(
         let fits = known.and_then(|(name, of)| Some((name.clone(), of.value(name, text).ok()?)));
         fits.or_else(|| {
             let name = known.map_or(key, |(name, _)| name);
-            let change = Change {
+            let change = PhotoChange {
                 fields: BTreeMap::from([(name.clone(), Some(text.clone()))]),
-                ..Change::default()
+                ..PhotoChange::default()
             };
             let (name, value) = change.checked().ok()?.fields.pop_first()?;
             Some((name, value?))

@@ -12,13 +12,13 @@ use std::time::Duration;
 
 use jiff::tz::TimeZone;
 use kinfolio_catalog::{
-    DeviceId, EditContext, FeatureLevel, LibraryEdit, PhotoId, READING_REVISION, View,
+    DeviceId, EditContext, FeatureLevel, FileHash, LibraryEdit, READING_REVISION, View,
 };
-use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{Result, preview_error};
-use kinfolio_core::past::Past;
-use kinfolio_core::settings;
-use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send, undoable_context};
+use kinfolio_core::household::settings;
+use kinfolio_core::reading::earlier_values::Past;
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
+use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send, undoable_context};
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_stores::{OriginalError, PreviewError, Recorded, read_again};
 use tokio::time::{Instant, sleep};
@@ -40,15 +40,15 @@ const LONG_PAUSE: Duration = Duration::from_secs(300);
 pub(crate) struct Rereading {
     journal: Option<Journal>,
     /// Photos whose originals cannot be read here.
-    unreadable: HashSet<PhotoId>,
+    unreadable: HashSet<FileHash>,
     /// The last photo that was looked up.
-    after: Option<PhotoId>,
+    after: Option<FileHash>,
 }
 
 impl Worker<Ingest> for Rereading {
     const ERRORS: Errors<Ingest> =
         Errors::Log("photos of an earlier version are not read again yet");
-    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];
     const COLLECT: Duration = Duration::from_secs(2);
     const DELAY: Duration = Duration::from_secs(5);
 
@@ -71,7 +71,7 @@ impl Worker<Ingest> for Rereading {
         for id in mine {
             if journal.contains(&id)
                 || self.unreadable.contains(&id)
-                || !ingest.originals().can_read(&id)
+                || !ingest.stores().originals.can_read(&id)
             {
                 continue;
             }
@@ -107,7 +107,7 @@ async fn is_ready(ingest: &Ingest) -> Result<bool> {
 /// The devices within reach that read a photo before this one does, if they hold its original.
 pub(crate) fn devices_ahead(ingest: &Ingest) -> Result<Vec<DeviceId>> {
     let here = ingest.device();
-    let levels = ingest.catalog().snapshot()?.levels()?;
+    let levels = ingest.projection().catalog.snapshot()?.levels()?;
     let members = ingest.node().status().members.into_iter();
     let ahead = members.filter(|member| {
         let level = levels.announced_by(member.id);
@@ -118,7 +118,11 @@ pub(crate) fn devices_ahead(ingest: &Ingest) -> Result<Vec<DeviceId>> {
 
 /// Those of the photos that this device has to read. Photos with pending edits are left for later: one of these may
 /// contain the result.
-pub(crate) fn mine(view: &View, mut ids: Vec<PhotoId>, ahead: &[DeviceId]) -> Result<Vec<PhotoId>> {
+pub(crate) fn mine(
+    view: &View,
+    mut ids: Vec<FileHash>,
+    ahead: &[DeviceId],
+) -> Result<Vec<FileHash>> {
     ids.retain(|id| view.is_pending(id).is_ok_and(|is_pending| !is_pending));
     if ahead.is_empty() {
         return Ok(ids);
@@ -133,11 +137,11 @@ pub(crate) fn mine(view: &View, mut ids: Vec<PhotoId>, ahead: &[DeviceId]) -> Re
 }
 
 /// Reads the original of a photo. `None` if that is impossible here.
-async fn read(ingest: &Ingest, id: PhotoId) -> Result<Option<LibraryEdit>> {
+async fn read(ingest: &Ingest, id: FileHash) -> Result<Option<LibraryEdit>> {
     let here = ingest.clone();
     let began = Instant::now();
-    let read = ingest.blocking(move || {
-        let view = here.shown().view();
+    let read = ingest.tasks().blocking(move || {
+        let view = here.projection().view();
         let (Some(photo), Some(added)) = (view.photo(&id)?, view.added(&id)?) else {
             return Ok(None);
         };
@@ -151,7 +155,12 @@ async fn read(ingest: &Ingest, id: PhotoId) -> Result<Option<LibraryEdit>> {
             caption: &added.caption,
             sidecar: past.sidecar(),
         };
-        let read = read_again(here.originals(), here.previews(), &recorded, &zone(&here));
+        let read = read_again(
+            &here.stores().originals,
+            &here.stores().previews,
+            &recorded,
+            &zone(&here),
+        );
         match read {
             Ok(metadata) => Ok(Some(LibraryEdit::Reread {
                 revision: READING_REVISION,

@@ -2,14 +2,17 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use kinfolio_catalog::{Change, Grouping, Photo, PhotoId, TakenSource, Variant, View};
+use kinfolio_catalog::{FileHash, Grouping, PhotoChange, PhotoFile, TakenSource, Variant, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::labels::shared_albums;
-use kinfolio_core::photo::GUEST_FOLDER;
+use kinfolio_core::reading::labels::shared_albums;
+use kinfolio_core::reading::photo::GUEST_FOLDER;
 
-/// The labels, texts and stars that some files lack and others of the same item have, as changes. Only for items
+/// The labels, texts and stars that some files lack and others of the same photo have, as changes. Only for photos
 /// with one of `files`.
-pub(crate) fn missing_labels(view: &View, files: &[PhotoId]) -> Result<Vec<(PhotoId, Change)>> {
+pub(crate) fn missing_labels(
+    view: &View,
+    files: &[FileHash],
+) -> Result<Vec<(FileHash, PhotoChange)>> {
     let mut met = HashSet::new();
     let mut changes = Vec::new();
     let new: HashSet<_> = files.iter().collect();
@@ -17,16 +20,16 @@ pub(crate) fn missing_labels(view: &View, files: &[PhotoId]) -> Result<Vec<(Phot
         if met.contains(file) {
             continue;
         }
-        let item = view.item(file)?;
-        if item.len() < 2 {
+        let whole_photo = view.files_of_photo(file)?;
+        if whole_photo.len() < 2 {
             continue;
         }
-        met.extend(item.iter().copied());
-        let mut photos = view.photos(&item)?;
-        // So that a file stays hidden when it leaves its item.
-        let hidden = Change {
+        met.extend(whole_photo.iter().copied());
+        let mut photos = view.photos(&whole_photo)?;
+        // So that a file stays hidden when it leaves its photo.
+        let hidden = PhotoChange {
             hidden: Some(true),
-            ..Change::default()
+            ..PhotoChange::default()
         };
         changes.extend(
             photos
@@ -42,16 +45,16 @@ pub(crate) fn missing_labels(view: &View, files: &[PhotoId]) -> Result<Vec<(Phot
             if new.contains(&shown.id) && would_replace_work(view, shown, others)? {
                 changes.push((
                     shown.id,
-                    Change {
+                    PhotoChange {
                         separate: Some(true),
-                        ..Change::default()
+                        ..PhotoChange::default()
                     },
                 ));
                 continue;
             }
             changes.push((shown.id, date_and_place(shown, others)));
         }
-        let all = |labels: fn(&Photo) -> &Vec<String>| -> BTreeSet<String> {
+        let all = |labels: fn(&PhotoFile) -> &Vec<String>| -> BTreeSet<String> {
             photos.iter().flat_map(labels).cloned().collect()
         };
         let tags = all(|photo| &photo.tags);
@@ -77,7 +80,7 @@ pub(crate) fn missing_labels(view: &View, files: &[PhotoId]) -> Result<Vec<(Phot
                 let missing = all.iter().filter(|label| !own.contains(label));
                 missing.cloned().collect()
             };
-            let change = Change {
+            let change = PhotoChange {
                 add_tags: missing(&tags, &photo.tags),
                 add_albums: missing(&albums, &photo.albums),
                 add_people: missing(&people, &photo.people),
@@ -85,9 +88,9 @@ pub(crate) fn missing_labels(view: &View, files: &[PhotoId]) -> Result<Vec<(Phot
                 title: title.filter(|_| photo.title.is_empty()).cloned(),
                 rating: rating.filter(|_| photo.rating == 0),
                 favorite: (is_favorite && !photo.favorite).then_some(true),
-                ..Change::default()
+                ..PhotoChange::default()
             };
-            if change != Change::default() {
+            if change != PhotoChange::default() {
                 changes.push((photo.id, change));
             }
         }
@@ -96,7 +99,7 @@ pub(crate) fn missing_labels(view: &View, files: &[PhotoId]) -> Result<Vec<(Phot
 }
 
 /// Whether a new file would be shown in the place of an earlier one that people have corrected, or share by a link.
-fn would_replace_work(view: &View, shown: &Photo, others: &[Photo]) -> Result<bool> {
+fn would_replace_work(view: &View, shown: &PhotoFile, others: &[PhotoFile]) -> Result<bool> {
     for earlier in others.iter().filter(|other| other.import != shown.import) {
         let shared = shared_albums(view)?;
         if !earlier.adjustments.is_none()
@@ -118,9 +121,9 @@ fn would_replace_work(view: &View, shown: &Photo, others: &[Photo]) -> Result<bo
 }
 
 /// The date and the position of the original, for a copy that was saved without them.
-fn date_and_place(shown: &Photo, others: &[Photo]) -> Change {
+fn date_and_place(shown: &PhotoFile, others: &[PhotoFile]) -> PhotoChange {
     use TakenSource::{ExifModified, FileName, FileTime, FolderName};
-    let is_dated = |photo: &&Photo| {
+    let is_dated = |photo: &&PhotoFile| {
         photo.taken_by_hand
             || !matches!(
                 photo.metadata.taken.source,
@@ -128,7 +131,7 @@ fn date_and_place(shown: &Photo, others: &[Photo]) -> Change {
             )
     };
     let lacks_position = shown.position.is_none() && !shown.position_by_hand;
-    Change {
+    PhotoChange {
         taken_at: others
             .iter()
             .find(is_dated)
@@ -139,6 +142,6 @@ fn date_and_place(shown: &Photo, others: &[Photo]) -> Change {
             .find_map(|original| original.position)
             .filter(|_| lacks_position)
             .map(Some),
-        ..Change::default()
+        ..PhotoChange::default()
     }
 }

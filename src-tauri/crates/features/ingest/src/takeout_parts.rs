@@ -3,10 +3,11 @@
 
 use std::sync::OnceLock;
 
-use kinfolio_catalog::{Photo, PhotoId, Precision, View, WallTime};
+use kinfolio_catalog::{FileHash, PhotoFile, Precision, View, WallTime};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::file_names::{named, phrase};
-use kinfolio_core::query::SEARCH_LIMIT_MAX;
+use kinfolio_core::projection::Projection;
+use kinfolio_core::reading::file_names::{named, phrase};
+use kinfolio_core::reading::query::SEARCH_LIMIT_MAX;
 use kinfolio_ingest_pipeline::late_json::{
     DescribedPhoto, EarlierJsons, LateJson, folder_name, is_edited_copy,
 };
@@ -29,7 +30,7 @@ pub(crate) struct TakeoutParts {
 
 impl EarlierParts for TakeoutParts {
     fn photos(&self, json: &LateJson) -> Vec<DescribedPhoto> {
-        let view = self.ingest.shown().view();
+        let view = self.ingest.projection().view();
         let Some(photo) = json
             .names
             .iter()
@@ -44,7 +45,12 @@ impl EarlierParts for TakeoutParts {
 
     fn json(&self, folder: &str, photo: &str) -> Option<EarlierJson> {
         let id = self.jsons().find(folder, photo)?;
-        let is_hidden = self.ingest.shown().view().is_hidden(&id).unwrap_or(true);
+        let is_hidden = self
+            .ingest
+            .projection()
+            .view()
+            .is_hidden(&id)
+            .unwrap_or(true);
         Some(EarlierJson { id, is_hidden })
     }
 
@@ -52,7 +58,7 @@ impl EarlierParts for TakeoutParts {
         let name = folder_name(folder);
         let mut photos = Vec::new();
         let words = name.replace(['"', '“', '”', '„', '\\'], " ");
-        let view = self.ingest.shown().view();
+        let view = self.ingest.projection().view();
         let listed = self.for_each(&format!("folder:\"{words}\" -type:file"), |photo| {
             if folder_name(&photo.folder) == name && self.may_change(&view, &photo) {
                 photos.push(described(photo));
@@ -64,7 +70,7 @@ impl EarlierParts for TakeoutParts {
         photos
     }
 
-    fn album_json(&self, folder: &str) -> Option<PhotoId> {
+    fn album_json(&self, folder: &str) -> Option<FileHash> {
         self.jsons().album(folder)
     }
 }
@@ -74,8 +80,11 @@ impl EarlierParts for TakeoutParts {
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn with_takeout_jsons(ingest: &Ingest, mut files: Vec<PhotoId>) -> Result<Vec<PhotoId>> {
-    wait_for_index(ingest).await;
+pub async fn with_takeout_jsons(
+    ingest: &Ingest,
+    mut files: Vec<FileHash>,
+) -> Result<Vec<FileHash>> {
+    wait_for_index(ingest.projection()).await;
     let parts = TakeoutParts::new(ingest.clone(), Origin::Person);
     let read = move |view: &View| {
         for id in files.clone() {
@@ -92,13 +101,13 @@ pub async fn with_takeout_jsons(ingest: &Ingest, mut files: Vec<PhotoId>) -> Res
 }
 
 /// Earlier parts are found by searches, and an index that is being rebuilt lacks some.
-pub(crate) async fn wait_for_index(ingest: &Ingest) {
-    if let Err(error) = ingest.wait_for_initial_index().await {
+pub(crate) async fn wait_for_index(projection: &Projection) {
+    if let Err(error) = projection.wait_for_initial_index().await {
         tracing::warn!(%error, "earlier parts of a Takeout may not be found");
     }
 }
 
-fn described(photo: Photo) -> DescribedPhoto {
+fn described(photo: PhotoFile) -> DescribedPhoto {
     DescribedPhoto {
         id: photo.id,
         name: photo.name,
@@ -115,15 +124,15 @@ impl TakeoutParts {
         }
     }
 
-    fn may_change(&self, view: &View, photo: &Photo) -> bool {
+    fn may_change(&self, view: &View, photo: &PhotoFile) -> bool {
         self.origin.may_change(view, &photo.id).unwrap_or(false)
     }
 
     /// The photo with this name whose capture time or folder fits. `None` also if several do.
-    fn described(&self, view: &View, name: &str, json: &LateJson) -> Option<Photo> {
+    fn described(&self, view: &View, name: &str, json: &LateJson) -> Option<PhotoFile> {
         let mut photos = named(&self.ingest, view, name).ok()?;
         photos.retain(|photo| self.may_change(view, photo));
-        let is_at_time = |photo: &Photo| is_taken_at(photo.metadata.taken.at, json.taken_ms);
+        let is_at_time = |photo: &PhotoFile| is_taken_at(photo.metadata.taken.at, json.taken_ms);
         let folder = folder_name(&json.folder);
         if photos.iter().any(is_at_time) {
             photos.retain(is_at_time);
@@ -133,12 +142,13 @@ impl TakeoutParts {
         photos.pop().filter(|_| photos.is_empty())
     }
 
-    fn edited_copies(&self, view: &View, original: &Photo) -> Option<Vec<Photo>> {
+    fn edited_copies(&self, view: &View, original: &PhotoFile) -> Option<Vec<PhotoFile>> {
         let query = phrase(original.name.rsplit_once('.')?.0)?;
-        let page = self
-            .ingest
-            .index()
-            .search(view, &query, Sort::Newest, None, SIMILAR_MAX);
+        let page =
+            self.ingest
+                .projection()
+                .index
+                .search(view, &query, Sort::Newest, None, SIMILAR_MAX);
         let mut photos = view.photos(&page.ok()?.ids).ok()?;
         let folder = folder_name(&original.folder);
         photos.retain(|one| {
@@ -150,7 +160,7 @@ impl TakeoutParts {
     fn jsons(&self) -> &EarlierJsons {
         self.jsons.get_or_init(|| {
             let mut jsons = EarlierJsons::default();
-            let view = self.ingest.shown().view();
+            let view = self.ingest.projection().view();
             let listed = self.for_each("type:file", |file| {
                 // An uploader's file must not describe the household's photos.
                 if matches!(view.uploader(&file.id), Ok(None)) {
@@ -164,12 +174,12 @@ impl TakeoutParts {
         })
     }
 
-    fn for_each(&self, query: &str, mut each: impl FnMut(Photo)) -> Result<()> {
-        let view = self.ingest.shown().view();
+    fn for_each(&self, query: &str, mut each: impl FnMut(PhotoFile)) -> Result<()> {
+        let view = self.ingest.projection().view();
         let query = Query::parse(query).map_err(LibraryError::BadQuery)?;
         let mut cursor: Option<String> = None;
         loop {
-            let index = self.ingest.index();
+            let index = &self.ingest.projection().index;
             let limit = SEARCH_LIMIT_MAX as usize;
             let page = index.search(&view, &query, Sort::Newest, cursor.as_deref(), limit)?;
             view.photos(&page.ids)?.into_iter().for_each(&mut each);

@@ -7,10 +7,10 @@ use std::io::{self, Read};
 use std::path::Path;
 
 use kinfolio_catalog::album::Album;
-use kinfolio_catalog::{Change, HistoryEvent, Photo, PhotoId, TakenSource, View};
+use kinfolio_catalog::{FileHash, HistoryEvent, PhotoChange, PhotoFile, TakenSource, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::file_names;
-use kinfolio_core::submit::{edit_context, payloads, write};
+use kinfolio_core::reading::file_names;
+use kinfolio_core::writing::submit::{edit_context, payloads, write};
 use kinfolio_environment::now_ms;
 
 use crate::{Ingest, Origin};
@@ -21,12 +21,13 @@ const AGE_MAX_MS: i64 = 7 * 24 * 60 * 60 * 1000;
 const CHUNK_BYTES: usize = 64 << 10;
 
 /// Trashes the unfinished forms of these new photos among those with the same name.
-pub(crate) async fn trash_by_name(ingest: &Ingest, new: Vec<PhotoId>) -> Result<()> {
+pub(crate) async fn trash_by_name(ingest: &Ingest, new: Vec<FileHash>) -> Result<()> {
     if !new.is_empty() {
-        ingest.wait_until_indexed().await?;
+        ingest.projection().wait_until_indexed().await?;
     }
-    let same_name =
-        |ingest: &Ingest, view: &View, photo: &Photo| file_names::named(ingest, view, &photo.name);
+    let same_name = |ingest: &Ingest, view: &View, photo: &PhotoFile| {
+        file_names::named(ingest, view, &photo.name)
+    };
     trash(ingest, new, same_name).await
 }
 
@@ -34,8 +35,8 @@ pub(crate) async fn trash_by_name(ingest: &Ingest, new: Vec<PhotoId>) -> Result<
 pub async fn trash_if_continued(
     ingest: &Ingest,
     origin: Origin,
-    earlier: PhotoId,
-    new: PhotoId,
+    earlier: FileHash,
+    new: FileHash,
 ) -> Result<()> {
     trash(ingest, vec![new], move |_, view, _| {
         let own = origin.may_change(view, &earlier)?.then_some(earlier);
@@ -46,14 +47,14 @@ pub async fn trash_if_continued(
 
 async fn trash(
     ingest: &Ingest,
-    new: Vec<PhotoId>,
-    candidates: impl Fn(&Ingest, &View, &Photo) -> Result<Vec<Photo>> + Send + 'static,
+    new: Vec<FileHash>,
+    candidates: impl Fn(&Ingest, &View, &PhotoFile) -> Result<Vec<PhotoFile>> + Send + 'static,
 ) -> Result<()> {
     let here = ingest.clone();
     let find = move || {
-        let view = here.shown().view();
+        let view = here.projection().view();
         let mut found = Vec::new();
-        let path = |photo: &Photo| here.originals().path(&photo.id);
+        let path = |photo: &PhotoFile| here.stores().originals.path(&photo.id);
         for whole in view.photos(&new)?.iter().filter(|photo| !photo.trashed) {
             for part in candidates(&here, &view, whole)? {
                 let is_recent = part
@@ -73,17 +74,17 @@ async fn trash(
         }
         Ok(found)
     };
-    let found = ingest.blocking(find).await?;
-    let change = Change {
+    let found = ingest.tasks().blocking(find).await?;
+    let change = PhotoChange {
         trash: Some(true),
-        ..Change::default()
+        ..PhotoChange::default()
     };
     let edits = payloads(&found, &change, edit_context()).collect();
     write(ingest, edits, found.len() as u64).await.map(drop)
 }
 
 /// Whether `whole` has all the details that `part` has got from its import.
-fn says_no_more(part: &Photo, whole: &Photo) -> bool {
+fn says_no_more(part: &PhotoFile, whole: &PhotoFile) -> bool {
     let lists = [
         (&part.tags, &whole.tags),
         (&part.albums, &whole.albums),
@@ -107,7 +108,7 @@ fn says_no_more(part: &Photo, whole: &Photo) -> bool {
 }
 
 /// Whether all that is recorded about a photo comes from files.
-fn is_untouched(view: &View, photo: &Photo) -> Result<bool> {
+fn is_untouched(view: &View, photo: &PhotoFile) -> Result<bool> {
     // A cover and an order belong to the album, so they are not in the photo's history.
     let is_arranged =
         |album: &Album| album.cover == Some(photo.id) || album.sequence.contains(&photo.id);

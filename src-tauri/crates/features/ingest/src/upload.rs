@@ -9,10 +9,11 @@ use std::time::SystemTime;
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt, TryStreamExt};
 use jiff::tz::TimeZone;
-use kinfolio_catalog::{ImportId, InboxFile, LibraryEdit, PhotoId, Sha1, UploadNote};
+use kinfolio_catalog::{FileHash, ImportId, InboxFile, LibraryEdit, Sha1, UploadNote};
 use kinfolio_common::limits::{UPLOAD_NAME_BYTES_MAX, UPLOAD_PATH_BYTES_MAX};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::submit::CommitState;
+use kinfolio_core::projection::Projection;
+use kinfolio_core::writing::submit::CommitState;
 use kinfolio_environment::{now_ms, random};
 use kinfolio_formats::details::LibraryEntry;
 use kinfolio_ingest_pipeline::pipeline::dropped::lists;
@@ -72,7 +73,7 @@ impl Upload {
 #[derive(Clone, Debug)]
 pub struct Uploaded {
     /// SHA-256 of the bytes.
-    pub id: PhotoId,
+    pub id: FileHash,
     /// Whether the bytes were new to the library.
     pub new: bool,
     /// Whether its photo is in the trash. It stays there.
@@ -104,7 +105,7 @@ pub async fn plan(
     paths: Vec<String>,
 ) -> Result<(Vec<PlannedUpload>, Option<Vec<usize>>)> {
     let plan = move || Ok((upload_plan::plan(&paths), lists(&paths)));
-    ingest.blocking(plan).await
+    ingest.tasks().blocking(plan).await
 }
 
 /// Stores the bytes of a stream. Returns once the bytes are durable and the record is committed or
@@ -152,7 +153,7 @@ impl Received {
         let mut sha1 = wants_sha1.then(|| digest::Context::new(&digest::SHA1_FOR_LEGACY_USE_ONLY));
         let bytes = bounded(bytes, max)
             .inspect_ok(|piece| sha1.iter_mut().for_each(|sha1| sha1.update(piece)));
-        match ingest.originals().stage_stream(bytes).await {
+        match ingest.stores().originals.stage_stream(bytes).await {
             Ok(file) => Ok(Self {
                 file,
                 sha1: sha1.and_then(|sha1| sha1.finish().as_ref().try_into().ok()),
@@ -177,7 +178,7 @@ impl Received {
 pub async fn record(ingest: &Ingest, upload: Upload, received: Received) -> Result<Uploaded> {
     check_name(&upload.name)?;
     let id = received.file.id;
-    let notes = notes(ingest, &upload, id, received.sha1)?;
+    let notes = notes(ingest.projection(), &upload, id, received.sha1)?;
     let notes = (!notes.is_empty()).then(|| LibraryEdit::Uploads(notes).encode());
     let import = upload.import.unwrap_or_else(|| ImportId(random()));
     let mut admission = Admission::new(ingest, import, &upload.origin);
@@ -199,6 +200,7 @@ pub async fn record(ingest: &Ingest, upload: Upload, received: Received) -> Resu
         let here = ingest.clone();
         let pipeline = admission.pipeline(upload.zone.clone());
         let file = ingest
+            .tasks()
             .blocking(move || store_and_read(&here, pipeline, upload, received.file))
             .await?;
         uploaded.repaired = matches!(&file, Candidate::Known(known) if known.repaired);
@@ -229,7 +231,7 @@ pub async fn record(ingest: &Ingest, upload: Upload, received: Received) -> Resu
     }
     (uploaded.settled, uploaded.height) = written
         .last
-        .map_or((uploaded.settled, ingest.height()), |sent| {
+        .map_or((uploaded.settled, ingest.projection().height()), |sent| {
             (sent.settled, sent.height)
         });
     Ok(uploaded)
@@ -243,7 +245,8 @@ fn store_and_read(
     file: Staged,
 ) -> Result<Candidate> {
     let stored = ingest
-        .originals()
+        .stores()
+        .originals
         .publish(vec![file])
         .map_err(|error| ingest.original_error(error))?[0];
     // Sync programs send 1970 or 1980 when they do not know the time.
@@ -289,15 +292,15 @@ where
 }
 /// What is recorded about an upload if it has a sender.
 pub(crate) fn notes(
-    ingest: &Ingest,
+    projection: &Projection,
     upload: &Upload,
-    photo: PhotoId,
+    photo: FileHash,
     sha1: Option<Sha1>,
 ) -> Result<Vec<UploadNote>> {
     let Some(sender) = upload.origin.sender() else {
         return Ok(Vec::new());
     };
-    let view = ingest.shown().view();
+    let view = projection.view();
     let mut notes = Vec::new();
     if view.sha1(&photo)?.is_none() {
         notes.extend(sha1.map(|sha1| UploadNote::Sha1(photo, sha1)));

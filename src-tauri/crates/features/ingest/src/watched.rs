@@ -13,7 +13,8 @@ use std::time::Duration;
 
 use kinfolio_catalog::{LabelKind, labels};
 use kinfolio_core::error::{Code, LibraryError, Result};
-use kinfolio_core::files::StateFile;
+use kinfolio_core::folder::files::StateFile;
+use kinfolio_core::folder::layout::Layout;
 use kinfolio_environment::now_ms;
 use kinfolio_messages::Trouble;
 use parking_lot::Mutex;
@@ -101,21 +102,20 @@ pub(crate) struct State {
     changing: Mutex<()>,
 }
 
-fn list_file(ingest: &Ingest) -> StateFile<Vec<Folder>> {
-    StateFile::json(ingest.layout().watched().join("folders.json"))
+fn list_file(layout: &Layout) -> StateFile<Vec<Folder>> {
+    StateFile::json(layout.watched().join("folders.json"))
 }
 
 /// The file with the fingerprints of what was seen in a folder.
-fn seen_file(ingest: &Ingest, folder: &Path) -> PathBuf {
+fn seen_file(layout: &Layout, folder: &Path) -> PathBuf {
     let hash = Sha256::digest(folder.as_os_str().as_encoded_bytes());
-    ingest
-        .layout()
+    layout
         .watched()
         .join(format!("{}.seen", hex::encode(&hash[..8])))
 }
 
 fn folders(ingest: &Ingest) -> Result<Vec<Folder>> {
-    Ok(list_file(ingest).read()?.unwrap_or_default())
+    Ok(list_file(ingest.layout()).read()?.unwrap_or_default())
 }
 
 /// The watched folders. They have no status if this process does not watch.
@@ -182,18 +182,18 @@ async fn replace(ingest: &Ingest, path: PathBuf, with: Option<Folder>) -> Result
                 max: FOLDERS_MAX,
             });
         }
-        list_file(&here).write(&all)?;
+        list_file(here.layout()).write(&all)?;
         if let Some((stop, _)) = here.state.watched.running.lock().remove(&path) {
             stop.cancel();
         }
         match with {
             Some(folder) if here.state.watched.started.get().is_some() => spawn(&here, folder),
             Some(_) => {}
-            None => Seen::delete(&seen_file(&here, &path)),
+            None => Seen::delete(&seen_file(here.layout(), &path)),
         }
         Ok(())
     };
-    ingest.blocking(change).await
+    ingest.tasks().blocking(change).await
 }
 
 /// Begins to watch, until the library closes.
@@ -211,7 +211,7 @@ pub fn start(ingest: &Ingest) {
 
 fn spawn(ingest: &Ingest, folder: Folder) {
     let here = ingest.clone();
-    let stop = ingest.closing().child_token();
+    let stop = ingest.tasks().closing().child_token();
     ingest
         .state
         .watched
@@ -227,7 +227,11 @@ async fn watch(ingest: &Ingest, folder: &Folder) -> Option<()> {
     let own = tokio::fs::canonicalize(ingest.layout().root())
         .await
         .unwrap_or_default();
-    let mut scanner = Scanner::new(folder.path.clone(), own, seen_file(ingest, &folder.path));
+    let mut scanner = Scanner::new(
+        folder.path.clone(),
+        own,
+        seen_file(ingest.layout(), &folder.path),
+    );
     let mut status = Status::default();
     loop {
         let began = Instant::now();

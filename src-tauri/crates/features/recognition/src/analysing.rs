@@ -5,11 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use kinfolio_catalog::{Adjustments, Kind, Photo, PhotoId, View};
+use kinfolio_catalog::{Adjustments, FileHash, Kind, PhotoFile, View};
 use kinfolio_common::power;
-use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{Code, Result};
+use kinfolio_core::stores::Stores;
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_environment::now_ms;
+use kinfolio_node::Node;
 use kinfolio_pixels::preview;
 use kinfolio_stores::PreviewSize;
 use kinfolio_vision::{Findings, Job, ModelId, Models, VisionError};
@@ -38,7 +40,7 @@ const SEARCH_PAUSE: Duration = Duration::from_secs(10);
 const ENCODER_KEPT: Duration = Duration::from_secs(120);
 
 /// A photo with its capture time, so that the newest comes first.
-type Queued = (Reverse<i64>, PhotoId);
+type Queued = (Reverse<i64>, FileHash);
 
 #[derive(Default)]
 pub(crate) struct Analysing {
@@ -55,14 +57,15 @@ struct Backlog {
     /// Photos that other devices have done are removed when they are met.
     open: BTreeMap<(Job, ModelId), BTreeSet<Queued>>,
     /// Photos that failed, with the time of the first failure and the devices at that time.
-    failed: BTreeSet<(Job, PhotoId)>,
+    failed: BTreeSet<(Job, FileHash)>,
     failed_since: Option<(Instant, usize)>,
     seen: Seen,
 }
 
 impl Worker<Recognizer> for Analysing {
     const ERRORS: Errors<Recognizer> = Errors::Log("photos are not analysed at the moment");
-    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household, Change::InPlace];
+    const TRIGGERS: &'static [Trigger] =
+        &[Trigger::Catalogue, Trigger::Household, Trigger::InPlace];
     const COLLECT: Duration = Duration::from_millis(300);
     /// The first photos are on the screen by then.
     const DELAY: Duration = Duration::from_secs(2);
@@ -134,7 +137,10 @@ impl Analysing {
         {
             self.battery = Some((
                 Instant::now(),
-                recognizer.blocking(|| Ok(power::is_on_battery())).await?,
+                recognizer
+                    .tasks()
+                    .blocking(|| Ok(power::is_on_battery()))
+                    .await?,
             ));
         }
         Ok(self
@@ -153,7 +159,7 @@ impl Analysing {
             here.state.models.unload();
             Ok(())
         };
-        recognizer.blocking(unload).await
+        recognizer.tasks().blocking(unload).await
     }
 
     /// Analyses photos for the time of a round. Returns whether there were any.
@@ -175,7 +181,7 @@ impl Analysing {
                 backlog.failed.insert((job, photo));
                 backlog
                     .failed_since
-                    .get_or_insert((Instant::now(), reachable(recognizer)));
+                    .get_or_insert((Instant::now(), reachable(recognizer.node())));
             }
         }
         Ok(!share.is_empty())
@@ -200,13 +206,11 @@ async fn free_encoder(recognizer: &Recognizer) -> Result<Option<Duration>> {
         here.state.models.unload_text_encoder();
         Ok(None)
     };
-    recognizer.blocking(unload).await
+    recognizer.tasks().blocking(unload).await
 }
 
-fn reachable(recognizer: &Recognizer) -> usize {
-    recognizer
-        .node()
-        .status()
+fn reachable(node: &Node) -> usize {
+    node.status()
         .members
         .iter()
         .filter(|member| member.reachable && !member.paused)
@@ -214,7 +218,7 @@ fn reachable(recognizer: &Recognizer) -> usize {
 }
 
 /// Does one job on one photo. Returns whether that was possible.
-async fn analyse(recognizer: &Recognizer, job: Job, photo: PhotoId) -> Result<bool> {
+async fn analyse(recognizer: &Recognizer, job: Job, photo: FileHash) -> Result<bool> {
     let jpeg = match recognizer
         .files
         .available_preview(photo, PreviewSize::Large)
@@ -229,12 +233,14 @@ async fn analyse(recognizer: &Recognizer, job: Job, photo: PhotoId) -> Result<bo
     let here = recognizer.clone();
     let work = move || {
         let state = &here.state;
-        let Some(record) = here.shown().view().photo(&photo)? else {
+        let Some(record) = here.projection().view().photo(&photo)? else {
             return Ok(false);
         };
         let turns = record.adjustments.turns;
         let result = match record.metadata.kind {
-            Kind::Video => videos::analyse(&state.models, job, &frames(&here, &record, &jpeg)),
+            Kind::Video => {
+                videos::analyse(&state.models, job, &frames(here.stores(), &record, &jpeg))
+            }
             _ => picture(&state.models, job, &jpeg, turns)
                 .map(|(model, findings)| (model, findings, Vec::new())),
         };
@@ -268,7 +274,7 @@ async fn analyse(recognizer: &Recognizer, job: Job, photo: PhotoId) -> Result<bo
         *state.activity.lock().processed.entry(job).or_default() += 1;
         Ok(true)
     };
-    recognizer.blocking(work).await
+    recognizer.tasks().blocking(work).await
 }
 
 fn picture(
@@ -291,12 +297,12 @@ fn picture(
 }
 
 /// Some frames of a video, or else its preview.
-fn frames(recognizer: &Recognizer, video: &Photo, preview: &[u8]) -> Vec<Vec<u8>> {
-    let path = recognizer.originals().path(&video.id);
+fn frames(stores: &Stores, video: &PhotoFile, preview: &[u8]) -> Vec<Vec<u8>> {
+    let path = stores.originals.path(&video.id);
     let frames = video
         .metadata
         .duration_ms
-        .map(|ms| recognizer.previews().frames(&path, ms, videos::FRAMES));
+        .map(|ms| stores.previews.frames(&path, ms, videos::FRAMES));
     frames
         .filter(|frames| !frames.is_empty())
         .unwrap_or_else(|| vec![preview.to_vec()])
@@ -331,7 +337,7 @@ impl Backlog {
         drop(pictures);
         state.store.keep_only(&jobs, &purged)?;
         let is_over = |(since, devices): &mut (Instant, usize)| {
-            since.elapsed() >= LONG_PAUSE || *devices != reachable(recognizer)
+            since.elapsed() >= LONG_PAUSE || *devices != reachable(recognizer.node())
         };
         if self.failed_since.take_if(is_over).is_some() {
             self.failed.clear();
@@ -342,7 +348,7 @@ impl Backlog {
             self.open.clear();
         }
         for (job, model) in models {
-            let queued = |photo: &PhotoId| {
+            let queued = |photo: &FileHash| {
                 let picture = pictures.open(job, photo, contents.get(job, model, photo))?;
                 Some((Reverse(picture.taken_ms), *photo))
             };
@@ -367,7 +373,7 @@ impl Backlog {
         view: &View,
         jobs: &[Job],
         plan: &Plan,
-    ) -> Result<Vec<(Job, PhotoId)>> {
+    ) -> Result<Vec<(Job, FileHash)>> {
         let device = recognizer.device().0;
         let has_quorum = recognizer.node().status().quorum;
         let pictures = recognizer.state.pictures.lock();
@@ -396,7 +402,7 @@ impl Backlog {
                     done.push((taken, photo));
                     continue;
                 };
-                if picture.is_video && !recognizer.originals().can_read(&photo) {
+                if picture.is_video && !recognizer.stores().originals.can_read(&photo) {
                     continue;
                 }
                 let turn = usize::from(u16::from_be_bytes([photo.0[30], photo.0[31]]))

@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use kinfolio_catalog::people::ShownPicture;
-use kinfolio_catalog::{Cursor, PhotoId, Revision, View};
+use kinfolio_catalog::{Cursor, FileHash, Revision, View};
 use kinfolio_core::error::Result;
 use kinfolio_vision::Job;
 
@@ -33,7 +33,7 @@ impl Seen {
     }
 
     /// The photos that may be different in `view`. The first time, and in another history, these are all.
-    pub(crate) fn changed(&self, view: &View) -> Result<Vec<PhotoId>> {
+    pub(crate) fn changed(&self, view: &View) -> Result<Vec<FileHash>> {
         let mut ids = Vec::new();
         let mut cursor = self.cursor;
         while cursor != view.cursor() {
@@ -51,15 +51,15 @@ impl Seen {
 /// The photos that are analysed: the pictures and videos in the timeline.
 #[derive(Default)]
 pub(crate) struct Pictures {
-    pub(crate) all: HashMap<PhotoId, ShownPicture>,
+    pub(crate) all: HashMap<FileHash, ShownPicture>,
     /// The other photos, such as hidden ones and those in the trash.
-    pub(crate) skipped: HashSet<PhotoId>,
+    pub(crate) skipped: HashSet<FileHash>,
     seen: Seen,
 }
 
 impl Pictures {
     /// One of them, if the job looks at it.
-    pub(crate) fn get(&self, job: Job, photo: &PhotoId) -> Option<&ShownPicture> {
+    pub(crate) fn get(&self, job: Job, photo: &FileHash) -> Option<&ShownPicture> {
         self.all
             .get(photo)
             .filter(|picture| job.takes_videos() || !picture.is_video)
@@ -69,7 +69,7 @@ impl Pictures {
     pub(crate) fn open(
         &self,
         job: Job,
-        photo: &PhotoId,
+        photo: &FileHash,
         entry: Option<&Entry>,
     ) -> Option<&ShownPicture> {
         self.get(job, photo)

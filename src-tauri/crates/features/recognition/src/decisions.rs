@@ -5,12 +5,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinfolio_catalog::{
-    Area, Change, FaceMark, FeatureLevel, LabelKind, LabelRename, LibraryEdit, PhotoId, Verdict,
-    View,
+    Area, FaceMark, FeatureLevel, FileHash, LabelKind, LabelRename, LibraryEdit, PhotoChange,
+    Verdict, View,
 };
 use kinfolio_core::error::Result;
-use kinfolio_core::submit::{Done, undoable_context, write};
-use kinfolio_core::{features, labels};
+use kinfolio_core::reading::labels;
+use kinfolio_core::writing::feature_level;
+use kinfolio_core::writing::submit::{Done, undoable_context, write};
 use kinfolio_environment::random;
 use kinfolio_vision::groups::{GroupId, Groups, Member};
 
@@ -44,7 +45,7 @@ pub struct Faces {
     /// All faces of these groups.
     pub groups: Vec<GroupId>,
     /// Single faces.
-    pub single: Vec<(PhotoId, Area)>,
+    pub single: Vec<(FileHash, Area)>,
 }
 
 /// Records a decision. Also returns the group that its faces are in now, if they are in one.
@@ -60,9 +61,9 @@ pub async fn decide(
         let label = LabelKind::People.label(name)?;
         *name = labels::known(recognizer, LabelKind::People, label).await?;
     }
-    features::need(recognizer, FeatureLevel::RECOGNITION).await?;
+    feature_level::need(recognizer, FeatureLevel::RECOGNITION).await?;
     // The edits depend on what is shown.
-    let _alone = recognizer.undoing().lock().await;
+    let _alone = recognizer.writing().exclusive().await;
     let groups = grouping::groups(recognizer).await?;
     let plan = move |view: &View| {
         let mut edits = Edits {
@@ -113,7 +114,7 @@ fn chosen<'a>(view: &View, groups: &'a Groups, faces: &Faces) -> Result<Vec<&'a 
 
 struct Edits<'a> {
     groups: &'a Groups,
-    changes: BTreeMap<PhotoId, Change>,
+    changes: BTreeMap<FileHash, PhotoChange>,
     renames: Vec<LabelRename>,
 }
 
@@ -294,11 +295,11 @@ impl Edits<'_> {
         for (photo, change) in self.changes {
             // Files that belong together share their names.
             let photos: Vec<_> = view.parts(&photo)?.iter().map(|part| part.id).collect();
-            let names = Change {
+            let names = PhotoChange {
                 faces: Vec::new(),
                 ..change.clone()
             };
-            if !photos.is_empty() && names != Change::default() {
+            if !photos.is_empty() && names != PhotoChange::default() {
                 edits.push(LibraryEdit::Change {
                     photos,
                     change: names,

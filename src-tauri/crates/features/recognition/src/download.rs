@@ -11,10 +11,11 @@ use std::time::Duration;
 use futures_util::StreamExt;
 use kinfolio_catalog::View;
 use kinfolio_common::files;
-use kinfolio_core::background::{self, Change, Errors, Next, Worker};
 use kinfolio_core::error::{IoContext, Result};
-use kinfolio_core::files::StateFile;
-use kinfolio_core::peers::{self, PIECE_TIME_MAX};
+use kinfolio_core::folder::files::StateFile;
+use kinfolio_core::folder::layout::Layout;
+use kinfolio_core::household::peers::{self, PIECE_TIME_MAX};
+use kinfolio_core::tasks::worker::{self, Errors, Next, Trigger, Worker};
 use kinfolio_node::DeviceId;
 use kinfolio_vision::published;
 use kinfolio_vision::{Job, ModelId};
@@ -109,12 +110,14 @@ pub(crate) struct Downloads {
     problem: Mutex<Option<DownloadProblem>>,
 }
 
-fn consent_file(recognizer: &Recognizer) -> StateFile<Consent> {
-    StateFile::json(recognizer.layout().model_consent())
+fn consent_file(layout: &Layout) -> StateFile<Consent> {
+    StateFile::json(layout.model_consent())
 }
 
 fn consent(recognizer: &Recognizer) -> Consent {
-    consent_file(recognizer).read_cache().unwrap_or_default()
+    consent_file(recognizer.layout())
+        .read_cache()
+        .unwrap_or_default()
 }
 
 fn end_consent(recognizer: &Recognizer, ended: &[Job]) -> Result<()> {
@@ -122,7 +125,7 @@ fn end_consent(recognizer: &Recognizer, ended: &[Job]) -> Result<()> {
         return Ok(());
     };
     jobs.retain(|job| !ended.contains(job));
-    consent_file(recognizer).write(&Consent::Given(jobs))
+    consent_file(recognizer.layout()).write(&Consent::Given(jobs))
 }
 
 /// Those of the jobs that are switched `on` whose models a download would bring.
@@ -169,7 +172,7 @@ pub async fn agree(recognizer: &Recognizer) -> Result<()> {
     let save = move |view: &View| {
         let mut jobs = lacking(&here, &jobs(view.recognition()?));
         jobs.retain(|job| has_publisher(*job));
-        consent_file(&here).write(&Consent::Given(jobs))
+        consent_file(here.layout()).write(&Consent::Given(jobs))
     };
     recognizer.read(save).await?;
     *recognizer.state.downloads.problem.lock() = None;
@@ -187,15 +190,16 @@ pub async fn stop(recognizer: &Recognizer) -> Result<()> {
     let downloads = &recognizer.state.downloads;
     let here = recognizer.clone();
     recognizer
-        .blocking(move || consent_file(&here).write(&Consent::Withdrawn))
+        .tasks()
+        .blocking(move || consent_file(here.layout()).write(&Consent::Withdrawn))
         .await?;
     downloads.stops.send_replace(());
     let _working = downloads.working.lock().await;
     *downloads.problem.lock() = None;
-    let folder = partial::folder(recognizer);
+    let folder = partial::folder(recognizer.layout());
     let remove =
         move || files::ignore_missing(files::remove_dir_all(&folder)).doing("remove", &folder);
-    recognizer.blocking(remove).await?;
+    recognizer.tasks().blocking(remove).await?;
     recognizer.tell();
     Ok(())
 }
@@ -208,7 +212,7 @@ pub(crate) fn start(recognizer: &Recognizer) {
         .is_started
         .swap(true, Ordering::Relaxed)
     {
-        background::start(recognizer, Downloading::default());
+        worker::start(recognizer, Downloading::default());
     }
 }
 
@@ -220,7 +224,7 @@ struct Downloading {
 
 impl Worker<Recognizer> for Downloading {
     const ERRORS: Errors<Recognizer> = Errors::Log("models are not downloaded at the moment");
-    const CHANGES: &'static [Change] = &[Change::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Household];
 
     fn own_changes(recognizer: &Recognizer) -> Option<watch::Receiver<()>> {
         Some(recognizer.state.downloads.news.subscribe())
@@ -284,6 +288,7 @@ impl Downloading {
         if agreed.iter().any(|job| ended.contains(job)) {
             let here = recognizer.clone();
             recognizer
+                .tasks()
                 .blocking(move || end_consent(&here, &ended))
                 .await?;
         }
@@ -332,7 +337,7 @@ async fn fetch(
     let files: Vec<_> = published::of(job)
         .map(|file| Partial::of(recognizer, file))
         .collect();
-    partial::expect_space(recognizer, &files)?;
+    partial::expect_space(recognizer.layout(), &files)?;
     for partial in &files {
         if partial.len() < partial.file.bytes && !receive(recognizer, partial, source).await? {
             return Ok(false);

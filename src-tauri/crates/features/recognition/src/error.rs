@@ -1,6 +1,6 @@
 //! Why a request about faces or things is not possible.
 
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 use kinfolio_core::error::{Code, FeatureError};
 use kinfolio_vision::VisionError;
 
@@ -12,13 +12,13 @@ pub enum RecognitionError {
     GroupUnknown,
     /// There is no such face.
     #[error("no face is known at this place in photo {0}: load the photo again")]
-    FaceUnknown(PhotoId),
+    FaceUnknown(FileHash),
     /// The decision does not fit its faces. The text says what it needs.
     #[error("nothing was changed: {0}")]
     BadDecision(&'static str),
     /// A photo has no embedding.
     #[error("photo {0} cannot be compared: switch things on, and wait until it is analysed")]
-    NotCompared(PhotoId),
+    NotCompared(FileHash),
     /// A search by description has no model.
     #[error("searching by description needs a model, but {}: {}", .0, advice(.0))]
     NoSceneModel(VisionError),

@@ -7,11 +7,11 @@ use std::collections::HashMap;
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
-use kinfolio_catalog::{FaceMark, LabelKind, PeopleInPhoto, PhotoId, Verdict, View};
-use kinfolio_core::background::{Errors, Next, Worker};
+use kinfolio_catalog::{FaceMark, FileHash, LabelKind, PeopleInPhoto, Verdict, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::files::StateFile;
-use kinfolio_core::past::Past;
+use kinfolio_core::folder::files::StateFile;
+use kinfolio_core::reading::earlier_values::Past;
+use kinfolio_core::tasks::worker::{Errors, Next, Worker};
 use kinfolio_formats::xmp::{face_regions, packed};
 use kinfolio_vision::groups::{Groups, PhotoFaces};
 use kinfolio_vision::{Clusters, Job};
@@ -48,10 +48,10 @@ struct Clustering {
 #[derive(Default)]
 struct Shown {
     /// In the order in which they were made, so that new ones are at the end.
-    records: Vec<(PhotoId, Arc<Found>)>,
+    records: Vec<(FileHash, Arc<Found>)>,
     clusters: Vec<usize>,
     /// `None` for photos that are not in the timeline.
-    people: HashMap<PhotoId, Option<Arc<PeopleInPhoto>>>,
+    people: HashMap<FileHash, Option<Arc<PeopleInPhoto>>>,
     seen: Seen,
     groups: Option<Arc<Groups>>,
 }
@@ -73,7 +73,7 @@ impl Worker<Recognizer> for Regrouping {
         let began = Instant::now();
         let has_findings =
             move || cluster(&here).map(|()| here.state.store.path("findings").exists());
-        if recognizer.blocking(has_findings).await? {
+        if recognizer.tasks().blocking(has_findings).await? {
             recognizer.tell();
         }
         // In a large library this must not take most of the time of the analysis.
@@ -91,13 +91,13 @@ pub(crate) async fn groups(recognizer: &Recognizer) -> Result<Arc<Groups>> {
             cluster(&here)?;
         }
         let mut shown = grouping.shown.lock();
-        let view = here.shown().view();
+        let view = here.projection().view();
         if shown.records.is_empty() || !view.recognition()?.faces {
             return Ok(Arc::default());
         }
         shown.groups(&view)
     };
-    recognizer.blocking(read).await
+    recognizer.tasks().blocking(read).await
 }
 
 /// The current groups, or none if that takes long.
@@ -136,7 +136,7 @@ fn cluster(recognizer: &Recognizer) -> Result<()> {
     let clusters = clustering.of(recognizer, &records);
 
     // Many photos are read while the last groups are still in use.
-    let view = recognizer.shown().view();
+    let view = recognizer.projection().view();
     let shown = state.grouping.shown.lock();
     let new: Vec<_> = records
         .iter()
@@ -164,7 +164,7 @@ fn cluster(recognizer: &Recognizer) -> Result<()> {
 }
 
 impl Clustering {
-    fn of(&mut self, recognizer: &Recognizer, records: &[(PhotoId, Arc<Found>)]) -> Vec<usize> {
+    fn of(&mut self, recognizer: &Recognizer, records: &[(FileHash, Arc<Found>)]) -> Vec<usize> {
         let faces = records.iter().flat_map(|(photo, found)| {
             found
                 .faces
@@ -242,7 +242,7 @@ impl Shown {
 }
 
 /// What is recorded about the people in a photo of the timeline. Regions from its files count as the first decisions.
-fn people(view: &View, photo: &PhotoId) -> Result<Option<Arc<PeopleInPhoto>>> {
+fn people(view: &View, photo: &FileHash) -> Result<Option<Arc<PeopleInPhoto>>> {
     /// Most photos share this value.
     static NOBODY: LazyLock<Arc<PeopleInPhoto>> = LazyLock::new(Arc::default);
     let Some(picture) = view.shown_picture(photo)? else {

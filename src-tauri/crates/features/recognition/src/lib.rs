@@ -20,10 +20,11 @@ mod videos;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use kinfolio_core::Core;
 use kinfolio_core::event::Listener;
-use kinfolio_core::layout::Layout;
+use kinfolio_core::folder::layout::Layout;
 use kinfolio_core::services::PhotoFiles;
-use kinfolio_core::{Core, background};
+use kinfolio_core::tasks::worker;
 use kinfolio_vision::Models;
 use parking_lot::Mutex;
 use tokio::sync::watch;
@@ -115,8 +116,8 @@ impl Recognizer {
 
     /// Starts the background work of a device.
     pub fn start(&self) {
-        background::start(self, analysing::Analysing::default());
-        background::start(self, grouping::Regrouping);
+        worker::start(self, analysing::Analysing::default());
+        worker::start(self, grouping::Regrouping);
         download::start(self);
     }
 

@@ -5,12 +5,14 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use kinfolio_catalog::people::Birthday;
 use kinfolio_catalog::{
-    Adjustments, Area, Crop, FeatureLevel, LabelKind, Photo, PhotoId, SettingsChange,
+    Adjustments, Area, Crop, FeatureLevel, FileHash, LabelKind, PhotoFile, SettingsChange,
     SettingsError, View,
 };
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::submit::{CommitState, record_settings};
-use kinfolio_core::{features, labels, photo, settings};
+use kinfolio_core::household::settings;
+use kinfolio_core::reading::{labels, photo};
+use kinfolio_core::writing::feature_level;
+use kinfolio_core::writing::submit::{CommitState, record_settings};
 use kinfolio_pixels::preview;
 use kinfolio_stores::PreviewSize;
 use kinfolio_vision::groups::{Group, GroupId, Groups, Member};
@@ -60,7 +62,7 @@ fn named(view: &View, groups: &Groups) -> Result<Vec<Person>> {
     let birthdays = view.birthdays()?;
     let none = Group::default();
     let people = view
-        .item_labels(LabelKind::People)?
+        .whole_photo_labels(LabelKind::People)?
         .into_iter()
         .map(|label| {
             let birthday = birthdays.get(&label.name).copied();
@@ -133,7 +135,7 @@ pub struct Recognised {
 ///
 /// # Errors
 /// The catalogue or the findings cannot be read.
-pub async fn in_photo(recognizer: &Recognizer, photo: &Photo) -> Result<Recognised> {
+pub async fn in_photo(recognizer: &Recognizer, photo: &PhotoFile) -> Result<Recognised> {
     let faces = grouping::groups_if_ready(recognizer)
         .await?
         .in_photo(&photo.id)
@@ -181,7 +183,7 @@ pub async fn in_photo(recognizer: &Recognizer, photo: &Photo) -> Result<Recognis
 ///
 /// # Errors
 /// The photo is unknown, or has no preview.
-pub async fn picture(recognizer: &Recognizer, id: PhotoId, area: Area) -> Result<Bytes> {
+pub async fn picture(recognizer: &Recognizer, id: FileHash, area: Area) -> Result<Bytes> {
     let photo = photo::photo(recognizer, id).await?.value.what;
     let here = recognizer.clone();
     let of_video = move || {
@@ -193,7 +195,7 @@ pub async fn picture(recognizer: &Recognizer, id: PhotoId, area: Area) -> Result
             .find(|(face, _)| face.area == area)
             .map(|(_, jpeg)| jpeg.clone()))
     };
-    if let Some(jpeg) = recognizer.blocking(of_video).await? {
+    if let Some(jpeg) = recognizer.tasks().blocking(of_video).await? {
         return Ok(jpeg.into());
     }
     let turned = Adjustments {
@@ -212,7 +214,7 @@ pub async fn picture(recognizer: &Recognizer, id: PhotoId, area: Area) -> Result
             reason: why.to_string(),
         })
     };
-    Ok(recognizer.blocking(draw).await?.into())
+    Ok(recognizer.tasks().blocking(draw).await?.into())
 }
 
 /// The square that shows a face in a picture of this size.
@@ -274,7 +276,7 @@ pub async fn set_birthday(
     {
         return Err(LibraryError::LabelUnknown { list, label });
     }
-    features::need(recognizer, FeatureLevel::RECOGNITION).await?;
+    feature_level::need(recognizer, FeatureLevel::RECOGNITION).await?;
     record_settings(
         recognizer,
         SettingsChange {

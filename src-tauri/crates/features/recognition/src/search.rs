@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, HashSet};
 use std::sync::{Arc, LazyLock};
 
 use async_trait::async_trait;
-use kinfolio_catalog::{PhotoId, View};
+use kinfolio_catalog::{FileHash, View};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::services::{Findings, Look};
 use kinfolio_search::{Asked, Pattern, Query, Searchable, Sort, folded};
@@ -48,7 +48,7 @@ impl Findings for Recognizer {
             // A model that people have added keeps its released meaning.
             let open = || {
                 if excludes && !state.models.has_own_scenes() {
-                    unanalysed(state, &here.shown().view())
+                    unanalysed(state, &here.projection().view())
                 } else {
                     Ok(Vec::new())
                 }
@@ -83,7 +83,7 @@ impl Findings for Recognizer {
             })?;
             Ok(query)
         };
-        self.blocking(add).await
+        self.tasks().blocking(add).await
     }
 
     fn is_thing(&self, word: &str) -> bool {
@@ -92,7 +92,7 @@ impl Findings for Recognizer {
         WORDS.contains(word)
     }
 
-    fn looks(&self) -> Result<BTreeMap<PhotoId, Look>> {
+    fn looks(&self) -> Result<BTreeMap<FileHash, Look>> {
         let contents = self.state.store.contents()?;
         let faces = contents.current(Job::Faces).map(|(_, results)| results);
         let has_faces = |photo| {
@@ -100,7 +100,7 @@ impl Findings for Recognizer {
                 .and_then(|all| all.get(&photo))
                 .is_some_and(|one| !one.found.faces.is_empty())
         };
-        let look = |(photo, found): (PhotoId, &Found)| {
+        let look = |(photo, found): (FileHash, &Found)| {
             let shows = |thing: &str| found.things.iter().any(|id| id == thing);
             let look = shows("screenshot").then_some(Look::Screenshot);
             Some((photo, look.or(shows("document").then_some(Look::Document))?))
@@ -118,14 +118,14 @@ fn names(thing: &Thing) -> impl Iterator<Item = &'static str> {
         .chain(thing.words.iter().copied())
 }
 
-fn records(results: Option<Results<'_>>) -> impl Iterator<Item = (PhotoId, &Found)> {
+fn records(results: Option<Results<'_>>) -> impl Iterator<Item = (FileHash, &Found)> {
     results
         .into_iter()
         .flat_map(Results::all)
         .map(|(photo, entry)| (*photo, &*entry.found))
 }
 
-fn without_videos(view: &View, photos: Vec<PhotoId>) -> Result<Vec<PhotoId>> {
+fn without_videos(view: &View, photos: Vec<FileHash>) -> Result<Vec<FileHash>> {
     let mut kept = Vec::new();
     for photo in photos {
         let picture = view.shown_picture(&photo)?;
@@ -134,15 +134,19 @@ fn without_videos(view: &View, photos: Vec<PhotoId>) -> Result<Vec<PhotoId>> {
     Ok(kept)
 }
 
-fn parts(view: &View, photos: &[PhotoId]) -> Result<Vec<PhotoId>> {
+fn parts(view: &View, photos: &[FileHash]) -> Result<Vec<FileHash>> {
     let mut parts = Vec::new();
     for photo in photos {
-        parts.extend(view.item(photo)?.into_iter().filter(|file| file != photo));
+        parts.extend(
+            view.files_of_photo(photo)?
+                .into_iter()
+                .filter(|file| file != photo),
+        );
     }
     Ok(parts)
 }
 
-fn suggested(groups: &Groups, pattern: &Pattern<'_>) -> Vec<PhotoId> {
+fn suggested(groups: &Groups, pattern: &Pattern<'_>) -> Vec<FileHash> {
     // People with names come first.
     let people = groups
         .all
@@ -157,7 +161,7 @@ fn suggested(groups: &Groups, pattern: &Pattern<'_>) -> Vec<PhotoId> {
         .collect()
 }
 
-fn of_things(state: &State, pattern: &Pattern<'_>, with_built_in: bool) -> Result<Vec<PhotoId>> {
+fn of_things(state: &State, pattern: &Pattern<'_>, with_built_in: bool) -> Result<Vec<FileHash>> {
     let contents = state.store.contents()?;
     let named = contents.current(Job::Things).map(|(_, results)| results);
     let described = contents
@@ -181,7 +185,7 @@ fn of_things(state: &State, pattern: &Pattern<'_>, with_built_in: bool) -> Resul
     Ok(all.filter(shows).map(|(photo, _)| photo).collect())
 }
 
-fn matching(state: &State, job: Job, is_meant: impl Fn(&Found) -> bool) -> Result<Vec<PhotoId>> {
+fn matching(state: &State, job: Job, is_meant: impl Fn(&Found) -> bool) -> Result<Vec<FileHash>> {
     let contents = state.store.contents()?;
     Ok(records(contents.current(job).map(|(_, results)| results))
         .filter(|(_, found)| is_meant(found))
@@ -189,17 +193,17 @@ fn matching(state: &State, job: Job, is_meant: impl Fn(&Found) -> bool) -> Resul
         .collect())
 }
 
-fn unanalysed(state: &State, view: &View) -> Result<Vec<PhotoId>> {
+fn unanalysed(state: &State, view: &View) -> Result<Vec<FileHash>> {
     let mut pictures = state.pictures.lock();
     pictures.follow(view)?;
     let contents = state.store.contents()?;
     let model = ModelId::built_in();
-    let is_open = |photo: &PhotoId| contents.get(Job::Scenes, model, photo).is_none();
+    let is_open = |photo: &FileHash| contents.get(Job::Scenes, model, photo).is_none();
     let photos = pictures.all.keys().chain(&pictures.skipped);
     Ok(photos.copied().filter(is_open).collect())
 }
 
-fn like(state: &State, photo: PhotoId) -> Result<Vec<PhotoId>> {
+fn like(state: &State, photo: FileHash) -> Result<Vec<FileHash>> {
     let store = &state.store;
     let missing = || RecognitionError::NotCompared(photo);
     let model = store
@@ -220,7 +224,7 @@ fn about(
     text: &str,
     is_unlimited: bool,
     filters: Option<&Query>,
-) -> Result<Vec<PhotoId>> {
+) -> Result<Vec<FileHash>> {
     let state = &recognizer.state;
     let description = state
         .models
@@ -236,14 +240,15 @@ fn about(
     if !is_unlimited && description.model != ModelId::built_in() {
         found.truncate(SIMILAR_MAX);
     }
-    let photos = |found: &[(PhotoId, f32)]| Vec::from_iter(found.iter().map(|one| one.0));
+    let photos = |found: &[(FileHash, f32)]| Vec::from_iter(found.iter().map(|one| one.0));
     let mut least = description.fixed_cut_off();
     if let Some(filters) = filters {
         // A hidden photo would give itself away by raising the cut-off.
         let view = recognizer.showing_hidden(false).view();
         let left = filters.among(photos(&found));
         let first = recognizer
-            .index()
+            .projection()
+            .index
             .search(&view, &left, Sort::Relevance, None, 1)?;
         let best = found.iter().find(|one| first.ids.contains(&one.0));
         least = description.cut_off(best.map_or(0.0, |one| one.1));

@@ -10,10 +10,10 @@ use std::sync::{Arc, LazyLock};
 use std::{panic, thread};
 
 use indexmap::IndexSet;
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 use kinfolio_common::files;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
-use kinfolio_core::files::{AppendLog, Cursor, Span};
+use kinfolio_core::folder::files::{AppendLog, Cursor, Span};
 use kinfolio_search::Searchable;
 use kinfolio_vision::{Embedding, Face, Findings, Job, ModelId};
 use parking_lot::{MappedMutexGuard, Mutex, MutexGuard};
@@ -26,7 +26,7 @@ const SCAN_THREADS_MAX: usize = 4;
 /// The result of one model for one photo.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Record {
-    pub(crate) photo: PhotoId,
+    pub(crate) photo: FileHash,
     pub(crate) job: Job,
     pub(crate) model: ModelId,
     /// The quarter turns with which the picture was analysed.
@@ -96,17 +96,17 @@ struct Column {
 /// The records of one model, by photo.
 #[derive(Clone, Copy)]
 pub(crate) struct Results<'a> {
-    photos: &'a IndexSet<PhotoId>,
+    photos: &'a IndexSet<FileHash>,
     entries: &'a [Option<Entry>],
 }
 
 impl<'a> Results<'a> {
-    pub(crate) fn get(self, photo: &PhotoId) -> Option<&'a Entry> {
+    pub(crate) fn get(self, photo: &FileHash) -> Option<&'a Entry> {
         self.entries.get(self.photos.get_index_of(photo)?)?.as_ref()
     }
 
     /// Their order differs between devices.
-    pub(crate) fn all(self) -> impl Iterator<Item = (&'a PhotoId, &'a Entry)> {
+    pub(crate) fn all(self) -> impl Iterator<Item = (&'a FileHash, &'a Entry)> {
         let all = self.photos.iter().zip(self.entries);
         all.filter_map(|(photo, entry)| Some((photo, entry.as_ref()?)))
     }
@@ -116,7 +116,7 @@ impl<'a> Results<'a> {
 #[derive(Debug, Default)]
 pub(crate) struct Contents {
     /// The photos that have any record.
-    photos: IndexSet<PhotoId>,
+    photos: IndexSet<FileHash>,
     columns: BTreeMap<(Job, ModelId), Column>,
     /// The last record of the log, whether it is kept or not.
     last: Span,
@@ -136,7 +136,7 @@ impl Contents {
         })
     }
 
-    pub(crate) fn get(&self, job: Job, model: ModelId, photo: &PhotoId) -> Option<&Entry> {
+    pub(crate) fn get(&self, job: Job, model: ModelId, photo: &FileHash) -> Option<&Entry> {
         self.of(job, model)?.get(photo)
     }
 
@@ -149,7 +149,7 @@ impl Contents {
         Some((model, self.of(job, model)?))
     }
 
-    pub(crate) fn entry(&self, job: Job, photo: &PhotoId) -> Option<&Entry> {
+    pub(crate) fn entry(&self, job: Job, photo: &FileHash) -> Option<&Entry> {
         self.current(job)?.1.get(photo)
     }
 
@@ -271,7 +271,7 @@ impl Store {
     }
 
     /// Deletes the records of other jobs, now and from now on, and those of the `purged` photos.
-    pub(crate) fn keep_only(&self, jobs: &[Job], purged: &[PhotoId]) -> Result<()> {
+    pub(crate) fn keep_only(&self, jobs: &[Job], purged: &[FileHash]) -> Result<()> {
         let _writing = self.writing.lock();
         let mut contents = self.contents()?;
         contents.jobs = Some(jobs.to_vec());
@@ -316,7 +316,7 @@ impl Store {
         &self,
         job: Job,
         model: ModelId,
-        photo: PhotoId,
+        photo: FileHash,
     ) -> Result<Option<Embedding>> {
         let copy = |values: &[i8]| Some(values.to_vec().into());
         let mut found = self.embeddings(job, model, |one| *one == photo, copy)?;
@@ -330,7 +330,7 @@ impl Store {
         model: ModelId,
         least: f32,
         score: impl Fn(&[i8]) -> f32 + Sync,
-    ) -> Result<Vec<(PhotoId, f32)>> {
+    ) -> Result<Vec<(FileHash, f32)>> {
         let fitting = |values: &[i8]| Some(score(values)).filter(|&score| score >= least);
         let mut found = self.embeddings(job, model, |_| true, fitting)?;
         found.sort_unstable_by(|one, other| other.1.total_cmp(&one.1).then(one.0.cmp(&other.0)));
@@ -342,9 +342,9 @@ impl Store {
         &self,
         job: Job,
         model: ModelId,
-        is_wanted: impl Fn(&PhotoId) -> bool,
+        is_wanted: impl Fn(&FileHash) -> bool,
         map: impl Fn(&[i8]) -> Option<T> + Sync,
-    ) -> Result<Vec<(PhotoId, T)>> {
+    ) -> Result<Vec<(FileHash, T)>> {
         let _writing = self.writing.lock();
         let contents = self.contents()?;
         let entries = contents.of(job, model).into_iter().flat_map(Results::all);
@@ -408,7 +408,7 @@ fn decode_one(bytes: &[u8]) -> Option<Record> {
 
 /// The photo and the embedding of an encoded [`Record`] of this model. serde would read the ids byte by byte, which
 /// takes longer than comparing the embedding.
-fn embedding_in(bytes: &[u8], job: Job, model: ModelId) -> Option<(PhotoId, &[i8])> {
+fn embedding_in(bytes: &[u8], job: Job, model: ModelId) -> Option<(FileHash, &[i8])> {
     let (photo, rest) = bytes.split_first_chunk()?;
     let (own_job, rest) = postcard::take_from_bytes::<Job>(rest).ok()?;
     let rest = rest.strip_prefix(&model.0).filter(|_| own_job == job)?;
@@ -417,7 +417,7 @@ fn embedding_in(bytes: &[u8], job: Job, model: ModelId) -> Option<(PhotoId, &[i8
     let (_device, findings) = rest.split_first_chunk::<16>()?;
     let (_faces, _things, values): (Vec<Face>, Vec<&str>, Option<&[u8]>) =
         postcard::from_bytes(findings).ok()?;
-    Some((PhotoId(*photo), bytemuck::cast_slice(values?)))
+    Some((FileHash(*photo), bytemuck::cast_slice(values?)))
 }
 
 /// The records in the intact frames at the start of `bytes`, and the length of these frames.

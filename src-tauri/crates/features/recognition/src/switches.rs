@@ -3,9 +3,9 @@
 use kinfolio_catalog::people::{Recognition, RecognitionChange};
 use kinfolio_catalog::{FeatureLevel, SettingsChange};
 use kinfolio_core::error::Result;
-use kinfolio_core::features;
-use kinfolio_core::submit::CommitState;
-use kinfolio_core::submit::record_settings;
+use kinfolio_core::writing::feature_level;
+use kinfolio_core::writing::submit::CommitState;
+use kinfolio_core::writing::submit::record_settings;
 use kinfolio_vision::Job;
 
 use crate::Recognizer;
@@ -36,7 +36,7 @@ pub async fn switch(
     recognizer: &Recognizer,
     recognition: RecognitionChange,
 ) -> Result<CommitState> {
-    features::need(recognizer, FeatureLevel::RECOGNITION).await?;
+    feature_level::need(recognizer, FeatureLevel::RECOGNITION).await?;
     let state = record_settings(
         recognizer,
         SettingsChange {

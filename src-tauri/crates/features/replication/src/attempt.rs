@@ -4,10 +4,11 @@ use std::sync::Arc;
 
 use futures_util::stream::{self, FuturesUnordered};
 use futures_util::{Stream, StreamExt};
-use kinfolio_catalog::{DeviceId, PhotoId};
+use kinfolio_catalog::{DeviceId, FileHash};
+use kinfolio_core::copies::safety::{Places, Safety};
 use kinfolio_core::error::{Code, LibraryError, Result};
-use kinfolio_core::peers::within_reach;
-use kinfolio_core::safety::{Places, Safety};
+use kinfolio_core::household::peers::within_reach;
+use kinfolio_node::Node;
 use kinfolio_node::Priority;
 use kinfolio_stores::PreviewSize;
 
@@ -22,12 +23,12 @@ const FAST_AT_ONCE: usize = 16;
 
 /// Runs as many downloads at the same time as suit the network.
 pub(crate) fn several_at_once<F: Future>(
-    replication: &Replication,
+    node: &Node,
     mut waiting: impl Iterator<Item = F>,
 ) -> impl Stream<Item = F::Output> + Unpin {
     let mut running = FuturesUnordered::new();
     stream::poll_fn(move |context| {
-        let is_fast = replication.node().traffic().is_download_fast();
+        let is_fast = node.traffic().is_download_fast();
         let limit = if is_fast { FAST_AT_ONCE } else { AT_ONCE };
         running.extend(waiting.by_ref().take(limit.saturating_sub(running.len())));
         running.poll_next_unpin(context)
@@ -44,10 +45,10 @@ pub(crate) enum Came {
 /// Downloads a photo's previews.
 pub(crate) async fn previews(
     replication: &Replication,
-    id: PhotoId,
+    id: FileHash,
     added_by: DeviceId,
 ) -> Result<Came> {
-    if is_paused(replication) {
+    if is_paused(replication.node()) {
         return Ok(Came::Not(None));
     }
     for size in [PreviewSize::Small, PreviewSize::Large] {
@@ -64,8 +65,8 @@ pub(crate) async fn previews(
 }
 
 /// Downloads a photo's original, and generates its previews if no device can send them.
-pub(crate) async fn original(replication: &Replication, id: PhotoId) -> Result<Came> {
-    if is_paused(replication) {
+pub(crate) async fn original(replication: &Replication, id: FileHash) -> Result<Came> {
+    if is_paused(replication.node()) {
         return Ok(Came::Not(None));
     }
     let Some(photo) = replication.find_photo(id).await? else {
@@ -73,7 +74,7 @@ pub(crate) async fn original(replication: &Replication, id: PhotoId) -> Result<C
     };
     match fetch(replication, &photo, Priority::Background).await {
         // It has just been left in place, which the ledger is about to record.
-        Ok(()) if !replication.originals().holds(&id) => Ok(Came::Not(None)),
+        Ok(()) if !replication.stores().originals.holds(&id) => Ok(Came::Not(None)),
         Ok(()) => {
             if !photo.metadata.thumbhash.is_empty() && within_reach(replication, None).is_empty() {
                 previews(replication, id, photo.added_by).await?;
@@ -91,13 +92,13 @@ pub(crate) async fn original(replication: &Replication, id: PhotoId) -> Result<C
 }
 
 /// Whether a person has paused copying on this device.
-pub(crate) fn is_paused(replication: &Replication) -> bool {
-    replication.node().traffic().state().paused
+pub(crate) fn is_paused(node: &Node) -> bool {
+    node.traffic().state().paused
 }
 
 /// Publishes how many bytes of these originals are missing. Their downloads count that down.
-pub(crate) async fn note_missing(replication: &Replication, ids: Vec<PhotoId>) -> Result<()> {
-    let originals = replication.originals().clone();
+pub(crate) async fn note_missing(replication: &Replication, ids: Vec<FileHash>) -> Result<()> {
+    let originals = replication.stores().originals.clone();
     let places = Places::of(replication);
     let sum = replication.read(move |view| {
         let mut bytes = 0_u64;

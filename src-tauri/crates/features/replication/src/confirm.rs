@@ -10,10 +10,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use futures_util::{StreamExt, stream};
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
+use kinfolio_core::copies::safety::Places;
 use kinfolio_core::error::Result;
-use kinfolio_core::peers::within_reach;
-use kinfolio_core::safety::Places;
+use kinfolio_core::household::peers::within_reach;
 use kinfolio_node::{DeviceId, FetchError, INSPECTED_MAX};
 use tokio::time::Instant;
 
@@ -38,8 +38,8 @@ const BUCKET_AT_ONCE: usize = 4;
 /// What is known about other copies of the originals to delete.
 #[derive(Default)]
 pub(crate) struct Confirmed {
-    seen: BTreeMap<PhotoId, Seen>,
-    tried: BTreeMap<PhotoId, Tried>,
+    seen: BTreeMap<FileHash, Seen>,
+    tried: BTreeMap<FileHash, Tried>,
     /// The devices that could be reached.
     reach: BTreeSet<DeviceId>,
     /// The backup that was connected.
@@ -69,7 +69,7 @@ struct Tried {
 
 /// An original to delete, and the devices that are known to hold it.
 struct Asked {
-    id: PhotoId,
+    id: FileHash,
     size: u64,
     holders: Vec<DeviceId>,
     /// When the bucket's copy was last verified, in Unix milliseconds.
@@ -78,19 +78,19 @@ struct Asked {
 
 impl Confirmed {
     /// Whether another good copy was confirmed recently.
-    pub(crate) fn holds(&self, id: &PhotoId) -> bool {
+    pub(crate) fn holds(&self, id: &FileHash) -> bool {
         let seen = self.seen.get(id);
         seen.is_some_and(|seen| seen.at.elapsed() < ANSWER_COUNTS)
     }
 
     /// Forgets what is known about one original.
-    pub(crate) fn forget(&mut self, id: &PhotoId) {
+    pub(crate) fn forget(&mut self, id: &FileHash) {
         self.seen.remove(id);
         self.tried.remove(id);
     }
 
     /// Whether it is time to ask about one original.
-    pub(crate) fn is_due(&self, id: &PhotoId) -> bool {
+    pub(crate) fn is_due(&self, id: &FileHash) -> bool {
         let tried = self.tried.get(id);
         !self.holds(id) && tried.is_none_or(|one| one.not_before <= Instant::now())
     }
@@ -103,7 +103,7 @@ impl Confirmed {
     }
 
     /// Postpones the next question about one original, each time for longer.
-    pub(crate) fn put_off(&mut self, id: PhotoId) {
+    pub(crate) fn put_off(&mut self, id: FileHash) {
         let before = self.tried.get(&id).map(|one| one.pause * 2);
         let pause = before.unwrap_or(PAUSE_MIN).min(PAUSE_MAX);
         let not_before = Instant::now() + pause;
@@ -114,7 +114,7 @@ impl Confirmed {
     /// about again.
     pub(crate) fn look_around(&mut self, replication: &Replication) {
         let reach = BTreeSet::from_iter(within_reach(replication, None));
-        let bucket = replication.backup_place().connected_name();
+        let bucket = replication.copies().backup_place.connected_name();
         let come = !reach.is_subset(&self.reach) || bucket.is_some() && bucket != self.bucket;
         (self.reach, self.bucket) = (reach, bucket);
         if come {
@@ -123,7 +123,11 @@ impl Confirmed {
     }
 
     /// Asks about these originals until the time for one round is over.
-    pub(crate) async fn ask(&mut self, replication: &Replication, ids: Vec<PhotoId>) -> Result<()> {
+    pub(crate) async fn ask(
+        &mut self,
+        replication: &Replication,
+        ids: Vec<FileHash>,
+    ) -> Result<()> {
         if ids.is_empty() {
             return Ok(());
         }
@@ -157,13 +161,13 @@ impl Confirmed {
     pub(crate) async fn standing(
         &self,
         replication: &Replication,
-        ids: &[PhotoId],
-    ) -> Result<BTreeSet<PhotoId>> {
+        ids: &[FileHash],
+    ) -> Result<BTreeSet<FileHash>> {
         let seen = ids.iter().filter(|id| self.holds(id));
         let seen = seen.filter_map(|id| Some((*id, self.seen.get(id)?.on.clone())));
         let seen: Vec<_> = seen.collect();
         // The disk may have been removed since.
-        let here = replication.backup_place().connected_name();
+        let here = replication.copies().backup_place.connected_name();
         let places = Places::of(replication);
         let look = replication.read(move |view| {
             let mut standing = BTreeSet::new();
@@ -184,14 +188,14 @@ impl Confirmed {
         look.await
     }
 
-    fn is_good(&mut self, id: PhotoId, on: Copy) {
+    fn is_good(&mut self, id: FileHash, on: Copy) {
         let at = Instant::now();
         self.seen.insert(id, Seen { at, on });
     }
 
-    async fn holders(&self, replication: &Replication, ids: Vec<PhotoId>) -> Result<Vec<Asked>> {
+    async fn holders(&self, replication: &Replication, ids: Vec<FileHash>) -> Result<Vec<Asked>> {
         let places = Places::of(replication);
-        let address = replication.backup_place().name();
+        let address = replication.copies().backup_place.name();
         let look = replication.read(move |catalog| {
             let mut asked = Vec::with_capacity(ids.len());
             for id in ids {
@@ -238,7 +242,7 @@ impl Confirmed {
         &mut self,
         replication: &Replication,
         device: DeviceId,
-        ids: &[PhotoId],
+        ids: &[FileHash],
     ) -> Result<(), FetchError> {
         let names: Vec<_> = ids.iter().map(|id| id.0).collect();
         let mut answers = replication.node().inspect(device, &names).await?;
@@ -250,7 +254,7 @@ impl Confirmed {
             let Some(found) = next.transpose()? else {
                 break;
             };
-            let id = PhotoId(found.id);
+            let id = FileHash(found.id);
             match found.whole {
                 true if ids.contains(&id) => self.is_good(id, Copy::Device(device)),
                 true => {}
@@ -295,7 +299,7 @@ mod tests {
     #[test]
     fn an_unconfirmed_original_is_retried_with_increasing_backoff() {
         let mut confirmed = Confirmed::default();
-        let id = PhotoId([7; 32]);
+        let id = FileHash([7; 32]);
         assert!(confirmed.is_due(&id) && !confirmed.holds(&id));
         assert_eq!(confirmed.pause(), None);
         let mut last = Duration::ZERO;

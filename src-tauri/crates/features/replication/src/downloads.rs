@@ -13,14 +13,14 @@ use std::time::Duration;
 
 use futures_util::StreamExt;
 use kinfolio_catalog::{
-    Cursor, DeviceId, Height, LibraryEdit, PhotoId, Placement, View, edits_by_device,
+    Cursor, DeviceId, FileHash, Height, LibraryEdit, Placement, View, edits_by_device,
 };
-use kinfolio_core::background::{self, Change, Errors, Next, Worker};
-use kinfolio_core::download_progress::DownloadProgress;
+use kinfolio_core::copies::download_progress::DownloadProgress;
 use kinfolio_core::error::Result;
-use kinfolio_core::peers::within_reach;
-use kinfolio_core::replay::next_blocks;
-use kinfolio_core::settings::placement;
+use kinfolio_core::household::peers::within_reach;
+use kinfolio_core::household::settings::placement;
+use kinfolio_core::projection::replay::next_blocks;
+use kinfolio_core::tasks::worker::{self, Errors, Next, Trigger, Worker};
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{Block, BlockHash};
 use kinfolio_stores::PreviewSize;
@@ -54,23 +54,23 @@ pub(crate) enum DownloadKind {
 }
 
 impl DownloadKind {
-    fn is_here(self, replication: &Replication, id: &PhotoId, thumbhash: &[u8]) -> bool {
+    fn is_here(self, replication: &Replication, id: &FileHash, thumbhash: &[u8]) -> bool {
         match self {
             // A photo without a thumbhash has no preview.
             Self::Previews => {
-                let has = |size| replication.previews().path(id, size).is_file();
+                let has = |size| replication.stores().previews.path(id, size).is_file();
                 thumbhash.is_empty()
                     || [PreviewSize::Small, PreviewSize::Large]
                         .into_iter()
                         .all(has)
             }
-            Self::Originals => replication.originals().holds(id),
+            Self::Originals => replication.stores().originals.holds(id),
         }
     }
 
     /// Whether this file is in place on the device. It counts only once the ledger says so, because a report about
     /// whole blocks would otherwise make it a copy.
-    fn is_in_place(self, view: &View, device: DeviceId, id: &PhotoId) -> Result<bool> {
+    fn is_in_place(self, view: &View, device: DeviceId, id: &FileHash) -> Result<bool> {
         Ok(self == Self::Originals && view.is_in_place(device, id)?)
     }
 }
@@ -96,8 +96,8 @@ pub(crate) struct Downloads {
     /// How far the pending photos were checked.
     pending_seen: Cursor,
     /// The originals of pending photos that are here, of which the household was not told yet.
-    pending_here: Vec<PhotoId>,
-    missing: BTreeMap<PhotoId, Missing>,
+    pending_here: Vec<FileHash>,
+    missing: BTreeMap<FileHash, Missing>,
     /// How many files of the checked blocks are here.
     here: u64,
     /// Whether originals arrived above the mark, or arrived again, and the household was not told
@@ -114,18 +114,20 @@ pub(crate) struct Downloads {
 impl Worker<Replication> for Downloads {
     const IS_BULK: bool = true;
     const ERRORS: Errors<Replication> = Errors::Log("cannot download what other devices added");
-    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household, Change::BackupDisk];
+    const TRIGGERS: &'static [Trigger] =
+        &[Trigger::Catalogue, Trigger::Household, Trigger::BackupDisk];
 
     async fn round(&mut self, replication: &Replication) -> Result<Next> {
-        replication.after_first_photos().await;
+        replication.tasks().after_first_photos().await;
         if self.what == DownloadKind::Originals && placement(replication) != Placement::All {
             // Files that are dropped in the meantime may belong to blocks below the mark.
             write_mark(replication, self.what, 0, None);
             // There is no download progress to show.
             replication
-                .download_progress()
+                .copies()
+                .downloads
                 .send_replace(DownloadProgress::default());
-            background::run(replication, KeptOriginals::default()).await;
+            worker::run(replication, KeptOriginals::default()).await;
             *self = Self::read(replication, self.what);
             // The household was told that this device drops some originals. Now it keeps all of
             // them again, no matter who added them.
@@ -141,7 +143,9 @@ impl Worker<Replication> for Downloads {
         {
             self.record(replication).await;
         }
-        let is_more = self.go_on(replication, replication.height()).await;
+        let is_more = self
+            .go_on(replication, replication.projection().height())
+            .await;
         self.quiet_since = Instant::now();
         let is_more = is_more.inspect_err(|error| {
             self.tell(replication, false, Some(error.to_string()));
@@ -194,7 +198,7 @@ impl Downloads {
         let before = self.looked_at;
         self.look(replication, height).await?;
         let has_more_pending = self.look_at_pending(replication).await?;
-        let is_cut_off = is_cut_off(replication) || is_paused(replication);
+        let is_cut_off = is_cut_off(replication) || is_paused(replication.node());
         let is_resting = is_cut_off
             && self.missing.len() > CUT_OFF_MISSING_MAX
             && self
@@ -243,7 +247,7 @@ impl Downloads {
                 let last = blocks.last().map(|last| (last.height(), last.hash()));
                 Ok((last, seen))
             };
-            let (last, seen) = replication.blocking(look).await?;
+            let (last, seen) = replication.tasks().blocking(look).await?;
             let Some((height, hash)) = last else {
                 break;
             };
@@ -259,7 +263,10 @@ impl Downloads {
     /// Whether the chain's history differs from the one that was checked. A chain under repair is
     /// shorter for a while, but its history is the same.
     fn has_new_history(&self, replication: &Replication) -> bool {
-        match (self.looked_at_hash, hash_at(replication, self.looked_at)) {
+        match (
+            self.looked_at_hash,
+            hash_at(replication.node(), self.looked_at),
+        ) {
             (None, _) => false,
             (Some(before), Some(now)) => before != now,
             (Some(_), None) => replication.node().status().standing != VotingStatus::Healing,
@@ -330,7 +337,7 @@ impl Downloads {
             };
             (id, done)
         });
-        let mut fetched = several_at_once(replication, fetched);
+        let mut fetched = several_at_once(replication.node(), fetched);
         while let Some((id, came)) = fetched.next().await {
             match came? {
                 Came::Here => {
@@ -370,7 +377,7 @@ impl Downloads {
             return;
         }
         let missing = self.missing.len() as u64;
-        replication.download_progress().send_modify(|coming| {
+        replication.copies().downloads.send_modify(|coming| {
             (coming.here, coming.missing) = (self.here, Some(missing));
             if settled {
                 let failed = self.missing.iter();
@@ -389,7 +396,7 @@ impl Downloads {
         if done <= self.mark {
             return;
         }
-        let hash = hash_at(replication, done);
+        let hash = hash_at(replication.node(), done);
         // Otherwise the block was not checked yet.
         if !self.has_new_history(replication) {
             self.mark = done;
@@ -401,8 +408,8 @@ impl Downloads {
 /// Whether there is no source to download from: no reachable device, and no bucket.
 fn is_cut_off(replication: &Replication) -> bool {
     within_reach(replication, None).is_empty()
-        && replication.backup_place().address().is_none()
-        && replication.backup_place().origin_address().is_none()
+        && replication.copies().backup_place.address().is_none()
+        && replication.copies().backup_place.origin_address().is_none()
 }
 
 /// Records that this device holds the originals that the blocks from `from` to `to` added, and
@@ -420,7 +427,7 @@ async fn record_all(replication: &Replication, from: Height, to: Height) -> Resu
         }
     }
     let _held = replication.state.copies_lock.lock().await;
-    back.retain(|id| replication.originals().holds(id));
+    back.retain(|id| replication.stores().originals.holds(id));
     scrub::record(replication, from, to, &[]).await?;
     records::record(replication, &back, &[]).await.map(drop)
 }
@@ -428,7 +435,7 @@ async fn record_all(replication: &Replication, from: Height, to: Height) -> Resu
 /// The photos in a range of blocks, and which of their files are here.
 #[derive(Default)]
 struct Seen {
-    missing: Vec<(PhotoId, Missing)>,
+    missing: Vec<(FileHash, Missing)>,
     here: u64,
     /// Whether other devices have added any.
     others: bool,
@@ -442,7 +449,7 @@ impl Seen {
         block: &Block,
     ) -> Result<()> {
         let here = replication.device();
-        let view = replication.shown().view();
+        let view = replication.projection().view();
         for (added_by, edit) in edits_by_device(block) {
             let (id, thumbhash) = match edit {
                 LibraryEdit::PhotoAdded(photo) => (photo.id, photo.metadata.thumbhash),

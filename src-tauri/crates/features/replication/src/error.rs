@@ -1,6 +1,6 @@
 //! Why a request to this crate fails, with what the user needs to fix it.
 
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 use kinfolio_core::error::{Code, FeatureError};
 
 /// Why an original cannot be repaired.
@@ -12,7 +12,7 @@ pub enum RepairError {
     )]
     OriginalDamaged {
         /// The photo.
-        id: PhotoId,
+        id: FileHash,
         /// What is wrong with it.
         fault: String,
         /// Why no other copy is available.
@@ -24,7 +24,7 @@ pub enum RepairError {
     )]
     InPlaceAway {
         /// The photo.
-        id: PhotoId,
+        id: FileHash,
     },
     /// The original was left in place, and is not there any more.
     #[error(
@@ -32,7 +32,7 @@ pub enum RepairError {
     )]
     InPlaceGone {
         /// The photo.
-        id: PhotoId,
+        id: FileHash,
     },
 }
 

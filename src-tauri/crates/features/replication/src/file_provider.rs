@@ -8,9 +8,9 @@ use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use futures_util::stream::{self, BoxStream};
 use futures_util::{FutureExt, StreamExt, TryStreamExt};
-use kinfolio_catalog::PhotoId;
-use kinfolio_core::opening::Served;
-use kinfolio_core::peers::FileKind;
+use kinfolio_catalog::FileHash;
+use kinfolio_core::household::peers::FileKind;
+use kinfolio_core::lifecycle::opening::Served;
 use kinfolio_environment::threads;
 use kinfolio_node::{Checkpoint, FileRef, FileRefused, Files, Inspected, OpenedFile};
 use kinfolio_stores::preview_store::{PreviewError, PreviewSize};
@@ -50,7 +50,7 @@ impl Files for FileProvider {
         offset: u64,
     ) -> BoxFuture<'static, Result<OpenedFile, FileRefused>> {
         let provider = self.clone();
-        let id = PhotoId(file.id);
+        let id = FileHash(file.id);
         let Some(kind) = FileKind::of(file) else {
             let why = "this version does not know that kind of file".to_owned();
             return std::future::ready(Err(FileRefused::Unreadable(why))).boxed();
@@ -116,7 +116,7 @@ impl FileProvider {
         }
     }
 
-    async fn original(self, id: PhotoId, offset: u64) -> Result<OpenedFile, FileRefused> {
+    async fn original(self, id: FileHash, offset: u64) -> Result<OpenedFile, FileRefused> {
         let opened = self
             .served
             .originals
@@ -150,20 +150,20 @@ impl FileProvider {
         let began = Instant::now();
         let originals = self.served.originals.stored();
         let look = tokio::task::spawn_blocking(move || {
-            let id = PhotoId(id);
+            let id = FileHash(id);
             let size = originals.len(&id).ok().flatten();
             size.is_some_and(|size| original_check::inspect(&originals, id, size).is_none())
         });
         let whole = look.await.unwrap_or(false);
         if !whole {
-            self.served.suspect_copies.here(PhotoId(id));
+            self.served.suspect_copies.here(FileHash(id));
         }
         tokio::time::sleep(began.elapsed()).await;
         Inspected { id, whole }
     }
 
     /// Sends a converted video, if it is here. Other devices convert their own videos.
-    async fn video(self, id: PhotoId, offset: u64) -> Result<OpenedFile, FileRefused> {
+    async fn video(self, id: FileHash, offset: u64) -> Result<OpenedFile, FileRefused> {
         let unreadable = |error: io::Error| FileRefused::Unreadable(error.to_string());
         let open = move || self.served.converted_videos.get(&id);
         let opened = tokio::task::spawn_blocking(open).await;
@@ -182,7 +182,7 @@ impl FileProvider {
     /// Generates a missing preview from the original, if that is here.
     async fn preview(
         self,
-        id: PhotoId,
+        id: FileHash,
         size: PreviewSize,
         offset: u64,
     ) -> Result<OpenedFile, FileRefused> {

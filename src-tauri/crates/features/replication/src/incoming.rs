@@ -13,9 +13,10 @@ use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use futures_util::stream::{self, BoxStream, FuturesUnordered};
 use futures_util::{FutureExt, Stream, StreamExt};
-use kinfolio_catalog::{Photo, PhotoId};
+use kinfolio_catalog::{FileHash, PhotoFile};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::peers::{FileKind, PIECE_TIME_MAX, out_of_reach, within_reach};
+use kinfolio_core::household::peers::{FileKind, PIECE_TIME_MAX, out_of_reach, within_reach};
+use kinfolio_node::Node;
 use kinfolio_node::{DeviceId, FetchError, Priority};
 use parking_lot::Mutex;
 use tokio_util::sync::CancellationToken;
@@ -42,10 +43,11 @@ pub(crate) enum Source {
 }
 
 /// The sources to ask for the original of `photo`, the most promising first.
-pub(crate) fn sources(replication: &Replication, photo: &Photo) -> Vec<Source> {
+pub(crate) fn sources(replication: &Replication, photo: &PhotoFile) -> Vec<Source> {
     let devices = within_reach(replication, Some(photo.added_by)).into_iter();
-    let origin = replication.backup_place().origin_address();
-    let is_another = origin.is_some() && origin != replication.backup_place().address().as_deref();
+    let origin = replication.copies().backup_place.origin_address();
+    let is_another =
+        origin.is_some() && origin != replication.copies().backup_place.address().as_deref();
     devices
         .map(Source::Device)
         .chain([Source::Bucket])
@@ -61,7 +63,7 @@ type Answer = Result<Option<Pieces>>;
 /// An original that is being downloaded.
 pub(crate) struct Incoming {
     replication: Replication,
-    id: PhotoId,
+    id: FileHash,
     size: u64,
     added_by: DeviceId,
     /// Number of bytes received.
@@ -101,7 +103,7 @@ impl Givers {
 impl Incoming {
     pub(crate) fn new(
         replication: &Replication,
-        photo: &Photo,
+        photo: &PhotoFile,
         sources: Vec<Source>,
         offset: u64,
         background: CancellationToken,
@@ -198,7 +200,7 @@ impl Incoming {
         let asking = async move {
             let answer = match source {
                 Source::Device(device) => {
-                    ask_device(&replication, device, id, size, offset, priority).await
+                    ask_device(replication.node(), device, id, size, offset, priority).await
                 }
                 Source::Bucket => replication.backup.fetch(id, size, offset).await,
                 Source::Origin => replication.backup.fetch_from_origin(id, size, offset).await,
@@ -211,7 +213,7 @@ impl Incoming {
     fn missing(&self) -> LibraryError {
         let members = self.replication.node().status().members;
         let added_by = members.into_iter().find(|one| one.id == self.added_by);
-        let link = self.replication.backup_place();
+        let link = &*self.replication.copies().backup_place;
         let origin = || link.origin_address().map(str::to_owned);
         LibraryError::OriginalMissing {
             id: self.id,
@@ -225,11 +227,18 @@ impl Incoming {
     /// The name of a backup disk that holds the original, but is neither connected nor among the
     /// sources.
     fn on_disk(&self) -> Option<String> {
-        let stored = self.replication.catalog().snapshot().ok()?.stored(&self.id);
-        let here = self.replication.backup_place().connected_name();
+        let stored = self
+            .replication
+            .projection()
+            .catalog
+            .snapshot()
+            .ok()?
+            .stored(&self.id);
+        let here = self.replication.copies().backup_place.connected_name();
         let asked = here.or_else(|| {
             self.replication
-                .backup_place()
+                .copies()
+                .backup_place
                 .origin_name()
                 .map(str::to_owned)
         });
@@ -308,19 +317,15 @@ impl Incoming {
 }
 
 async fn ask_device(
-    replication: &Replication,
+    node: &Node,
     device: DeviceId,
-    id: PhotoId,
+    id: FileHash,
     size: u64,
     offset: u64,
     priority: Priority,
 ) -> Answer {
     let wanted = FileKind::Original.file(id.0);
-    let reason = match replication
-        .node()
-        .fetch_with(device, wanted, offset, priority)
-        .await
-    {
+    let reason = match node.fetch_with(device, wanted, offset, priority).await {
         Ok(opened) if opened.size == size => return Ok(Some(opened.pieces)),
         Ok(opened) => format!("the copy there has {} bytes instead of {size}", opened.size),
         Err(FetchError::NotThere | FetchError::Paused) => return Ok(None),

@@ -26,9 +26,10 @@ pub mod video;
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
+use kinfolio_core::Core;
 use kinfolio_core::services::BackupCopies;
-use kinfolio_core::{Core, background};
+use kinfolio_core::tasks::worker;
 use tokio::sync::{Mutex, watch};
 use tokio_util::sync::CancellationToken;
 
@@ -51,7 +52,7 @@ struct State {
     copies_lock: Mutex<()>,
     recently_used: recently_used::RecentlyUsed,
     /// The originals that are being downloaded. Each token is cancelled once somebody waits for the original.
-    in_background: parking_lot::Mutex<HashMap<PhotoId, CancellationToken>>,
+    in_background: parking_lot::Mutex<HashMap<FileHash, CancellationToken>>,
     /// The status of the current or latest scrub.
     scrub: watch::Sender<scrub::Status>,
 }
@@ -65,11 +66,11 @@ impl Replication {
             state: Arc::default(),
         };
         for what in [DownloadKind::Previews, DownloadKind::Originals] {
-            background::start(&replication, Downloads::read(&replication, what));
+            worker::start(&replication, Downloads::read(&replication, what));
         }
-        background::start(&replication, purging::Purging::default());
-        background::start(&replication, recheck::Repairing::default());
-        background::start(&replication, renewal::RenewingPreviews::default());
+        worker::start(&replication, purging::Purging::default());
+        worker::start(&replication, recheck::Repairing::default());
+        worker::start(&replication, renewal::RenewingPreviews::default());
         scrub::start(&replication);
         replication
     }

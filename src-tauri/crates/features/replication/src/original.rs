@@ -8,9 +8,9 @@ use std::io;
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
 use futures_util::{Stream, StreamExt, TryStreamExt};
-use kinfolio_catalog::{Photo, PhotoId};
+use kinfolio_catalog::{FileHash, PhotoFile};
 use kinfolio_core::error::{IoContext, LibraryError, Result, preview_error};
-use kinfolio_core::in_place::Presence;
+use kinfolio_core::stores::in_place::Presence;
 use kinfolio_environment::activity;
 use kinfolio_node::Priority;
 use kinfolio_stores::OriginalError;
@@ -32,7 +32,7 @@ const PIECES_AHEAD: usize = 16;
 /// stored.
 pub(crate) async fn fetch(
     replication: &Replication,
-    photo: &Photo,
+    photo: &PhotoFile,
     priority: Priority,
 ) -> Result<()> {
     match claim(replication, photo.id, false, priority).await? {
@@ -45,20 +45,21 @@ pub(crate) async fn fetch(
 ///
 /// # Errors
 /// Same as [`fetch`].
-pub(crate) async fn replace(replication: &Replication, photo: &Photo) -> Result<()> {
+pub(crate) async fn replace(replication: &Replication, photo: &PhotoFile) -> Result<()> {
     match claim(replication, photo.id, true, Priority::Urgent).await? {
         Some(claim) => fetch_as(&claim, photo).await,
         None => Ok(()),
     }
 }
 
-async fn fetch_as(claim: &Claim, photo: &Photo) -> Result<()> {
+async fn fetch_as(claim: &Claim, photo: &PhotoFile) -> Result<()> {
     let replication = &claim.replication;
     let mut sources = sources(replication, photo);
     let mut damaged = None;
     loop {
         let offset = replication
-            .originals()
+            .stores()
+            .originals
             .partial_len(&photo.id)
             .min(photo.size.saturating_sub(1));
         let mut incoming = Incoming::new(
@@ -95,10 +96,10 @@ async fn fetch_as(claim: &Claim, photo: &Photo) -> Result<()> {
 }
 
 /// Asks the sources of a damaged original to check their copies.
-fn request_check(replication: &Replication, id: PhotoId, givers: &[Source]) {
+fn request_check(replication: &Replication, id: FileHash, givers: &[Source]) {
     for giver in givers {
         match *giver {
-            Source::Bucket => replication.suspect_copies().bucket(id),
+            Source::Bucket => replication.copies().suspects.bucket(id),
             // The household does not rely on this bucket.
             Source::Origin => {}
             Source::Device(device) => {
@@ -125,10 +126,14 @@ fn request_check(replication: &Replication, id: PhotoId, givers: &[Source]) {
 /// [`LibraryError::OriginalMissing`] if no reachable device holds it.
 pub(crate) async fn stream(
     replication: &Replication,
-    photo: &Photo,
+    photo: &PhotoFile,
 ) -> Result<BoxStream<'static, io::Result<Bytes>>> {
     let Some(claim) = claim(replication, photo.id, false, Priority::Urgent).await? else {
-        let opened = replication.originals().open_range(&photo.id, None).await;
+        let opened = replication
+            .stores()
+            .originals
+            .open_range(&photo.id, None)
+            .await;
         let opened = opened.map_err(|error| replication.original_error(error))?;
         return Ok(opened.stream.map_err(io::Error::other).boxed());
     };
@@ -183,7 +188,7 @@ pub(crate) async fn stream(
 /// Held while an original is being downloaded.
 struct Claim {
     replication: Replication,
-    id: PhotoId,
+    id: FileHash,
     /// Cancelled once the download is urgent.
     background: CancellationToken,
 }
@@ -191,7 +196,7 @@ struct Claim {
 impl Drop for Claim {
     fn drop(&mut self) {
         self.replication.state.in_background.lock().remove(&self.id);
-        self.replication.claims().release([self.id]);
+        self.replication.stores().claims.release([self.id]);
     }
 }
 
@@ -199,7 +204,7 @@ impl Drop for Claim {
 /// has just downloaded it or because its file has moved, unless it must be downloaded `again`.
 async fn claim(
     replication: &Replication,
-    id: PhotoId,
+    id: FileHash,
     again: bool,
     priority: Priority,
 ) -> Result<Option<Claim>> {
@@ -207,7 +212,8 @@ async fn claim(
         let taken = {
             let mut running = replication.state.in_background.lock();
             let taken = replication
-                .claims()
+                .stores()
+                .claims
                 .take(id)
                 .then(|| running.entry(id).or_default().clone());
             if priority == Priority::Urgent
@@ -223,38 +229,38 @@ async fn claim(
                 id,
                 background,
             };
-            let is_here = if replication.originals().holds(&id) {
+            let is_here = if replication.stores().originals.holds(&id) {
                 !again
             } else {
                 find_in_place(replication, id, again).await? == Some(Presence::Here)
             };
             return Ok((!is_here).then_some(claim));
         }
-        replication.claims().wait(id).await;
+        replication.stores().claims.wait(id).await;
     }
 }
 
 /// Looks for the file of an original, if it was left in place. `is_wrong`: it was read and had another content.
 pub(crate) async fn find_in_place(
     replication: &Replication,
-    id: PhotoId,
+    id: FileHash,
     is_wrong: bool,
 ) -> Result<Option<Presence>> {
-    if !replication.in_place().contains(&id) {
+    if !replication.stores().in_place.contains(&id) {
         return Ok(None);
     }
     let here = replication.clone();
     let find = move || {
         if is_wrong {
-            here.in_place().distrust(id)?;
+            here.stores().in_place.distrust(id)?;
         }
-        here.in_place().find(id)
+        here.stores().in_place.find(id)
     };
-    replication.blocking(find).await
+    replication.tasks().blocking(find).await
 }
 
 /// Says what has become of a file in place, if the error is that there is no copy of it.
-async fn explained(replication: &Replication, id: PhotoId, error: LibraryError) -> LibraryError {
+async fn explained(replication: &Replication, id: FileHash, error: LibraryError) -> LibraryError {
     let LibraryError::OriginalMissing { away, disk, .. } = &error else {
         return error;
     };
@@ -267,12 +273,13 @@ async fn explained(replication: &Replication, id: PhotoId, error: LibraryError) 
 
 async fn store(
     replication: &Replication,
-    id: PhotoId,
+    id: FileHash,
     offset: u64,
     pieces: impl Stream<Item = io::Result<Bytes>> + Send,
 ) -> Result<()> {
     let stored = replication
-        .originals()
+        .stores()
+        .originals
         .put_download(id, offset, pieces)
         .await;
     let stored = stored.map_err(|error| match error {
@@ -283,13 +290,13 @@ async fn store(
         let here = replication.clone();
         let renew = move || {
             let root = here.layout().root();
-            let removed = here.converted_videos().remove(&stored.id);
+            let removed = here.stores().converted_videos.remove(&stored.id);
             removed.doing("delete the video in", root)?;
             // They may show the damage.
-            let removed = here.previews().remove(&stored.id);
+            let removed = here.stores().previews.remove(&stored.id);
             removed.map_err(|error| preview_error(root, error))
         };
-        replication.blocking(renew).await?;
+        replication.tasks().blocking(renew).await?;
     }
     Ok(())
 }

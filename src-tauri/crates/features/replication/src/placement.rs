@@ -20,11 +20,12 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use futures_util::StreamExt;
-use kinfolio_catalog::{CopyLocations, Cursor, PhotoId, Placement};
-use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_catalog::{CopyLocations, Cursor, FileHash, Placement};
 use kinfolio_core::error::Result;
-use kinfolio_core::settings::placement;
-use kinfolio_core::submit::CommitState;
+use kinfolio_core::household::settings::placement;
+use kinfolio_core::stores::Stores;
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
+use kinfolio_core::writing::submit::CommitState;
 use kinfolio_environment::now_ms;
 use kinfolio_node::DeviceId;
 use tokio::time::{Instant, sleep};
@@ -56,13 +57,13 @@ pub(crate) struct KeptOriginals {
     /// When the last full check began.
     looked_at_all: Option<Instant>,
     /// To download.
-    missing: BTreeSet<PhotoId>,
+    missing: BTreeSet<FileHash>,
     /// Here and to be kept, but not in the ledger yet.
-    unreported: BTreeSet<PhotoId>,
+    unreported: BTreeSet<FileHash>,
     /// Like `unreported`, but not hashed yet: the file may be damaged.
-    found: BTreeSet<PhotoId>,
+    found: BTreeSet<FileHash>,
     /// Here, but no longer to be kept.
-    surplus: BTreeSet<PhotoId>,
+    surplus: BTreeSet<FileHash>,
     /// Which of the surplus originals have another good copy.
     confirmed: Confirmed,
     /// Whether some of them cannot be deleted now, for a reason that passes by itself.
@@ -74,7 +75,8 @@ pub(crate) struct KeptOriginals {
 impl Worker<Replication> for KeptOriginals {
     const ERRORS: Errors<Replication> = Errors::Log("cannot update which originals are kept here");
     // A backup disk that was just connected may hold originals that can be deleted here.
-    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household, Change::BackupDisk];
+    const TRIGGERS: &'static [Trigger] =
+        &[Trigger::Catalogue, Trigger::Household, Trigger::BackupDisk];
 
     async fn round(&mut self, replication: &Replication) -> Result<Next> {
         let placement = placement(replication);
@@ -133,7 +135,7 @@ impl KeptOriginals {
                 self.found.remove(&id);
                 self.surplus.remove(&id);
                 self.confirmed.forget(&id);
-                let here = is_here(replication, &id);
+                let here = is_here(replication.stores(), &id);
                 if copy_locations.purged || copy_locations.in_place && !here {
                     continue;
                 }
@@ -161,7 +163,7 @@ impl KeptOriginals {
         let fetched = wanted
             .into_iter()
             .map(|id| async move { (id, original(replication, id).await) });
-        let mut fetched = several_at_once(replication, fetched);
+        let mut fetched = several_at_once(replication.node(), fetched);
         while let Some((id, done)) = fetched.next().await {
             if let Came::Here = done? {
                 self.missing.remove(&id);
@@ -178,7 +180,7 @@ impl KeptOriginals {
                 Some(photo) if is_whole(replication, &photo).await? => {
                     self.unreported.insert(id);
                 }
-                Some(_) => replication.suspect_copies().here(id),
+                Some(_) => replication.copies().suspects.here(id),
                 None => {}
             }
         }
@@ -195,6 +197,7 @@ impl KeptOriginals {
             return Ok(());
         }
         replication
+            .projection()
             .wait_until_shown(replication.node().tip().height)
             .await?;
         let mut ask = Vec::new();
@@ -227,7 +230,9 @@ impl KeptOriginals {
     /// Records in the ledger what has arrived.
     async fn tell(&mut self, replication: &Replication) -> Result<()> {
         let unreported = self.unreported.iter().copied();
-        let held: Vec<_> = unreported.filter(|id| is_here(replication, id)).collect();
+        let held: Vec<_> = unreported
+            .filter(|id| is_here(replication.stores(), id))
+            .collect();
         record(replication, &held, &[]).await?;
         self.unreported.clear();
         Ok(())
@@ -242,6 +247,7 @@ impl KeptOriginals {
             return Ok(false);
         }
         replication
+            .projection()
             .wait_until_shown(replication.node().tip().height)
             .await?;
         let ids = self.surplus.iter().copied();
@@ -277,24 +283,24 @@ impl KeptOriginals {
         Ok(record(replication, &[], &dropped).await? == CommitState::Committed)
     }
 
-    async fn delete(&mut self, replication: &Replication, id: PhotoId) -> Result<()> {
-        if !replication.claims().take(id) {
+    async fn delete(&mut self, replication: &Replication, id: FileHash) -> Result<()> {
+        if !replication.stores().claims.take(id) {
             self.hindered = true;
             return Ok(());
         }
         // A reader notes its request before it takes the claim, and then relies on the file.
         if replication.state.recently_used.holds(&id) {
-            replication.claims().release([id]);
+            replication.stores().claims.release([id]);
             self.hindered = true;
             return Ok(());
         }
         let here = replication.clone();
-        let deleted = replication.blocking(move || {
-            let removed = here.originals().remove(&id);
+        let deleted = replication.tasks().blocking(move || {
+            let removed = here.stores().originals.remove(&id);
             removed.map_err(|error| here.original_error(error))
         });
         let deleted = deleted.await;
-        replication.claims().release([id]);
+        replication.stores().claims.release([id]);
         self.surplus.remove(&id);
         self.confirmed.forget(&id);
         deleted
@@ -303,16 +309,16 @@ impl KeptOriginals {
 
 async fn copy_locations(
     replication: &Replication,
-    ids: Vec<PhotoId>,
-) -> Result<Vec<(PhotoId, CopyLocations)>> {
+    ids: Vec<FileHash>,
+) -> Result<Vec<(FileHash, CopyLocations)>> {
     let here = replication.device();
     let found =
         replication.read(move |catalog| Ok(catalog.snapshot().copy_locations(&ids, here)?));
     found.await
 }
 
-fn is_here(replication: &Replication, id: &PhotoId) -> bool {
-    replication.originals().holds(id)
+fn is_here(stores: &Stores, id: &FileHash) -> bool {
+    stores.originals.holds(id)
 }
 
 /// Whether a device with this placement keeps the original.

@@ -2,9 +2,9 @@
 //! reachable device that has it or can generate it.
 
 use bytes::Bytes;
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 use kinfolio_core::error::{LibraryError, Result, preview_error};
-use kinfolio_core::peers::{FileKind, others, read_whole, within_reach};
+use kinfolio_core::household::peers::{FileKind, others, read_whole, within_reach};
 use kinfolio_node::{DeviceId, FetchError, Priority};
 use kinfolio_stores::PreviewSize;
 
@@ -29,7 +29,7 @@ enum Fetched {
 /// or it cannot be stored.
 pub(crate) async fn fetch(
     replication: &Replication,
-    id: PhotoId,
+    id: FileHash,
     size: PreviewSize,
     added_by: Option<DeviceId>,
     priority: Priority,
@@ -38,9 +38,9 @@ pub(crate) async fn fetch(
     let Err(LibraryError::OriginalMissing { .. }) = made else {
         return made;
     };
-    if replication.originals().can_read(&id) {
+    if replication.stores().originals.can_read(&id) {
         // The original is damaged.
-        replication.suspect_copies().here(id);
+        replication.copies().suspects.here(id);
     }
     match fetch_from_devices(replication, id, size, added_by, priority).await? {
         Fetched::Here(jpeg) => Ok(jpeg),
@@ -57,15 +57,15 @@ pub(crate) async fn fetch(
 /// drawing them again would take much longer.
 pub(crate) async fn download(
     replication: &Replication,
-    id: PhotoId,
+    id: FileHash,
     size: PreviewSize,
     added_by: DeviceId,
 ) -> Result<Bytes> {
     let from = Some(added_by);
     let priority = Priority::Background;
     if added_by != replication.device()
-        && replication.originals().can_read(&id)
-        && !replication.previews().path(&id, size).is_file()
+        && replication.stores().originals.can_read(&id)
+        && !replication.stores().previews.path(&id, size).is_file()
         && let Fetched::Here(jpeg) =
             fetch_from_devices(replication, id, size, from, priority).await?
     {
@@ -75,27 +75,28 @@ pub(crate) async fn download(
 }
 
 /// The local preview, or one generated from the local original.
-async fn make(replication: &Replication, id: PhotoId, size: PreviewSize) -> Result<Bytes> {
+async fn make(replication: &Replication, id: FileHash, size: PreviewSize) -> Result<Bytes> {
     let here = replication.clone();
     let make = move || {
         let failed = |error| preview_error(here.layout().root(), error);
-        if let Some(jpeg) = here.previews().get(&id, size).map_err(failed)? {
+        if let Some(jpeg) = here.stores().previews.get(&id, size).map_err(failed)? {
             return Ok(jpeg);
         }
-        let photo = here.shown().view().photo(&id)?;
+        let photo = here.projection().view().photo(&id)?;
         let photo = photo.ok_or(LibraryError::PhotoUnknown { id })?;
         let orientation = || photo.metadata.orientation;
         let made = here
-            .previews()
-            .ensure(&id, size, here.originals(), orientation);
+            .stores()
+            .previews
+            .ensure(&id, size, &here.stores().originals, orientation);
         made.map_err(failed)
     };
-    replication.blocking(make).await
+    replication.tasks().blocking(make).await
 }
 
 async fn fetch_from_devices(
     replication: &Replication,
-    id: PhotoId,
+    id: FileHash,
     size: PreviewSize,
     added_by: Option<DeviceId>,
     priority: Priority,
@@ -129,10 +130,10 @@ async fn fetch_from_devices(
         let here = replication.clone();
         let kept = jpeg.clone();
         let keep = move || {
-            let kept = here.previews().keep(&id, size, &kept);
+            let kept = here.stores().previews.keep(&id, size, &kept);
             kept.map_err(|error| preview_error(here.layout().root(), error))
         };
-        return Ok(if replication.blocking(keep).await? {
+        return Ok(if replication.tasks().blocking(keep).await? {
             Fetched::Here(jpeg)
         } else {
             Fetched::Failed

@@ -8,12 +8,12 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use kinfolio_catalog::{Height, LibraryEdit, PhotoAdded, PhotoId};
-use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_catalog::{FileHash, Height, LibraryEdit, PhotoAdded};
 use kinfolio_core::error::{IoContext, Result, preview_error};
-use kinfolio_core::pending;
-use kinfolio_core::purge_conflict::{self, Fate, add_again, fate};
-use kinfolio_core::submit::send;
+use kinfolio_core::household::pending;
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
+use kinfolio_core::writing::purge_conflict::{self, Fate, add_again, fate};
+use kinfolio_core::writing::submit::send;
 use kinfolio_node::MemberStatus;
 use kinfolio_stores::file_check::OriginalFault;
 use kinfolio_stores::original_check;
@@ -29,12 +29,12 @@ pub(crate) struct Purging {
     /// The ledger height up to which the purged photos are known.
     seen: Option<Height>,
     /// The purged photos whose originals may still be here.
-    left: BTreeSet<PhotoId>,
+    left: BTreeSet<FileHash>,
 }
 
 impl Worker<Replication> for Purging {
     const ERRORS: Errors<Replication> = Errors::Log("cannot delete purged originals yet");
-    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];
 
     async fn round(&mut self, replication: &Replication) -> Result<Next> {
         let seen = self.seen;
@@ -108,14 +108,18 @@ enum PurgeDecision {
 }
 
 /// Deletes the original and the previews of one photo. Returns whether this is complete.
-async fn delete(replication: &Replication, id: PhotoId, others: Vec<MemberStatus>) -> Result<bool> {
+async fn delete(
+    replication: &Replication,
+    id: FileHash,
+    others: Vec<MemberStatus>,
+) -> Result<bool> {
     // Edits that are still unknown here may need the photo.
-    if replication.shown().lacks_pending() || !replication.claims().take(id) {
+    if replication.projection().lacks_pending() || !replication.stores().claims.take(id) {
         return Ok(false);
     }
     let here = replication.clone();
-    let decided = replication.blocking(move || {
-        let view = here.shown().view();
+    let decided = replication.tasks().blocking(move || {
+        let view = here.projection().view();
         // Its bytes may have been added again since.
         if view.contains_unpurged(&id)? || view.snapshot().contains_unpurged(&id)? {
             return Ok(PurgeDecision::Settled);
@@ -125,15 +129,15 @@ async fn delete(replication: &Replication, id: PhotoId, others: Vec<MemberStatus
             return Ok(PurgeDecision::Undecided);
         }
         // Most purged originals were deleted here long ago.
-        let held = here.originals().len(&id);
+        let held = here.stores().originals.len(&id);
         let is_held = held.map_err(|error| here.original_error(error))?.is_some();
-        if (is_held || here.in_place().contains(&id))
+        if (is_held || here.stores().in_place.contains(&id))
             && fate == Fate::Restore
             && let Some(photo) = view.snapshot().added(&id)?
         {
             // The other copies may be deleted already, so even a damaged one stays.
             return Ok(
-                match original_check::inspect(here.originals(), id, photo.size) {
+                match original_check::inspect(&here.stores().originals, id, photo.size) {
                     Some(OriginalFault::Unreadable { .. }) => PurgeDecision::Undecided,
                     fault => PurgeDecision::Wanted {
                         photo: Box::new(photo),
@@ -143,12 +147,12 @@ async fn delete(replication: &Replication, id: PhotoId, others: Vec<MemberStatus
             );
         }
         // A file in place is not Kinfolio's to delete.
-        here.in_place().release(id)?;
-        let removed = here.originals().remove(&id);
+        here.stores().in_place.release(id)?;
+        let removed = here.stores().originals.remove(&id);
         removed.map_err(|error| here.original_error(error))?;
-        let removed = here.previews().remove(&id);
+        let removed = here.stores().previews.remove(&id);
         removed.map_err(|error| preview_error(here.layout().root(), error))?;
-        let video = here.converted_videos().remove(&id);
+        let video = here.stores().converted_videos.remove(&id);
         video.doing("delete the video in", here.layout().root())?;
         Ok(PurgeDecision::Settled)
     });
@@ -158,12 +162,12 @@ async fn delete(replication: &Replication, id: PhotoId, others: Vec<MemberStatus
         Ok(PurgeDecision::Wanted { photo, is_damaged }) => {
             let added = add_again(replication, *photo).await;
             if is_damaged {
-                replication.suspect_copies().here(id);
+                replication.copies().suspects.here(id);
             }
             added.map(|()| true)
         }
         Err(error) => Err(error),
     };
-    replication.claims().release([id]);
+    replication.stores().claims.release([id]);
     settled
 }

@@ -7,7 +7,7 @@ use async_trait::async_trait;
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
 use futures_util::{StreamExt, TryStreamExt};
-use kinfolio_catalog::{Photo, PhotoId};
+use kinfolio_catalog::{FileHash, PhotoFile};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::services::{ByteStream, PhotoFiles};
 use kinfolio_node::Priority;
@@ -22,7 +22,7 @@ use crate::{Replication, original, repair};
 /// [`LibraryError::OriginalMissing`], or the store or the bucket cannot be read.
 pub async fn original(
     replication: &Replication,
-    photo: &Photo,
+    photo: &PhotoFile,
     range: Option<Range<u64>>,
 ) -> Result<BoxStream<'static, io::Result<Bytes>>> {
     if photo.purged {
@@ -30,7 +30,7 @@ pub async fn original(
     }
     // Browsers request a video from its first byte to its last before they need any other part.
     let range = range.filter(|range| *range != (0..photo.size));
-    if replication.originals().can_read(&photo.id) {
+    if replication.stores().originals.can_read(&photo.id) {
         repair::ensure_intact(replication, photo).await?;
         match open(replication, photo, range.clone()).await {
             // A device that does not keep all originals may have dropped this one just now.
@@ -41,10 +41,10 @@ pub async fn original(
     replication.state.recently_used.note(photo.id);
     if range.is_none() && !repair::is_hashed_first(photo) {
         let stream = original::stream(replication, photo).await;
-        return stream.inspect_err(|_| replication.suspect_copies().here(photo.id));
+        return stream.inspect_err(|_| replication.copies().suspects.here(photo.id));
     }
     let brought = original::fetch(replication, photo, Priority::Urgent).await;
-    brought.inspect_err(|_| replication.suspect_copies().here(photo.id))?;
+    brought.inspect_err(|_| replication.copies().suspects.here(photo.id))?;
     let opened = open(replication, photo, range).await;
     opened.map_err(|error| replication.original_error(error))
 }
@@ -52,11 +52,15 @@ pub async fn original(
 /// Streams this device's copy.
 async fn open(
     replication: &Replication,
-    photo: &Photo,
+    photo: &PhotoFile,
     range: Option<Range<u64>>,
 ) -> Result<ByteStream, OriginalError> {
     let is_watched = range.is_none() && !repair::is_hashed_first(photo);
-    let opened = replication.originals().open_range(&photo.id, range).await?;
+    let opened = replication
+        .stores()
+        .originals
+        .open_range(&photo.id, range)
+        .await?;
     let bytes = opened.stream.map_err(io::Error::other).boxed();
     Ok(if is_watched {
         repair::watched(replication, photo.id, bytes)
@@ -72,7 +76,7 @@ async fn open(
 /// # Errors
 /// [`LibraryError::PhotoUnknown`]; [`LibraryError::NoPreview`] for files that cannot be displayed;
 /// [`LibraryError::OriginalMissing`].
-pub async fn preview(replication: &Replication, id: PhotoId, size: PreviewSize) -> Result<Bytes> {
+pub async fn preview(replication: &Replication, id: FileHash, size: PreviewSize) -> Result<Bytes> {
     let found = crate::preview::fetch(replication, id, size, None, Priority::Urgent).await;
     let Err(missing) = found else {
         return found;
@@ -81,11 +85,11 @@ pub async fn preview(replication: &Replication, id: PhotoId, size: PreviewSize) 
         missing,
         LibraryError::OriginalMissing { .. } | LibraryError::NoPreview { .. }
     );
-    if !is_sought || replication.originals().can_read(&id) {
+    if !is_sought || replication.stores().originals.can_read(&id) {
         return Err(missing);
     }
     let photo = replication.find_photo(id).await?;
-    let shows = |photo: &Photo| !photo.purged && photo.metadata.has_picture();
+    let shows = |photo: &PhotoFile| !photo.purged && photo.metadata.has_picture();
     let Some(photo) = photo.filter(shows) else {
         return Err(missing);
     };
@@ -95,8 +99,8 @@ pub async fn preview(replication: &Replication, id: PhotoId, size: PreviewSize) 
 }
 
 /// Makes sure that an intact original is on this device.
-pub async fn fetch_original(replication: &Replication, photo: &Photo) -> Result<()> {
-    if replication.originals().can_read(&photo.id) {
+pub async fn fetch_original(replication: &Replication, photo: &PhotoFile) -> Result<()> {
+    if replication.stores().originals.can_read(&photo.id) {
         return repair::ensure_intact(replication, photo).await;
     }
     replication.state.recently_used.note(photo.id);
@@ -105,23 +109,23 @@ pub async fn fetch_original(replication: &Replication, photo: &Photo) -> Result<
 
 #[async_trait]
 impl PhotoFiles for Replication {
-    async fn original(&self, photo: &Photo, range: Option<Range<u64>>) -> Result<ByteStream> {
+    async fn original(&self, photo: &PhotoFile, range: Option<Range<u64>>) -> Result<ByteStream> {
         original(self, photo, range).await
     }
 
-    async fn fetch_original(&self, photo: &Photo) -> Result<()> {
+    async fn fetch_original(&self, photo: &PhotoFile) -> Result<()> {
         fetch_original(self, photo).await
     }
 
-    async fn repair_if_damaged(&self, id: PhotoId) -> Result<bool> {
+    async fn repair_if_damaged(&self, id: FileHash) -> Result<bool> {
         repair::repair_if_damaged(self, id).await
     }
 
-    async fn preview(&self, id: PhotoId, size: PreviewSize) -> Result<Bytes> {
+    async fn preview(&self, id: FileHash, size: PreviewSize) -> Result<Bytes> {
         preview(self, id, size).await
     }
 
-    async fn available_preview(&self, id: PhotoId, size: PreviewSize) -> Result<Bytes> {
+    async fn available_preview(&self, id: FileHash, size: PreviewSize) -> Result<Bytes> {
         crate::preview::fetch(self, id, size, None, Priority::Background).await
     }
 }

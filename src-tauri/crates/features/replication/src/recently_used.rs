@@ -4,7 +4,7 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 use parking_lot::Mutex;
 use tokio::time::Instant;
 
@@ -14,19 +14,19 @@ const TIME: Duration = Duration::from_secs(3600);
 /// The recently requested originals, with the time of the request.
 #[derive(Debug, Default)]
 pub(crate) struct RecentlyUsed {
-    asked: Mutex<HashMap<PhotoId, Instant>>,
+    asked: Mutex<HashMap<FileHash, Instant>>,
 }
 
 impl RecentlyUsed {
     /// Notes a request for an original.
-    pub(crate) fn note(&self, id: PhotoId) {
+    pub(crate) fn note(&self, id: FileHash) {
         let mut asked = self.asked.lock();
         asked.retain(|_, at| at.elapsed() < TIME);
         asked.insert(id, Instant::now());
     }
 
     /// Whether an original was requested recently.
-    pub(crate) fn holds(&self, id: &PhotoId) -> bool {
+    pub(crate) fn holds(&self, id: &FileHash) -> bool {
         self.asked
             .lock()
             .get(id)

@@ -7,13 +7,13 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use kinfolio_catalog::{LibraryEdit, Photo, PhotoId, Placement};
-use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_catalog::{FileHash, LibraryEdit, PhotoFile, Placement};
+use kinfolio_core::copies::suspects::DOUBTS_MAX;
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::in_place::Presence;
-use kinfolio_core::settings::placement;
-use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
-use kinfolio_core::suspect_copies::DOUBTS_MAX;
+use kinfolio_core::household::settings::placement;
+use kinfolio_core::stores::in_place::Presence;
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
+use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
 use kinfolio_stores::original_check;
 use tokio::time::{Instant, sleep};
 
@@ -28,9 +28,9 @@ const LOOK_AGAIN: Duration = Duration::from_secs(3);
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Named {
     /// On this device.
-    here: BTreeSet<PhotoId>,
+    here: BTreeSet<FileHash>,
     /// In the bucket.
-    bucket: BTreeSet<PhotoId>,
+    bucket: BTreeSet<FileHash>,
 }
 
 /// Checks the reported copies.
@@ -48,7 +48,7 @@ pub(crate) struct Repairing {
 impl Worker<Replication> for Repairing {
     const ERRORS: Errors<Replication> =
         Errors::Log("cannot look up the originals that were lost here earlier");
-    const CHANGES: &'static [Change] = &[Change::SuspectCopy];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::SuspectCopy];
     const COLLECT: Duration = Duration::from_secs(1);
     const PAUSES: (Duration, Duration) = (Duration::from_secs(10), Duration::from_secs(3600));
     /// Until then, the other devices are usually reachable.
@@ -62,7 +62,7 @@ impl Worker<Replication> for Repairing {
                 ..Named::default()
             }),
         };
-        let new = replication.suspect_copies().take();
+        let new = replication.copies().suspects.take();
         let is_due = self.tried.is_none_or(|(at, pause)| at.elapsed() >= pause);
         let to_download = if is_due {
             &new.here | &open.here
@@ -92,7 +92,7 @@ impl Worker<Replication> for Repairing {
 }
 
 /// Originals that this device recently recorded as lost but should hold. They are tried again.
-async fn lost_before(replication: &Replication) -> Result<BTreeSet<PhotoId>> {
+async fn lost_before(replication: &Replication) -> Result<BTreeSet<FileHash>> {
     if placement(replication) != Placement::All {
         return Ok(BTreeSet::new());
     }
@@ -106,7 +106,7 @@ impl Named {
     async fn settle(
         &mut self,
         replication: &Replication,
-        to_download: &BTreeSet<PhotoId>,
+        to_download: &BTreeSet<FileHash>,
     ) -> Result<()> {
         let here = self.settle_here(replication, to_download).await;
         let bucket = self.settle_bucket(replication).await;
@@ -117,7 +117,7 @@ impl Named {
     async fn settle_here(
         &mut self,
         replication: &Replication,
-        to_download: &BTreeSet<PhotoId>,
+        to_download: &BTreeSet<FileHash>,
     ) -> Result<()> {
         let mut lost = Vec::new();
         let mut back = Vec::new();
@@ -126,7 +126,7 @@ impl Named {
                 self.here.remove(&id);
                 continue;
             };
-            let is_stored = replication.originals().holds(&id);
+            let is_stored = replication.stores().originals.holds(&id);
             let is_in_place = !is_stored
                 && matches!(
                     find_in_place(replication, id, false).await?,
@@ -156,7 +156,7 @@ impl Named {
                 Err(_) => false,
             };
             if whole {
-                replication.suspect_copies().note_repair();
+                replication.copies().suspects.note_repair();
             }
             match (whole, held) {
                 (true, true) => drop(self.here.remove(&id)),
@@ -177,7 +177,7 @@ impl Named {
             }
         }
         record_lost(replication, &told, None).await?;
-        back.retain(|photo| replication.originals().holds(&photo.id));
+        back.retain(|photo| replication.stores().originals.holds(&photo.id));
         let back: Vec<_> = back.iter().map(|photo| photo.id).collect();
         record(replication, &back, &[]).await?;
         for id in back {
@@ -188,7 +188,7 @@ impl Named {
 
     /// Records originals as lost in the bucket if two checks agree.
     async fn settle_bucket(&mut self, replication: &Replication) -> Result<()> {
-        let Some(address) = replication.backup_place().name() else {
+        let Some(address) = replication.copies().backup_place.name() else {
             self.bucket.clear();
             return Ok(());
         };
@@ -215,7 +215,7 @@ impl Named {
         }
         // A device that may not write to the ledger shows them in its own status.
         replication.backup.found_missing(&self.bucket);
-        let same = replication.backup_place().name().as_ref() == Some(&address);
+        let same = replication.copies().backup_place.name().as_ref() == Some(&address);
         if self.bucket.is_empty() || !replication.may_record() || !same {
             return Ok(());
         }
@@ -229,7 +229,7 @@ impl Named {
 }
 
 /// A photo that was not purged, and whether this device is known to hold its original.
-async fn look_up(replication: &Replication, id: PhotoId) -> Result<Option<(Photo, bool)>> {
+async fn look_up(replication: &Replication, id: FileHash) -> Result<Option<(PhotoFile, bool)>> {
     let here = replication.device();
     let found = replication.read(move |catalog| {
         let photo = catalog.photo(&id)?.filter(|photo| !photo.purged);
@@ -240,18 +240,18 @@ async fn look_up(replication: &Replication, id: PhotoId) -> Result<Option<(Photo
 }
 
 /// Whether an original is stored here and its hash is right.
-pub(crate) async fn is_whole(replication: &Replication, photo: &Photo) -> Result<bool> {
-    let stored = replication.originals().stored();
+pub(crate) async fn is_whole(replication: &Replication, photo: &PhotoFile) -> Result<bool> {
+    let stored = replication.stores().originals.stored();
     let id = photo.id;
     let size = photo.size;
     let inspect = move || Ok(original_check::inspect(&stored, id, size).is_none());
-    replication.blocking(inspect).await
+    replication.tasks().blocking(inspect).await
 }
 
 /// Records which originals are lost on this device, or in the bucket with this address.
 async fn record_lost(
     replication: &Replication,
-    lost: &[PhotoId],
+    lost: &[FileHash],
     bucket: Option<String>,
 ) -> Result<()> {
     for part in lost.chunks(PHOTOS_PER_PAYLOAD) {

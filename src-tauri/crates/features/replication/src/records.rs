@@ -1,8 +1,8 @@
 //! Reads and writes the records of which originals this device holds.
 
-use kinfolio_catalog::{CopyLocations, Cursor, LibraryEdit, PhotoId};
+use kinfolio_catalog::{CopyLocations, Cursor, FileHash, LibraryEdit};
 use kinfolio_core::error::Result;
-use kinfolio_core::submit::{CommitState, PHOTOS_PER_PAYLOAD, send};
+use kinfolio_core::writing::submit::{CommitState, PHOTOS_PER_PAYLOAD, send};
 use kinfolio_environment::now_ms;
 
 use crate::Replication;
@@ -13,12 +13,12 @@ const LOOK_MAX: usize = 1024;
 /// Records in the ledger which originals arrived here and which are no longer kept.
 pub(crate) async fn record(
     replication: &Replication,
-    held: &[PhotoId],
-    dropped: &[PhotoId],
+    held: &[FileHash],
+    dropped: &[FileHash],
 ) -> Result<CommitState> {
     replication.backup.note_arrived(held.len() as u64);
     let verified_ms = now_ms();
-    let edit = |held: &[PhotoId], dropped: &[PhotoId]| LibraryEdit::Kept {
+    let edit = |held: &[FileHash], dropped: &[FileHash]| LibraryEdit::Kept {
         held: held.to_vec(),
         dropped: dropped.to_vec(),
         verified_ms,
@@ -35,7 +35,7 @@ pub(crate) async fn record(
 }
 
 /// Every photo in the ledger, and where its original is.
-pub(crate) async fn all(replication: &Replication) -> Result<Vec<(PhotoId, CopyLocations)>> {
+pub(crate) async fn all(replication: &Replication) -> Result<Vec<(FileHash, CopyLocations)>> {
     let mut all = Vec::new();
     let mut seen = Cursor::default();
     loop {
@@ -51,7 +51,7 @@ pub(crate) async fn all(replication: &Replication) -> Result<Vec<(PhotoId, CopyL
 pub(crate) async fn changed_since(
     replication: &Replication,
     from: Cursor,
-) -> Result<(Vec<(PhotoId, CopyLocations)>, Cursor)> {
+) -> Result<(Vec<(FileHash, CopyLocations)>, Cursor)> {
     let here = replication.device();
     let look = replication.read(move |catalog| {
         let (ids, upto) = catalog.changes(from, LOOK_MAX)?;

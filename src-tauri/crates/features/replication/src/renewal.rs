@@ -3,9 +3,9 @@
 
 use std::time::Duration;
 
-use kinfolio_catalog::{Kind, PhotoId};
-use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_catalog::{FileHash, Kind};
 use kinfolio_core::error::{Code, Result, preview_error};
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_node::Priority;
 use kinfolio_stores::{OriginalError, PreviewError, PreviewSize, Renewed};
 use tokio::time::{Instant, sleep};
@@ -25,13 +25,13 @@ pub(crate) struct RenewingPreviews {
 impl Worker<Replication> for RenewingPreviews {
     const IS_BULK: bool = true;
     const ERRORS: Errors<Replication> = Errors::Log("previews are not renewed yet");
-    const CHANGES: &'static [Change] = &[Change::Catalogue];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue];
     /// New photos get their previews in other ways.
     const COLLECT: Duration = Duration::from_secs(60);
     const DELAY: Duration = Duration::from_secs(15);
 
     async fn round(&mut self, replication: &Replication) -> Result<Next> {
-        let renewed_to = replication.previews().renewed_to();
+        let renewed_to = replication.stores().previews.renewed_to();
         let after = self.done.or(renewed_to);
         let page = replication.read(move |view| {
             let (ids, done) = view.snapshot().changed_since(after, PAGE)?;
@@ -47,19 +47,19 @@ impl Worker<Replication> for RenewingPreviews {
             return Ok(Next::Now);
         }
         if let Some(height) = done.filter(|_| done != after) {
-            let noted = replication.previews().note_renewed(height);
+            let noted = replication.stores().previews.note_renewed(height);
             noted.map_err(|error| preview_error(replication.layout().root(), error))?;
         }
         Ok(Next::Change)
     }
 }
 
-async fn renew(replication: &Replication, id: PhotoId) -> Result<()> {
+async fn renew(replication: &Replication, id: FileHash) -> Result<()> {
     let here = replication.clone();
     let began = Instant::now();
-    let renewed = replication.blocking(move || {
-        let photo = here.shown().view().photo(&id)?;
-        let has_preview = |photo: &kinfolio_catalog::Photo| {
+    let renewed = replication.tasks().blocking(move || {
+        let photo = here.projection().view().photo(&id)?;
+        let has_preview = |photo: &kinfolio_catalog::PhotoFile| {
             let metadata = &photo.metadata;
             !photo.purged && metadata.kind != Kind::File && !metadata.thumbhash.is_empty()
         };
@@ -67,8 +67,9 @@ async fn renew(replication: &Replication, id: PhotoId) -> Result<()> {
             return Ok(Renewed::Current);
         };
         match here
-            .previews()
-            .renew(&id, here.originals(), &photo.metadata)
+            .stores()
+            .previews
+            .renew(&id, &here.stores().originals, &photo.metadata)
         {
             // Somebody else repairs the original.
             Err(PreviewError::Original(

@@ -6,7 +6,7 @@ use std::io;
 use bytes::Bytes;
 use futures_util::StreamExt;
 use futures_util::stream::{self, BoxStream};
-use kinfolio_catalog::{Photo, PhotoId};
+use kinfolio_catalog::{FileHash, PhotoFile};
 use kinfolio_core::error::Result;
 use kinfolio_environment::activity;
 use kinfolio_formats::hash::Hash;
@@ -22,7 +22,7 @@ use crate::original::replace;
 const HASHED_FIRST_BYTES_MAX: u64 = 32 << 20;
 
 /// Whether an original can be hashed without a noticeable delay before it is returned.
-pub(crate) fn is_hashed_first(photo: &Photo) -> bool {
+pub(crate) fn is_hashed_first(photo: &PhotoFile) -> bool {
     photo.size <= HASHED_FIRST_BYTES_MAX
 }
 
@@ -31,28 +31,28 @@ pub(crate) fn is_hashed_first(photo: &Photo) -> bool {
 ///
 /// # Errors
 /// It is damaged, and no other copy is available.
-pub(crate) async fn ensure_intact(replication: &Replication, photo: &Photo) -> Result<()> {
+pub(crate) async fn ensure_intact(replication: &Replication, photo: &PhotoFile) -> Result<()> {
     match fault(replication, photo.id, photo.size).await? {
         None => Ok(()),
         Some(fault) => {
             let repaired = repair(replication, photo, &fault).await;
-            repaired.inspect_err(|_| replication.suspect_copies().here(photo.id))
+            repaired.inspect_err(|_| replication.copies().suspects.here(photo.id))
         }
     }
 }
 
 /// What is wrong with an original on this device.
-async fn fault(replication: &Replication, id: PhotoId, size: u64) -> Result<Option<String>> {
+async fn fault(replication: &Replication, id: FileHash, size: u64) -> Result<Option<String>> {
     let here = replication.clone();
     let look = move || {
         let fault = if size <= HASHED_FIRST_BYTES_MAX {
-            original_check::inspect(here.originals(), id, size)
+            original_check::inspect(&here.stores().originals, id, size)
         } else {
-            original_check::measure(here.originals(), id, size)
+            original_check::measure(&here.stores().originals, id, size)
         };
         Ok(fault.map(|fault| text(&fault)))
     };
-    replication.blocking(look).await
+    replication.tasks().blocking(look).await
 }
 
 fn text(fault: &OriginalFault) -> String {
@@ -65,7 +65,7 @@ fn text(fault: &OriginalFault) -> String {
     }
 }
 
-async fn repair(replication: &Replication, photo: &Photo, fault: &str) -> Result<()> {
+async fn repair(replication: &Replication, photo: &PhotoFile, fault: &str) -> Result<()> {
     let id = photo.id;
     let name = &photo.name;
     match replace(replication, photo).await {
@@ -86,19 +86,25 @@ async fn repair(replication: &Replication, photo: &Photo, fault: &str) -> Result
 }
 
 /// Downloads an original again if it turns out to be damaged. Returns whether that helped.
-pub(crate) async fn repair_if_damaged(replication: &Replication, id: PhotoId) -> Result<bool> {
+pub(crate) async fn repair_if_damaged(replication: &Replication, id: FileHash) -> Result<bool> {
     let repaired = repair_now(replication, id).await;
-    repaired.inspect_err(|_| replication.suspect_copies().here(id))
+    repaired.inspect_err(|_| replication.copies().suspects.here(id))
 }
 
 /// Like `repair_if_damaged`, for an original that is already suspected to be damaged.
-pub(crate) async fn repair_now(replication: &Replication, id: PhotoId) -> Result<bool> {
+pub(crate) async fn repair_now(replication: &Replication, id: FileHash) -> Result<bool> {
     let Some(photo) = replication.find_photo(id).await? else {
         return Ok(false);
     };
     let here = replication.clone();
-    let inspect = move || Ok(original_check::inspect(here.originals(), id, photo.size));
-    match replication.blocking(inspect).await? {
+    let inspect = move || {
+        Ok(original_check::inspect(
+            &here.stores().originals,
+            id,
+            photo.size,
+        ))
+    };
+    match replication.tasks().blocking(inspect).await? {
         None => Ok(false),
         Some(fault) => repair(replication, &photo, &text(&fault))
             .await
@@ -111,12 +117,12 @@ pub(crate) async fn repair_now(replication: &Replication, id: PhotoId) -> Result
 /// reader.
 pub(crate) fn watched(
     replication: &Replication,
-    id: PhotoId,
+    id: FileHash,
     bytes: BoxStream<'static, io::Result<Bytes>>,
 ) -> BoxStream<'static, io::Result<Bytes>> {
     struct Watched {
         replication: Replication,
-        id: PhotoId,
+        id: FileHash,
         bytes: BoxStream<'static, io::Result<Bytes>>,
         hash: Hash,
         held: Option<Bytes>,

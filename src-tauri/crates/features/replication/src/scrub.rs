@@ -12,11 +12,11 @@ mod pass;
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use kinfolio_catalog::{Cursor, Height, LibraryEdit, Photo, PhotoId, Placement, photos_added};
-use kinfolio_core::background::{self, Errors, Next, Worker};
+use kinfolio_catalog::{Cursor, FileHash, Height, LibraryEdit, PhotoFile, Placement, photos_added};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::settings::{self, settings};
-use kinfolio_core::submit::send;
+use kinfolio_core::household::settings::{self, settings};
+use kinfolio_core::tasks::worker::{self, Errors, Next, Worker};
+use kinfolio_core::writing::submit::send;
 use kinfolio_environment::now_ms;
 use kinfolio_stores::{PreviewSize, original_check};
 use tokio::time::sleep;
@@ -50,7 +50,7 @@ pub(crate) fn start(replication: &Replication) {
     if let Err(error) = pass.keep(replication) {
         tracing::warn!(%error, "cannot save when the next scrub is due");
     }
-    background::start(replication, pass);
+    worker::start(replication, pass);
 }
 
 impl Worker<Replication> for Pass {
@@ -72,9 +72,10 @@ impl Worker<Replication> for Pass {
 async fn go_on(replication: &Replication, pass: &mut Pass) -> Result<()> {
     let here = replication.clone();
     replication
+        .tasks()
         .blocking(move || here.backup.request_scrub())
         .await?;
-    pass.begin(replication.height());
+    pass.begin(replication.projection().height());
     while pass.looked_at < pass.height {
         let here = replication.clone();
         let from = pass.looked_at + 1;
@@ -85,7 +86,7 @@ async fn go_on(replication: &Replication, pass: &mut Pass) -> Result<()> {
             let blocks = here.node().blocks(from, wanted as usize);
             blocks.map_err(LibraryError::Node)
         };
-        let blocks = replication.blocking(read).await?;
+        let blocks = replication.tasks().blocking(read).await?;
         if blocks.is_empty() {
             break;
         }
@@ -122,7 +123,7 @@ async fn go_on(replication: &Replication, pass: &mut Pass) -> Result<()> {
 async fn look_at(
     replication: &Replication,
     pass: &mut Pass,
-    id: PhotoId,
+    id: FileHash,
     height: Option<Height>,
 ) -> Result<()> {
     let found = replication
@@ -133,7 +134,9 @@ async fn look_at(
         return Ok(());
     };
     let partial = settings::placement(replication) != Placement::All;
-    if (partial || replication.in_place().contains(&id)) && !replication.originals().can_read(&id) {
+    if (partial || replication.stores().in_place.contains(&id))
+        && !replication.stores().originals.can_read(&id)
+    {
         // Originals that this device should hold but does not are found at the end of the pass. Files in place have a
         // worker of their own.
         return Ok(());
@@ -141,8 +144,8 @@ async fn look_at(
     pass.checked += 1;
     let here = replication.clone();
     let size = photo.size;
-    let inspect = move || Ok(original_check::inspect(here.originals(), id, size));
-    if let Some(fault) = replication.blocking(inspect).await? {
+    let inspect = move || Ok(original_check::inspect(&here.stores().originals, id, size));
+    if let Some(fault) = replication.tasks().blocking(inspect).await? {
         repair(replication, pass, &photo, &format!("{fault:?}")).await?;
     }
     if !photo.metadata.thumbhash.is_empty() {
@@ -160,7 +163,7 @@ async fn look_at(
 async fn repair(
     replication: &Replication,
     pass: &mut Pass,
-    photo: &Photo,
+    photo: &PhotoFile,
     fault: &str,
 ) -> Result<()> {
     let id = photo.id;
@@ -182,16 +185,24 @@ async fn repair(
 async fn look_at_preview(
     replication: &Replication,
     pass: &mut Pass,
-    id: PhotoId,
+    id: FileHash,
     size: PreviewSize,
 ) -> Result<()> {
     let here = replication.clone();
     let look = move || {
-        let there = here.previews().path(&id, size).is_file();
-        let whole = here.previews().get(&id, size).ok().flatten().is_some();
+        let there = here.stores().previews.path(&id, size).is_file();
+        let whole = here
+            .stores()
+            .previews
+            .get(&id, size)
+            .ok()
+            .flatten()
+            .is_some();
         Ok(there && !whole)
     };
-    if replication.blocking(look).await? && reading::preview(replication, id, size).await.is_ok() {
+    if replication.tasks().blocking(look).await?
+        && reading::preview(replication, id, size).await.is_ok()
+    {
         tracing::warn!(%id, px = size.px(), "repaired a damaged preview");
         pass.repaired += 1;
     }
@@ -204,8 +215,8 @@ async fn record_present(replication: &Replication, pass: &Pass) -> Result<()> {
     let _held = replication.state.copies_lock.lock().await;
     let all = records::all(replication).await?;
     // A record of all except some would replace those of the files in place.
-    let partial =
-        settings::placement(replication) != Placement::All || !replication.in_place().is_empty();
+    let partial = settings::placement(replication) != Placement::All
+        || !replication.stores().in_place.is_empty();
     let missing: BTreeSet<_> = pass.missing().into_iter().collect();
     let mut here = Vec::new();
     let mut gone = Vec::new();
@@ -213,7 +224,7 @@ async fn record_present(replication: &Replication, pass: &Pass) -> Result<()> {
         if copy_locations.purged {
             continue;
         }
-        let is_here = replication.originals().holds(&id) && !missing.contains(&id);
+        let is_here = replication.stores().originals.holds(&id) && !missing.contains(&id);
         match (partial, is_here) {
             (true, true) => here.push(id),
             // The record of the pass covers only blocks, and replaces all earlier ones.
@@ -236,7 +247,7 @@ async fn record_present(replication: &Replication, pass: &Pass) -> Result<()> {
 async fn record_missing(
     replication: &Replication,
     height: Height,
-    missing: &[PhotoId],
+    missing: &[FileHash],
 ) -> Result<()> {
     let verified_ms = now_ms();
     for part in missing.chunks(MISSING_PER_EDIT) {
@@ -258,12 +269,12 @@ pub(crate) async fn record(
     replication: &Replication,
     from: Height,
     height: Height,
-    missing: &[PhotoId],
+    missing: &[FileHash],
 ) -> Result<()> {
     let verified_ms = now_ms();
     let mut parts = missing.chunks(MISSING_PER_EDIT);
     let first = parts.next().unwrap_or_default();
-    let edit = |missing: &[PhotoId], more| {
+    let edit = |missing: &[FileHash], more| {
         LibraryEdit::Verified {
             from,
             height,

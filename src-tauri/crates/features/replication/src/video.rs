@@ -1,13 +1,13 @@
 //! Asks the household's other devices for a converted video, so that each video is converted only once.
 
-use kinfolio_catalog::Photo;
-use kinfolio_core::peers::{FileKind, within_reach};
+use kinfolio_catalog::PhotoFile;
+use kinfolio_core::household::peers::{FileKind, within_reach};
 use kinfolio_node::{FetchError, OpenedFile};
 
 use crate::Replication;
 
 /// The converted video of the first reachable device that has it.
-pub async fn fetch(replication: &Replication, photo: &Photo) -> Option<OpenedFile> {
+pub async fn fetch(replication: &Replication, photo: &PhotoFile) -> Option<OpenedFile> {
     let id = photo.id;
     for device in within_reach(replication, Some(photo.added_by)) {
         let opened = replication

@@ -22,10 +22,10 @@ use std::panic::resume_unwind;
 use std::sync::Arc;
 
 use jiff::civil::Date;
-use kinfolio_catalog::{PhotoId, View};
+use kinfolio_catalog::{FileHash, View};
 use kinfolio_core::Core;
-use kinfolio_core::changed_photos::Position;
 use kinfolio_core::error::Result;
+use kinfolio_core::reading::cache_invalidation::Position;
 use kinfolio_core::services::{Findings, Look};
 use parking_lot::Mutex;
 
@@ -49,11 +49,11 @@ pub struct Tidy {
 #[derive(Default)]
 struct State {
     position: Position,
-    shots: HashMap<PhotoId, Shot>,
+    shots: HashMap<FileHash, Shot>,
     /// The GPX files. `None` until the original is on this device.
-    tracks: BTreeMap<PhotoId, Option<Vec<Point>>>,
+    tracks: BTreeMap<FileHash, Option<Vec<Point>>>,
     birthdays: Vec<(String, Date)>,
-    looks: BTreeMap<PhotoId, Look>,
+    looks: BTreeMap<FileHash, Look>,
     /// `None` after any of the above has changed.
     proposals: Option<Arc<Vec<Proposal>>>,
 }
@@ -101,18 +101,19 @@ impl Tidy {
         read: impl FnOnce(&mut State) -> T + Send + 'static,
     ) -> Result<T> {
         let here = self.clone();
-        self.blocking(move || {
-            let mut state = here.state.lock();
-            state.follow(&here, &here.view())?;
-            state.note_looks(here.findings.looks()?);
-            Ok(read(&mut state))
-        })
-        .await
+        self.tasks()
+            .blocking(move || {
+                let mut state = here.state.lock();
+                state.follow(&here, &here.view())?;
+                state.note_looks(here.findings.looks()?);
+                Ok(read(&mut state))
+            })
+            .await
     }
 }
 
 impl State {
-    fn note_looks(&mut self, looks: BTreeMap<PhotoId, Look>) {
+    fn note_looks(&mut self, looks: BTreeMap<FileHash, Look>) {
         for id in self.looks.keys().chain(looks.keys()) {
             let look = looks.get(id).copied();
             if let Some(shot) = self.shots.get_mut(id).filter(|shot| shot.look != look) {
@@ -153,7 +154,7 @@ impl State {
             .iter_mut()
             .filter(|(_, points)| points.is_none())
         {
-            if let Ok(bytes) = std::fs::read(core.originals().path(id)) {
+            if let Ok(bytes) = std::fs::read(core.stores().originals.path(id)) {
                 (*points, self.proposals) =
                     (Some(track::read(&String::from_utf8_lossy(&bytes))), None);
             }

@@ -1,6 +1,6 @@
 //! A proposal: what would happen to which photos, and why.
 
-use kinfolio_catalog::{Guess, PhotoId, Position, WallTime};
+use kinfolio_catalog::{FileHash, Guess, Position, WallTime};
 use sha2::{Digest, Sha256};
 
 use crate::shot::Shot;
@@ -66,7 +66,7 @@ pub enum Reason {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Step {
     /// It is merged into this photo, and goes to the trash.
-    MergeInto(PhotoId),
+    MergeInto(FileHash),
     /// It goes to the archive or the trash.
     PutAway,
     /// It gets this time.
@@ -93,7 +93,7 @@ pub struct Proposal {
     /// The album, folder, camera, place or file that it is about. Empty for clutter.
     pub title: String,
     /// Its photos, at least one. The steps are all of one kind.
-    pub steps: Vec<(PhotoId, Step)>,
+    pub steps: Vec<(FileHash, Step)>,
     /// The earliest and the latest capture time afterwards, of those that are known.
     pub period: Option<(WallTime, WallTime)>,
     /// By how much a clock is corrected, in milliseconds.
@@ -145,7 +145,7 @@ impl Proposal {
     }
 
     /// Its photos.
-    pub fn ids(&self) -> impl Iterator<Item = PhotoId> {
+    pub fn ids(&self) -> impl Iterator<Item = FileHash> {
         self.steps.iter().map(|(id, _)| *id)
     }
 

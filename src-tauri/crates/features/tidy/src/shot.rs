@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use kinfolio_catalog::own_place::distance_m;
 use kinfolio_catalog::{
-    Answer, GuessSource, Kind, Photo, PhotoId, Position, Precision, TakenSource, WallTime,
+    Answer, FileHash, GuessSource, Kind, PhotoFile, Position, Precision, TakenSource, WallTime,
 };
 use kinfolio_core::services::Look;
 
@@ -30,7 +30,7 @@ pub(crate) enum Dating {
 #[derive(Clone, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent facts")]
 pub(crate) struct Shot {
-    pub(crate) id: PhotoId,
+    pub(crate) id: FileHash,
     /// In lower case.
     pub(crate) name: String,
     pub(crate) folders: Vec<String>,
@@ -67,7 +67,7 @@ pub(crate) struct Shot {
 }
 
 impl Shot {
-    pub(crate) fn new(photo: Photo, has_parts: bool) -> Self {
+    pub(crate) fn new(photo: PhotoFile, has_parts: bool) -> Self {
         let metadata = &photo.metadata;
         // An iPhone writes this comment into EXIF and XMP.
         let is_mark = |text: &str| text.trim_matches('"').eq_ignore_ascii_case("screenshot");
@@ -116,7 +116,7 @@ impl Shot {
             is_marked_as_screenshot: is_mark(&photo.caption)
                 || metadata.exif.iter().any(|(_, value)| is_mark(value)),
             is_archived: photo.archived,
-            is_from_guest: photo.folder == kinfolio_core::photo::GUEST_FOLDER,
+            is_from_guest: photo.folder == kinfolio_core::reading::photo::GUEST_FOLDER,
             thumbhash: photo.metadata.thumbhash,
             albums: photo.albums,
             people: photo.people,
@@ -172,7 +172,7 @@ impl Shot {
     }
 }
 
-fn dating(photo: &Photo) -> Dating {
+fn dating(photo: &PhotoFile) -> Dating {
     match photo.metadata.taken.source {
         _ if photo.taken_by_hand || photo.taken_guess == Some(GuessSource::Clock) => Dating::Given,
         _ if !photo.has_date => Dating::Unknown,

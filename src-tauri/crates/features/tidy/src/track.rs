@@ -1,6 +1,6 @@
 //! Reads the points of a GPX track.
 
-use kinfolio_catalog::{Kind, Photo, Position};
+use kinfolio_catalog::{Kind, PhotoFile, Position};
 use kinfolio_common::limits::TRACK_BYTES_MAX;
 use quick_xml::Reader;
 use quick_xml::events::{BytesStart, Event};
@@ -15,10 +15,10 @@ pub(crate) struct Point {
     pub(crate) position: Position,
 }
 
-pub(crate) fn is_track(photo: &Photo) -> bool {
+pub(crate) fn is_track(photo: &PhotoFile) -> bool {
     let ending = photo.name.rsplit('.').next();
     photo.metadata.kind == Kind::File
-        && photo.folder != kinfolio_core::photo::GUEST_FOLDER
+        && photo.folder != kinfolio_core::reading::photo::GUEST_FOLDER
         && photo.size <= TRACK_BYTES_MAX
         && ending.is_some_and(|ending| ending.eq_ignore_ascii_case("gpx"))
 }

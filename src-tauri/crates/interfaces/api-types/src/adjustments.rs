@@ -1,7 +1,7 @@
 //! How a photo is shown: rotated, straightened, cropped, and its tone.
 
 use kinfolio_library::LibraryError;
-use kinfolio_library::catalog::{Adjustments, AdjustmentsError, Colours, Crop, PhotoId, Tone};
+use kinfolio_library::catalog::{Adjustments, AdjustmentsError, Colours, Crop, FileHash, Tone};
 use serde::{Deserialize, Serialize};
 
 /// How a photo is shown. The values apply in this order. Absent ones change nothing, so `{}` resets the photo.

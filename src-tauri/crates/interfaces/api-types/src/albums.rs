@@ -1,7 +1,7 @@
 //! Albums with their settings.
 
 use kinfolio_library::albums::{self, AlbumOrder, AlbumSetting, Listed};
-use kinfolio_library::catalog::PhotoId;
+use kinfolio_library::catalog::FileHash;
 use serde::{Deserialize, Serialize};
 
 use super::change::present;
@@ -68,7 +68,7 @@ pub struct AlbumChange {
     /// The id of its cover.
     #[serde(deserialize_with = "present")]
     #[cfg_attr(feature = "openapi", schema(value_type = Option<String>))]
-    pub cover: Option<Option<PhotoId>>,
+    pub cover: Option<Option<FileHash>>,
     /// The folder to list it in.
     #[serde(deserialize_with = "present")]
     #[cfg_attr(feature = "openapi", schema(value_type = Option<String>))]
@@ -86,11 +86,11 @@ pub struct AlbumChange {
 pub struct ReorderBody {
     /// Their ids. They keep their order among each other.
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
-    pub ids: Vec<PhotoId>,
+    pub ids: Vec<FileHash>,
     /// The photo that follows them; `null` moves them to the end.
     #[serde(default)]
     #[cfg_attr(feature = "openapi", schema(value_type = Option<String>))]
-    pub before: Option<PhotoId>,
+    pub before: Option<FileHash>,
 }
 
 /// Selects a page of an album.

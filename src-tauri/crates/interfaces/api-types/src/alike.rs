@@ -1,7 +1,7 @@
 //! Photos that look alike.
 
 use kinfolio_library::alike::Group;
-use kinfolio_library::catalog::PhotoId;
+use kinfolio_library::catalog::FileHash;
 use serde::{Deserialize, Serialize};
 
 use super::photo::PhotoCard;
@@ -55,10 +55,10 @@ impl From<&Group> for GroupBody {
 pub struct KeepBody {
     /// The photo to keep.
     #[cfg_attr(feature = "openapi", schema(value_type = String))]
-    pub keep: PhotoId,
+    pub keep: FileHash,
     /// The photos to move to the trash.
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
-    pub others: Vec<PhotoId>,
+    pub others: Vec<FileHash>,
     /// Whether all files that belong to these photos are meant as well, such as the video of a Live Photo.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub group: bool,

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use kinfolio_library::LibraryError;
-use kinfolio_library::catalog::{ActionKind, Change, LabelRename, PhotoId, Position};
+use kinfolio_library::catalog::{ActionKind, FileHash, LabelRename, PhotoChange, Position};
 use kinfolio_library::edit::Done;
 use kinfolio_library::edit::parse_taken;
 use kinfolio_library::recognition::RecognitionError;
@@ -122,7 +122,7 @@ where
     Ok(texts.collect())
 }
 
-impl TryFrom<ChangeBody> for Change {
+impl TryFrom<ChangeBody> for PhotoChange {
     type Error = LibraryError;
 
     fn try_from(body: ChangeBody) -> Result<Self, LibraryError> {
@@ -189,7 +189,7 @@ selection_body! {
         /// Photos to purge even if only their last copy is known to be good.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
-        pub last_copies: Vec<PhotoId>,
+        pub last_copies: Vec<FileHash>,
     }
 }
 

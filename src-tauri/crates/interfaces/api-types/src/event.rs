@@ -1,6 +1,6 @@
 //! Events as JSON, in the same form for SSE and the desktop window.
 
-use kinfolio_library::changes::Changes;
+use kinfolio_library::change_feed::Changes;
 use kinfolio_library::{CoreEvent, Event, Library, withheld};
 use serde::Serialize;
 
@@ -70,7 +70,7 @@ pub fn named(
     library: &Library,
     is_admin: bool,
 ) -> (&'static str, serde_json::Value) {
-    let view = library.view();
+    let view = library.core().view();
     let (name, value) = match event {
         Event::Core(CoreEvent::Block { height, tip }) => {
             let body = BlockEvent {

@@ -1,6 +1,6 @@
 //! Exports: their photos and progress.
 
-use kinfolio_library::catalog::PhotoId;
+use kinfolio_library::catalog::FileHash;
 use kinfolio_library::export::{self, Choices, Job, JobState, Purpose};
 use kinfolio_library::import::path_text;
 use serde::{Deserialize, Serialize};

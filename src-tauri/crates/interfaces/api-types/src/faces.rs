@@ -1,7 +1,7 @@
 //! Faces, their groups, decisions about them, and birthdays.
 
 use kinfolio_library::LibraryError;
-use kinfolio_library::catalog::{Area, FaceMark, PhotoId, Verdict};
+use kinfolio_library::catalog::{Area, FaceMark, FileHash, Verdict};
 use kinfolio_library::recognition::RecognitionError;
 use kinfolio_library::recognition::decisions::{Decision, Faces};
 use kinfolio_library::recognition::people::Person;
@@ -16,7 +16,7 @@ use super::State;
 pub struct FaceRef {
     /// The photo's id.
     #[cfg_attr(feature = "openapi", schema(value_type = String))]
-    pub photo: PhotoId,
+    pub photo: FileHash,
     /// Left, top, right and bottom, in ten-thousandths of the upright picture without adjustments.
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<u16>, min_items = 4, max_items = 4))]
     pub area: Area,

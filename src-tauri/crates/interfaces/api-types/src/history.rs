@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use kinfolio_library::catalog::{
-    Change, Conflict, DeviceId, EditId, Field, FieldValue, HistoryEntry, HistoryEvent, Written,
+    Conflict, DeviceId, EditId, Field, FieldValue, HistoryEntry, HistoryEvent, PhotoChange, Written,
 };
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -174,8 +174,8 @@ impl ConflictBody {
     }
 }
 
-impl From<&Change> for ChangeBody {
-    fn from(change: &Change) -> Self {
+impl From<&PhotoChange> for ChangeBody {
+    fn from(change: &PhotoChange) -> Self {
         Self {
             add_tags: change.add_tags.clone(),
             remove_tags: change.remove_tags.clone(),

@@ -12,14 +12,14 @@ macro_rules! selection_body {
             /// Photo ids; either these or `query`.
             #[serde(default, skip_serializing_if = "Option::is_none")]
             #[cfg_attr(feature = "openapi", schema(value_type = Option<Vec<String>>))]
-            pub ids: Option<Vec<PhotoId>>,
+            pub ids: Option<Vec<FileHash>>,
             /// A search; either this or `ids`. An empty one finds every photo that is not in the trash.
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub query: Option<String>,
             /// Photos to leave out even if `query` finds them; cannot be combined with `ids`.
             #[serde(default, skip_serializing_if = "Option::is_none")]
             #[cfg_attr(feature = "openapi", schema(value_type = Option<Vec<String>>))]
-            pub except: Option<Vec<PhotoId>>,
+            pub except: Option<Vec<FileHash>>,
             $($fields)*
         }
     };
@@ -40,7 +40,6 @@ pub mod foreseen;
 pub mod history;
 pub mod household;
 pub mod import;
-pub mod items;
 pub mod labels;
 pub mod ledger;
 pub mod links;
@@ -64,6 +63,7 @@ pub mod timeline;
 pub mod transfers;
 pub mod updated;
 pub mod watched;
+pub mod whole_photos;
 
 use jiff::Timestamp;
 use kinfolio_library::edit::CommitState;

@@ -2,7 +2,7 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use kinfolio_library::catalog::Photo;
+use kinfolio_library::catalog::PhotoFile;
 use kinfolio_library::links::Listed;
 use serde::{Deserialize, Serialize};
 
@@ -151,8 +151,8 @@ impl From<&Listed> for VisitBody {
     }
 }
 
-impl From<Photo> for SharedPhoto {
-    fn from(photo: Photo) -> Self {
+impl From<PhotoFile> for SharedPhoto {
+    fn from(photo: PhotoFile) -> Self {
         let (width, height) = photo.shown_size();
         Self {
             id: photo.id.to_string(),

@@ -1,6 +1,6 @@
 //! Phones: what the household sees of them, and what they see.
 
-use kinfolio_library::catalog::PhotoId;
+use kinfolio_library::catalog::FileHash;
 use serde::{Deserialize, Serialize};
 
 use super::State;
@@ -124,7 +124,7 @@ pub struct ThisPhone {
 pub struct PhotoIds {
     /// The SHA-256 of each file, hex.
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
-    pub ids: Vec<PhotoId>,
+    pub ids: Vec<FileHash>,
 }
 
 /// The answer for each id.

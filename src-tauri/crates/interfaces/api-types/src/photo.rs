@@ -3,12 +3,12 @@
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use kinfolio_library::browse;
-use kinfolio_library::catalog::{Kind, Part, Photo, Precision};
+use kinfolio_library::catalog::{Kind, Part, PhotoFile, Precision};
 use serde::{Deserialize, Serialize};
 
 use super::State;
 use super::adjustments::short;
-use super::items::{Badge, ItemFacts, PartBody};
+use super::whole_photos::{Badge, PartBody, WholePhotoFacts};
 
 /// The kind of file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -125,17 +125,17 @@ pub struct PhotoCard {
     pub files: Vec<PartBody>,
 }
 
-impl From<&Photo> for PhotoCard {
-    fn from(photo: &Photo) -> Self {
-        Self::of_item(photo, &[])
+impl From<&PhotoFile> for PhotoCard {
+    fn from(photo: &PhotoFile) -> Self {
+        Self::of_whole_photo(photo, &[])
     }
 }
 
 impl PhotoCard {
     /// A photo with the files that belong to it.
-    pub(crate) fn of_item(photo: &Photo, parts: &[Part]) -> Self {
+    pub(crate) fn of_whole_photo(photo: &PhotoFile, parts: &[Part]) -> Self {
         let (width, height) = photo.shown_size();
-        let item = ItemFacts::new(
+        let whole_photo = WholePhotoFacts::new(
             photo.id,
             photo.metadata.kind,
             photo.metadata.motion.is_some(),
@@ -159,9 +159,9 @@ impl PhotoCard {
             height,
             adjusted: short(photo.adjustments),
             thumbhash: STANDARD.encode(&photo.metadata.thumbhash),
-            badges: item.badges,
-            motion: item.motion,
-            files: item.files,
+            badges: whole_photo.badges,
+            motion: whole_photo.motion,
+            files: whole_photo.files,
         }
     }
 }

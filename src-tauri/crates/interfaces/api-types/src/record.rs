@@ -3,20 +3,20 @@
 use std::collections::BTreeMap;
 
 use kinfolio_library::browse::{self, At, WithDeviceNames};
-use kinfolio_library::catalog::{Photo, TakenSource};
-use kinfolio_library::items::Item;
+use kinfolio_library::catalog::{PhotoFile, TakenSource};
 use kinfolio_library::messages::united;
 use kinfolio_library::recognition::people::Recognised;
+use kinfolio_library::whole_photos::WholePhoto;
 use serde::{Deserialize, Serialize};
 
 use super::adjustments::AdjustmentsBody;
 use super::faces::FaceBody;
 use super::history::{ConflictBody, Names};
-use super::items::{Badge, OtherFile};
 use super::photo::{PhotoCard, PhotoKind, TakenPrecision};
 use super::recognition::{Age, ThingBody};
 use super::said::SaidBody;
 use super::tidy::GuessedFrom;
+use super::whole_photos::{Badge, OtherFile};
 use super::{State, moment};
 
 /// Everything known about a photo.
@@ -209,12 +209,16 @@ impl Replica {
 }
 
 impl PhotoRecord {
-    /// The record of a photo, whose original is on `replicas`, and which belongs to `item`.
-    pub fn new(at: &At<WithDeviceNames<Photo>>, replicas: &[browse::Replica], item: &Item) -> Self {
+    /// The record of a photo, whose original is on `replicas`, and which belongs to `photo`.
+    pub fn new(
+        at: &At<WithDeviceNames<PhotoFile>>,
+        replicas: &[browse::Replica],
+        whole_photo: &WholePhoto,
+    ) -> Self {
         let photo = &at.value.what;
         let metadata = &photo.metadata;
         let names = Names::new(at.value.devices.iter().cloned());
-        let card = PhotoCard::of_item(photo, &item.parts);
+        let card = PhotoCard::of_whole_photo(photo, &whole_photo.parts);
         Self {
             sha1: None,
             id: card.id,
@@ -277,7 +281,7 @@ impl PhotoRecord {
             warning: united(&metadata.warnings),
             warning_said: metadata.warnings.iter().map(Into::into).collect(),
             thumbhash: card.thumbhash,
-            files: OtherFile::all(item),
+            files: OtherFile::all(whole_photo),
             badges: card.badges,
             motion: card.motion,
             conflicts: photo

@@ -139,7 +139,7 @@ impl SearchResults {
             .zip(parts.chain(std::iter::repeat(&[][..])));
         Self {
             photos: cards
-                .map(|(photo, parts)| PhotoCard::of_item(photo, parts))
+                .map(|(photo, parts)| PhotoCard::of_whole_photo(photo, parts))
                 .collect(),
             total: found.total,
             took_ms: begun.elapsed().as_secs_f64() * 1000.0,

@@ -1,6 +1,6 @@
 //! The imported folders, and the proposals for sorting a library.
 
-use kinfolio_library::catalog::{GuessSource, PhotoId};
+use kinfolio_library::catalog::{FileHash, GuessSource};
 use kinfolio_library::tidy::{self, Card, Folder, Proposal, Reason, Step, Verdict};
 use serde::{Deserialize, Serialize};
 
@@ -141,7 +141,7 @@ pub struct TidyBody {
     /// Photos that stay as they are, and are not proposed again.
     #[serde(default)]
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
-    pub except: Vec<PhotoId>,
+    pub except: Vec<FileHash>,
 }
 
 impl TidyCard {

@@ -6,8 +6,8 @@ use kinfolio_library::{browse, catalog};
 use serde::{Deserialize, Serialize};
 
 use super::State;
-use super::items::{Badge, ItemFacts, PartBody};
 use super::photo::{PhotoKind, TakenPrecision};
+use super::whole_photos::{Badge, PartBody, WholePhotoFacts};
 
 /// Number of photos by month.
 #[derive(Clone, Debug, Serialize)]
@@ -173,8 +173,8 @@ impl Row {
     }
 
     /// Converts one row, which may be part of a burst.
-    pub fn new(row: &catalog::TimelineRow, burst: Option<catalog::PhotoId>) -> Self {
-        let item = ItemFacts::new(row.id, row.kind, row.has_motion, &row.parts);
+    pub fn new(row: &catalog::TimelineRow, burst: Option<catalog::FileHash>) -> Self {
+        let whole_photo = WholePhotoFacts::new(row.id, row.kind, row.has_motion, &row.parts);
         Self {
             id: row.id.to_string(),
             taken_at: row.taken_at.to_string(),
@@ -189,9 +189,9 @@ impl Row {
             rating: row.rating,
             state: State::of(row.pending),
             burst: burst.map(|id| id.to_string()),
-            badges: item.badges,
-            motion: item.motion,
-            files: item.files,
+            badges: whole_photo.badges,
+            motion: whole_photo.motion,
+            files: whole_photo.files,
         }
     }
 }

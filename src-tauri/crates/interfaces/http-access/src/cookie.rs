@@ -18,7 +18,7 @@ fn name(library: &Library, client: &Client) -> String {
     let prefix = if client.is_https { "__Host-" } else { "" };
     format!(
         "{prefix}kinfolio_session_{}",
-        hex::encode(&library.device().0[..4])
+        hex::encode(&library.core().device().0[..4])
     )
 }
 
@@ -29,7 +29,7 @@ pub fn read<'a>(library: &Library, client: &Client, headers: &'a HeaderMap) -> O
 
 /// It is the same on all devices of the household, because they answer to one host name.
 fn phone_name(library: &Library) -> String {
-    format!("__Host-{}", phones::host_name(library))
+    format!("__Host-{}", phones::host_name(library.core()))
 }
 
 /// The token of a family member's phone in a request.

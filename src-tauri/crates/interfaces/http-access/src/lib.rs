@@ -146,7 +146,7 @@ impl Caller {
     /// Whether the credentials are still valid, for responses that last.
     pub fn is_valid(&self, library: &Library) -> bool {
         match self {
-            _ if self.is_phone() && !are_allowed(library) => false,
+            _ if self.is_phone() && !are_allowed(library.core()) => false,
             Self::Local | Self::Stranger => true,
             Self::Token(token, _) => access::check_token(library.access(), token).is_ok(),
             Self::Session(session, _) => sessions::check(library.access(), session).is_ok(),

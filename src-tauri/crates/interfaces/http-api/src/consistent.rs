@@ -18,7 +18,7 @@ pub(crate) async fn wait(library: &Library, request: &mut Request) -> Result<(),
     let reads = matches!(*request.method(), Method::GET | Method::HEAD);
     if reads && request.uri().path().starts_with("/api/") {
         match take_parameter(request.uri_mut(), "consistent")?.as_deref() {
-            Some("true") => ledger::consistent(library, TIMEOUT).await?,
+            Some("true") => ledger::consistent(library.core(), TIMEOUT).await?,
             Some("false") | None => {}
             Some(_) => {
                 let detail = "`consistent` must be `true` or `false`";

@@ -13,7 +13,7 @@ use kinfolio_api_types::Problem;
 use kinfolio_common::limits::{BODY_TIME_MAX, SIGN_IN_BYTES_MAX};
 use kinfolio_environment::PerProcess;
 use kinfolio_http_access::Caller;
-use kinfolio_library::catalog::PhotoId;
+use kinfolio_library::catalog::FileHash;
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{DeserializeOwned, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
@@ -171,7 +171,7 @@ pub(crate) trait Named: FromStr {
     const WHAT: &'static str;
 }
 
-impl Named for PhotoId {
+impl Named for FileHash {
     const UNKNOWN: &'static str = "photo_unknown";
     const WHAT: &'static str = "photo id: use one that a search returns (64 lower-case hex digits)";
 }

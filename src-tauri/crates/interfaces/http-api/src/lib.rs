@@ -43,7 +43,7 @@ impl App {
     pub fn new(library: &Library, guard: Arc<Guard>) -> Self {
         Self(Arc::new(Shared {
             library: library.without_hidden(),
-            is_for_commands: guard.is_local() && library.shows_hidden(),
+            is_for_commands: guard.is_local() && library.core().shows_hidden(),
             hidden_keys: hidden::Keys::default(),
             downloads: routes::downloads::Downloads::default(),
             guard,

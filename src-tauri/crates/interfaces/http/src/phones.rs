@@ -31,7 +31,7 @@ pub fn serve(library: Library) -> BoxFuture<'static, ()> {
 }
 
 async fn follow_switch(library: Library) {
-    let closing = library.closing();
+    let closing = library.core().tasks().closing();
     while closing
         .run_until_cancelled(phones::wait_until_allowed(&library, true))
         .await
@@ -125,13 +125,13 @@ async fn listen(library: &Library, stop: &CancellationToken) -> Result<(), Messa
 /// Answers to the household's name. Its other devices do too, and a phone takes the first answer.
 fn announce(library: &Library, address: SocketAddr) -> Result<ServiceDaemon, mdns_sd::Error> {
     let daemon = ServiceDaemon::new()?;
-    let host = format!("{}.", phones::host_name(library));
+    let host = format!("{}.", phones::host_name(library.core()));
     daemon.disable_interface(mdns_sd::IfKind::IPv6)?;
     let ips: Vec<_> = Some(address.ip())
         .filter(|ip| !ip.is_unspecified())
         .into_iter()
         .collect();
-    let instance = format!("Kinfolio {}", &library.device().to_string()[..8]);
+    let instance = format!("Kinfolio {}", &library.core().device().to_string()[..8]);
     let mut info = ServiceInfo::new(
         "_webdavs._tcp.local.",
         &instance,

@@ -57,7 +57,7 @@ pub(crate) async fn server(
         }),
         "storage" => {
             user?;
-            let (free, size) = phones::disk_space(&library);
+            let (free, size) = phones::disk_space(library.core());
             let used = size.saturating_sub(free);
             let text = |bytes: u64| format!("{} GiB", bytes >> 30);
             json!({
@@ -135,8 +135,8 @@ pub(crate) async fn validate(_: User) -> Json<Value> {
 pub(crate) fn about(library: &Library, sender: Sender) -> Value {
     json!({
         "id": ids::of_user(sender.id), "name": sender.name(library),
-        "email": format!("{}@{}", sender.id, phones::host_name(library)),
-        "storageLabel": household::status(library).household,
+        "email": format!("{}@{}", sender.id, phones::host_name(library.core())),
+        "storageLabel": household::status(library.core()).household,
         "avatarColor": "orange", "hasProfileImage": false, "profileImagePath": "", "status": "active",
         "isAdmin": false, "shouldChangePassword": false, "oauthId": "", "pinCode": null, "license": null,
         "quotaSizeInBytes": null, "quotaUsageInBytes": 0,

@@ -12,7 +12,7 @@ use kinfolio_common::limits::{FORM_FIELD_BYTES_MAX, SIDECAR_BYTES_MAX};
 use kinfolio_library::Origin;
 use kinfolio_library::access::Scope;
 use kinfolio_library::browse::PreviewSize;
-use kinfolio_library::catalog::{Adjustments, Change, Kind, Position, SenderId, Sha1};
+use kinfolio_library::catalog::{Adjustments, Kind, PhotoChange, Position, SenderId, Sha1};
 use kinfolio_library::phones::uploads::{self, Hashed};
 use kinfolio_library::upload::{self, Received, Upload};
 use kinfolio_library::{Library, LibraryEntry, pictures};
@@ -67,6 +67,7 @@ async fn read_form(
         .per_field(FORM_FIELD_BYTES_MAX)
         .for_field("sidecarData", SIDECAR_BYTES_MAX as u64);
     let whole = library
+        .core()
         .settings()
         .limits
         .upload_bytes_max
@@ -168,7 +169,7 @@ pub(crate) async fn check(
     let found =
         uploads::with_sha1(&library, assets.iter().map(sha1).collect::<Result<_, _>>()?).await?;
     kinfolio_library::delivered::record(
-        &library,
+        library.core(),
         Some(user.sender.id),
         found.iter().flatten().map(|(photo, _)| photo.id).collect(),
     )
@@ -235,7 +236,7 @@ pub(crate) async fn search(
 
 async fn own(library: &Library, sender: SenderId, id: String) -> Result<Hashed, Refusal> {
     match ids::assets(library, &[id]).await?.pop().flatten() {
-        Some(found) if uploads::is_from(library, sender, found.0.id).await? => Ok(found),
+        Some(found) if uploads::is_from(library.core(), sender, found.0.id).await? => Ok(found),
         _ => Err(Refusal::bad(
             "this token has not uploaded an asset with this id: upload it first",
         )),
@@ -303,7 +304,7 @@ pub(crate) async fn update(
     let taken = update
         .date_time_original
         .filter(|text| !text.starts_with("0001") && uploads::has_estimated_date(&photo));
-    let change = Change {
+    let change = PhotoChange {
         caption: update
             .description
             .filter(|text| !text.is_empty() && photo.caption.is_empty()),
@@ -316,9 +317,9 @@ pub(crate) async fn update(
             .and_then(|(lat, lon)| Position::new(lat, lon))
             .map(Some),
         taken_at: taken.and_then(|text| text.parse().ok()),
-        ..Change::default()
+        ..PhotoChange::default()
     };
-    if change != Change::default()
+    if change != PhotoChange::default()
         && uploads::describe(&library, user.sender, vec![photo.id], change)
             .await?
             .is_empty()

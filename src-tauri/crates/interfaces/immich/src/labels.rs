@@ -4,7 +4,7 @@ use axum::Json;
 use axum::extract::{Path, Query, State};
 use axum::http::StatusCode;
 use kinfolio_library::access::Scope;
-use kinfolio_library::catalog::{Change, LabelKind, Photo};
+use kinfolio_library::catalog::{LabelKind, PhotoChange, PhotoFile};
 use kinfolio_library::phones::{Sender, uploads};
 use kinfolio_library::{Library, labels};
 use serde::Deserialize;
@@ -31,10 +31,10 @@ async fn listed(
     list: LabelKind,
 ) -> Result<Vec<(String, u64)>, Refusal> {
     if list == LabelKind::Albums && !sender.may(Scope::Add) {
-        return Ok(uploads::albums(library, sender.id).await?);
+        return Ok(uploads::albums(library.core(), sender.id).await?);
     }
     sender.expect(Scope::Add)?;
-    let all = labels::list(library, list, false).await?.value;
+    let all = labels::list(library.core(), list, false).await?.value;
     Ok(all.into_iter().map(|one| (one.name, one.count)).collect())
 }
 
@@ -48,7 +48,7 @@ async fn named(
     let find = |all: Vec<(String, u64)>| all.into_iter().find(|(name, _)| ids::of_name(name) == id);
     let mut found = find(listed(library, sender, list).await?);
     if found.is_none() && list == LabelKind::Albums {
-        found = find(uploads::albums(library, sender.id).await?);
+        found = find(uploads::albums(library.core(), sender.id).await?);
     }
     let text = "there is no album or tag with this id, or it was renamed: list them again";
     found.ok_or_else(|| Refusal::bad(text))
@@ -176,21 +176,21 @@ async fn add(
     let is_album = list == LabelKind::Albums;
     let found = ids::assets(library, &assets).await?;
     let has_label =
-        |photo: &Photo| (if is_album { &photo.albums } else { &photo.tags }).contains(&name);
+        |photo: &PhotoFile| (if is_album { &photo.albums } else { &photo.tags }).contains(&name);
     let lacking = found
         .iter()
         .flatten()
         .filter(|(photo, _)| !has_label(photo));
     let lacking = lacking.map(|(photo, _)| photo.id).collect();
     let change = if is_album {
-        Change {
+        PhotoChange {
             add_albums: vec![name.clone()],
-            ..Change::default()
+            ..PhotoChange::default()
         }
     } else {
-        Change {
+        PhotoChange {
             add_tags: vec![name.clone()],
-            ..Change::default()
+            ..PhotoChange::default()
         }
     };
     let changed = uploads::describe(library, sender, lacking, change).await?;

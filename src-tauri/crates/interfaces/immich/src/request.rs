@@ -89,7 +89,7 @@ impl FromRequestParts<Library> for Guest {
         let gate = parts
             .extensions
             .get::<Gate>()
-            .filter(|_| phones::are_allowed(library));
+            .filter(|_| phones::are_allowed(library.core()));
         Ok(Self(Arc::clone(gate.ok_or(PhoneError::Off)?)))
     }
 }

@@ -58,7 +58,7 @@ pub(crate) async fn open(
     );
     tokio::spawn(async move {
         let _place = place;
-        let closing = library.closing();
+        let closing = library.core().tasks().closing();
         let talking = async { talk(TokioIo::new(upgrade.await.map_err(io::Error::other)?)).await };
         tokio::select! {
             ended = talking => tracing::debug!(?ended, "the websocket of an Immich app has ended"),

@@ -73,7 +73,7 @@ pub(crate) async fn stream(
     let mut albums = Vec::new();
     if let Some((_, kind)) = ALBUMS.into_iter().find(is_wanted) {
         // They are few, so they come every time.
-        for (name, count) in uploads::albums(&library, sender.id).await? {
+        for (name, count) in uploads::albums(library.core(), sender.id).await? {
             first += &line(kind, 0, &labels::about_album(&user, &name, count));
             albums.push(name);
         }
@@ -86,7 +86,7 @@ pub(crate) async fn stream(
         }
     }
     albums.retain(|_| is_wanted(&MEMBERS));
-    let since = uploads::synced(&library, sender.id, session).await?;
+    let since = uploads::synced(library.core(), sender.id, session).await?;
     let pages = stream::try_unfold(
         ASSETS
             .into_iter()

@@ -7,7 +7,7 @@ use futures_util::future::BoxFuture;
 use kinfolio_environment::PerProcess;
 use kinfolio_library::node::engine::VotingStatus;
 use kinfolio_library::node::{MemberStatus, Role};
-use kinfolio_library::{Library, LibraryError, backup, import, ledger, worker_pauses};
+use kinfolio_library::{Library, LibraryError, backup, import, ledger};
 
 /// What this process counts itself.
 pub struct Counters {
@@ -91,7 +91,7 @@ pub(crate) async fn collect(library: &Library) -> Result<Vec<Metric>, LibraryErr
     device_metrics(&mut all, &status);
     photo_metrics(&mut all, &status, library);
     process_metrics(&mut all);
-    let pauses = worker_pauses(library).into_iter();
+    let pauses = library.core().tasks().worker_pauses().into_iter();
     let pauses = pauses.map(|(worker, count)| (vec![("worker", worker.to_owned())], count as f64));
     all.labelled(
         "worker_pauses_total",

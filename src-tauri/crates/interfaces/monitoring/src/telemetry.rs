@@ -152,7 +152,12 @@ impl Telemetry {
                 tokio::time::sleep(SEND_INTERVAL).await;
             }
         };
-        library.closing().run_until_cancelled(work).await;
+        library
+            .core()
+            .tasks()
+            .closing()
+            .run_until_cancelled(work)
+            .await;
         let _ = tokio::time::timeout(LAST_SEND_TIME, self.send_waiting(&resource)).await;
     }
 

@@ -56,7 +56,7 @@ impl Reading {
         match &self.entry.content {
             Content::Folder => Err(io::ErrorKind::IsADirectory.into()),
             Content::Photo(id) => {
-                let photo = browse::photo(&self.library, *id)
+                let photo = browse::photo(self.library.core(), *id)
                     .await
                     .map_err(file_error)?
                     .value

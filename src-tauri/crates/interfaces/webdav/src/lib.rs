@@ -93,7 +93,7 @@ async fn handle(
     client: &Client,
     request: Request,
 ) -> Result<Response, Problem> {
-    phones::are_allowed(&shared.library)
+    phones::are_allowed(shared.library.core())
         .then_some(())
         .ok_or(PhoneError::Off)?;
     let token = token(request.headers()).or_else(|| shared.guard.is_local().then(String::new));

@@ -125,7 +125,13 @@ impl Tree {
             Err(error) if !options.create => return Err(*error),
             _ => {}
         }
-        let max = self.shared.library.settings().limits.upload_bytes_max;
+        let max = self
+            .shared
+            .library
+            .core()
+            .settings()
+            .limits
+            .upload_bytes_max;
         let modified = self
             .modified
             .unwrap_or_else(|| kinfolio_environment::now().into());
@@ -300,7 +306,7 @@ impl DavFileSystem for Tree {
     }
 
     fn get_quota(&self) -> FsFuture<'_, (u64, Option<u64>)> {
-        let (free, size) = phones::disk_space(&self.shared.library);
+        let (free, size) = phones::disk_space(self.shared.library.core());
         ready(Ok((size.saturating_sub(free), Some(size)))).boxed()
     }
 }

@@ -18,7 +18,7 @@ use kinfolio_api_types::event::ChangesBody;
 use kinfolio_environment::PerProcess;
 use kinfolio_environment::random;
 use kinfolio_library::access::webhooks::{self, Webhook};
-use kinfolio_library::{Library, LibraryError, StateFile, changes, secrets};
+use kinfolio_library::{Library, LibraryError, StateFile, change_feed, secrets};
 use kinfolio_monitoring::metrics::WEBHOOKS_FAILING;
 use kinfolio_monitoring::outgoing;
 use parking_lot::Mutex;
@@ -106,8 +106,8 @@ pub async fn create(library: &Library, new: NewWebhook) -> Result<WebhookCreated
         id: hex::encode(random::<8>()),
         url: new.url,
         key: Webhook::new_key(),
-        device: library.device().to_string(),
-        height: library.height(),
+        device: library.core().device().to_string(),
+        height: library.core().projection().height(),
     };
     webhooks::set(library.access(), &new.name, Some(&webhook)).await?;
     Ok(WebhookCreated {
@@ -148,10 +148,10 @@ pub fn deliver(library: Library) -> BoxFuture<'static, ()> {
 }
 
 async fn keep_delivering(library: Library) {
-    let file = StateFile::json(library.layout().webhooks());
+    let file = StateFile::json(library.core().layout().webhooks());
     // Without the file, changes are delivered again.
     let mut saved: BTreeMap<String, u64> = file.read_cache().unwrap_or_default();
-    let device = library.device().to_string();
+    let device = library.core().device().to_string();
     let mut secrets = secrets::watch(library.access());
     let work = async {
         loop {
@@ -188,7 +188,12 @@ async fn keep_delivering(library: Library) {
             file.write_cache(&saved);
         }
     };
-    library.closing().run_until_cancelled(work).await;
+    library
+        .core()
+        .tasks()
+        .closing()
+        .run_until_cancelled(work)
+        .await;
 }
 
 /// Delivers the next page of changes, if there is one and it is time.
@@ -199,7 +204,7 @@ async fn advance(library: &Library, name: &str, webhook: &Webhook, height: u64) 
         .trouble
         .as_ref()
         .is_none_or(|(_, next)| *next <= Instant::now());
-    if is_due && height != library.height() {
+    if is_due && height != library.core().projection().height() {
         match call(library, webhook, height).await {
             Ok(height) => {
                 state = State {
@@ -224,7 +229,7 @@ async fn advance(library: &Library, name: &str, webhook: &Webhook, height: u64) 
 
 /// Returns the height up to which changes are delivered now.
 async fn call(library: &Library, webhook: &Webhook, since: u64) -> Result<u64, String> {
-    let page = changes::since(&library.without_hidden(), since, PAGE)
+    let page = change_feed::since(library.without_hidden().core(), since, PAGE)
         .await
         .map_err(|error| error.to_string())?;
     if page.ids.is_empty() {

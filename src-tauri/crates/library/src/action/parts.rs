@@ -3,9 +3,9 @@
 //! Other edits pass between the parts.
 
 use bytes::Bytes;
-use kinfolio_core::changing;
 use kinfolio_core::error::{Code, FeatureError, Result};
-use kinfolio_core::submit::{Done, send};
+use kinfolio_core::writing::large_changes;
+use kinfolio_core::writing::submit::{Done, send};
 
 use crate::Library;
 
@@ -69,8 +69,8 @@ pub(super) async fn write(
 ) -> Result<Done> {
     let count = parts.len();
 
-    let _changing = changing::begin(library, files);
-    let mut done = Done::nothing(library);
+    let _changing = large_changes::begin(library.core(), files);
+    let mut done = Done::nothing(library.core());
 
     for (written, part) in parts
         .into_iter()
@@ -82,17 +82,23 @@ pub(super) async fn write(
             why,
         };
 
-        let shown_before = library.shown().view().revision();
-        let sent = send(library, part).await.map_err(|error| match written {
-            0 => error,
-            _ => stopped(error.to_string()).into(),
-        })?;
+        let shown_before = library.core().projection().view().revision();
+        let sent = send(library.core(), part)
+            .await
+            .map_err(|error| match written {
+                0 => error,
+                _ => stopped(error.to_string()).into(),
+            })?;
 
         done = sent.done(photos);
         if written > 0 {
             // The index may be one part behind: searches stay close to the change, and no old snapshot keeps the
             // catalogue from reusing its pages. If the index fails, it reports that itself.
-            let _ = library.wait_until_indexed_from(shown_before).await;
+            let _ = library
+                .core()
+                .projection()
+                .wait_until_indexed_from(shown_before)
+                .await;
         }
     }
     Ok(done)

@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 use kinfolio_core::error::Result;
-use kinfolio_core::query;
+use kinfolio_core::reading::query;
 
 use crate::Library;
 
@@ -17,14 +17,15 @@ pub(super) async fn among(
     library: &Library,
     album: &str,
     search: &str,
-    all: &[PhotoId],
-) -> Result<HashSet<PhotoId>> {
+    all: &[FileHash],
+) -> Result<HashSet<FileHash>> {
     let name = album.to_owned();
     let mut waiting = HashSet::new();
     let consent = library
+        .core()
         .read(move |view| Ok(view.place_consent(&name)?))
         .await?;
-    let parsed = query::parse(library, search)?;
+    let parsed = query::parse(library.core(), search)?;
     let depends_on_names = parsed.has_words() || parsed.names_place();
     let Some(consent) = consent
         .filter(|consent| depends_on_names && !consent.is_complete())
@@ -37,7 +38,7 @@ pub(super) async fn among(
         let some = some.to_vec();
         let consent = consent.clone();
         let name = album.to_owned();
-        let doubtful = library.read(move |view| {
+        let doubtful = library.core().read(move |view| {
             let mut doubtful = BTreeMap::<_, Vec<_>>::new();
             for photo in view
                 .photos(&some)?

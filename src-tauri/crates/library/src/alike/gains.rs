@@ -4,8 +4,8 @@ use std::cmp::Reverse;
 
 use kinfolio_catalog::payload::CAPTION_CHARS_MAX;
 use kinfolio_catalog::{
-    Adjustments, Change, FeatureLevel, LibraryEdit, Photo, PhotoId, Position, TakenSource, View,
-    WallTime,
+    Adjustments, FeatureLevel, FileHash, LibraryEdit, PhotoChange, PhotoFile, Position,
+    TakenSource, View, WallTime,
 };
 use kinfolio_core::error::{LibraryError, Result};
 
@@ -15,9 +15,9 @@ const COPIED_AFTER_MS: i64 = 24 * 3_600_000;
 /// The edits that mark the `files` of a photo as kept, and add what only the `others` have.
 pub(crate) fn edits(
     view: &View,
-    id: PhotoId,
-    files: Vec<PhotoId>,
-    others: &[Photo],
+    id: FileHash,
+    files: Vec<FileHash>,
+    others: &[PhotoFile],
 ) -> Result<Vec<LibraryEdit>> {
     let photo = view.photo(&id)?.ok_or(LibraryError::PhotoUnknown { id })?;
     let level = view.snapshot().levels()?.level();
@@ -27,9 +27,9 @@ pub(crate) fn edits(
         photos: files,
         change: change.clone(),
     }];
-    let mut picture = Change {
+    let mut picture = PhotoChange {
         adjustments: adjustments(&photo, others),
-        ..Change::default()
+        ..PhotoChange::default()
     };
     let own = view.people_in(&id)?.marks;
     for other in others {
@@ -48,14 +48,14 @@ pub(crate) fn edits(
             .faces
             .extend(marks.filter(|mark| mark.area.same_face(marked.iter().copied()).is_none()));
         let change = differing(&photo, &change, other);
-        if change != Change::default() && level >= FeatureLevel::FOUND_VALUES {
+        if change != PhotoChange::default() && level >= FeatureLevel::FOUND_VALUES {
             edits.push(LibraryEdit::Found {
                 photos: vec![id],
                 change,
             });
         }
     }
-    if picture != Change::default() && photo.is_picture() && level >= picture.level() {
+    if picture != PhotoChange::default() && photo.is_picture() && level >= picture.level() {
         edits.push(LibraryEdit::Change {
             photos: vec![id],
             change: picture,
@@ -64,7 +64,7 @@ pub(crate) fn edits(
     if level >= FeatureLevel::FOLDERS {
         let folders = others
             .iter()
-            .flat_map(Photo::folders)
+            .flat_map(PhotoFile::folders)
             .filter(|folder| photo.folders().all(|own| own != *folder));
         edits.extend(folders.map(|folder| LibraryEdit::FoundIn {
             photos: vec![id],
@@ -74,8 +74,8 @@ pub(crate) fn edits(
     Ok(edits)
 }
 
-fn for_all_files(photo: &Photo, others: &[Photo]) -> Change {
-    let lacking = |of: fn(&Photo) -> &Vec<String>| {
+fn for_all_files(photo: &PhotoFile, others: &[PhotoFile]) -> PhotoChange {
+    let lacking = |of: fn(&PhotoFile) -> &Vec<String>| {
         let mut labels: Vec<_> = others
             .iter()
             .flat_map(of)
@@ -86,7 +86,7 @@ fn for_all_files(photo: &Photo, others: &[Photo]) -> Change {
         labels.dedup();
         labels
     };
-    let joined = |of: fn(&Photo) -> &String| {
+    let joined = |of: fn(&PhotoFile) -> &String| {
         let mut text = of(photo).clone();
         for other in others.iter().map(of) {
             let both = format!("{text} / {other}");
@@ -107,7 +107,7 @@ fn for_all_files(photo: &Photo, others: &[Photo]) -> Change {
         .iter()
         .flat_map(|other| &other.fields)
         .filter(|(name, _)| photo.fields.iter().all(|(known, _)| known != name));
-    Change {
+    PhotoChange {
         add_tags: lacking(|one| &one.tags),
         add_albums: lacking(|one| &one.albums),
         add_people: lacking(|one| &one.people),
@@ -125,19 +125,19 @@ fn for_all_files(photo: &Photo, others: &[Photo]) -> Change {
             .map(|(name, value)| (name.clone(), Some(value.clone())))
             .collect(),
         trash: Some(false),
-        ..Change::default()
+        ..PhotoChange::default()
     }
 }
 
 /// What people have entered for another photo and the kept one has no room for. It is shown there as a conflict.
-fn differing(photo: &Photo, gained: &Change, other: &Photo) -> Change {
+fn differing(photo: &PhotoFile, gained: &PhotoChange, other: &PhotoFile) -> PhotoChange {
     let caption = gained.caption.as_ref().unwrap_or(&photo.caption);
     let fields = other
         .fields
         .iter()
         .filter(|field| !photo.fields.contains(field));
     let fields = fields.map(|(name, value)| (name.clone(), Some(value.clone())));
-    Change {
+    PhotoChange {
         caption: (!caption.contains(&other.caption)).then(|| other.caption.clone()),
         taken_at: Some(other.taken_at)
             .filter(|at| other.taken_by_hand && *at != gained.taken_at.unwrap_or(photo.taken_at)),
@@ -147,18 +147,18 @@ fn differing(photo: &Photo, gained: &Change, other: &Photo) -> Change {
         fields: fields
             .filter(|(name, value)| gained.fields.get(name) != Some(value))
             .collect(),
-        ..Change::default()
+        ..PhotoChange::default()
     }
 }
 
-fn entered_position(photo: &Photo) -> Option<Position> {
+fn entered_position(photo: &PhotoFile) -> Option<Position> {
     photo
         .position
         .filter(|at| photo.position_guess.is_none() && Some(*at) != photo.metadata.position)
 }
 
-fn better_date(photo: &Photo, others: &[Photo]) -> Option<WallTime> {
-    let trust = |one: &Photo| match one.metadata.taken.source {
+fn better_date(photo: &PhotoFile, others: &[PhotoFile]) -> Option<WallTime> {
+    let trust = |one: &PhotoFile| match one.metadata.taken.source {
         _ if one.taken_by_hand => 5,
         _ if one.taken_guess == Some(kinfolio_catalog::GuessSource::Clock) => 4,
         _ if one.taken_guess.is_some() => 1,
@@ -176,7 +176,7 @@ fn better_date(photo: &Photo, others: &[Photo]) -> Option<WallTime> {
 }
 
 /// Photos look alike as they are stored, so the edits of one fit the other.
-fn adjustments(photo: &Photo, others: &[Photo]) -> Option<Adjustments> {
+fn adjustments(photo: &PhotoFile, others: &[PhotoFile]) -> Option<Adjustments> {
     let own = photo.adjustments;
     let edited = others
         .iter()

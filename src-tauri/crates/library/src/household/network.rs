@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::num::NonZeroU64;
 
 use kinfolio_core::error::Result;
-use kinfolio_core::files::StateFile;
-use kinfolio_core::layout::Layout;
-use kinfolio_core::peers::others;
+use kinfolio_core::folder::files::StateFile;
+use kinfolio_core::folder::layout::Layout;
+use kinfolio_core::household::peers::others;
 use kinfolio_node::{Address, DeviceId, MemberStatus, Node, Role};
 use serde::{Deserialize, Serialize};
 
@@ -51,12 +51,12 @@ async fn change(
         let mut settings = here.inner.network.lock();
         let mut new = settings.clone();
         change(&mut new);
-        StateFile::json(here.layout().network()).write(&new)?;
-        new.apply(here.node());
+        StateFile::json(here.core().layout().network()).write(&new)?;
+        new.apply(here.core().node());
         *settings = new;
         Ok(())
     };
-    library.blocking(save).await
+    library.core().tasks().blocking(save).await
 }
 
 /// Pauses or continues copying on this device, and limits its uploads in bytes a second. 0 removes the limit.
@@ -83,7 +83,7 @@ pub async fn limit_transfers(
 /// # Errors
 /// There is no such device, the text is not an address, or the settings cannot be saved.
 pub async fn set_address(library: &Library, device: DeviceId, text: &str) -> Result<()> {
-    super::member(&library.node().status(), device)?;
+    super::member(&library.core().node().status(), device)?;
     let is_usable = |address: &Address| {
         address.port() != 0 && address.socket().is_none_or(|at| !at.ip().is_unspecified())
     };
@@ -140,7 +140,7 @@ pub struct Transfers {
 
 /// The transfers of this device now.
 pub fn transfers(library: &Library) -> Transfers {
-    let traffic = library.node().traffic();
+    let traffic = library.core().node().traffic();
     let cloud = kinfolio_backup::status(library.backup()).filter(|backup| {
         backup
             .bucket
@@ -148,7 +148,7 @@ pub fn transfers(library: &Library) -> Transfers {
             .is_some_and(|at| !at.starts_with("file:"))
     });
     let for_cloud = cloud.map_or(0, |cloud| cloud.waiting.unwrap_or(0) * cloud.mean_bytes);
-    let receivers = others(library).filter(|one| one.reachable && !one.paused);
+    let receivers = others(library.core()).filter(|one| one.reachable && !one.paused);
     let state = traffic.state();
     Transfers {
         paused: state.paused,

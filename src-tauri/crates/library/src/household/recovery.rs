@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::submit::CommitState;
+use kinfolio_core::writing::submit::CommitState;
 use kinfolio_node::{DeviceId, Recovered, Role, Status, SubmitError};
 use tokio::time::timeout;
 
@@ -25,22 +25,24 @@ const LATER_LOOK: Duration = Duration::from_millis(2500);
 /// # Errors
 /// Another household is named, a majority is reachable, or the ledger cannot write.
 pub async fn recover(library: &Library, named: Option<&str>) -> Result<Recovered> {
-    let household = status(library).household;
+    let household = status(library.core()).household;
     if named.is_some_and(|named| named.trim() != household) {
         return Err(HouseholdError::OtherHousehold { household }.into());
     }
     if kinfolio_backup::restore::is_read_only(library.backup()) {
         return Err(kinfolio_backup::restore::RestoreError::ReadOnly.into());
     }
-    let mut changes = library.node().watch_household();
+    let mut changes = library.core().node().watch_household();
     let gathered = async {
-        while !status(library).quorum {
+        while !status(library.core()).quorum {
             if changes.changed().await.is_err() {
                 return;
             }
         }
     };
-    let look = FIRST_LOOK.saturating_sub(library.uptime()).max(LATER_LOOK);
+    let look = FIRST_LOOK
+        .saturating_sub(library.core().tasks().uptime())
+        .max(LATER_LOOK);
     // The new epoch should build on the blocks that only the backup has. It does not depend on that backup.
     let (gathered, _) = tokio::join!(
         timeout(look, gathered),
@@ -49,8 +51,8 @@ pub async fn recover(library: &Library, named: Option<&str>) -> Result<Recovered
     if gathered.is_ok() {
         return Err(LibraryError::Submit(SubmitError::HasQuorum));
     }
-    let recovered = library.node().recover().await;
-    recovered.map_err(|error| library.submit_error(error))
+    let recovered = library.core().node().recover().await;
+    recovered.map_err(|error| library.core().submit_error(error))
 }
 
 /// Whether devices that are off can form a majority without this one. They may have decided photos with it, which a
@@ -71,7 +73,7 @@ pub(super) fn waits_for_others(now: &Status, leaving: DeviceId) -> bool {
 /// # Errors
 /// As [`remove`].
 pub(super) async fn remove_gone(library: &Library, device: DeviceId) -> Result<CommitState> {
-    let before = status(library);
+    let before = status(library.core());
     if !member(&before, device)?.reachable && !before.quorum && !waits_for_others(&before, device) {
         // A slow backup gets more time here than the recovery gives it.
         kinfolio_backup::take_before_removal(library.backup(), device).await;
@@ -80,7 +82,7 @@ pub(super) async fn remove_gone(library: &Library, device: DeviceId) -> Result<C
             Err(error) => return Err(error),
         }
         // A restored device has just removed all others.
-        if member(&status(library), device).is_err() {
+        if member(&status(library.core()), device).is_err() {
             return Ok(CommitState::Committed);
         }
     }
@@ -93,7 +95,7 @@ pub(super) async fn remove_gone(library: &Library, device: DeviceId) -> Result<C
 /// # Errors
 /// There is no such device, or the ledger cannot be opened.
 pub async fn follow(library: &Library, device: DeviceId) -> Result<()> {
-    member(&status(library), device)?;
-    let followed = library.node().follow(device).await;
-    followed.map_err(|error| library.submit_error(error))
+    member(&status(library.core()), device)?;
+    let followed = library.core().node().follow(device).await;
+    followed.map_err(|error| library.core().submit_error(error))
 }

@@ -8,10 +8,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinfolio_access::{secrets, tokens, webhooks};
 use kinfolio_catalog::SettingsChange;
 use kinfolio_catalog::album::AlbumSetting;
-use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::Result;
-use kinfolio_core::files::StateFile;
-use kinfolio_core::submit::{CommitState, record_settings};
+use kinfolio_core::folder::files::StateFile;
+use kinfolio_core::folder::layout::Layout;
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
+use kinfolio_core::writing::submit::{CommitState, record_settings};
 use kinfolio_node::{DeviceId, Role};
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
@@ -54,13 +55,15 @@ pub(super) struct Removal {
     pub(super) revoked: Revoked,
 }
 
-fn file(library: &Library) -> StateFile<BTreeMap<String, Removal>> {
-    StateFile::json(library.layout().removals())
+fn file(layout: &Layout) -> StateFile<BTreeMap<String, Removal>> {
+    StateFile::json(layout.removals())
 }
 
 /// The unfinished removals by the id of the device.
 pub(super) fn unfinished(library: &Library) -> Result<BTreeMap<String, Removal>> {
-    Ok(file(library).read_if_intact()?.unwrap_or_default())
+    Ok(file(library.core().layout())
+        .read_if_intact()?
+        .unwrap_or_default())
 }
 
 fn note(library: &Library, device: DeviceId, removal: Option<&Removal>) -> Result<()> {
@@ -69,7 +72,7 @@ fn note(library: &Library, device: DeviceId, removal: Option<&Removal>) -> Resul
         Some(removal) => all.insert(device.to_string(), removal.clone()),
         None => all.remove(&device.to_string()),
     };
-    file(library).write(&all)
+    file(library.core().layout()).write(&all)
 }
 
 /// Removes a device permanently and revokes the tokens that were made on it. If it is stolen, its links and webhooks
@@ -85,8 +88,8 @@ pub async fn remove_device(
     reason: Reason,
 ) -> Result<(CommitState, Revoked)> {
     let _removing = library.inner.removing.lock().await;
-    let now = status(library);
-    let is_here = device == library.device();
+    let now = status(library.core());
+    let is_here = device == library.core().device();
     let mut removal = unfinished(library)?
         .remove(&device.to_string())
         .unwrap_or_default();
@@ -101,7 +104,7 @@ pub async fn remove_device(
         if earlier.id == Some(device.to_string()) {
             removal.revoked = earlier.revoked;
         }
-        let mut names = BTreeMap::from_iter(library.shown().view().devices()?);
+        let mut names = BTreeMap::from_iter(library.core().projection().view().devices()?);
         removal.name = names
             .remove(&device)
             .ok_or(HouseholdError::DeviceUnknown { device })?;
@@ -126,7 +129,7 @@ pub async fn remove_device(
 }
 
 fn is_member(library: &Library, device: DeviceId) -> bool {
-    member(&status(library), device).is_ok()
+    member(&status(library.core()), device).is_ok()
 }
 
 /// Does the steps that are possible now.
@@ -138,9 +141,10 @@ async fn finish(
     // This needs no majority.
     revoke(library, device, &mut removal).await?;
     if removal.is_stolen && is_member(library, device) {
-        let removed = match removal.is_waiting || waits_for_others(&status(library), device) {
+        let removed = match removal.is_waiting || waits_for_others(&status(library.core()), device)
+        {
             false => remove_gone(library, device).await,
-            true if status(library).quorum => remove(library, device).await,
+            true if status(library.core()).quorum => remove(library, device).await,
             true => Ok(CommitState::Pending),
         };
         removal.is_waiting = true;
@@ -152,7 +156,9 @@ async fn finish(
     }
     // Until its removal the device could make more tokens, and would have fetched new secrets.
     library
-        .wait_until_shown(library.node().tip().height)
+        .core()
+        .projection()
+        .wait_until_shown(library.core().node().tip().height)
         .await?;
     revoke(library, device, &mut removal).await?;
     if removal.is_stolen {
@@ -166,12 +172,12 @@ async fn finish(
 async fn revoke(library: &Library, device: DeviceId, removal: &mut Removal) -> Result<()> {
     let access = library.access();
     let before = removal.revoked.clone();
-    let made = library.shown().view().tokens_made_on(device)?;
+    let made = library.core().projection().view().tokens_made_on(device)?;
     let (names, hashes): (Vec<_>, Vec<_>) = made.into_iter().unzip();
     let mut links = Vec::new();
     let mut hooks = BTreeMap::new();
     if removal.is_stolen {
-        links = library.shown().view().links_made_on(device)?;
+        links = library.core().projection().view().links_made_on(device)?;
         hooks = webhooks::all(access);
         hooks.retain(|_, hook| hook.device == device.to_string());
     }
@@ -193,7 +199,7 @@ async fn revoke(library: &Library, device: DeviceId, removal: &mut Removal) -> R
             .map(|(album, hash)| (album, AlbumSetting::Link(hash, None)))
             .collect();
         record_settings(
-            library,
+            library.core(),
             SettingsChange {
                 albums,
                 ..SettingsChange::default()
@@ -213,17 +219,17 @@ pub(crate) struct FinishingRemovals;
 impl Worker<Library> for FinishingRemovals {
     const ERRORS: Errors<Library> =
         Errors::Log("the removal of a device is not finished and will be tried again");
-    const CHANGES: &'static [Change] = &[Change::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Household];
 
     fn own_changes(library: &Library) -> Option<watch::Receiver<()>> {
         Some(secrets::watch(library.access()))
     }
 
     async fn round(&mut self, library: &Library) -> Result<Next> {
-        if library.node().key_replacement().is_some() {
-            theft::recovery_key(library)?;
+        if library.core().node().key_replacement().is_some() {
+            theft::recovery_key(library.core())?;
         }
-        if !library.belongs() || is_removed(library) {
+        if !library.core().belongs() || is_removed(library.core()) {
             return Ok(Next::Change);
         }
         let _removing = library.inner.removing.lock().await;

@@ -5,10 +5,11 @@ use kinfolio_backup::choice::{self, check_kind};
 use kinfolio_catalog::{
     DeviceId, EditId, FeatureLevel, SettingConflict, SettingsChange, SettingsError,
 };
+use kinfolio_core::Core;
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::features;
-use kinfolio_core::settings::settings;
-use kinfolio_core::submit::CommitState;
+use kinfolio_core::household::settings::settings;
+use kinfolio_core::writing::feature_level;
+use kinfolio_core::writing::submit::CommitState;
 use kinfolio_node::Role;
 
 use super::member;
@@ -23,8 +24,8 @@ pub type DeviceNames = Vec<(DeviceId, String)>;
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub fn conflicts(library: &Library) -> Result<(Vec<SettingConflict>, DeviceNames)> {
-    let snapshot = library.catalog().snapshot()?;
+pub fn conflicts(core: &Core) -> Result<(Vec<SettingConflict>, DeviceNames)> {
+    let snapshot = core.projection().catalog.snapshot()?;
     let conflicts = snapshot.setting_conflicts()?;
     let devices = if conflicts.is_empty() {
         Vec::new()
@@ -39,7 +40,7 @@ pub fn conflicts(library: &Library) -> Result<(Vec<SettingConflict>, DeviceNames
 /// # Errors
 /// [`HouseholdError::ConflictUnknown`], or the same as [`change_settings`].
 pub async fn choose(library: &Library, edit: EditId) -> Result<CommitState> {
-    let (conflicts, _) = conflicts(library)?;
+    let (conflicts, _) = conflicts(library.core())?;
     let change = conflicts.iter().find_map(|one| one.choose(&edit));
     change_settings(library, change.ok_or(HouseholdError::ConflictUnknown)?).await
 }
@@ -53,10 +54,10 @@ async fn check_time_zone(library: &Library, zone: Option<&str>) -> Result<()> {
         return Err(LibraryError::BadSetting(unknown));
     }
     // A new household does not know yet what its first device supports.
-    features::announce(library).await?;
-    let tip = library.node().tip().height;
-    library.wait_until_shown(tip).await?;
-    if features::features(library).await?.level < FeatureLevel::TIME_ZONE {
+    feature_level::announce(library.core()).await?;
+    let tip = library.core().node().tip().height;
+    library.core().projection().wait_until_shown(tip).await?;
+    if feature_level::features(library.core()).await?.level < FeatureLevel::TIME_ZONE {
         return Err(LibraryError::BadSetting(SettingsError::TimeZoneTooEarly));
     }
     Ok(())
@@ -75,21 +76,21 @@ pub async fn change_settings(library: &Library, mut change: SettingsChange) -> R
         check_time_zone(library, zone.as_deref()).await?;
     }
     if change.phones.is_some() {
-        features::need(library, FeatureLevel::PHONES).await?;
+        feature_level::need(library.core(), FeatureLevel::PHONES).await?;
     }
     if change.public_address.is_some() {
-        features::need(library, FeatureLevel::ALBUM_SETTINGS).await?;
+        feature_level::need(library.core(), FeatureLevel::ALBUM_SETTINGS).await?;
     }
-    let status = library.node().status();
+    let status = library.core().node().status();
     let other = change
         .bucket
         .as_ref()
-        .filter(|bucket| **bucket != settings(library).bucket);
+        .filter(|bucket| **bucket != settings(library.core()).bucket);
     if other.is_some() && status.members.iter().any(|one| one.role == Role::Bucket) {
         return Err(HouseholdError::BucketVotes.into());
     }
     if change.bucket.is_some() || change.bucket_encrypted.is_some() {
-        let before = settings(library);
+        let before = settings(library.core());
         let encrypted = change.bucket_encrypted.unwrap_or(before.bucket_encrypted);
         if let Some(bucket) = change.bucket.clone().unwrap_or(before.bucket) {
             check_kind(library.backup(), &bucket, encrypted).await?;

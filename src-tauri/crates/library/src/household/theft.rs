@@ -5,9 +5,10 @@ use std::collections::BTreeMap;
 
 use kinfolio_access::{password, secrets, webhooks};
 use kinfolio_catalog::FeatureLevel;
+use kinfolio_core::Core;
 use kinfolio_core::error::{Code, FeatureError, Result, node_error};
-use kinfolio_core::peers;
-use kinfolio_core::submit::CommitState;
+use kinfolio_core::household::peers;
+use kinfolio_core::writing::submit::CommitState;
 use kinfolio_environment::random;
 use kinfolio_node::{Change, DeviceId, RecoveryKey, Status};
 use serde::{Deserialize, Serialize};
@@ -104,7 +105,7 @@ pub(super) async fn replace_secrets(
     let access = library.access();
     for invitation in invitations(library) {
         // A stolen token may have made it. One that was used cannot be withdrawn.
-        let _ = withdraw(library, invitation.id);
+        let _ = withdraw(library.core(), invitation.id);
     }
     secrets::set(access, secrets::SESSIONS, Some(hex::encode(random::<16>()))).await?;
     replace_earlier_secrets(library).await?;
@@ -112,8 +113,8 @@ pub(super) async fn replace_secrets(
         device: removal.name.clone(),
         id: device.to_string(),
         revoked: removal.revoked.clone(),
-        key: library.node().public_recovery_key().to_bytes(),
-        height: library.height(),
+        key: library.core().node().public_recovery_key().to_bytes(),
+        height: library.core().projection().height(),
     };
     secrets::set(access, SECRET, serde_json::to_string(&theft).ok()).await
 }
@@ -136,15 +137,15 @@ pub(super) async fn replace_earlier_secrets(library: &Library) -> Result<()> {
 /// The library cannot be read.
 pub fn steps(library: &Library) -> Result<Steps> {
     let access = library.access();
-    let key = library.node().public_recovery_key();
-    let levels = library.catalog().snapshot()?.levels()?;
-    let outdated = peers::others(library).filter(|one| {
+    let key = library.core().node().public_recovery_key();
+    let levels = library.core().projection().catalog.snapshot()?.levels()?;
+    let outdated = peers::others(library.core()).filter(|one| {
         one.first_release || levels.announced_by(one.id) < Some(FeatureLevel::KEY_REPLACEMENT)
     });
     let mut steps = Steps {
-        needs_key: library.belongs()
-            && library.node().has_unrecorded_key()
-            && library.node().member_without_key().is_none(),
+        needs_key: library.core().belongs()
+            && library.core().node().has_unrecorded_key()
+            && library.core().node().member_without_key().is_none(),
         outdated: outdated.map(|one| one.name).collect(),
         ..Steps::default()
     };
@@ -185,11 +186,10 @@ pub async fn close(library: &Library) -> Result<()> {
 ///
 /// # Errors
 /// This device's copy cannot be used.
-pub fn recovery_key(library: &Library) -> Result<RecoveryKey> {
-    library
-        .node()
+pub fn recovery_key(core: &Core) -> Result<RecoveryKey> {
+    core.node()
         .recovery_key()
-        .map_err(|error| node_error(library.layout().root(), error))
+        .map_err(|error| node_error(core.layout().root(), error))
 }
 
 /// The key for a person to save before [`replace_key`]. It already restores everything that the current one does.
@@ -202,11 +202,11 @@ pub fn next_key(library: &Library) -> Result<RecoveryKey> {
 
 fn prepare(library: &Library) -> Result<(RecoveryKey, Change)> {
     // First, so that the record is void if a device joins or leaves after the checks.
-    let next = library.node().next_recovery_key();
-    let next = next.map_err(|error| node_error(library.layout().root(), error))?;
+    let next = library.core().node().next_recovery_key();
+    let next = next.map_err(|error| node_error(library.core().layout().root(), error))?;
     let steps = steps(library)?;
     let stolen = steps.device.filter(|_| steps.is_removing);
-    if let Some(device) = stolen.or_else(|| library.node().member_without_key()) {
+    if let Some(device) = stolen.or_else(|| library.core().node().member_without_key()) {
         return Err(TheftError::StillRemoving(device).into());
     }
     if !steps.outdated.is_empty() {
@@ -221,7 +221,7 @@ fn prepare(library: &Library) -> Result<(RecoveryKey, Change)> {
 /// As [`next_key`]; it is not that key any more; or the ledger cannot write.
 pub async fn replace_key(library: &Library, saved: &RecoveryKey) -> Result<CommitState> {
     let wanted = |_: &Status| {
-        if library.node().public_recovery_key() == saved.public_key() {
+        if library.core().node().public_recovery_key() == saved.public_key() {
             return Ok(None);
         }
         match prepare(library)? {
@@ -229,7 +229,7 @@ pub async fn replace_key(library: &Library, saved: &RecoveryKey) -> Result<Commi
             _ => Err(TheftError::OtherKey.into()),
         }
     };
-    let state = change(library, wanted).await?;
-    recovery_key(library)?;
+    let state = change(library.core(), wanted).await?;
+    recovery_key(library.core())?;
     Ok(state)
 }

@@ -2,7 +2,7 @@
 
 use kinfolio_backup::prepare_to_vote;
 use kinfolio_core::error::Result;
-use kinfolio_core::submit::CommitState;
+use kinfolio_core::writing::submit::CommitState;
 use kinfolio_node::{Change, InvitationId, MemberStatus, Role, Status};
 
 use super::{change, remove};
@@ -16,7 +16,7 @@ use crate::error::HouseholdError;
 /// No bucket is set, it cannot vote or fails; the reachable devices would have no majority without
 /// it; or the ledger cannot write.
 pub async fn set_bucket_voter(library: &Library, votes: bool) -> Result<CommitState> {
-    match (votes, library.node().bucket_voter()) {
+    match (votes, library.core().node().bucket_voter()) {
         (true, Some(_)) | (false, None) => Ok(CommitState::Committed),
         (false, Some(bucket)) => remove(library, bucket).await,
         (true, None) => {
@@ -29,7 +29,7 @@ pub async fn set_bucket_voter(library: &Library, votes: bool) -> Result<CommitSt
                     invitation: InvitationId(member.id.0),
                 }))
             };
-            change(library, wanted).await
+            change(library.core(), wanted).await
         }
     }
 }

@@ -6,12 +6,14 @@ use bytes::{Bytes, BytesMut};
 use futures_util::{Stream, StreamExt, stream};
 use hmac::{Hmac, Mac};
 use kinfolio_access::password;
-use kinfolio_catalog::{ImportId, Kind, LabelKind, LabelRename, Photo, PhotoId, SenderId, View};
+use kinfolio_catalog::{
+    FileHash, ImportId, Kind, LabelKind, LabelRename, PhotoFile, SenderId, View,
+};
 use kinfolio_common::limits::{GUEST_FILE_BYTES_MAX, GUEST_UPLOADS_MAX, LINK_BYTES_MAX};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::photo;
-use kinfolio_core::query::Found;
-use kinfolio_core::selection::Selection;
+use kinfolio_core::reading::photo;
+use kinfolio_core::reading::query::Found;
+use kinfolio_core::reading::selection::Selection;
 use kinfolio_core::services::ByteStream;
 use kinfolio_environment::PerProcess;
 use kinfolio_export::{Permit, Purpose};
@@ -124,7 +126,7 @@ impl Visit {
         limit: usize,
     ) -> Result<Found, LinkError> {
         let all = albums::shared(library, &self.listed.album).await?;
-        let mut page = albums::page_of(library, all, from, limit).await?;
+        let mut page = albums::page_of(library.core(), all, from, limit).await?;
         page.photos.retain(is_shown);
         Ok(page)
     }
@@ -161,14 +163,14 @@ impl Visit {
     ///
     /// # Errors
     /// [`LinkError::NotShared`] for every other id, whether the library has it or not.
-    pub async fn photo(&self, library: &Library, id: PhotoId) -> Result<Photo, LinkError> {
+    pub async fn photo(&self, library: &Library, id: FileHash) -> Result<PhotoFile, LinkError> {
         if !albums::shared(library, &self.listed.album)
             .await?
             .contains(&id)
         {
             return Err(LinkError::NotShared);
         }
-        Some(photo::photo(library, id).await?.value.what)
+        Some(photo::photo(library.core(), id).await?.value.what)
             .filter(is_shown)
             .ok_or(LinkError::NotShared)
     }
@@ -270,7 +272,7 @@ impl Visit {
             }
             Ok(used)
         };
-        library.read(read).await
+        library.core().read(read).await
     }
 }
 
@@ -285,11 +287,12 @@ impl Permit for Download {
         Visit::of(&self.library, &self.visit.secret).is_ok()
     }
 
-    async fn includes(&self, id: PhotoId) -> Result<bool> {
+    async fn includes(&self, id: FileHash) -> Result<bool> {
         // The album may have another name by now. If the link has ended, the visitor is told what they miss.
         let Ok(visit) = Visit::of(&self.library, &self.visit.secret) else {
             return Ok(self
                 .library
+                .core()
                 .find_photo(id)
                 .await?
                 .as_ref()

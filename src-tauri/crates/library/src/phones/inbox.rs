@@ -10,13 +10,14 @@ use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
-use kinfolio_catalog::{InboxFile, LibraryEdit, PhotoId, UploadNote, View};
+use kinfolio_catalog::{FileHash, InboxFile, LibraryEdit, UploadNote, View};
 use kinfolio_common::files::{self, ignore_missing};
 use kinfolio_common::limits::{FREE_BYTES_MIN, INBOX_PATH_BYTES_MAX};
 use kinfolio_common::platform::System;
+use kinfolio_core::Core;
+use kinfolio_core::copies::safety::Places;
 use kinfolio_core::error::{Code, LibraryError};
-use kinfolio_core::safety::Places;
-use kinfolio_core::submit::send;
+use kinfolio_core::writing::submit::send;
 use kinfolio_formats::endings::has_media_name;
 use kinfolio_formats::names::escaped_path;
 use kinfolio_ingest::file_list::FileList;
@@ -50,7 +51,7 @@ pub enum Content {
     /// It has none.
     Folder,
     /// In the library.
-    Photo(PhotoId),
+    Photo(FileHash),
     /// In a file on this device.
     File(PathBuf),
 }
@@ -114,7 +115,7 @@ impl Inbox {
                 .inbox_file(inbox.sender.id, path)
                 .map_err(io::Error::other)?
                 && !view.is_hidden(&file.photo).map_err(io::Error::other)?
-                && !Places::of(&inbox.library)
+                && !Places::of(inbox.library.core())
                     .lacks_copy(view, &file.photo)
                     .map_err(io::Error::other)?
             {
@@ -144,7 +145,7 @@ impl Inbox {
                 ))
             };
             let mut all: BTreeMap<_, _> = local.filter_map(named).collect();
-            let places = Places::of(&inbox.library);
+            let places = Places::of(inbox.library.core());
             for (rest, file) in inbox.below(view, path, usize::MAX)? {
                 match rest.split_once('/') {
                     _ if view.is_hidden(&file.photo).map_err(io::Error::other)? => {}
@@ -174,7 +175,7 @@ impl Inbox {
     /// An empty file to write to, for [`Inbox::put`].
     pub async fn draft(&self, path: &str) -> io::Result<(fs::File, Draft)> {
         self.prepared(path).await?;
-        let scratch = self.library.layout().scratch();
+        let scratch = self.library.core().layout().scratch();
         tokio::fs::create_dir_all(&scratch).await?;
         Ok(files::temporary(&scratch, "", ".part")?.into_parts())
     }
@@ -349,7 +350,7 @@ impl Inbox {
                 .iter()
                 .map(|(path, file)| UploadNote::Inbox(self.sender.id, path.clone(), *file));
             send(
-                &self.library,
+                self.library.core(),
                 vec![LibraryEdit::Uploads(notes.collect()).encode()],
             )
             .await
@@ -383,6 +384,7 @@ impl Inbox {
         if path.is_empty() || is_valid {
             Ok(self
                 .library
+                .core()
                 .layout()
                 .inboxes()
                 .join(self.sender.id.to_string())
@@ -415,9 +417,13 @@ impl Inbox {
     ) -> io::Result<T> {
         let inbox = self.clone();
         let path = path.to_owned();
-        let done = self
-            .library
-            .blocking(move || Ok(work(&inbox, &path, &inbox.library.shown().view())));
+        let done = self.library.core().tasks().blocking(move || {
+            Ok(work(
+                &inbox,
+                &path,
+                &inbox.library.core().projection().view(),
+            ))
+        });
         done.await.map_err(file_error)?
     }
 }
@@ -426,12 +432,12 @@ impl Inbox {
 ///
 /// # Errors
 /// The library is closing.
-pub async fn left_out(library: &Library) -> Result<FileList, LibraryError> {
-    let files = walkdir::WalkDir::new(library.layout().inboxes())
+pub async fn left_out(core: &Core) -> Result<FileList, LibraryError> {
+    let files = walkdir::WalkDir::new(core.layout().inboxes())
         .into_iter()
         .flatten()
         .filter(|entry| entry.file_type().is_file());
-    library
+    core.tasks()
         .blocking(move || {
             Ok(files
                 .map(|file| {

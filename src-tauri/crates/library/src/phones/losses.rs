@@ -4,11 +4,11 @@
 //!
 //! The ledger records which lost photos each session has forgotten, so that one reset is enough, at any device.
 
-use kinfolio_catalog::{LibraryEdit, PhotoId, SenderId, UploadNote, View};
-use kinfolio_core::copy_counts;
+use kinfolio_catalog::{FileHash, LibraryEdit, SenderId, UploadNote, View};
+use kinfolio_core::copies::copy_counts;
+use kinfolio_core::copies::safety::Places;
 use kinfolio_core::error::Result;
-use kinfolio_core::safety::Places;
-use kinfolio_core::submit::send;
+use kinfolio_core::writing::submit::send;
 
 use super::uploads::Changes;
 use crate::Library;
@@ -54,7 +54,7 @@ impl AppSession {
     /// # Errors
     /// The ledger cannot write.
     pub async fn note_returned_photos(self, library: &Library) -> Result<()> {
-        let places = Places::of(library);
+        let places = Places::of(library.core());
         let read = move |view: &View| {
             let mut notes = Vec::new();
             if view.synced(self.sender, self.reset_key())?.is_none() {
@@ -72,7 +72,7 @@ impl AppSession {
             }
             Ok(notes)
         };
-        let notes: Vec<UploadNote> = library.with_hidden().read(read).await?;
+        let notes: Vec<UploadNote> = library.with_hidden().core().read(read).await?;
         record(library, &notes).await
     }
 
@@ -96,23 +96,25 @@ impl AppSession {
             }
             Ok((page, notes))
         };
-        let (page, notes) = library.read(read).await?;
+        let (page, notes) = library.core().read(read).await?;
         record(library, &notes).await?;
         Ok(page)
     }
 
     /// The uploads of which no copy is left, and which the app has not forgotten yet.
-    async fn unreported_losses(self, library: &Library) -> Result<Vec<PhotoId>> {
-        copy_counts::refresh(library).await?;
+    async fn unreported_losses(self, library: &Library) -> Result<Vec<FileHash>> {
+        copy_counts::refresh(library.core()).await?;
         let has_losses = library
-            .copy_counts()
+            .core()
+            .copies()
+            .counts
             .borrow()
             .as_ref()
             .is_none_or(|counts| counts.without_copy() > 0);
         if !has_losses {
             return Ok(Vec::new());
         }
-        let places = Places::of(library);
+        let places = Places::of(library.core());
         let read = move |view: &View| {
             let mut lost = Vec::new();
             for id in view.uploads(self.sender)? {
@@ -123,15 +125,15 @@ impl AppSession {
             Ok(lost)
         };
         // Hidden photos too, because the phone may have the last copy.
-        library.with_hidden().read(read).await
+        library.with_hidden().core().read(read).await
     }
 
-    fn has_forgotten(self, view: &View, photo: &PhotoId) -> Result<bool> {
+    fn has_forgotten(self, view: &View, photo: &FileHash) -> Result<bool> {
         Ok(view.synced(self.sender, self.key(photo))? == Some(1))
     }
 
     /// It has the form of a session's position, which devices of all versions store. Its height is 1 or 0.
-    fn note(self, photo: &PhotoId, is_forgotten: bool) -> UploadNote {
+    fn note(self, photo: &FileHash, is_forgotten: bool) -> UploadNote {
         UploadNote::Synced(self.sender, self.key(photo), is_forgotten.into())
     }
 
@@ -141,7 +143,7 @@ impl AppSession {
     }
 
     /// Ids are hashes, so this is as unlikely to be the number of a session as another random number.
-    fn key(self, photo: &PhotoId) -> u64 {
+    fn key(self, photo: &FileHash) -> u64 {
         let beginning = photo.0.first_chunk().copied().unwrap_or_default();
         self.number ^ u64::from_be_bytes(beginning)
     }
@@ -150,7 +152,11 @@ impl AppSession {
 async fn record(library: &Library, notes: &[UploadNote]) -> Result<()> {
     if !notes.is_empty() {
         let edit = |some: &[UploadNote]| LibraryEdit::Uploads(some.to_vec()).encode();
-        send(library, notes.chunks(NOTES_PER_EDIT).map(edit).collect()).await?;
+        send(
+            library.core(),
+            notes.chunks(NOTES_PER_EDIT).map(edit).collect(),
+        )
+        .await?;
     }
     Ok(())
 }

@@ -4,13 +4,16 @@ use std::collections::BTreeSet;
 
 use kinfolio_access::{Credential, Grant, Scope};
 use kinfolio_catalog::{
-    Change, FeatureLevel, InboxFile, LabelKind, LibraryEdit, Photo, PhotoId, Role, SenderId, Sha1,
-    TakenSource, UploadNote, View,
+    FeatureLevel, FileHash, InboxFile, LabelKind, LibraryEdit, PhotoChange, PhotoFile, Role,
+    SenderId, Sha1, TakenSource, UploadNote, View,
 };
+use kinfolio_core::Core;
+use kinfolio_core::copies::safety::Places;
 use kinfolio_core::error::Result;
-use kinfolio_core::safety::Places;
-use kinfolio_core::submit::{edit_context, payloads, send};
-use kinfolio_core::{changes, features, labels, photo, settings};
+use kinfolio_core::household::settings;
+use kinfolio_core::reading::{change_feed, labels, photo};
+use kinfolio_core::writing::feature_level;
+use kinfolio_core::writing::submit::{edit_context, payloads, send};
 use kinfolio_ingest::Origin;
 use kinfolio_ingest::upload::FIRST_PHONE_PHOTO_MS;
 
@@ -24,24 +27,24 @@ impl From<Sender> for Origin {
 }
 
 /// The origin of a file that is sent with this access to Kinfolio's own routes. `library` is what the sender may see.
-pub fn origin_of(library: &Library, grant: Grant) -> Origin {
+pub fn origin_of(core: &Core, grant: Grant) -> Origin {
     let id = match grant.credential {
         Credential::Token(hash) => sender_id(&hash),
         _ => SenderId([0; 8]),
     };
     match grant.scope {
         scope if scope.is_phone() => Origin::Sender(id, scope),
-        scope if scope.allows(Scope::Edit) && library.shows_hidden() => Origin::Person,
+        scope if scope.allows(Scope::Edit) && core.shows_hidden() => Origin::Person,
         scope if scope.allows(Scope::Edit) => Origin::PersonWithoutKey,
         _ => Origin::Program(id),
     }
 }
 
 /// A photo with the SHA-1 of its original.
-pub type Hashed = (Photo, Sha1);
+pub type Hashed = (PhotoFile, Sha1);
 
 /// Lost photos are left out. A phone must send them again, and must not take them for backed up.
-fn hashed(view: &View, places: &Places, ids: &[PhotoId]) -> Result<Vec<Hashed>> {
+fn hashed(view: &View, places: &Places, ids: &[FileHash]) -> Result<Vec<Hashed>> {
     let mut found = Vec::new();
     for id in ids {
         if !view.is_hidden(id)? && !places.lacks_copy(view, id)? {
@@ -52,7 +55,7 @@ fn hashed(view: &View, places: &Places, ids: &[PhotoId]) -> Result<Vec<Hashed>> 
 }
 
 /// The uploads of a sender, without hidden photos.
-fn sent_by(view: &View, sender: SenderId) -> Result<Vec<PhotoId>> {
+fn sent_by(view: &View, sender: SenderId) -> Result<Vec<FileHash>> {
     let mut sent = Vec::new();
     for id in view.uploads(sender)? {
         sent.extend((!view.is_hidden(&id)?).then_some(id));
@@ -64,9 +67,10 @@ fn sent_by(view: &View, sender: SenderId) -> Result<Vec<PhotoId>> {
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn are_known(library: &Library, ids: Vec<PhotoId>) -> Result<Vec<bool>> {
-    let places = Places::of(library);
+pub async fn are_known(library: &Library, ids: Vec<FileHash>) -> Result<Vec<bool>> {
+    let places = Places::of(library.core());
     library
+        .core()
         .read(move |view| {
             ids.iter()
                 .map(|id| Ok(view.contains(id)? && !places.lacks_copy(view, id)?))
@@ -80,32 +84,30 @@ pub async fn are_known(library: &Library, ids: Vec<PhotoId>) -> Result<Vec<bool>
 /// # Errors
 /// The catalogue cannot be read.
 pub async fn with_sha1(library: &Library, beginnings: Vec<Vec<u8>>) -> Result<Vec<Vec<Hashed>>> {
-    let places = Places::of(library);
+    let places = Places::of(library.core());
     let read = move |view: &View| {
         beginnings
             .iter()
             .map(|bytes| hashed(view, &places, &view.with_sha1(bytes)?))
             .collect()
     };
-    library.read(read).await
+    library.core().read(read).await
 }
 
 /// The SHA-1 of an original, once it is recorded.
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn sha1(library: &Library, id: PhotoId) -> Result<Option<Sha1>> {
-    library.read(move |view| Ok(view.sha1(&id)?)).await
+pub async fn sha1(core: &Core, id: FileHash) -> Result<Option<Sha1>> {
+    core.read(move |view| Ok(view.sha1(&id)?)).await
 }
 
 /// Whether a sender has uploaded a photo.
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn is_from(library: &Library, sender: SenderId, id: PhotoId) -> Result<bool> {
-    library
-        .read(move |view| Ok(view.is_from(sender, &id)?))
-        .await
+pub async fn is_from(core: &Core, sender: SenderId, id: FileHash) -> Result<bool> {
+    core.read(move |view| Ok(view.is_from(sender, &id)?)).await
 }
 
 /// Up to `limit` of a sender's uploads by id, after skipping `from`, and the number of all of them.
@@ -118,13 +120,13 @@ pub async fn list(
     from: usize,
     limit: usize,
 ) -> Result<(Vec<Hashed>, usize)> {
-    let places = Places::of(library);
+    let places = Places::of(library.core());
     let read = move |view: &View| {
         let all = sent_by(view, sender)?;
         let page: Vec<_> = all.iter().copied().skip(from).take(limit).collect();
         Ok((hashed(view, &places, &page)?, all.len()))
     };
-    library.read(read).await
+    library.core().read(read).await
 }
 
 /// A page of the changes to a sender's uploads.
@@ -133,7 +135,7 @@ pub struct Changes {
     /// The last page also has the uploads that are pending. They come again once they are in the chain.
     pub photos: Vec<Hashed>,
     /// Those of the photos that are the video of a Live Photo.
-    pub live_videos: BTreeSet<PhotoId>,
+    pub live_videos: BTreeSet<FileHash>,
     /// The height up to which the list is complete.
     pub height: u64,
     /// Whether there are blocks after that height.
@@ -146,8 +148,8 @@ pub struct Changes {
 /// The catalogue cannot be read.
 pub async fn changes(library: &Library, sender: SenderId, since: u64) -> Result<Changes> {
     const PAGE: usize = 1000;
-    let page = changes::since(library, since, PAGE).await?;
-    let places = Places::of(library);
+    let page = change_feed::since(library.core(), since, PAGE).await?;
+    let places = Places::of(library.core());
     let read = move |view: &View| {
         let mut own = if page.more {
             Vec::new()
@@ -161,7 +163,7 @@ pub async fn changes(library: &Library, sender: SenderId, since: u64) -> Result<
         }
         let mut live_videos = BTreeSet::new();
         for id in &own {
-            let shown = view.item(id)?.first().copied().unwrap_or(*id);
+            let shown = view.files_of_photo(id)?.first().copied().unwrap_or(*id);
             for part in view.parts(&shown)? {
                 if part.role == Role::Video && view.is_from(sender, &part.id)? {
                     live_videos.insert(part.id);
@@ -178,15 +180,15 @@ pub async fn changes(library: &Library, sender: SenderId, since: u64) -> Result<
             more: page.more,
         })
     };
-    library.with_hidden().read(read).await
+    library.with_hidden().core().read(read).await
 }
 
 /// The height up to which a session of a sender's app has confirmed changes.
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn synced(library: &Library, sender: SenderId, session: u64) -> Result<u64> {
-    Ok(library
+pub async fn synced(core: &Core, sender: SenderId, session: u64) -> Result<u64> {
+    Ok(core
         .read(move |view| Ok(view.synced(sender, session)?))
         .await?
         .unwrap_or(0))
@@ -202,9 +204,9 @@ pub async fn set_synced(
     session: u64,
     height: u64,
 ) -> Result<()> {
-    if synced(library, sender, session).await? != height {
+    if synced(library.core(), sender, session).await? != height {
         send(
-            library,
+            library.core(),
             vec![LibraryEdit::Uploads(vec![UploadNote::Synced(sender, session, height)]).encode()],
         )
         .await?;
@@ -220,13 +222,13 @@ pub async fn set_synced(
 pub async fn describe(
     library: &Library,
     sender: Sender,
-    ids: Vec<PhotoId>,
-    change: Change,
-) -> Result<BTreeSet<PhotoId>> {
+    ids: Vec<FileHash>,
+    change: PhotoChange,
+) -> Result<BTreeSet<FileHash>> {
     let change = change.checked()?;
     let origin = Origin::from(sender);
     let albums = change.add_albums.clone();
-    let allowed = library.read(move |view| {
+    let allowed = library.core().read(move |view| {
         let mut allowed = Vec::new();
         if origin.allowed_albums(view, albums.clone())? == albums {
             for id in ids {
@@ -237,7 +239,11 @@ pub async fn describe(
     });
     let ids = allowed.await?;
     if !ids.is_empty() {
-        send(library, payloads(&ids, &change, edit_context()).collect()).await?;
+        send(
+            library.core(),
+            payloads(&ids, &change, edit_context()).collect(),
+        )
+        .await?;
     }
     Ok(ids.into_iter().collect())
 }
@@ -246,7 +252,7 @@ pub async fn describe(
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn albums(library: &Library, sender: SenderId) -> Result<Vec<(String, u64)>> {
+pub async fn albums(core: &Core, sender: SenderId) -> Result<Vec<(String, u64)>> {
     let read = move |view: &View| {
         let mut albums = Vec::new();
         for from in view.albums_of(sender)? {
@@ -264,7 +270,7 @@ pub async fn albums(library: &Library, sender: SenderId) -> Result<Vec<(String, 
         }
         Ok(albums)
     };
-    library.read(read).await
+    core.read(read).await
 }
 
 /// As [`make_label`] for an album, which [`albums`] then lists.
@@ -273,24 +279,31 @@ pub async fn albums(library: &Library, sender: SenderId) -> Result<Vec<(String, 
 /// Also if a sender that sees no other albums has to wait for the update of a device.
 pub async fn make_album(library: &Library, sender: Sender, name: &str) -> Result<String> {
     let own = library
+        .core()
         .read(move |view| Ok(view.albums_of(sender.id)?))
         .await?;
     if !sender.may(Scope::Read) {
-        features::need(library, FeatureLevel::WHOLE_PHOTOS).await?;
+        feature_level::need(library.core(), FeatureLevel::WHOLE_PHOTOS).await?;
     }
     let name = make_label(library, LabelKind::Albums, name).await?;
-    if !own.contains(&name) && features::level(library)? >= FeatureLevel::WHOLE_PHOTOS {
+    if !own.contains(&name) && feature_level::level(library.core())? >= FeatureLevel::WHOLE_PHOTOS {
         let note = UploadNote::Album(sender.id, name.clone());
-        send(library, vec![LibraryEdit::Uploads(vec![note]).encode()]).await?;
+        send(
+            library.core(),
+            vec![LibraryEdit::Uploads(vec![note]).encode()],
+        )
+        .await?;
     }
     Ok(name)
 }
 
 /// Gives a photo the time of its file, if all it has is a later one of that kind, such as the time of its arrival.
 pub(super) async fn date_by_file(library: &Library, sender: Sender, file: InboxFile) -> Result<()> {
-    let photo = photo::photo(library, file.photo).await?.value.what;
+    let photo = photo::photo(library.core(), file.photo).await?.value.what;
     let time = jiff::Timestamp::from_millisecond(file.modified_ms).unwrap_or_default();
-    let offset = settings::zone(library, None).to_offset(time).seconds();
+    let offset = settings::zone(library.core(), None)
+        .to_offset(time)
+        .seconds();
     let mut at = photo.taken_at;
     at.wall_ms = file.modified_ms + i64::from(offset) * 1000;
     at.offset_minutes = at.offset_minutes.and(i16::try_from(offset / 60).ok());
@@ -298,9 +311,9 @@ pub(super) async fn date_by_file(library: &Library, sender: Sender, file: InboxF
         && photo.metadata.taken.source == TakenSource::FileTime
         && (FIRST_PHONE_PHOTO_MS..photo.taken_at.wall_ms).contains(&at.wall_ms)
     {
-        let change = Change {
+        let change = PhotoChange {
             taken_at: Some(at),
-            ..Change::default()
+            ..PhotoChange::default()
         };
         describe(library, sender, vec![photo.id], change).await?;
     }
@@ -308,7 +321,7 @@ pub(super) async fn date_by_file(library: &Library, sender: Sender, file: InboxF
 }
 
 /// Whether the date of a photo comes only from the name or the time of its file.
-pub fn has_estimated_date(photo: &Photo) -> bool {
+pub fn has_estimated_date(photo: &PhotoFile) -> bool {
     !photo.taken_by_hand
         && matches!(
             photo.metadata.taken.source,
@@ -321,15 +334,15 @@ pub fn has_estimated_date(photo: &Photo) -> bool {
 /// # Errors
 /// The name is not valid, or the ledger cannot write.
 pub async fn make_label(library: &Library, list: LabelKind, name: &str) -> Result<String> {
-    let label = labels::known(library, list, list.label(name)?).await?;
-    if !labels::list(library, list, false)
+    let label = labels::known(library.core(), list, list.label(name)?).await?;
+    if !labels::list(library.core(), list, false)
         .await?
         .value
         .iter()
         .any(|known| known.name == label)
     {
         send(
-            library,
+            library.core(),
             vec![
                 LibraryEdit::LabelMade {
                     list,

@@ -6,41 +6,45 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use kinfolio_catalog::{DeviceId, HistoryEvent, PhotoId, View};
-use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_catalog::{DeviceId, FileHash, HistoryEvent, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::files::StateFile;
-use kinfolio_core::selection::PHOTOS_MAX;
-use kinfolio_core::submit::{CommitState, Done};
-use kinfolio_core::{pending, purge_conflict};
+use kinfolio_core::folder::files::StateFile;
+use kinfolio_core::folder::layout::Layout;
+use kinfolio_core::household::pending;
+use kinfolio_core::reading::selection::PHOTOS_MAX;
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
+use kinfolio_core::writing::purge_conflict;
+use kinfolio_core::writing::submit::{CommitState, Done};
 
 use crate::Library;
 
 const PAUSE: Duration = Duration::from_secs(10);
 
 /// The files to purge, each with the edits of its photo that the person had seen.
-type Requests = BTreeMap<PhotoId, BTreeSet<String>>;
+type Requests = BTreeMap<FileHash, BTreeSet<String>>;
 
-fn file(library: &Library) -> StateFile<Requests> {
-    StateFile::json(library.layout().held_purges())
+fn file(layout: &Layout) -> StateFile<Requests> {
+    StateFile::json(layout.held_purges())
 }
 
 /// The other members that are not known to judge purges as this device does.
 pub(super) fn older_members(library: &Library) -> Result<Vec<DeviceId>> {
-    let levels = library.shown().view().levels()?;
+    let levels = library.core().projection().view().levels()?;
     // The first change of a restored device ends the membership of all others.
-    let older = purge_conflict::others(library)
+    let older = purge_conflict::others(library.core())
         .into_iter()
-        .filter(|one| purge_conflict::is_older(&levels, one) && !library.node().is_restored());
+        .filter(|one| {
+            purge_conflict::is_older(&levels, one) && !library.core().node().is_restored()
+        });
     Ok(older.map(|one| one.id).collect())
 }
 
 /// Stores a request, and carries it out at once if that is possible.
-pub(super) async fn hold(library: &Library, files: Vec<PhotoId>) -> Result<Done> {
-    let _alone = library.undoing().lock().await;
-    let file = file(library);
+pub(super) async fn hold(library: &Library, files: Vec<FileHash>) -> Result<Done> {
+    let _alone = library.core().writing().exclusive().await;
+    let file = file(library.core().layout());
     let asked = files.clone();
-    let store = library.read(move |view| {
+    let store = library.core().read(move |view| {
         let mut requests = file.read()?.unwrap_or_default();
         for id in asked {
             requests.insert(id, edits(view, id)?);
@@ -49,7 +53,7 @@ pub(super) async fn hold(library: &Library, files: Vec<PhotoId>) -> Result<Done>
     });
     store.await?;
     release(library).await?;
-    let is_left = library.read(move |view| {
+    let is_left = library.core().read(move |view| {
         files.iter().try_fold(false, |any, id| {
             Ok(any || view.snapshot().contains_unpurged(id)?)
         })
@@ -61,14 +65,14 @@ pub(super) async fn hold(library: &Library, files: Vec<PhotoId>) -> Result<Done>
     };
     Ok(Done {
         settled,
-        ..Done::nothing(library)
+        ..Done::nothing(library.core())
     })
 }
 
 /// What people have done to all files of a photo.
-fn edits(view: &View, id: PhotoId) -> Result<BTreeSet<String>> {
+fn edits(view: &View, id: FileHash) -> Result<BTreeSet<String>> {
     let mut edits = BTreeSet::from_iter(view.work_in_trash(&id)?.map(|edit| edit.to_string()));
-    for file in [view.item(&id)?, view.siblings(&id)?].concat() {
+    for file in [view.files_of_photo(&id)?, view.siblings(&id)?].concat() {
         let mut history = view.history(&file)?;
         history.retain(|entry| {
             !matches!(
@@ -83,22 +87,24 @@ fn edits(view: &View, id: PhotoId) -> Result<BTreeSet<String>> {
 
 /// Records the purges that are settled, and forgets those that other work has overtaken.
 async fn release(library: &Library) -> Result<Next> {
-    let stored = file(library);
+    let stored = file(library.core().layout());
     let requests = library
+        .core()
+        .tasks()
         .blocking(move || stored.read())
         .await?
         .unwrap_or_default();
-    let mut away = purge_conflict::away(library);
-    if requests.is_empty() || !library.node().status().quorum {
+    let mut away = purge_conflict::away(library.core());
+    if requests.is_empty() || !library.core().node().status().quorum {
         return Ok(Next::Change);
     }
-    if !pending::has_heard_all(library).await? {
+    if !pending::has_heard_all(library.core()).await? {
         return Ok(Next::Within(PAUSE));
     }
-    away.extend(purge_conflict::away(library));
+    away.extend(purge_conflict::away(library.core()));
     let older = older_members(library)?;
     let count = requests.len();
-    let sort = library.read(move |view| {
+    let sort = library.core().read(move |view| {
         let mut settled = Vec::new();
         let mut waiting = Requests::new();
         for (id, seen) in requests {
@@ -127,8 +133,12 @@ async fn release(library: &Library) -> Result<Next> {
         super::record(library, files).await?;
     }
     if waiting.len() < count {
-        let stored = file(library);
-        library.blocking(move || stored.write(&waiting)).await?;
+        let stored = file(library.core().layout());
+        library
+            .core()
+            .tasks()
+            .blocking(move || stored.write(&waiting))
+            .await?;
     }
     Ok(Next::Change)
 }
@@ -139,11 +149,11 @@ pub(crate) struct ReleasingPurges;
 impl Worker<Library> for ReleasingPurges {
     const ERRORS: Errors<Library> =
         Errors::Log("cannot carry out the purges that wait for an older device");
-    const CHANGES: &'static [Change] = &[Change::Catalogue, Change::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];
     const COLLECT: Duration = Duration::from_secs(1);
 
     async fn round(&mut self, library: &Library) -> Result<Next> {
-        let _alone = library.undoing().lock().await;
+        let _alone = library.core().writing().exclusive().await;
         release(library).await
     }
 }

@@ -3,10 +3,10 @@
 use std::fs;
 use std::path::PathBuf;
 
-use kinfolio_catalog::PhotoId;
-use kinfolio_core::checkpoint::proving;
+use kinfolio_catalog::FileHash;
 use kinfolio_core::error::LibraryError;
-use kinfolio_core::founding::{self, Founding};
+use kinfolio_core::lifecycle::founding::{self, Founding};
+use kinfolio_core::projection::checkpoint::proving;
 use kinfolio_ingest::upload;
 
 use crate::Library;
@@ -35,8 +35,8 @@ async fn made(folder: &tempfile::TempDir, name: &str, photos: &[&'static str]) -
     root
 }
 
-async fn photos(library: &Library) -> Vec<PhotoId> {
-    let all = library.read(|view| {
+async fn photos(library: &Library) -> Vec<FileHash> {
+    let all = library.core().read(|view| {
         let months = view.months()?;
         let rows = months
             .iter()
@@ -67,18 +67,31 @@ async fn a_false_checkpoint_is_detected_and_removed_at_the_next_start() {
 
     let library = Library::open(&here).await.unwrap();
     assert_eq!(photos(&library).await.len(), 1, "what was given is shown");
-    let held_up = library.wait_until_shown(3).await.unwrap_err();
+    let held_up = library
+        .core()
+        .projection()
+        .wait_until_shown(3)
+        .await
+        .unwrap_err();
     let LibraryError::Behind { why, .. } = &held_up else {
         panic!("{held_up}");
     };
     assert!(why.contains("does not match the ledger"), "{why}");
-    assert!(proving(&library).is_some());
+    assert!(proving(library.core()).is_some());
     library.close().await;
     drop(library);
 
     let library = Library::open(&here).await.unwrap();
-    assert_eq!((photos(&library).await, proving(&library)), (right, None));
-    library.wait_until_indexed().await.unwrap();
+    assert_eq!(
+        (photos(&library).await, proving(library.core())),
+        (right, None)
+    );
+    library
+        .core()
+        .projection()
+        .wait_until_indexed()
+        .await
+        .unwrap();
     library.close().await;
     drop(library);
     for gone in ["catalog.false", "catalog/unproven", "catalog/proof"] {
@@ -92,7 +105,7 @@ async fn a_valid_checkpoint_is_proved_and_the_library_stays_usable() {
     let here = made(&folder, "here", &["one", "two"]).await;
     fs::write(here.join("catalog/unproven"), "3\n").unwrap();
     let library = Library::open(&here).await.unwrap();
-    let mut proving = library.proving().subscribe();
+    let mut proving = library.core().projection().verification.subscribe();
     proving.wait_for(Option::is_none).await.unwrap();
     assert_eq!(photos(&library).await.len(), 2);
     let bytes = futures_util::stream::iter([Ok(b"three".as_slice().into())]);

@@ -2,10 +2,11 @@
 
 use std::path::PathBuf;
 
-use kinfolio_catalog::{Change, Photo, PhotoId, SettingsChange};
-use kinfolio_core::founding::{self, Founding};
-use kinfolio_core::selection::Selection;
-use kinfolio_core::{query, shown};
+use kinfolio_catalog::{FileHash, PhotoChange, PhotoFile, SettingsChange};
+use kinfolio_core::lifecycle::founding::{self, Founding};
+use kinfolio_core::projection::updating;
+use kinfolio_core::reading::query;
+use kinfolio_core::reading::selection::Selection;
 use kinfolio_ingest::upload;
 use kinfolio_node::{Founder, Intake};
 
@@ -44,7 +45,7 @@ impl Alone {
     }
 }
 
-pub(crate) async fn add(library: &Library, name: &'static str) -> PhotoId {
+pub(crate) async fn add(library: &Library, name: &'static str) -> FileHash {
     let bytes = futures_util::stream::iter([Ok(name.as_bytes().into())]);
     upload::store(
         library.ingest(),
@@ -61,13 +62,17 @@ async fn pending_edits_are_shown_again_after_a_restart() {
     let alone = Alone::found();
     let library = Library::open(&alone.root).await.unwrap();
     let (one, two) = tokio::join!(add(&library, "one"), add(&library, "two"));
-    let all = library.read_at(|view| Ok(view.count()?)).await.unwrap();
+    let all = library
+        .core()
+        .read_at(|view| Ok(view.count()?))
+        .await
+        .unwrap();
     assert_eq!((all.value, all.height), (2, 0));
     library.close().await;
     drop(library);
     let library = Library::open(&alone.root).await.unwrap();
     for id in [one, two] {
-        let photo = library.find_photo(id);
+        let photo = library.core().find_photo(id);
         let photo = photo.await.unwrap().unwrap();
         assert!(photo.pending && photo.block.is_none());
     }
@@ -89,37 +94,45 @@ async fn both(alone: &Alone) -> [Library; 2] {
 
 /// Gives `to` all bundles of `from`, the last one first, until it takes no more.
 async fn carry(from: &Library, to: &Library, intake: Intake) {
-    let plans = from.node().bundles(|_| true).await.unwrap();
+    let plans = from.core().node().bundles(|_| true).await.unwrap();
     for plan in plans.iter().rev().cycle().take(plans.len() * plans.len()) {
-        to.node()
+        to.core()
+            .node()
             .carry(plan.read().unwrap(), intake)
             .await
             .unwrap()
             .unwrap();
-        shown::update(to).await.unwrap();
+        updating::update(to.core()).await.unwrap();
     }
 }
 
-async fn change(library: &Library, id: PhotoId, set: impl FnOnce(&mut Change)) {
-    let mut change = Change::default();
+async fn change(library: &Library, id: FileHash, set: impl FnOnce(&mut PhotoChange)) {
+    let mut change = PhotoChange::default();
     set(&mut change);
     edit::apply(library, Selection::Ids(vec![id]), change, edit::Share::Yes)
         .await
         .unwrap();
 }
 
-fn photo(library: &Library, id: PhotoId) -> Photo {
-    library.shown().view().photo(&id).unwrap().unwrap()
+fn photo(library: &Library, id: FileHash) -> PhotoFile {
+    library
+        .core()
+        .projection()
+        .view()
+        .photo(&id)
+        .unwrap()
+        .unwrap()
 }
 
 async fn wait_until_decided(library: &Library) {
     library
+        .core()
         .node()
         .watch_pending()
         .wait_for(|batches| *batches == 0)
         .await
         .unwrap();
-    shown::update(library).await.unwrap();
+    updating::update(library.core()).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -139,7 +152,7 @@ async fn an_edit_builds_on_the_pending_edits_that_its_author_saw() {
     change(&two, id, |change| change.trash = Some(true)).await;
     carry(&two, &one, Intake::InOrder).await;
     assert_eq!(photo(&one, id), photo(&two, id));
-    one.node().recover().await.unwrap();
+    one.core().node().recover().await.unwrap();
     wait_until_decided(&one).await;
     for library in [one, two] {
         let shown = photo(&library, id);
@@ -150,7 +163,13 @@ async fn an_edit_builds_on_the_pending_edits_that_its_author_saw() {
         assert_eq!(
             (
                 shown.rating,
-                library.shown().view().history(&id).unwrap().len()
+                library
+                    .core()
+                    .projection()
+                    .view()
+                    .history(&id)
+                    .unwrap()
+                    .len()
             ),
             (2, 4)
         );
@@ -171,7 +190,7 @@ async fn both_devices_show_the_same_conflict_winner_before_and_after_commit() {
     let shown = photo(&one, id);
     assert_eq!((&shown, shown.conflicts.len()), (&photo(&two, id), 1));
     for library in [one, two] {
-        library.node().recover().await.unwrap();
+        library.core().node().recover().await.unwrap();
         wait_until_decided(&library).await;
         assert_eq!(photo(&library, id).rating, shown.rating);
         library.close().await;
@@ -183,7 +202,9 @@ async fn adoption_keeps_the_work_of_a_device_without_its_settings_removals_and_p
     let alone = Alone::found();
     let [one, two] = both(&alone).await;
     // Otherwise the other device may be an older one, and the purge is held back.
-    kinfolio_core::features::announce(&one).await.unwrap();
+    kinfolio_core::writing::feature_level::announce(one.core())
+        .await
+        .unwrap();
     carry(&one, &two, Intake::InOrder).await;
     let purged = add(&two, "purged").await;
     let again = add(&two, "again").await;
@@ -200,27 +221,27 @@ async fn adoption_keeps_the_work_of_a_device_without_its_settings_removals_and_p
         ..SettingsChange::default()
     };
     household::change_settings(&two, settings).await.unwrap();
-    household::remove(&two, one.device()).await.unwrap();
+    household::remove(&two, one.core().device()).await.unwrap();
     carry(&two, &one, Intake::InOrder).await;
-    assert!(photo(&one, purged).purged && !crate::household::settings(&one).bucket_encrypted);
+    assert!(photo(&one, purged).purged && !crate::household::settings(one.core()).bucket_encrypted);
 
-    one.node().recover().await.unwrap();
+    one.core().node().recover().await.unwrap();
     wait_until_decided(&one).await;
-    household::remove(&one, two.device()).await.unwrap();
-    assert!(one.belongs() && !crate::household::settings(&one).bucket_encrypted);
+    household::remove(&one, two.core().device()).await.unwrap();
+    assert!(one.core().belongs() && !crate::household::settings(one.core()).bucket_encrypted);
     assert!(
         photo(&one, purged).trashed && !photo(&one, purged).purged && !photo(&one, again).trashed
     );
-    assert_eq!(photo(&one, again).added_by, two.device());
+    assert_eq!(photo(&one, again).added_by, two.core().device());
 
     let late = add(&two, "late").await;
     carry(&two, &one, Intake::InOrder).await;
-    assert!(!one.shown().view().contains(&late).unwrap());
+    assert!(!one.core().projection().view().contains(&late).unwrap());
     for _ in 0..2 {
         carry(&two, &one, Intake::Everything).await;
         wait_until_decided(&one).await;
     }
-    let edits = [purged, late].map(|id| one.shown().view().history(&id).unwrap().len());
+    let edits = [purged, late].map(|id| one.core().projection().view().history(&id).unwrap().len());
     assert_eq!(edits, [2, 1]);
     tokio::join!(one.close(), two.close());
 }

@@ -4,7 +4,7 @@
 
 use kinfolio_catalog::{Action, ActionName, EditId, LibraryEdit, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::submit::changes;
+use kinfolio_core::writing::submit::changes;
 
 use super::Undone;
 use crate::Library;
@@ -100,14 +100,14 @@ impl Entry {
 /// # Errors
 /// The ledger cannot write.
 pub async fn redo(library: &Library) -> Result<Option<Undone>> {
-    let _alone = library.undoing().lock().await;
+    let _alone = library.core().writing().exclusive().await;
     let mut stack = library.inner.redo.lock().await;
     let Some(entry) = stack.0.last().cloned() else {
         return Ok(None);
     };
-    let device = library.device();
+    let device = library.core().device();
     let action = entry.action.clone();
-    let repeated = library.read(move |view| {
+    let repeated = library.core().read(move |view| {
         if view.to_undo(device)?.1 == entry.before {
             Ok(Some((
                 super::undone_parts(view, &entry.edits, &entry.undo)?,
@@ -126,6 +126,7 @@ pub async fn redo(library: &Library) -> Result<Option<Undone>> {
     let done = repetition.write_locked(library, undone).await?;
     stack.0.pop();
     let now = library
+        .core()
         .read(move |view| Ok(view.to_undo(device)?.1))
         .await?;
     if let Some(next) = stack.0.last_mut() {

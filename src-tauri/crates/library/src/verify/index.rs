@@ -3,8 +3,8 @@
 
 use std::path::PathBuf;
 
-use kinfolio_catalog::{Catalog, PhotoId};
-use kinfolio_core::layout::Layout;
+use kinfolio_catalog::{Catalog, FileHash};
+use kinfolio_core::folder::layout::Layout;
 use kinfolio_node::{Batch, Block};
 use kinfolio_search::index::stored::{Mismatch, StoredIndex};
 
@@ -106,7 +106,7 @@ impl IndexCheck {
     }
 }
 
-fn about(what: &str, mut photos: impl Iterator<Item = PhotoId>) -> Option<String> {
+fn about(what: &str, mut photos: impl Iterator<Item = FileHash>) -> Option<String> {
     let first = photos.next()?;
     Some(format!("{what}: {}, such as {first}", 1 + photos.count()))
 }

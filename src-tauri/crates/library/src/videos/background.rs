@@ -4,10 +4,10 @@
 use std::collections::{HashSet, VecDeque};
 use std::time::Duration;
 
-use kinfolio_catalog::{Photo, PhotoId};
-use kinfolio_core::background::{Change, Errors, Next, Worker};
+use kinfolio_catalog::{FileHash, PhotoFile};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::query::{self, Wanted};
+use kinfolio_core::reading::query::{self, Wanted};
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_pixels::{ffmpeg, playback};
 
 use super::{BYTES_MAX, Sound, State, convert};
@@ -29,16 +29,16 @@ const FREE_BYTES_MIN: u64 = 10 << 30;
 #[derive(Default)]
 pub(crate) struct Converting {
     /// The videos that were looked at.
-    seen: HashSet<PhotoId>,
+    seen: HashSet<FileHash>,
     /// How many videos the library had then. Other changes, such as tags, need no new look.
     total: u64,
     /// Those that are still to be converted, the latest first.
-    queue: VecDeque<PhotoId>,
+    queue: VecDeque<FileHash>,
 }
 
 impl Worker<Library> for Converting {
     const ERRORS: Errors<Library> = Errors::Log("videos are not converted for browsers yet");
-    const CHANGES: &'static [Change] = &[Change::Catalogue];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue];
     /// An import should not have to share the processor.
     const COLLECT: Duration = Duration::from_secs(30);
     const DELAY: Duration = Duration::from_secs(60);
@@ -51,7 +51,7 @@ impl Worker<Library> for Converting {
             return Ok(Next::Change);
         };
         // Somebody may have opened or deleted it while it waited.
-        let photo = library.find_photo(id).await?;
+        let photo = library.core().find_photo(id).await?;
         if !matches!(&photo, Some(photo) if is_wanted(library, photo).await?) {
             self.queue.pop_front();
             return Ok(Next::Now);
@@ -82,7 +82,7 @@ impl Converting {
                 limit: PAGE,
                 cursor,
                 sort: None,
-                of_items: false,
+                of_whole_photos: false,
             };
             let found = query::search(library.searcher(), wanted).await?;
             if found.total == self.total {
@@ -100,16 +100,19 @@ impl Converting {
 }
 
 /// Whether this device has to convert a video.
-async fn is_wanted(library: &Library, photo: &Photo) -> Result<bool> {
+async fn is_wanted(library: &Library, photo: &PhotoFile) -> Result<bool> {
     let id = photo.id;
     let mime = photo.metadata.mime.clone();
-    if photo.added_by != library.device() || photo.purged || !library.originals().can_read(&id) {
+    if photo.added_by != library.core().device()
+        || photo.purged
+        || !library.core().stores().originals.can_read(&id)
+    {
         return Ok(false);
     }
     let here = library.clone();
     let look = move || {
-        let path = here.originals().path(&id);
-        if here.converted_videos().path(&id).is_file() {
+        let path = here.core().stores().originals.path(&id);
+        if here.core().stores().converted_videos.path(&id).is_file() {
             return Ok((false, false));
         }
         Ok((
@@ -117,11 +120,11 @@ async fn is_wanted(library: &Library, photo: &Photo) -> Result<bool> {
             playback::may_have_rare_sound(&path),
         ))
     };
-    let (is_unplayable, may_be_silent) = library.blocking(look).await?;
+    let (is_unplayable, may_be_silent) = library.core().tasks().blocking(look).await?;
     if is_unplayable || !may_be_silent {
         return Ok(is_unplayable);
     }
-    let sound = playback::sound(&library.originals().path(&id)).await;
+    let sound = playback::sound(&library.core().stores().originals.path(&id)).await;
     Ok(matches!(sound, Ok(Some(Sound::Rare))))
 }
 
@@ -129,11 +132,16 @@ async fn is_wanted(library: &Library, photo: &Photo) -> Result<bool> {
 async fn has_room(library: &Library) -> Result<bool> {
     let here = library.clone();
     let measure = move || {
-        let root = here.layout().root();
+        let root = here.core().layout().root();
         let failed = |source| LibraryError::io("measure the videos in", root, source);
-        let used = here.converted_videos().size().map_err(failed)?;
+        let used = here
+            .core()
+            .stores()
+            .converted_videos
+            .size()
+            .map_err(failed)?;
         let free = fs4::available_space(root).map_err(failed)?;
         Ok(used < BYTES_MAX / 10 * 9 && free > FREE_BYTES_MIN)
     };
-    library.blocking(measure).await
+    library.core().tasks().blocking(measure).await
 }

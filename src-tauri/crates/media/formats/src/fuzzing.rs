@@ -3,7 +3,7 @@
 use std::hint::black_box;
 use std::io::Cursor;
 
-use kinfolio_metadata::PhotoId;
+use kinfolio_metadata::FileHash;
 
 use crate::containers::{isobmff, jpeg, length, motion, movie, old_raw, other_video, tiff};
 use crate::details::Described;
@@ -27,8 +27,8 @@ pub fn containers(bytes: &[u8]) {
         old_raw::is_cut(bytes),
         isobmff::is_video(&isobmff::whole_boxes(bytes)),
         jpeg::without_stray_bytes(bytes),
-        embed::with_details(bytes, &PhotoId([1; 32]), None, &details()),
-        embed::with_corrected_exif(bytes, &PhotoId([1; 32]), None, &details()),
+        embed::with_details(bytes, &FileHash([1; 32]), None, &details()),
+        embed::with_corrected_exif(bytes, &FileHash([1; 32]), None, &details()),
     ));
 }
 

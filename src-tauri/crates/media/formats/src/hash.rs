@@ -1,6 +1,6 @@
 //! The hash that names a file.
 
-use kinfolio_metadata::PhotoId;
+use kinfolio_metadata::FileHash;
 use ring::digest::{Context, SHA256};
 
 /// Hashes an original incrementally. On processors without SHA instructions, `ring` is much faster than `sha2`.
@@ -21,9 +21,9 @@ impl Hash {
     }
 
     /// The id of an original with this content.
-    pub fn id(self) -> PhotoId {
+    pub fn id(self) -> FileHash {
         let mut id = [0; 32];
         id.copy_from_slice(self.0.finish().as_ref());
-        PhotoId(id)
+        FileHash(id)
     }
 }

@@ -4,8 +4,8 @@
 mod adjustments;
 mod area;
 mod face_mark;
+mod file_hash;
 mod grouping;
-mod photo_id;
 mod wall_time;
 
 use kinfolio_messages::Message;
@@ -14,8 +14,8 @@ use serde::{Deserialize, Serialize};
 pub use adjustments::{Adjustments, AdjustmentsError, Colours, Crop, Tone};
 pub use area::{Area, AreaError};
 pub use face_mark::{FaceMark, PeopleInPhoto, Verdict};
+pub use file_hash::FileHash;
 pub use grouping::{Grouping, Variant};
-pub use photo_id::PhotoId;
 pub use wall_time::{ParseMonthError, ParseTimeError, Precision, WallTime, YearMonth};
 
 /// The revision of the rules by which this version reads dates, places and sizes from files. Increase it if they give

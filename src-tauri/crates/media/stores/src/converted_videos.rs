@@ -14,7 +14,7 @@ use std::time::{Duration, SystemTime};
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
 use kinfolio_common::files::{self, ignore_missing};
-use kinfolio_metadata::{EmbeddedVideo, PhotoId};
+use kinfolio_metadata::{EmbeddedVideo, FileHash};
 use kinfolio_pixels::ffmpeg::video::{Quality, Video, url};
 use kinfolio_pixels::ffmpeg::{self, FfmpegError};
 use tempfile::{NamedTempFile, TempPath};
@@ -60,12 +60,12 @@ impl ConvertedVideos {
     }
 
     /// The path of a converted video, whether or not it exists.
-    pub fn path(&self, id: &PhotoId) -> PathBuf {
+    pub fn path(&self, id: &FileHash) -> PathBuf {
         self.dir.join(format!("{id}.mp4"))
     }
 
     /// Opens a finished video, and notes that it was used.
-    pub fn get(&self, id: &PhotoId) -> io::Result<Option<File>> {
+    pub fn get(&self, id: &FileHash) -> io::Result<Option<File>> {
         match File::open(self.path(id)) {
             Ok(file) => {
                 files::touch(&self.path(id));
@@ -77,7 +77,7 @@ impl ConvertedVideos {
     }
 
     /// Deletes a converted video, if there is one.
-    pub fn remove(&self, id: &PhotoId) -> io::Result<()> {
+    pub fn remove(&self, id: &FileHash) -> io::Result<()> {
         ignore_missing(files::remove_file(self.path(id)))
     }
 
@@ -88,7 +88,7 @@ impl ConvertedVideos {
 
     /// Deletes the videos that were not used for the longest time, until the others have `max` bytes at most. `new` is
     /// kept in any case.
-    pub fn limit(&self, max: u64, new: &PhotoId) -> io::Result<()> {
+    pub fn limit(&self, max: u64, new: &FileHash) -> io::Result<()> {
         let mut videos = self.list()?;
         videos.sort_by_key(|(used, ..)| *used);
         let mut size: u64 = videos.iter().map(|(_, size, _)| size).sum();
@@ -133,7 +133,7 @@ impl ConvertedVideos {
     /// draft can be read.
     pub async fn keep(
         &self,
-        id: &PhotoId,
+        id: &FileHash,
         (size, pieces): (u64, impl Stream<Item = io::Result<Bytes>> + Send),
         draft: &Draft,
         written: impl Fn(u64) + Send,
@@ -164,7 +164,7 @@ impl ConvertedVideos {
     /// bytes of the draft can be read. `gently`: leaves the processor to other programs.
     pub async fn convert(
         &self,
-        id: &PhotoId,
+        id: &FileHash,
         (original, within): (&Path, Option<EmbeddedVideo>),
         draft: &Draft,
         gently: bool,

@@ -5,7 +5,7 @@ use std::io::{self, Read};
 use std::path::Path;
 
 use kinfolio_formats::hash::Hash;
-use kinfolio_metadata::PhotoId;
+use kinfolio_metadata::FileHash;
 
 /// A problem with a stored original.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -13,19 +13,19 @@ pub enum OriginalFault {
     /// An expected original is not stored.
     Missing {
         /// The original's id.
-        id: PhotoId,
+        id: FileHash,
     },
     /// A stored original has a different length or content than expected.
     Altered {
         /// The original's id.
-        id: PhotoId,
+        id: FileHash,
         /// The difference.
         detail: String,
     },
     /// A stored original could not be read.
     Unreadable {
         /// The original's id.
-        id: PhotoId,
+        id: FileHash,
         /// The system's error.
         detail: String,
     },
@@ -38,7 +38,7 @@ pub enum OriginalFault {
 }
 
 /// Checks that the file at `path` is this original.
-pub fn check(path: &Path, id: PhotoId, size: u64) -> Option<OriginalFault> {
+pub fn check(path: &Path, id: FileHash, size: u64) -> Option<OriginalFault> {
     if let Some(fault) = length_fault(path, id, size) {
         return Some(fault);
     }
@@ -56,7 +56,7 @@ pub fn check(path: &Path, id: PhotoId, size: u64) -> Option<OriginalFault> {
 }
 
 /// Checks only the length of the file at `path`.
-pub fn length_fault(path: &Path, id: PhotoId, size: u64) -> Option<OriginalFault> {
+pub fn length_fault(path: &Path, id: FileHash, size: u64) -> Option<OriginalFault> {
     let length = match fs::metadata(path) {
         Ok(found) => found.len(),
         Err(error) if error.kind() == io::ErrorKind::NotFound => {
@@ -77,7 +77,7 @@ pub fn length_fault(path: &Path, id: PhotoId, size: u64) -> Option<OriginalFault
 }
 
 /// The id that the content of a file has.
-pub fn hash(path: &Path) -> io::Result<PhotoId> {
+pub fn hash(path: &Path) -> io::Result<FileHash> {
     let mut file = File::open(path)?;
     let mut hasher = Hash::default();
     let mut chunk = vec![0; 1 << 20];

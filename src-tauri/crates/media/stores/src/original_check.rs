@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use kinfolio_formats::names::escaped_path;
-use kinfolio_metadata::PhotoId;
+use kinfolio_metadata::FileHash;
 use walkdir::WalkDir;
 
 use crate::file_check::{OriginalFault, check, length_fault};
@@ -14,7 +14,7 @@ use crate::original_store::{ORIGINALS, OriginalStore, STAGING};
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Expected {
     /// The SHA-256 of its content.
-    pub id: PhotoId,
+    pub id: FileHash,
     /// Its length in bytes.
     pub size: u64,
 }
@@ -26,9 +26,9 @@ pub fn verify(
     expected: impl IntoIterator<Item = Expected>,
 ) -> impl Iterator<Item = OriginalFault> {
     let dir = root.join(ORIGINALS);
-    let expected: BTreeMap<PhotoId, u64> =
+    let expected: BTreeMap<FileHash, u64> =
         expected.into_iter().map(|one| (one.id, one.size)).collect();
-    let known: BTreeMap<PhotoId, u64> = expected.clone();
+    let known: BTreeMap<FileHash, u64> = expected.clone();
     let root = root.to_owned();
     let strangers = WalkDir::new(&dir)
         .sort_by_file_name()
@@ -40,7 +40,7 @@ pub fn verify(
             let explained = entry
                 .file_name()
                 .to_str()
-                .and_then(|name| name.parse::<PhotoId>().ok())
+                .and_then(|name| name.parse::<FileHash>().ok())
                 .is_some_and(|id| known.contains_key(&id) && entry.path().ends_with(id.key()));
             let path = entry.path().strip_prefix(&root).unwrap_or(entry.path());
             (!explained).then(|| OriginalFault::Unexpected {
@@ -54,11 +54,11 @@ pub fn verify(
 }
 
 /// Hashes one original again.
-pub fn inspect(originals: &OriginalStore, id: PhotoId, size: u64) -> Option<OriginalFault> {
+pub fn inspect(originals: &OriginalStore, id: FileHash, size: u64) -> Option<OriginalFault> {
     check(&originals.path(&id), id, size)
 }
 
 /// Checks only the length of an original, without reading its content.
-pub fn measure(originals: &OriginalStore, id: PhotoId, size: u64) -> Option<OriginalFault> {
+pub fn measure(originals: &OriginalStore, id: FileHash, size: u64) -> Option<OriginalFault> {
     length_fault(&originals.path(&id), id, size)
 }

@@ -29,7 +29,7 @@ use bytes::Bytes;
 use futures_util::Stream;
 use kinfolio_common::files::{self, ignore_missing, is_disk_full, sync_folder};
 use kinfolio_environment::threads::spawn_streaming;
-use kinfolio_metadata::PhotoId;
+use kinfolio_metadata::FileHash;
 use thiserror::Error;
 
 use crate::Cancel;
@@ -43,7 +43,7 @@ pub(crate) const STAGING: &str = "staging";
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Stored {
     /// The SHA-256 of the bytes.
-    pub id: PhotoId,
+    pub id: FileHash,
     /// Length in bytes.
     pub size: u64,
     /// False if the store already had this original.
@@ -101,9 +101,9 @@ pub enum OriginalError {
     #[error("the received data is not the original {id}: it hashes to {found}")]
     Mismatch {
         /// The requested id.
-        id: PhotoId,
+        id: FileHash,
         /// The id of the received data.
-        found: PhotoId,
+        found: FileHash,
     },
     /// The caller cancelled the operation.
     #[error("cancelled")]
@@ -112,13 +112,13 @@ pub enum OriginalError {
     #[error("the original {id} is not stored on this device")]
     NotFound {
         /// The requested id.
-        id: PhotoId,
+        id: FileHash,
     },
     /// The stored file does not match its id.
     #[error("the original {id} is damaged on this device")]
     Damaged {
         /// The requested id.
-        id: PhotoId,
+        id: FileHash,
     },
     /// The range is outside the original.
     #[error("the range {start}..{end} is outside the original, which has {size} bytes")]
@@ -197,32 +197,32 @@ impl OriginalStore {
     }
 
     /// Where to read the original with this id, whether or not it exists. Never write there.
-    pub fn path(&self, id: &PhotoId) -> PathBuf {
+    pub fn path(&self, id: &FileHash) -> PathBuf {
         self.file_in_place(id)
             .map_or_else(|| self.stored_path(id), |file| file.path)
     }
 
     /// Whether the store has its own copy of an original.
-    pub fn holds(&self, id: &PhotoId) -> bool {
+    pub fn holds(&self, id: &FileHash) -> bool {
         self.stored_path(id).is_file()
     }
 
     /// Whether an original is stored or in place.
-    pub fn can_read(&self, id: &PhotoId) -> bool {
+    pub fn can_read(&self, id: &FileHash) -> bool {
         self.path(id).is_file()
     }
 
-    fn stored_path(&self, id: &PhotoId) -> PathBuf {
+    fn stored_path(&self, id: &FileHash) -> PathBuf {
         self.dir.join(id.key())
     }
 
-    fn file_in_place(&self, id: &PhotoId) -> Option<FileInPlace> {
+    fn file_in_place(&self, id: &FileHash) -> Option<FileInPlace> {
         let file = self.in_place.as_ref()?.unchanged(id);
         file.filter(|_| !self.holds(id))
     }
 
     /// Length of the original in bytes; `None` if it is neither stored nor in place.
-    pub fn len(&self, id: &PhotoId) -> Result<Option<u64>, OriginalError> {
+    pub fn len(&self, id: &FileHash) -> Result<Option<u64>, OriginalError> {
         let path = self.path(id);
         match fs::metadata(&path) {
             Ok(found) => Ok(Some(found.len())),
@@ -232,7 +232,7 @@ impl OriginalStore {
     }
 
     /// Deletes the stored copy of an original; succeeds if there is none.
-    pub fn remove(&self, id: &PhotoId) -> Result<(), OriginalError> {
+    pub fn remove(&self, id: &FileHash) -> Result<(), OriginalError> {
         self.remove_partial(id)?;
         let path = self.stored_path(id);
         ignore_missing(files::remove_file(&path))
@@ -293,7 +293,7 @@ impl OriginalStore {
     /// another thread may have created them without having synced them yet.
     fn make_parents(
         &self,
-        id: &PhotoId,
+        id: &FileHash,
         dirs: &mut BTreeSet<PathBuf>,
     ) -> Result<(), OriginalError> {
         let mut dir = self.dir.clone();

@@ -16,7 +16,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use bytes::Bytes;
 use kinfolio_common::files::{self, ignore_missing, is_disk_full};
 use kinfolio_formats::names::escaped_path;
-use kinfolio_metadata::{Metadata, PhotoId};
+use kinfolio_metadata::{FileHash, Metadata};
 use kinfolio_pixels::preview::{LARGE_PX, Previews, Renderer, SMALL_PX, jpeg_dimensions};
 use kinfolio_pixels::source::Source;
 use thiserror::Error;
@@ -67,7 +67,7 @@ pub enum PreviewError {
     #[error("{id} has no preview: {reason}")]
     NoPreview {
         /// The original's id.
-        id: PhotoId,
+        id: FileHash,
         /// The reason, for the user.
         reason: String,
     },
@@ -179,12 +179,12 @@ impl PreviewStore {
     }
 
     /// The path of a preview, whether or not it exists.
-    pub fn path(&self, id: &PhotoId, size: PreviewSize) -> PathBuf {
+    pub fn path(&self, id: &FileHash, size: PreviewSize) -> PathBuf {
         below(&self.dir, id, size)
     }
 
     /// The stored preview; `None` if it is missing or damaged.
-    pub fn get(&self, id: &PhotoId, size: PreviewSize) -> Result<Option<Bytes>, PreviewError> {
+    pub fn get(&self, id: &FileHash, size: PreviewSize) -> Result<Option<Bytes>, PreviewError> {
         let path = self.path(id, size);
         match fs::read(&path) {
             // A power failure can leave an empty or partly written file, and a faulty disk can return anything.
@@ -195,7 +195,7 @@ impl PreviewStore {
     }
 
     /// Deletes the existing previews of an original.
-    pub fn remove(&self, id: &PhotoId) -> Result<(), PreviewError> {
+    pub fn remove(&self, id: &FileHash) -> Result<(), PreviewError> {
         let sizes = [PreviewSize::Small, PreviewSize::Large];
         let paths = sizes.map(|size| self.path(id, size));
         for path in paths.into_iter().chain(self.whole_paths(id)) {
@@ -206,7 +206,7 @@ impl PreviewStore {
     }
 
     /// Stores both previews of an original.
-    pub fn put(&self, id: &PhotoId, previews: &Previews) -> Result<(), PreviewError> {
+    pub fn put(&self, id: &FileHash, previews: &Previews) -> Result<(), PreviewError> {
         for (size, jpeg) in [
             (PreviewSize::Small, &previews.small),
             (PreviewSize::Large, &previews.large),
@@ -219,7 +219,12 @@ impl PreviewStore {
     }
 
     /// Stores a preview that another device made, if it is valid. Returns whether it was.
-    pub fn keep(&self, id: &PhotoId, size: PreviewSize, jpeg: &[u8]) -> Result<bool, PreviewError> {
+    pub fn keep(
+        &self,
+        id: &FileHash,
+        size: PreviewSize,
+        jpeg: &[u8],
+    ) -> Result<bool, PreviewError> {
         let fits = is_whole(jpeg) && fits(jpeg, size);
         if fits {
             let path = self.path(id, size);
@@ -234,7 +239,7 @@ impl PreviewStore {
     /// record, which a sidecar may have changed.
     pub fn ensure(
         &self,
-        id: &PhotoId,
+        id: &FileHash,
         size: PreviewSize,
         originals: &OriginalStore,
         orientation: impl FnOnce() -> u8,
@@ -265,7 +270,7 @@ impl PreviewStore {
     /// [`PreviewStore::ensure`].
     pub fn renew(
         &self,
-        id: &PhotoId,
+        id: &FileHash,
         originals: &OriginalStore,
         recorded: &Metadata,
     ) -> Result<Renewed, PreviewError> {
@@ -316,8 +321,8 @@ impl PreviewStore {
 /// they are rebuilt on the next access.
 pub fn damaged(
     root: &Path,
-    ids: impl IntoIterator<Item = PhotoId>,
-) -> impl Iterator<Item = (PhotoId, PathBuf)> {
+    ids: impl IntoIterator<Item = FileHash>,
+) -> impl Iterator<Item = (FileHash, PathBuf)> {
     let dir = root.join(PREVIEWS);
     let sizes = [PreviewSize::Small, PreviewSize::Large];
     let previews = ids.into_iter().flat_map(move |id| {
@@ -336,7 +341,7 @@ pub fn damaged(
 }
 
 /// The path of a preview in the store's folder.
-fn below(dir: &Path, id: &PhotoId, size: PreviewSize) -> PathBuf {
+fn below(dir: &Path, id: &FileHash, size: PreviewSize) -> PathBuf {
     dir.join(format!("{}-{}.jpg", id.key(), size.px()))
 }
 
@@ -396,7 +401,7 @@ mod tests {
                 .unwrap();
             bytes.into_inner()
         };
-        let id = PhotoId([7; 32]);
+        let id = FileHash([7; 32]);
         let previews = Previews {
             small: jpeg.clone(),
             large: jpeg.clone(),

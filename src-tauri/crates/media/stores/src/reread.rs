@@ -13,7 +13,7 @@ use kinfolio_formats::sniff::Format;
 use kinfolio_formats::taken::{DateSources, Evidence, FileDates};
 use kinfolio_formats::xmp::packed;
 use kinfolio_metadata::{
-    Exposure, Kind, Metadata, PhotoId, Position, Precision, READING_REVISION, Taken, TakenSource,
+    Exposure, FileHash, Kind, Metadata, Position, Precision, READING_REVISION, Taken, TakenSource,
     WallTime,
 };
 use kinfolio_pixels::source::Source;
@@ -33,7 +33,7 @@ const NOON_MS: i64 = 12 * 3_600_000;
 #[derive(Debug, Clone, Copy)]
 pub struct Recorded<'a> {
     /// The original's id.
-    pub id: PhotoId,
+    pub id: FileHash,
     /// The file's name.
     pub name: &'a str,
     /// What that version read.
@@ -99,7 +99,7 @@ pub fn read_again(
 pub fn read_unrecorded(
     originals: &OriginalStore,
     previews: &PreviewStore,
-    id: PhotoId,
+    id: FileHash,
     zone: &TimeZone,
 ) -> Result<(Metadata, Described), PreviewError> {
     let size = originals.len(&id)?.ok_or(OriginalError::NotFound { id })?;

@@ -6,7 +6,7 @@
 use std::collections::HashSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-use kinfolio_metadata::PhotoId;
+use kinfolio_metadata::FileHash;
 
 use crate::embedding::{Embedding, Mean};
 
@@ -21,7 +21,7 @@ const SINGLES_COMPARED: usize = 5_000;
 pub struct Clusters {
     threshold: f32,
     /// Each face with the position of its mean.
-    faces: Vec<(PhotoId, Embedding, usize)>,
+    faces: Vec<(FileHash, Embedding, usize)>,
     means: Vec<Mean>,
 }
 
@@ -50,7 +50,7 @@ impl Clusters {
     }
 
     /// Takes over the [progress](Clusters::progress) of an earlier process, as far as it fits the list.
-    pub fn resume(&mut self, progress: &[(u64, usize)], faces: &[(PhotoId, Embedding)]) {
+    pub fn resume(&mut self, progress: &[(u64, usize)], faces: &[(FileHash, Embedding)]) {
         *self = Clusters::with_threshold(self.threshold);
         for (&(fingerprint, mean), (photo, embedding)) in progress.iter().zip(faces) {
             if fingerprint != self.fingerprint(photo, embedding) || mean > self.means.len() {
@@ -60,7 +60,7 @@ impl Clusters {
         }
     }
 
-    fn fingerprint(&self, photo: &PhotoId, embedding: &Embedding) -> u64 {
+    fn fingerprint(&self, photo: &FileHash, embedding: &Embedding) -> u64 {
         let mut hasher = DefaultHasher::new();
         (
             self.threshold.to_bits(),
@@ -72,7 +72,7 @@ impl Clusters {
         hasher.finish()
     }
 
-    fn push(&mut self, photo: PhotoId, embedding: &Embedding, mean: usize) {
+    fn push(&mut self, photo: FileHash, embedding: &Embedding, mean: usize) {
         if mean == self.means.len() {
             self.means.push(Mean::default());
         }
@@ -81,7 +81,7 @@ impl Clusters {
     }
 
     /// The number of each face's cluster. The faces of a photo must follow each other. They are never in one cluster.
-    pub fn of(&mut self, faces: &[(PhotoId, Embedding)]) -> Vec<usize> {
+    pub fn of(&mut self, faces: &[(FileHash, Embedding)]) -> Vec<usize> {
         let pairs = self.faces.iter().zip(faces);
         let kept = pairs
             .take_while(|(old, new)| old.0 == new.0 && old.1 == new.1)
@@ -104,7 +104,7 @@ impl Clusters {
             .collect()
     }
 
-    fn nearest(&self, photo: &PhotoId, embedding: &Embedding) -> Option<usize> {
+    fn nearest(&self, photo: &FileHash, embedding: &Embedding) -> Option<usize> {
         let of_photo = self.faces.iter().rev().take_while(|face| face.0 == *photo);
         let taken: Vec<usize> = of_photo.map(|face| face.2).collect();
         let mut best = (self.threshold, None);
@@ -173,7 +173,7 @@ fn root(into: &[usize], mut one: usize) -> usize {
 
 #[cfg(test)]
 pub(crate) mod tests {
-    use super::{Clusters, Embedding, PhotoId};
+    use super::{Clusters, Embedding, FileHash};
 
     /// A face of a generated person. Two of the same person have a similarity of about 0.7.
     pub(crate) fn face(person: u64, noise: &mut fastrand::Rng) -> Embedding {
@@ -182,10 +182,10 @@ pub(crate) mod tests {
         Embedding::of(&values.collect::<Vec<_>>())
     }
 
-    pub(crate) fn photo(number: usize) -> PhotoId {
+    pub(crate) fn photo(number: usize) -> FileHash {
         let mut id = [0; 32];
         id[..8].copy_from_slice(&(number as u64).to_be_bytes());
-        PhotoId(id)
+        FileHash(id)
     }
 
     #[test]

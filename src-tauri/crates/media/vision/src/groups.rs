@@ -10,7 +10,7 @@ mod names;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::str::FromStr;
 
-use kinfolio_metadata::{Area, PeopleInPhoto, PhotoId};
+use kinfolio_metadata::{Area, FileHash, PeopleInPhoto};
 
 use crate::Face;
 use crate::embedding::Mean;
@@ -56,7 +56,7 @@ impl FromStr for GroupId {
 #[derive(Clone, Copy, Debug)]
 pub struct PhotoFaces<'a> {
     /// The photo.
-    pub photo: PhotoId,
+    pub photo: FileHash,
     /// What the model found.
     pub faces: &'a [Face],
     /// The cluster of each of them.
@@ -69,7 +69,7 @@ pub struct PhotoFaces<'a> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Member {
     /// Its photo.
-    pub photo: PhotoId,
+    pub photo: FileHash,
     /// Where it is.
     pub area: Area,
     /// Its group.
@@ -92,7 +92,7 @@ pub struct Group {
 
 impl Group {
     /// The photos of its faces.
-    pub fn photos(&self) -> BTreeSet<PhotoId> {
+    pub fn photos(&self) -> BTreeSet<FileHash> {
         self.members.iter().map(|member| member.photo).collect()
     }
 
@@ -136,7 +136,7 @@ impl Group {
 pub struct Groups {
     /// The groups by id. None is empty.
     pub all: BTreeMap<GroupId, Group>,
-    by_photo: HashMap<PhotoId, Vec<Member>>,
+    by_photo: HashMap<FileHash, Vec<Member>>,
 }
 
 impl Groups {
@@ -194,7 +194,7 @@ impl Groups {
     }
 
     /// The faces of a photo, from left to right.
-    pub fn in_photo(&self, photo: &PhotoId) -> &[Member] {
+    pub fn in_photo(&self, photo: &FileHash) -> &[Member] {
         self.by_photo.get(photo).map_or(&[], Vec::as_slice)
     }
 }
@@ -244,7 +244,7 @@ fn follow(faces: &[Decided<'_>], anchors: &Anchors<'_>) -> Vec<Option<GroupId>> 
     groups
 }
 
-fn number(photo: PhotoId, area: Area) -> u64 {
+fn number(photo: FileHash, area: Area) -> u64 {
     let start = photo.0[..8]
         .iter()
         .fold(0, |number, &byte| number << 8 | u64::from(byte));

@@ -12,7 +12,7 @@ use std::sync::LazyLock;
 use std::time::Duration;
 use std::{env, fs, thread};
 
-use kinfolio_metadata::PhotoId;
+use kinfolio_metadata::FileHash;
 use kinfolio_resize::{FilterType, resize};
 use kinfolio_vision::{
     Clusters, Description, Embedding, FACES_MAX, Findings, Job, Models, VisionError,
@@ -122,7 +122,7 @@ fn six_people_make_six_clusters() {
                 .faces
                 .try_into()
                 .unwrap();
-            (PhotoId([number; 32]), face.embedding)
+            (FileHash([number; 32]), face.embedding)
         })
         .collect();
     let mut clusters = Clusters::default().of(&faces);

@@ -4,27 +4,27 @@
 use std::collections::BTreeMap;
 
 use kinfolio_chain::{DeviceId, Height};
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::photo::HistoryEvent;
-use kinfolio_edits::photo_id::PhotoId;
 use kinfolio_metadata::{Kind, WallTime};
 
-use crate::items::{ReadItems, parts};
 use crate::row::PhotoRow;
 use crate::storage::{ReadTable, ReadableTable};
 use crate::tables::{Device, Id};
+use crate::whole_photos::{ReadWholePhotos, parts};
 use crate::{CatalogError, Snapshot, household, row, tables};
 
 /// An original that is not purged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ListedOriginal {
     /// Its id.
-    pub id: PhotoId,
+    pub id: FileHash,
     /// Whether its photo is in the trash.
     pub is_trashed: bool,
     /// Whether it is a photo or a video.
     pub is_media: bool,
     /// The file that is shown for it, if it is one of several that belong together.
-    pub item: Option<PhotoId>,
+    pub whole_photo: Option<FileHash>,
 }
 
 /// The copies of an original that devices have verified, each with the time of that in Unix milliseconds.
@@ -74,7 +74,7 @@ pub struct Leftovers {
     /// The height of the purge.
     pub since: Height,
     /// The originals, each with its generation, see [`Snapshot::generation`].
-    pub originals: Vec<(PhotoId, Height)>,
+    pub originals: Vec<(FileHash, Height)>,
 }
 
 /// The tables that record where originals are.
@@ -105,7 +105,7 @@ where
     pub(super) fn on(
         &self,
         device: DeviceId,
-        id: &PhotoId,
+        id: &FileHash,
         photo: &PhotoRow,
     ) -> Result<Option<i64>, CatalogError> {
         let device = &device.0;
@@ -133,7 +133,7 @@ where
 
     fn of(
         &self,
-        id: &PhotoId,
+        id: &FileHash,
         photo: &PhotoRow,
         devices: &[DeviceId],
     ) -> Result<RecordedCopies, CatalogError> {
@@ -152,7 +152,7 @@ where
         Ok(copies)
     }
 
-    fn is_in_place(&self, device: DeviceId, id: &PhotoId) -> Result<bool, CatalogError> {
+    fn is_in_place(&self, device: DeviceId, id: &FileHash) -> Result<bool, CatalogError> {
         let absent = self.absent.get((&device.0, &id.0))?;
         Ok(absent.is_some_and(|is_in_place| is_in_place.value()))
     }
@@ -161,7 +161,7 @@ where
     pub(super) fn elsewhere(
         &self,
         device: DeviceId,
-        id: &PhotoId,
+        id: &FileHash,
         photo: &PhotoRow,
         members: &[DeviceId],
         bucket: Option<&str>,
@@ -189,7 +189,7 @@ pub(super) fn read_members(
 /// The buckets that are known to hold an original, by address, each with the time of its last verification.
 pub(super) fn stored_in(
     table: &impl ReadableTable<(Id, &'static str), i64>,
-    id: &PhotoId,
+    id: &FileHash,
 ) -> Result<Vec<(String, i64)>, CatalogError> {
     let mut buckets = Vec::new();
     for row in table.range((&id.0, "")..)? {
@@ -207,7 +207,7 @@ pub(super) fn stored_in(
 impl Snapshot {
     /// The buckets that hold the photo's original, by address, each with the time when its copy was last verified, in
     /// Unix milliseconds.
-    pub fn stored(&self, id: &PhotoId) -> Result<Vec<(String, i64)>, CatalogError> {
+    pub fn stored(&self, id: &FileHash) -> Result<Vec<(String, i64)>, CatalogError> {
         stored_in(&self.transaction.open_table(tables::STORED)?, id)
     }
 
@@ -234,7 +234,7 @@ impl Snapshot {
     /// photo is unknown or was purged.
     pub fn holders(
         &self,
-        id: &PhotoId,
+        id: &FileHash,
         devices: &[DeviceId],
     ) -> Result<Vec<(DeviceId, i64)>, CatalogError> {
         Ok(self.recorded_copies(id, devices)?.devices)
@@ -243,7 +243,7 @@ impl Snapshot {
     /// The copies of an original on these devices and in all buckets. There are none if it is unknown or purged.
     pub fn recorded_copies(
         &self,
-        id: &PhotoId,
+        id: &FileHash,
         devices: &[DeviceId],
     ) -> Result<RecordedCopies, CatalogError> {
         match self.row(id)? {
@@ -263,7 +263,7 @@ impl Snapshot {
         let all_parts = self.transaction.open_table(tables::PARTS)?;
         for row in self.transaction.open_table(tables::PHOTOS)?.iter()? {
             let (id, photo) = row?;
-            let id = PhotoId(*id.value().1);
+            let id = FileHash(*id.value().1);
             let photo = row::decode::<PhotoRow>(photo.value(), "photos")?;
             if photo.purged.is_none() {
                 let is_alone = heads.get(&id.0)?.is_none() && parts(&all_parts, &id)?.is_empty();
@@ -271,10 +271,10 @@ impl Snapshot {
                     id,
                     is_trashed: photo.annotations.trashed(),
                     is_media: photo.kind() != Kind::File,
-                    item: if is_alone {
+                    whole_photo: if is_alone {
                         None
                     } else {
-                        Some(self.item(&id)?[0])
+                        Some(self.files_of_photo(&id)?[0])
                     },
                 };
                 visit(original, copies.of(&id, &photo, devices)?);
@@ -284,7 +284,7 @@ impl Snapshot {
     }
 
     /// The earlier generations of an original that a bucket may still hold.
-    pub fn earlier_generations(&self, id: &PhotoId) -> Result<Vec<Height>, CatalogError> {
+    pub fn earlier_generations(&self, id: &FileHash) -> Result<Vec<Height>, CatalogError> {
         let mut purges: Vec<_> = self
             .history(id)?
             .into_iter()
@@ -300,9 +300,9 @@ impl Snapshot {
     /// ids, without unknown ones.
     pub fn copy_locations(
         &self,
-        ids: &[PhotoId],
+        ids: &[FileHash],
         device: DeviceId,
-    ) -> Result<Vec<(PhotoId, CopyLocations)>, CatalogError> {
+    ) -> Result<Vec<(FileHash, CopyLocations)>, CatalogError> {
         let members = read_members(&self.transaction.open_table(tables::MEMBERS)?)?;
         let settings = household::read_settings(&self.transaction.open_table(tables::SETTINGS)?)?;
         let bucket = settings.bucket.as_deref();
@@ -327,37 +327,41 @@ impl Snapshot {
     }
 
     /// Originals that `device` reported as missing and has not downloaded since.
-    pub fn absent(&self, device: DeviceId) -> Result<Vec<PhotoId>, CatalogError> {
+    pub fn absent(&self, device: DeviceId) -> Result<Vec<FileHash>, CatalogError> {
         self.without_copy(device, false)
     }
 
     /// Originals that `device` reads from a person's own folders.
-    pub fn in_place(&self, device: DeviceId) -> Result<Vec<PhotoId>, CatalogError> {
+    pub fn in_place(&self, device: DeviceId) -> Result<Vec<FileHash>, CatalogError> {
         self.without_copy(device, true)
     }
 
     /// Whether an original is one of [`Snapshot::in_place`].
-    pub fn is_in_place(&self, device: DeviceId, id: &PhotoId) -> Result<bool, CatalogError> {
+    pub fn is_in_place(&self, device: DeviceId, id: &FileHash) -> Result<bool, CatalogError> {
         self.copies()?.is_in_place(device, id)
     }
 
-    fn without_copy(&self, device: DeviceId, in_place: bool) -> Result<Vec<PhotoId>, CatalogError> {
+    fn without_copy(
+        &self,
+        device: DeviceId,
+        in_place: bool,
+    ) -> Result<Vec<FileHash>, CatalogError> {
         let absent = self.transaction.open_table(tables::ABSENT)?;
         let mut ids = Vec::new();
         for row in absent.range((&device.0, &[0; 32])..=(&device.0, &[255; 32]))? {
             let (key, is_in_place) = row?;
-            ids.extend((is_in_place.value() == in_place).then(|| PhotoId(*key.value().1)));
+            ids.extend((is_in_place.value() == in_place).then(|| FileHash(*key.value().1)));
         }
         Ok(ids)
     }
 
     /// Photos that were purged above a height (`None`: all), by height.
-    pub fn purged_since(&self, height: Option<Height>) -> Result<Vec<PhotoId>, CatalogError> {
+    pub fn purged_since(&self, height: Option<Height>) -> Result<Vec<FileHash>, CatalogError> {
         let purged = self.transaction.open_table(tables::PURGED)?;
         let from = height.map_or(0, |height| height.saturating_add(1));
         let mut ids = Vec::new();
         for row in purged.range((from, &[0; 32])..)? {
-            ids.push(PhotoId(*row?.0.value().1));
+            ids.push(FileHash(*row?.0.value().1));
         }
         Ok(ids)
     }
@@ -367,8 +371,8 @@ impl Snapshot {
     pub fn not_stored(
         &self,
         bucket: &str,
-        ids: &[PhotoId],
-    ) -> Result<Vec<(PhotoId, Height)>, CatalogError> {
+        ids: &[FileHash],
+    ) -> Result<Vec<(FileHash, Height)>, CatalogError> {
         let stored = self.transaction.open_table(tables::STORED)?;
         let mut missing = Vec::new();
         for id in ids {
@@ -383,7 +387,7 @@ impl Snapshot {
 
     /// The generation of a photo: 0, or the height at which it was purged before its file was added again. Copies of
     /// one generation in a bucket do not count for the next.
-    pub fn generation(&self, id: &PhotoId) -> Result<Height, CatalogError> {
+    pub fn generation(&self, id: &FileHash) -> Result<Height, CatalogError> {
         Ok(self.row(id)?.map_or(0, |row| row.generation))
     }
 
@@ -395,7 +399,7 @@ impl Snapshot {
             let (key, since) = row?;
             let (_, id, generation) = key.value();
             let since = since.value();
-            let one = (PhotoId(*id), generation);
+            let one = (FileHash(*id), generation);
             match &mut first {
                 _ if since < from => {}
                 Some(first) if first.since == since => first.originals.push(one),
@@ -410,7 +414,7 @@ impl Snapshot {
     }
 
     /// How often the bucket's copy of an original was reported missing or damaged.
-    pub fn times_lost(&self, bucket: &str, id: &PhotoId) -> Result<u64, CatalogError> {
+    pub fn times_lost(&self, bucket: &str, id: &FileHash) -> Result<u64, CatalogError> {
         let losses = self.transaction.open_table(tables::LOSSES)?;
         let times = losses.get((&id.0, bucket))?;
         Ok(times.map_or(0, |times| times.value()))

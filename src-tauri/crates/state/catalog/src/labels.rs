@@ -7,10 +7,10 @@ use std::collections::BTreeSet;
 use std::ops::Bound;
 
 use kinfolio_chain::Height;
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::label::{LabelKind, LabelRename};
 use kinfolio_edits::merge::Stamp;
 use kinfolio_edits::photo::LabelCount;
-use kinfolio_edits::photo_id::PhotoId;
 
 use crate::row::{self, PhotoRow, RelabelRow};
 use crate::state::{EditPosition, Moved};
@@ -53,7 +53,7 @@ impl<'t> Labels<'t> {
     /// Records which labels a photo has.
     pub(super) fn put_photo(
         &mut self,
-        id: &PhotoId,
+        id: &FileHash,
         before: Option<&PhotoRow>,
         now: &PhotoRow,
     ) -> Result<(), CatalogError> {
@@ -71,7 +71,7 @@ impl<'t> Labels<'t> {
         Ok(())
     }
 
-    pub(super) fn labelled(&self, moved: &LabelRename) -> Result<BTreeSet<PhotoId>, CatalogError> {
+    pub(super) fn labelled(&self, moved: &LabelRename) -> Result<BTreeSet<FileHash>, CatalogError> {
         labelled(&self.labelled, moved)
     }
 
@@ -97,7 +97,7 @@ impl<'t> Labels<'t> {
         &mut self,
         at: EditPosition,
         row: &RelabelRow,
-        photos: &[PhotoId],
+        photos: &[FileHash],
     ) -> Result<(), CatalogError> {
         let row = row::encode(row, "relabels")?;
         self.relabels.insert(at, row.as_slice())?;
@@ -110,7 +110,7 @@ impl<'t> Labels<'t> {
     pub(super) fn take_relabel(
         &mut self,
         at: EditPosition,
-    ) -> Result<Option<(RelabelRow, Vec<PhotoId>)>, CatalogError> {
+    ) -> Result<Option<(RelabelRow, Vec<FileHash>)>, CatalogError> {
         let Some(row) = relabel(&self.relabels, at)? else {
             return Ok(None);
         };
@@ -158,7 +158,7 @@ impl Snapshot {
     }
 
     /// The photos with a label that `moved` affects, including the trash.
-    pub fn labelled(&self, moved: &LabelRename) -> Result<BTreeSet<PhotoId>, CatalogError> {
+    pub fn labelled(&self, moved: &LabelRename) -> Result<BTreeSet<FileHash>, CatalogError> {
         let all = labelled(&self.transaction.open_table(tables::LABELLED)?, moved)?;
         Ok(self.shown_among(all)?.into_iter().collect())
     }
@@ -170,7 +170,7 @@ impl Snapshot {
     }
 
     /// The photos whose labels the edit at this position changed.
-    pub(super) fn relabelled(&self, at: EditPosition) -> Result<Vec<PhotoId>, CatalogError> {
+    pub(super) fn relabelled(&self, at: EditPosition) -> Result<Vec<FileHash>, CatalogError> {
         relabelled(&self.transaction.open_table(tables::RELABELLED)?, at)
     }
 
@@ -187,12 +187,12 @@ impl Snapshot {
 fn labelled(
     table: &impl ReadableTable<(u8, Label, u64, Id), ()>,
     moved: &LabelRename,
-) -> Result<BTreeSet<PhotoId>, CatalogError> {
+) -> Result<BTreeSet<FileHash>, CatalogError> {
     let number = moved.list.number();
     let from = moved.from.as_str();
     let mut photos = BTreeSet::new();
     for row in table.range((number, from, 0, &[0; 32])..=(number, from, u64::MAX, &[255; 32]))? {
-        photos.insert(PhotoId(*row?.0.value().3));
+        photos.insert(FileHash(*row?.0.value().3));
     }
     if moved.list == LabelKind::Tags {
         // All nested tags start with the tag and a slash. The next character after the slash is `0`.
@@ -200,7 +200,7 @@ fn labelled(
         let end = format!("{from}0");
         let all = (number, below.as_str(), 0, &[0; 32])..(number, end.as_str(), 0, &[0; 32]);
         for row in table.range(all)? {
-            photos.insert(PhotoId(*row?.0.value().3));
+            photos.insert(FileHash(*row?.0.value().3));
         }
     }
     Ok(photos)
@@ -236,10 +236,10 @@ fn relabel(
 fn relabelled(
     table: &impl ReadableTable<(u64, u32, Id), ()>,
     at: EditPosition,
-) -> Result<Vec<PhotoId>, CatalogError> {
+) -> Result<Vec<FileHash>, CatalogError> {
     let all = (at.0, at.1, &[0; 32])..=(at.0, at.1, &[255; 32]);
     let rows = table.range(all)?;
-    rows.map(|row| Ok(PhotoId(*row?.0.value().2))).collect()
+    rows.map(|row| Ok(FileHash(*row?.0.value().2))).collect()
 }
 
 fn moves_above(

@@ -14,7 +14,6 @@ mod compaction;
 mod copies;
 mod hash;
 mod household;
-mod items;
 mod labels;
 mod listing;
 mod pending;
@@ -30,6 +29,7 @@ mod unlisted;
 mod update;
 mod upload_notes;
 mod view;
+mod whole_photos;
 mod working;
 mod writing;
 
@@ -79,7 +79,7 @@ struct Inner {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Applied {
     /// Photos that were added or changed, each once and sorted.
-    pub changed: Vec<PhotoId>,
+    pub changed: Vec<FileHash>,
 }
 
 /// Errors of the catalogue.

@@ -1,9 +1,9 @@
 //! The list of the batches in the pending layer.
 
 use kinfolio_chain::{EditId, Height};
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::merge::{PENDING, Stamp};
 use kinfolio_edits::payload::LibraryEdit;
-use kinfolio_edits::photo_id::PhotoId;
 use redb::{ReadTransaction, TableError, WriteTransaction};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
@@ -92,7 +92,7 @@ pub(super) fn push(
 }
 
 /// The photos on which the order of an edit and another device's edits matters. `None` if the edit is wide.
-pub(super) fn reach(edit: &LibraryEdit) -> Option<&[PhotoId]> {
+pub(super) fn reach(edit: &LibraryEdit) -> Option<&[FileHash]> {
     match edit {
         LibraryEdit::PhotoAdded(photo) => Some(std::slice::from_ref(&photo.id)),
         LibraryEdit::Drawn(id, _) => Some(std::slice::from_ref(id)),

@@ -2,7 +2,7 @@
 //! touches each page once, instead of once for each photo.
 
 use kinfolio_chain::Height;
-use kinfolio_edits::photo_id::PhotoId;
+use kinfolio_edits::ids::FileHash;
 
 use crate::row::{self, PhotoRow};
 use crate::storage::{ReadTable, ReadableTable, Table, Writer};
@@ -23,11 +23,11 @@ pub(super) type WritableRows<'t> =
 type ReadOnlyRows = PhotoRows<ReadTable<Id, Height>, ReadTable<(Height, Id), Encoded>>;
 
 impl<H: ReadableTable<Id, Height>, R: ReadableTable<(Height, Id), Encoded>> PhotoRows<H, R> {
-    pub(super) fn first_height(&self, id: &PhotoId) -> Result<Option<Height>, CatalogError> {
+    pub(super) fn first_height(&self, id: &FileHash) -> Result<Option<Height>, CatalogError> {
         Ok(self.heights.get(&id.0)?.map(|height| height.value()))
     }
 
-    pub(super) fn get(&self, id: &PhotoId) -> Result<Option<PhotoRow>, CatalogError> {
+    pub(super) fn get(&self, id: &FileHash) -> Result<Option<PhotoRow>, CatalogError> {
         let Some(height) = self.first_height(id)? else {
             return Ok(None);
         };
@@ -39,8 +39,8 @@ impl<H: ReadableTable<Id, Height>, R: ReadableTable<(Height, Id), Encoded>> Phot
     /// Sorts photos by the block that first added them, unless they are few enough for the cache.
     pub(super) fn in_import_order(
         &self,
-        photos: impl IntoIterator<Item = PhotoId>,
-    ) -> Result<Vec<PhotoId>, CatalogError> {
+        photos: impl IntoIterator<Item = FileHash>,
+    ) -> Result<Vec<FileHash>, CatalogError> {
         let mut photos: Vec<_> = photos.into_iter().collect();
         if photos.len() <= WORKING_MAX.div_ceil(10) {
             return Ok(photos);
@@ -63,12 +63,12 @@ impl<'t> WritableRows<'t> {
     }
 
     /// Makes the row of a new photo findable.
-    pub(super) fn add(&mut self, id: &PhotoId, photo: &PhotoRow) -> Result<(), CatalogError> {
+    pub(super) fn add(&mut self, id: &FileHash, photo: &PhotoRow) -> Result<(), CatalogError> {
         self.heights.insert(&id.0, photo.first_height)?;
         Ok(())
     }
 
-    pub(super) fn put(&mut self, id: &PhotoId, photo: &PhotoRow) -> Result<(), CatalogError> {
+    pub(super) fn put(&mut self, id: &FileHash, photo: &PhotoRow) -> Result<(), CatalogError> {
         let row = row::encode(photo, "photos")?;
         self.rows.insert((photo.first_height, &id.0), &*row)?;
         Ok(())
@@ -94,7 +94,7 @@ impl Snapshot {
     }
 
     /// A photo's row.
-    pub(super) fn row(&self, id: &PhotoId) -> Result<Option<PhotoRow>, CatalogError> {
+    pub(super) fn row(&self, id: &FileHash) -> Result<Option<PhotoRow>, CatalogError> {
         self.rows()?.get(id)
     }
 }

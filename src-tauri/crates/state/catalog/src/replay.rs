@@ -12,12 +12,12 @@ mod undo;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::level::FeatureLevel;
 use kinfolio_edits::merge::{Author, Names, PENDING};
 use kinfolio_edits::payload::{
-    Change, DecodeError, DecodedEdit, EditContext, LibraryEdit, PhotoAdded,
+    DecodeError, DecodedEdit, EditContext, LibraryEdit, PhotoAdded, PhotoChange,
 };
-use kinfolio_edits::photo_id::PhotoId;
 use kinfolio_edits::upload_note::UploadNote;
 
 use crate::CatalogError;
@@ -31,13 +31,13 @@ pub(super) use blocks::BlockReplay;
 /// A state, with the photos that are being changed.
 pub(super) struct Replay<'t> {
     pub(super) state: Tables<'t>,
-    working: BTreeMap<PhotoId, Box<Working>>,
+    working: BTreeMap<FileHash, Box<Working>>,
     /// Number of history rows since the working set was last stored.
     remembered: usize,
     /// The changed photos that have left the working set, possibly more than once.
-    stored: Vec<PhotoId>,
+    stored: Vec<FileHash>,
     /// The other files of the photos on which the current edit has worked.
-    kept_siblings: BTreeSet<PhotoId>,
+    kept_siblings: BTreeSet<FileHash>,
     /// Number of edits that this version could not read or apply.
     pub(super) unknown: u64,
     /// Number of edits with content that only a newer version can read.
@@ -207,14 +207,14 @@ impl<'t> Replay<'t> {
     }
 
     /// The state and the changed photos, each once and sorted.
-    pub(super) fn finish(mut self) -> Result<(Tables<'t>, Vec<PhotoId>), CatalogError> {
+    pub(super) fn finish(mut self) -> Result<(Tables<'t>, Vec<FileHash>), CatalogError> {
         self.store()?;
         self.stored.sort_unstable();
         self.stored.dedup();
         Ok((self.state, self.stored))
     }
 
-    fn in_import_order(&self, photos: BTreeSet<PhotoId>) -> Result<Vec<PhotoId>, CatalogError> {
+    fn in_import_order(&self, photos: BTreeSet<FileHash>) -> Result<Vec<FileHash>, CatalogError> {
         self.state.photos.in_import_order(photos)
     }
 
@@ -236,7 +236,7 @@ impl<'t> Replay<'t> {
     ) -> Result<(), CatalogError> {
         let stamp = place.author.stamp;
         let fields = photo.fields.iter();
-        let mut brought = Change {
+        let mut brought = PhotoChange {
             add_tags: photo.tags.clone(),
             add_albums: photo.albums.clone(),
             add_people: photo.people.clone(),
@@ -248,7 +248,7 @@ impl<'t> Replay<'t> {
             fields: fields
                 .map(|(name, value)| (name.clone(), Some(value.clone())))
                 .collect(),
-            ..Change::default()
+            ..PhotoChange::default()
         };
         let names = self.with_current_names(place, &mut brought)?;
         let purged = self.working(&photo.id)?.and_then(|one| one.now.purged);
@@ -303,8 +303,8 @@ impl<'t> Replay<'t> {
     fn change(
         &mut self,
         place: &EditOrigin,
-        photos: &[PhotoId],
-        change: &Change,
+        photos: &[FileHash],
+        change: &PhotoChange,
         raw: &[u8],
     ) -> Result<(), CatalogError> {
         // Somebody who has not seen a file being separated still takes it for a part of its photo.
@@ -322,8 +322,8 @@ impl<'t> Replay<'t> {
     fn found(
         &mut self,
         place: &EditOrigin,
-        photos: &[PhotoId],
-        change: &Change,
+        photos: &[FileHash],
+        change: &PhotoChange,
         raw: &[u8],
     ) -> Result<(), CatalogError> {
         self.merge(place, photos, change, raw, |author, row, change, names| {
@@ -335,7 +335,7 @@ impl<'t> Replay<'t> {
     fn found_in(
         &mut self,
         place: &EditOrigin,
-        photos: &[PhotoId],
+        photos: &[FileHash],
         folder: &str,
     ) -> Result<(), CatalogError> {
         for id in photos {
@@ -354,10 +354,10 @@ impl<'t> Replay<'t> {
     fn merge(
         &mut self,
         place: &EditOrigin,
-        photos: &[PhotoId],
-        change: &Change,
+        photos: &[FileHash],
+        change: &PhotoChange,
         raw: &[u8],
-        into: impl Fn(&Author, &mut PhotoRow, &Change, &Names) -> HistoryKind,
+        into: impl Fn(&Author, &mut PhotoRow, &PhotoChange, &Names) -> HistoryKind,
     ) -> Result<(), CatalogError> {
         self.state.put_payload(place.at(), raw)?;
         let mut orphaned = false;
@@ -390,7 +390,7 @@ impl<'t> Replay<'t> {
             .try_for_each(|row| self.state.put_upload_note(row))
     }
 
-    fn step(&mut self, place: &EditOrigin, added: Option<PhotoId>) -> Result<(), CatalogError> {
+    fn step(&mut self, place: &EditOrigin, added: Option<FileHash>) -> Result<(), CatalogError> {
         let Some(action) = place.context.action else {
             return Ok(());
         };
@@ -401,7 +401,7 @@ impl<'t> Replay<'t> {
     fn remember(
         &mut self,
         place: &EditOrigin,
-        id: &PhotoId,
+        id: &FileHash,
         what: HistoryKind,
     ) -> Result<(), CatalogError> {
         self.judge(place, id, &what)?;
@@ -416,7 +416,7 @@ impl<'t> Replay<'t> {
     }
 
     /// The photo in the working set, read from the state on first use.
-    fn working(&mut self, id: &PhotoId) -> Result<Option<&mut Working>, CatalogError> {
+    fn working(&mut self, id: &FileHash) -> Result<Option<&mut Working>, CatalogError> {
         if self.working.len().max(self.remembered) >= WORKING_MAX {
             self.store()?;
         }

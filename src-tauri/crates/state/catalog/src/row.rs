@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use kinfolio_edits::burst;
 use kinfolio_edits::guess::{Guess, GuessSource};
-use kinfolio_edits::item::Clues;
+use kinfolio_edits::ids::{FileHash, ImportId};
 use kinfolio_edits::label::{LabelKind, LabelRename};
 use kinfolio_edits::merge::{Annotations, PENDING, PreviousValues, Stamp};
 use kinfolio_edits::payload::PhotoAdded;
-use kinfolio_edits::photo::{Field, FieldValue, Photo, TimelineRow, Written};
-use kinfolio_edits::photo_id::{ImportId, PhotoId};
+use kinfolio_edits::photo::{Field, FieldValue, PhotoFile, TimelineRow, Written};
+use kinfolio_edits::whole_photo::Clues;
 use kinfolio_metadata::{
     Adjustments, Drawing, Kind, Metadata, Precision, READING_REVISION, TakenSource, WallTime,
 };
@@ -52,8 +52,8 @@ pub(super) struct PhotoRow {
 /// What decides whether a file may go, besides its annotations.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct Removal {
-    /// The other files of its photo, as they were when one of them was removed. Items do not span the trash.
-    pub(super) siblings: Vec<PhotoId>,
+    /// The other files of its photo, as they were when one of them was removed. Whole photos do not span the trash.
+    pub(super) siblings: Vec<FileHash>,
     /// Whether more than one source has brought it.
     pub(super) is_delivered_again: bool,
     /// The last work on its photo while it was in the trash. Not all work is in a history.
@@ -229,7 +229,7 @@ impl PhotoRow {
     /// Remembers another folder. Returns whether it is new.
     pub(super) fn add_folder(&mut self, folder: &str) -> bool {
         !folder.is_empty()
-            && self.folders.len() < Photo::OTHER_FOLDERS_MAX
+            && self.folders.len() < PhotoFile::OTHER_FOLDERS_MAX
             && self.folders.insert(folder.to_owned())
     }
 
@@ -283,7 +283,7 @@ pub(super) struct TimelineValue {
 }
 
 impl TimelineValue {
-    pub(super) fn row(self, wall_ms: i64, id: PhotoId) -> TimelineRow {
+    pub(super) fn row(self, wall_ms: i64, id: FileHash) -> TimelineRow {
         TimelineRow {
             id,
             taken_at: WallTime {

@@ -11,10 +11,10 @@ use std::collections::BTreeSet;
 use std::ops::Bound;
 
 use kinfolio_chain::{BlockHash, DeviceId, EditId, Height};
+use kinfolio_edits::ids::{ActionId, FileHash, ImportId};
 use kinfolio_edits::label::LabelKind;
 use kinfolio_edits::payload::{ActionName, LibraryEdit, PhotoAdded};
-use kinfolio_edits::photo::{HistoryEntry, LabelCount, MonthCount, Photo, TimelineRow, Undone};
-use kinfolio_edits::photo_id::{ActionId, ImportId, PhotoId};
+use kinfolio_edits::photo::{HistoryEntry, LabelCount, MonthCount, PhotoFile, TimelineRow, Undone};
 use kinfolio_metadata::YearMonth;
 use redb::ReadTransaction;
 
@@ -83,12 +83,12 @@ impl Snapshot {
     }
 
     /// A photo, also if it is in the trash.
-    pub fn photo(&self, id: &PhotoId) -> Result<Option<Photo>, CatalogError> {
+    pub fn photo(&self, id: &FileHash) -> Result<Option<PhotoFile>, CatalogError> {
         Ok(self.photos(std::slice::from_ref(id))?.pop())
     }
 
     /// The photos with these ids, in the same order, without unknown ids.
-    pub fn photos(&self, ids: &[PhotoId]) -> Result<Vec<Photo>, CatalogError> {
+    pub fn photos(&self, ids: &[FileHash]) -> Result<Vec<PhotoFile>, CatalogError> {
         let rows = self.rows()?;
         let edits = self.transaction.open_table(tables::EDITS)?;
         let mut photos = Vec::with_capacity(ids.len());
@@ -164,18 +164,18 @@ impl Snapshot {
     }
 
     /// Whether the photo is known, also if it is in the trash.
-    pub fn contains(&self, id: &PhotoId) -> Result<bool, CatalogError> {
+    pub fn contains(&self, id: &FileHash) -> Result<bool, CatalogError> {
         let rows = self.transaction.open_table(tables::FIRST_HEIGHTS)?;
         Ok(rows.get(&id.0)?.is_some() && !self.withholds(id)?)
     }
 
     /// Whether the photo is known and not purged, also if it is in the trash.
-    pub fn contains_unpurged(&self, id: &PhotoId) -> Result<bool, CatalogError> {
+    pub fn contains_unpurged(&self, id: &FileHash) -> Result<bool, CatalogError> {
         Ok(self.row(id)?.is_some_and(|row| row.purged.is_none()) && !self.withholds(id)?)
     }
 
     /// The import that first added the photo; `None` if it is unknown.
-    pub fn added_by_import(&self, id: &PhotoId) -> Result<Option<ImportId>, CatalogError> {
+    pub fn added_by_import(&self, id: &FileHash) -> Result<Option<ImportId>, CatalogError> {
         Ok(self.row(id)?.map(|row| row.import))
     }
 
@@ -214,7 +214,7 @@ impl Snapshot {
     }
 
     /// The record written when a photo was added; `None` if the photo is unknown.
-    pub fn added(&self, id: &PhotoId) -> Result<Option<PhotoAdded>, CatalogError> {
+    pub fn added(&self, id: &FileHash) -> Result<Option<PhotoAdded>, CatalogError> {
         let Some(row) = self.row(id)? else {
             return Ok(None);
         };
@@ -228,21 +228,21 @@ impl Snapshot {
     /// Up to `limit` photos whose files this version has to read again, ordered by id, after the photo `after`.
     pub fn outdated(
         &self,
-        after: Option<PhotoId>,
+        after: Option<FileHash>,
         limit: usize,
-    ) -> Result<Vec<PhotoId>, CatalogError> {
+    ) -> Result<Vec<FileHash>, CatalogError> {
         let outdated = self.transaction.open_table(tables::OUTDATED)?;
         let from = match &after {
             Some(id) => Bound::Excluded(&id.0),
             None => Bound::Unbounded,
         };
         let rows = outdated.range((from, Bound::Unbounded))?;
-        let ids = rows.take(limit).map(|row| Ok(PhotoId(*row?.0.value())));
+        let ids = rows.take(limit).map(|row| Ok(FileHash(*row?.0.value())));
         ids.collect()
     }
 
     /// Whether this version has to read the photo's file again.
-    pub fn is_outdated(&self, id: &PhotoId) -> Result<bool, CatalogError> {
+    pub fn is_outdated(&self, id: &FileHash) -> Result<bool, CatalogError> {
         let outdated = self.transaction.open_table(tables::OUTDATED)?;
         Ok(outdated.get(&id.0)?.is_some())
     }
@@ -254,7 +254,7 @@ impl Snapshot {
         &self,
         height: Option<Height>,
         limit: usize,
-    ) -> Result<(Vec<PhotoId>, Option<Height>), CatalogError> {
+    ) -> Result<(Vec<FileHash>, Option<Height>), CatalogError> {
         let changed = self.transaction.open_table(tables::CHANGED)?;
         let from = height.map_or(0, |height| height.saturating_add(1));
         let mut ids = Vec::new();
@@ -265,7 +265,7 @@ impl Snapshot {
             if ids.len() >= limit && last != Some(height) {
                 return Ok((ids, last));
             }
-            ids.push(PhotoId(*id));
+            ids.push(FileHash(*id));
             last = Some(height);
         }
         Ok((ids, self.height()))
@@ -301,22 +301,22 @@ impl Snapshot {
 /// The same reads, each on a new snapshot.
 impl Catalog {
     /// [`Snapshot::photo`]
-    pub fn photo(&self, id: &PhotoId) -> Result<Option<Photo>, CatalogError> {
+    pub fn photo(&self, id: &FileHash) -> Result<Option<PhotoFile>, CatalogError> {
         self.snapshot()?.photo(id)
     }
 
     /// [`Snapshot::photos`]
-    pub fn photos(&self, ids: &[PhotoId]) -> Result<Vec<Photo>, CatalogError> {
+    pub fn photos(&self, ids: &[FileHash]) -> Result<Vec<PhotoFile>, CatalogError> {
         self.snapshot()?.photos(ids)
     }
 
     /// [`Snapshot::contains`]
-    pub fn contains(&self, id: &PhotoId) -> Result<bool, CatalogError> {
+    pub fn contains(&self, id: &FileHash) -> Result<bool, CatalogError> {
         self.snapshot()?.contains(id)
     }
 
     /// [`Snapshot::added_by_import`]
-    pub fn added_by_import(&self, id: &PhotoId) -> Result<Option<ImportId>, CatalogError> {
+    pub fn added_by_import(&self, id: &FileHash) -> Result<Option<ImportId>, CatalogError> {
         self.snapshot()?.added_by_import(id)
     }
 
@@ -341,7 +341,7 @@ impl Catalog {
     }
 
     /// [`Snapshot::history`]
-    pub fn history(&self, id: &PhotoId) -> Result<Vec<HistoryEntry>, CatalogError> {
+    pub fn history(&self, id: &FileHash) -> Result<Vec<HistoryEntry>, CatalogError> {
         self.snapshot()?.history(id)
     }
 
@@ -350,7 +350,7 @@ impl Catalog {
         &self,
         height: Option<Height>,
         limit: usize,
-    ) -> Result<(Vec<PhotoId>, Option<Height>), CatalogError> {
+    ) -> Result<(Vec<FileHash>, Option<Height>), CatalogError> {
         self.snapshot()?.changed_since(height, limit)
     }
 

@@ -1,16 +1,16 @@
 //! The values that a replay passes to the tables and gets from them.
 
 use kinfolio_chain::Height;
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::label::LabelRename;
 use kinfolio_edits::merge::Stamp;
-use kinfolio_edits::photo_id::PhotoId;
 
 /// The position of an edit: its block's height, and its index in that block. Each pending batch has a height of its
 /// own, above all blocks.
 pub(super) type EditPosition = (Height, u32);
 
 /// One edit of an action: its position, and the photo that it added, or `None` if it changed photos.
-pub(super) type Step = (EditPosition, Option<PhotoId>);
+pub(super) type Step = (EditPosition, Option<FileHash>);
 
 /// An edit that renamed a label: its position, author and content.
 pub(super) type Moved = (EditPosition, Stamp, LabelRename);
@@ -24,7 +24,7 @@ pub(super) struct Verified {
     /// When the check finished, in Unix milliseconds.
     pub(super) verified_ms: i64,
     /// Originals that were missing or damaged.
-    pub(super) missing: Vec<PhotoId>,
+    pub(super) missing: Vec<FileHash>,
     /// Whether this continues the list of the previous edit.
     pub(super) more: bool,
 }

@@ -4,8 +4,8 @@
 //! if a key starts with a hash. Only [`FIRST_HEIGHTS`] needs such a key for every photo, and its rows never change.
 
 use kinfolio_chain::{BlockHash, EditId, Height};
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::level::FeatureLevel;
-use kinfolio_edits::photo_id::PhotoId;
 use redb::{ReadTransaction, WriteTransaction};
 
 use crate::CatalogError;
@@ -82,7 +82,7 @@ pub(super) const MEMBERS: TableDefinition<Device, ()> = table!("members");
 pub(super) const DEVICES: TableDefinition<&[u8; 16], &str> = table!("devices");
 /// Number of an epoch → the last height that it shares with the previous epoch.
 pub(super) const FORKS: TableDefinition<u32, u64> = table!("forks");
-/// (Key, photo): what files that belong together have in common, see [`kinfolio_edits::item`].
+/// (Key, photo): what files that belong together have in common, see [`kinfolio_edits::whole_photo`].
 pub(super) const CLUES: TableDefinition<(u64, Id), ()> = table!("clues");
 /// A file → the one to which it belongs; itself, if it is never shown on its own and belongs to none.
 pub(super) const HEADS: TableDefinition<Id, Id> = table!("heads");
@@ -226,12 +226,12 @@ pub(super) fn mark(hash: BlockHash) -> u64 {
 }
 
 /// The photo that an edit added, from a row of [`STEPS`].
-pub(super) fn added(bytes: &[u8]) -> Result<Option<PhotoId>, CatalogError> {
+pub(super) fn added(bytes: &[u8]) -> Result<Option<FileHash>, CatalogError> {
     if bytes.is_empty() {
         return Ok(None);
     }
     let id = bytes.try_into().map_err(|_| CatalogError::Row("steps"))?;
-    Ok(Some(PhotoId(id)))
+    Ok(Some(FileHash(id)))
 }
 
 /// The key of an edit in [`UNDONE`] and [`ADOPTED`].

@@ -3,7 +3,6 @@
 mod chain;
 mod checkpoint;
 mod household;
-mod items;
 mod labels;
 mod later;
 mod levels;
@@ -15,45 +14,46 @@ mod together;
 mod undo;
 mod unlisted;
 mod view;
+mod whole_photos;
 
 use std::fs;
 
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::label::LabelKind;
-use kinfolio_edits::payload::{Change, LibraryEdit};
+use kinfolio_edits::payload::{LibraryEdit, PhotoChange};
 use kinfolio_edits::photo::{FieldValue, HistoryEvent};
-use kinfolio_edits::photo_id::PhotoId;
 use kinfolio_metadata::{Kind, WallTime};
 
 use crate::{Catalog, CatalogError};
 
 use chain::{Chain, photo, tagged};
 
-fn id(n: u8) -> PhotoId {
-    PhotoId([n; 32])
+fn id(n: u8) -> FileHash {
+    FileHash([n; 32])
 }
 
 fn open(dir: &tempfile::TempDir) -> Catalog {
     Catalog::open(dir.path()).unwrap()
 }
 
-fn change(ids: &[PhotoId], change: Change) -> LibraryEdit {
+fn change(ids: &[FileHash], change: PhotoChange) -> LibraryEdit {
     LibraryEdit::Change {
         photos: ids.to_vec(),
         change,
     }
 }
 
-fn add_tag(tag: &str) -> Change {
-    Change {
+fn add_tag(tag: &str) -> PhotoChange {
+    PhotoChange {
         add_tags: vec![tag.to_owned()],
-        ..Change::default()
+        ..PhotoChange::default()
     }
 }
 
-fn trash(trash: bool) -> Change {
-    Change {
+fn trash(trash: bool) -> PhotoChange {
+    PhotoChange {
         trash: Some(trash),
-        ..Change::default()
+        ..PhotoChange::default()
     }
 }
 
@@ -122,14 +122,14 @@ fn a_record_combines_file_metadata_and_annotations() {
     let mut chain = Chain::founded();
     chain.block(1, 0, &[tagged(1, "2019-07-14T10:00:00", &["b", "a"])]);
     let at: WallTime = "2001-02-03T04:05:06+01:00".parse().unwrap();
-    let annotations = Change {
+    let annotations = PhotoChange {
         caption: Some("Sunset".into()),
         rating: Some(4),
         favorite: Some(true),
         taken_at: Some(at),
         position: Some(None),
         remove_tags: vec!["b".into()],
-        ..Change::default()
+        ..PhotoChange::default()
     };
     chain.block(2, 1, &[change(&[id(1)], annotations)]);
     catalog.apply(chain.blocks()).unwrap();
@@ -166,9 +166,9 @@ fn histories_keep_both_sides_of_a_conflict() {
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
     let mut chain = Chain::founded();
-    let caption = |text: &str| Change {
+    let caption = |text: &str| PhotoChange {
         caption: Some(text.into()),
-        ..Change::default()
+        ..PhotoChange::default()
     };
     chain.block(1, 0, &[photo(1, "2019-07-14T10:00:00")]);
     chain.block(1, 1, &[change(&[id(1)], caption("mine"))]);
@@ -256,7 +256,7 @@ fn the_index_receives_each_change_once() {
     chain.block(1, 1, &[photo(4, "2019-07-14")]);
     chain.block(1, 2, &[change(&[id(2)], add_tag("x"))]);
     catalog.apply(chain.blocks()).unwrap();
-    let check = |from, limit, ids: &[PhotoId], upto| {
+    let check = |from, limit, ids: &[FileHash], upto| {
         assert_eq!(
             catalog.changed_since(from, limit).unwrap(),
             (ids.to_vec(), Some(upto))
@@ -409,7 +409,7 @@ fn an_invalid_catalogue_file_requires_a_rebuild() {
 
 #[test]
 fn the_catalogue_tracks_which_device_holds_each_original_and_since_when() {
-    let verified = |from, height, verified_ms, missing: &[PhotoId], more| LibraryEdit::Verified {
+    let verified = |from, height, verified_ms, missing: &[FileHash], more| LibraryEdit::Verified {
         from,
         height,
         verified_ms,
@@ -463,7 +463,7 @@ fn the_catalogue_tracks_which_device_holds_each_original_and_since_when() {
 
 #[test]
 fn the_catalogue_tracks_which_bucket_holds_each_original_and_since_when() {
-    let stored = |bucket: &str, originals: &[PhotoId], verified_ms| LibraryEdit::Stored {
+    let stored = |bucket: &str, originals: &[FileHash], verified_ms| LibraryEdit::Stored {
         bucket: bucket.to_owned(),
         originals: originals.to_vec(),
         generation: 0,
@@ -490,7 +490,7 @@ fn the_catalogue_tracks_which_bucket_holds_each_original_and_since_when() {
     check(1, &[("s3://a", 5)]);
     check(2, &[("az://b", 6), ("s3://a", 7)]);
     check(3, &[]);
-    let missing = |bucket: &str| -> Vec<PhotoId> {
+    let missing = |bucket: &str| -> Vec<FileHash> {
         let ids = [id(1), id(2), id(3)];
         let missing = snapshot.not_stored(bucket, &ids).unwrap();
         missing.into_iter().map(|(id, _)| id).collect()

@@ -1,13 +1,13 @@
 //! The files that a timeline may leave out, and their share in the counts.
 //!
-//! If one file of an item is hidden or archived, all are. So the video of a hidden Live Photo is hidden however late it
+//! If one file of a photo is hidden or archived, all are. So the video of a hidden Live Photo is hidden however late it
 //! arrives. The other tables include these files, and readers leave them out.
 
 use std::ops::Range;
 
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::label::LabelKind;
 use kinfolio_edits::merge::Visibility;
-use kinfolio_edits::photo_id::PhotoId;
 use serde::{Deserialize, Serialize};
 
 use crate::CatalogError;
@@ -45,7 +45,7 @@ impl Apart {
 
     pub(super) fn read(
         table: &impl ReadableTable<Id, &'static [u8]>,
-        id: &PhotoId,
+        id: &FileHash,
     ) -> Result<Option<Self>, CatalogError> {
         Ok(Entry::read(table, id)?.map(|entry| entry.apart))
     }
@@ -79,7 +79,7 @@ impl Entry {
 
     pub(super) fn read(
         table: &impl ReadableTable<Id, &'static [u8]>,
-        id: &PhotoId,
+        id: &FileHash,
     ) -> Result<Option<Self>, CatalogError> {
         let entry = table.get(&id.0)?;
         entry
@@ -88,10 +88,10 @@ impl Entry {
     }
 }
 
-/// What is set for all files of the item that contains this one.
+/// What is set for all files of the photo that contains this one.
 pub(super) fn visibility(
     table: &impl ReadableTable<Id, &'static [u8]>,
-    id: &PhotoId,
+    id: &FileHash,
 ) -> Result<Visibility, CatalogError> {
     Ok(Entry::read(table, id)?
         .map(|entry| entry.visibility)

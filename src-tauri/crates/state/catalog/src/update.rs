@@ -3,7 +3,7 @@
 use std::sync::atomic::Ordering;
 
 use kinfolio_chain::{Batch, Block, DeviceId, Height, Summary};
-use kinfolio_edits::photo_id::PhotoId;
+use kinfolio_edits::ids::FileHash;
 use redb::{Durability, WriteTransaction};
 
 use crate::replay::BlockReplay;
@@ -23,7 +23,7 @@ pub struct Update<'c> {
     transaction: WriteTransaction,
     next: Height,
     edits: u64,
-    changed: Vec<PhotoId>,
+    changed: Vec<FileHash>,
 }
 
 impl Catalog {

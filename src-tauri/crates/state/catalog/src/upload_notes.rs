@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use kinfolio_chain::Height;
-use kinfolio_edits::photo_id::PhotoId;
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::upload_note::{InboxFile, SenderId, Sha1, UploadNote};
 
 use crate::storage::ReadableTable;
@@ -65,13 +65,13 @@ pub(super) fn rows(note: &UploadNote) -> Vec<Row> {
     }
 }
 
-fn photo_at_end(key: &[u8]) -> Option<PhotoId> {
-    key.last_chunk().copied().map(PhotoId)
+fn photo_at_end(key: &[u8]) -> Option<FileHash> {
+    key.last_chunk().copied().map(FileHash)
 }
 
 fn inbox_file(value: &[u8]) -> Option<InboxFile> {
     Some(InboxFile {
-        photo: PhotoId(*value.first_chunk()?),
+        photo: FileHash(*value.first_chunk()?),
         modified_ms: i64::from_be_bytes(*value.last_chunk()?),
     })
 }
@@ -106,14 +106,14 @@ impl View {
     }
 
     /// The SHA-1 of an original, once it is recorded.
-    pub fn sha1(&self, photo: &PhotoId) -> Result<Option<Sha1>, CatalogError> {
+    pub fn sha1(&self, photo: &FileHash) -> Result<Option<Sha1>, CatalogError> {
         Ok(self
             .note(&key(SHA1, &photo.0, &[]))?
             .and_then(|sha1| sha1.try_into().ok()))
     }
 
     /// The photos whose SHA-1 begins with these bytes.
-    pub fn with_sha1(&self, beginning: &[u8]) -> Result<Vec<PhotoId>, CatalogError> {
+    pub fn with_sha1(&self, beginning: &[u8]) -> Result<Vec<FileHash>, CatalogError> {
         let prefix = key(BY_SHA1, beginning, &[]);
         Ok(self
             .notes(&prefix, usize::MAX)?
@@ -123,12 +123,12 @@ impl View {
     }
 
     /// Whether a sender has uploaded a photo.
-    pub fn is_from(&self, sender: SenderId, photo: &PhotoId) -> Result<bool, CatalogError> {
+    pub fn is_from(&self, sender: SenderId, photo: &FileHash) -> Result<bool, CatalogError> {
         Ok(self.note(&key(RECEIVED, &sender.0, &photo.0))?.is_some())
     }
 
     /// The [`uploader`](crate::PhotoAdded::uploader) of a photo. Sending its bytes again does not change that.
-    pub fn uploader(&self, photo: &PhotoId) -> Result<Option<SenderId>, CatalogError> {
+    pub fn uploader(&self, photo: &FileHash) -> Result<Option<SenderId>, CatalogError> {
         Ok(self.row(photo)?.and_then(|row| row.clues().uploader))
     }
 
@@ -142,13 +142,13 @@ impl View {
     }
 
     /// The uploads of a sender, by id.
-    pub fn uploads(&self, sender: SenderId) -> Result<Vec<PhotoId>, CatalogError> {
+    pub fn uploads(&self, sender: SenderId) -> Result<Vec<FileHash>, CatalogError> {
         let rows = self.notes(&key(RECEIVED, &sender.0, &[]), usize::MAX)?;
         Ok(rows.keys().filter_map(|key| photo_at_end(key)).collect())
     }
 
     /// The uploads of a sender that are not in the chain yet.
-    pub fn pending_uploads(&self, sender: SenderId) -> Result<Vec<PhotoId>, CatalogError> {
+    pub fn pending_uploads(&self, sender: SenderId) -> Result<Vec<FileHash>, CatalogError> {
         let Some(table) = self
             .transaction
             .open_table(tables::UPLOAD_NOTES)?

@@ -6,21 +6,21 @@
 mod adoption;
 mod changes;
 mod content;
-mod items;
 mod month;
 mod pending;
 mod people;
 mod place_consent;
 mod undoing;
+mod whole_photos;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinfolio_edits::album::Album;
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::label::LabelKind;
 use kinfolio_edits::merge::PENDING;
 use kinfolio_edits::payload::{ActionName, DecodedEdit, LibraryEdit};
 use kinfolio_edits::photo::{Action, ActionKind};
-use kinfolio_edits::photo_id::PhotoId;
 use kinfolio_edits::settings::{NamedToken, TokenHash};
 use kinfolio_metadata::Adjustments;
 
@@ -111,18 +111,18 @@ impl View {
     }
 
     /// Whether pending edits touch this photo.
-    pub fn is_pending(&self, id: &PhotoId) -> Result<bool, CatalogError> {
+    pub fn is_pending(&self, id: &FileHash) -> Result<bool, CatalogError> {
         Ok(self.last_batch.is_some() && self.row(id)?.is_some_and(|row| row.changed >= PENDING))
     }
 
     /// Whether the photo was added by a pending edit.
-    pub fn is_pending_photo(&self, id: &PhotoId) -> Result<bool, CatalogError> {
+    pub fn is_pending_photo(&self, id: &FileHash) -> Result<bool, CatalogError> {
         Ok(self.last_batch.is_some()
             && self.row(id)?.is_some_and(|row| row.added.block().is_none()))
     }
 
     /// The photos in the order in which they are changed or read fastest.
-    pub fn in_import_order(&self, photos: Vec<PhotoId>) -> Result<Vec<PhotoId>, CatalogError> {
+    pub fn in_import_order(&self, photos: Vec<FileHash>) -> Result<Vec<FileHash>, CatalogError> {
         self.rows()?.in_import_order(photos)
     }
 
@@ -167,7 +167,7 @@ impl View {
     }
 
     /// How a photo is shown. This is faster than reading its record.
-    pub fn adjustments(&self, id: &PhotoId) -> Result<Adjustments, CatalogError> {
+    pub fn adjustments(&self, id: &FileHash) -> Result<Adjustments, CatalogError> {
         Ok(self
             .row(id)?
             .map(|row| row.annotations.adjustments())

@@ -3,9 +3,9 @@
 
 mod copies;
 mod household;
-mod items;
 mod photos;
 mod unlisted;
+mod whole_photos;
 
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicU64;
@@ -24,9 +24,9 @@ use crate::state::{EditPosition, Step};
 use crate::storage::{ReadableTable, Table, Writer};
 use crate::tables::{Action, Device, Id};
 use crate::{CatalogError, tables};
-use crate::{PhotoId, Undone};
-use items::ItemTables;
+use crate::{FileHash, Undone};
 use unlisted::Unlisted;
+use whole_photos::WholePhotoTables;
 
 /// The tables that record where originals are.
 type CopyTables<'t> = Copies<
@@ -44,7 +44,7 @@ pub(super) struct Tables<'t> {
     pub(super) labels: Labels<'t>,
     history: Table<'t, (u64, Id, u64, u32), &'static [u8]>,
     /// New rows of `history`. They are written with their photos, in the order of their keys.
-    new_history: BTreeMap<(PhotoId, EditPosition), Vec<u8>>,
+    new_history: BTreeMap<(FileHash, EditPosition), Vec<u8>>,
     edits: Table<'t, (u64, u32), &'static [u8]>,
     steps: Table<'t, (Device, Action, u64, u32), &'static [u8]>,
     actions: Table<'t, (Device, u64, u32), Action>,
@@ -55,7 +55,7 @@ pub(super) struct Tables<'t> {
     copies: CopyTables<'t>,
     leftovers: Table<'t, (&'static str, Id, u64), u64>,
     purged: Table<'t, (u64, Id), ()>,
-    items: ItemTables<'t>,
+    whole_photos: WholePhotoTables<'t>,
     unlisted: Unlisted<'t>,
     losses: Table<'t, (Id, &'static str), u64>,
     settings: Table<'t, &'static str, &'static [u8]>,
@@ -106,7 +106,7 @@ impl<'t> Tables<'t> {
             },
             leftovers: transaction.open_table(tables::LEFTOVERS)?,
             purged: transaction.open_table(tables::PURGED)?,
-            items: ItemTables::open(transaction)?,
+            whole_photos: WholePhotoTables::open(transaction)?,
             unlisted: Unlisted::open(transaction)?,
             losses: transaction.open_table(tables::LOSSES)?,
             settings,
@@ -188,7 +188,7 @@ impl<'t> Tables<'t> {
     }
 
     /// A photo's row.
-    pub(super) fn photo(&self, id: &PhotoId) -> Result<Option<PhotoRow>, CatalogError> {
+    pub(super) fn photo(&self, id: &FileHash) -> Result<Option<PhotoRow>, CatalogError> {
         self.photos.get(id)
     }
 
@@ -206,7 +206,7 @@ impl<'t> Tables<'t> {
     /// The effect of an edit on a photo.
     pub(super) fn history(
         &self,
-        id: &PhotoId,
+        id: &FileHash,
         at: EditPosition,
     ) -> Result<Option<HistoryRow>, CatalogError> {
         if let Some(row) = self.new_history.get(&(*id, at)) {
@@ -223,7 +223,7 @@ impl<'t> Tables<'t> {
     /// Records the effect of an edit on a photo.
     pub(super) fn put_history(
         &mut self,
-        id: &PhotoId,
+        id: &FileHash,
         at: EditPosition,
         row: &HistoryRow,
     ) -> Result<(), CatalogError> {

@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use kinfolio_catalog::{
-    CatalogError, ChangeError, CheckpointError, LabelError, LabelKind, PhotoId, SettingsError,
+    CatalogError, ChangeError, CheckpointError, FileHash, LabelError, LabelKind, SettingsError,
 };
 use kinfolio_common::files::is_disk_full;
 use kinfolio_node::{NodeError, ParseInvitationError, SubmitError};
@@ -96,7 +96,7 @@ pub enum LibraryError {
     #[error("there is no photo with the id {id}: search for it again")]
     PhotoUnknown {
         /// The requested id.
-        id: PhotoId,
+        id: FileHash,
     },
     /// The original was deleted on all devices.
     #[error(
@@ -104,13 +104,13 @@ pub enum LibraryError {
     )]
     Purged {
         /// The photo.
-        id: PhotoId,
+        id: FileHash,
     },
     /// The photo's record is here, but its original is not.
     #[error("the original of {id} {}", copy_locations(.added_by.as_deref(), .away, .bucket.as_deref(), .disk.as_deref()))]
     OriginalMissing {
         /// The photo.
-        id: PhotoId,
+        id: FileHash,
         /// The name of the device that added it, if it is still a member.
         added_by: Option<String>,
         /// The names of unreachable devices that may hold it.
@@ -124,7 +124,7 @@ pub enum LibraryError {
     #[error("the original of {id} could not be downloaded ({reason}): try again")]
     NotFetched {
         /// The photo.
-        id: PhotoId,
+        id: FileHash,
         /// The last error.
         reason: String,
     },
@@ -132,7 +132,7 @@ pub enum LibraryError {
     #[error("{id} has no preview: {reason}")]
     NoPreview {
         /// The photo.
-        id: PhotoId,
+        id: FileHash,
         /// The reason, for the user.
         reason: String,
     },

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 use kinfolio_node::BlockHash;
 
 /// Receives events. It must not block.
@@ -23,7 +23,7 @@ pub enum Event {
         /// The height that shows the change.
         height: u64,
         /// The photos. `None` if there are more than [`PHOTOS_NAMED_MAX`].
-        ids: Option<Vec<PhotoId>>,
+        ids: Option<Vec<FileHash>>,
     },
     /// A device came online or went offline, or the household's members changed.
     Devices {

@@ -8,7 +8,7 @@ use std::ops::Range;
 use async_trait::async_trait;
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
-use kinfolio_catalog::{Photo, PhotoId};
+use kinfolio_catalog::{FileHash, PhotoFile};
 use kinfolio_search::Query;
 use kinfolio_stores::PreviewSize;
 use tokio::sync::watch;
@@ -52,7 +52,7 @@ pub trait BackupPlace: Send + Sync {
     }
 
     /// Whether the provider of the backup with this name has archived this original, so that a restore cannot read it.
-    fn is_archived(&self, _name: &str, _id: &PhotoId) -> bool {
+    fn is_archived(&self, _name: &str, _id: &FileHash) -> bool {
         false
     }
 
@@ -107,30 +107,30 @@ pub enum Presence {
 #[async_trait]
 pub trait BackupCopies: Send + Sync {
     /// The verified bytes of an original from `offset` on. `None` if the backup lacks it, or if none is set.
-    async fn fetch(&self, id: PhotoId, size: u64, offset: u64) -> Result<Option<ByteStream>>;
+    async fn fetch(&self, id: FileHash, size: u64, offset: u64) -> Result<Option<ByteStream>>;
 
     /// The same from the backup that this device was restored from. The household may use another one.
     async fn fetch_from_origin(
         &self,
-        id: PhotoId,
+        id: FileHash,
         size: u64,
         offset: u64,
     ) -> Result<Option<ByteStream>>;
 
     /// Gets the previews of a pending photo. Returns whether they are here now.
-    async fn fetch_previews(&self, id: PhotoId) -> Result<bool>;
+    async fn fetch_previews(&self, id: FileHash) -> Result<bool>;
 
     /// Looks at the backup's address now.
     async fn look(&self) -> Presence;
 
     /// The name of the backup, if it has a good copy right now. That copy was last verified at `verified_ms`.
-    async fn holds_now(&self, id: PhotoId, size: u64, verified_ms: i64) -> Result<Option<String>>;
+    async fn holds_now(&self, id: FileHash, size: u64, verified_ms: i64) -> Result<Option<String>>;
 
     /// Whether the backup answers and has no good copy.
-    async fn lacks(&self, id: PhotoId, size: u64) -> Result<bool>;
+    async fn lacks(&self, id: FileHash, size: u64) -> Result<bool>;
 
     /// Notes the originals that are missing there, while the ledger does not record this yet.
-    fn found_missing(&self, lost: &BTreeSet<PhotoId>);
+    fn found_missing(&self, lost: &BTreeSet<FileHash>);
 
     /// Notes that originals have arrived on this device without a new photo. The backup may need them.
     fn note_arrived(&self, count: u64);
@@ -149,19 +149,19 @@ pub trait BackupCopies: Send + Sync {
 #[async_trait]
 pub trait PhotoFiles: Send + Sync {
     /// Streams an original, or the part in `range`.
-    async fn original(&self, photo: &Photo, range: Option<Range<u64>>) -> Result<ByteStream>;
+    async fn original(&self, photo: &PhotoFile, range: Option<Range<u64>>) -> Result<ByteStream>;
 
     /// Makes sure that an intact original is on this device.
-    async fn fetch_original(&self, photo: &Photo) -> Result<()>;
+    async fn fetch_original(&self, photo: &PhotoFile) -> Result<()>;
 
     /// Downloads an original again if it turns out to be damaged. Returns whether that helped.
-    async fn repair_if_damaged(&self, id: PhotoId) -> Result<bool>;
+    async fn repair_if_damaged(&self, id: FileHash) -> Result<bool>;
 
     /// A preview as an upright JPEG. If nobody has one, the original is downloaded for it.
-    async fn preview(&self, id: PhotoId, size: PreviewSize) -> Result<Bytes>;
+    async fn preview(&self, id: FileHash, size: PreviewSize) -> Result<Bytes>;
 
     /// The same, but no original is downloaded.
-    async fn available_preview(&self, id: PhotoId, size: PreviewSize) -> Result<Bytes>;
+    async fn available_preview(&self, id: FileHash, size: PreviewSize) -> Result<Bytes>;
 }
 
 /// What was recognised in photos, for searches.
@@ -177,7 +177,7 @@ pub trait Findings: Send + Sync {
     ///
     /// # Errors
     /// The findings cannot be read.
-    fn looks(&self) -> Result<BTreeMap<PhotoId, Look>>;
+    fn looks(&self) -> Result<BTreeMap<FileHash, Look>>;
 }
 
 /// What a picture looks like that is hardly a photo.

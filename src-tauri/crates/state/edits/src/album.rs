@@ -12,8 +12,8 @@ use serde::{Deserialize, Serialize};
 
 pub use crate::author::Renames;
 use crate::author::{Author, Stamp};
+use crate::ids::FileHash;
 use crate::label::LabelKind;
-use crate::photo_id::PhotoId;
 pub use crate::settings_error::SEQUENCE_MAX;
 use crate::settings_error::{SEARCH_CHARS_MAX, SettingsError};
 use crate::writer::{Writer, supersede};
@@ -79,13 +79,13 @@ pub struct Album {
     /// The order of its photos.
     pub order: AlbumOrder,
     /// The photo that people chose as its cover.
-    pub cover: Option<PhotoId>,
+    pub cover: Option<FileHash>,
     /// The folder that it is listed in.
     pub folder: Option<String>,
     /// A query whose results belong to it too.
     pub search: Option<String>,
     /// The photos that come first in the manual order.
-    pub sequence: Vec<PhotoId>,
+    pub sequence: Vec<FileHash>,
     /// Its links, including expired ones.
     pub links: BTreeMap<LinkHash, Link>,
 }
@@ -96,17 +96,17 @@ pub enum AlbumSetting {
     /// [`Album::order`]
     Order(AlbumOrder),
     /// [`Album::cover`]
-    Cover(Option<PhotoId>),
+    Cover(Option<FileHash>),
     /// [`Album::folder`]
     Folder(Option<String>),
     /// [`Album::search`]
     Search(Option<String>),
     /// [`Album::sequence`]
-    Sequence(Vec<PhotoId>),
+    Sequence(Vec<FileHash>),
     /// How the sequence in the same edit came about, so that the moves of several people all count.
     Moved {
         /// The photos that were moved.
-        photos: Vec<PhotoId>,
+        photos: Vec<FileHash>,
         /// Whether the order was manual before.
         was_manual: bool,
     },
@@ -250,7 +250,7 @@ impl AlbumLog {
     }
 
     /// The sequence that counts for an album, with the edit that wrote it.
-    fn sequence(&self, album: Option<&str>, renames: &Renames) -> Option<(&Stamp, &[PhotoId])> {
+    fn sequence(&self, album: Option<&str>, renames: &Renames) -> Option<(&Stamp, &[FileHash])> {
         self.0.iter().rev().find_map(|entry| match &entry.setting {
             AlbumSetting::Sequence(photos) if entry.album(renames).as_deref() == album => {
                 Some((&entry.by.stamp, &photos[..]))
@@ -282,7 +282,7 @@ impl AlbumLog {
 }
 
 /// Repeats a move in the `current` sequence. `result` is what the move gave its author.
-fn with_move(current: &[PhotoId], moved: &[PhotoId], result: &[PhotoId]) -> Vec<PhotoId> {
+fn with_move(current: &[FileHash], moved: &[FileHash], result: &[FileHash]) -> Vec<FileHash> {
     let mut placed: HashSet<_> = moved.iter().collect();
     let next = result
         .iter()

@@ -4,9 +4,9 @@
 use kinfolio_chain::{DeviceId, EditId, Height, Incarnation};
 use serde::{Deserialize, Serialize};
 
+use crate::ids::{ActionId, ActionName};
 use crate::label::{LabelKind, LabelRename};
 use crate::level::FeatureLevel;
-use crate::photo_id::{ActionId, ActionName};
 
 /// The height of the first pending batch. The others follow it, and no chain ever reaches it.
 pub const PENDING: Height = 1 << 40;

@@ -7,8 +7,8 @@ use std::collections::HashMap;
 
 use sha2::{Digest, Sha256};
 
+use crate::ids::FileHash;
 use crate::photo::TimelineRow;
-use crate::photo_id::PhotoId;
 use kinfolio_metadata::{Kind, Metadata, Precision};
 
 /// Longest pause within a burst in milliseconds. For cameras that store whole seconds, this allows consecutive
@@ -26,7 +26,7 @@ pub const DISTANCE_MAX: u32 = 20;
 ///
 /// Rows must be in the order of the timeline, newest first. A burst across the end of a month is split into one burst
 /// on either side.
-pub fn of(rows: &[TimelineRow]) -> Vec<Option<PhotoId>> {
+pub fn of(rows: &[TimelineRow]) -> Vec<Option<FileHash>> {
     let mut bursts = vec![None; rows.len()];
     let mut running: HashMap<u32, Vec<usize>> = HashMap::new();
     let mut close = |burst: &[usize]| {
@@ -103,7 +103,7 @@ mod tests {
     fn row(n: u8, wall_ms: i64, camera: u32, likeness: Option<u64>) -> TimelineRow {
         TimelineRow {
             adjustments: kinfolio_metadata::Adjustments::default(),
-            id: PhotoId([n; 32]),
+            id: FileHash([n; 32]),
             taken_at: WallTime {
                 wall_ms,
                 ..WallTime::default()

@@ -18,23 +18,23 @@ pub struct Conflict {
 /// A field of a photo with a single value.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Field {
-    /// [`Change::caption`](crate::Change::caption).
+    /// [`PhotoChange::caption`](crate::PhotoChange::caption).
     Caption,
-    /// [`Change::title`](crate::Change::title).
+    /// [`PhotoChange::title`](crate::PhotoChange::title).
     Title,
-    /// [`Change::rating`](crate::Change::rating).
+    /// [`PhotoChange::rating`](crate::PhotoChange::rating).
     Rating,
-    /// [`Change::favorite`](crate::Change::favorite).
+    /// [`PhotoChange::favorite`](crate::PhotoChange::favorite).
     Favorite,
-    /// [`Change::taken_at`](crate::Change::taken_at).
+    /// [`PhotoChange::taken_at`](crate::PhotoChange::taken_at).
     TakenAt,
-    /// [`Change::position`](crate::Change::position).
+    /// [`PhotoChange::position`](crate::PhotoChange::position).
     Position,
-    /// [`Change::trash`](crate::Change::trash).
+    /// [`PhotoChange::trash`](crate::PhotoChange::trash).
     Trash,
-    /// [`Change::adjustments`](crate::Change::adjustments).
+    /// [`PhotoChange::adjustments`](crate::PhotoChange::adjustments).
     Adjustments,
-    /// One of [`Change::fields`](crate::Change::fields).
+    /// One of [`PhotoChange::fields`](crate::PhotoChange::fields).
     Own(String),
 }
 

@@ -31,18 +31,18 @@ impl FeatureLevel {
     pub const READ_AGAIN: Self = Self(2);
     /// [`Settings::time_zone`](crate::Settings::time_zone) is supported.
     pub const TIME_ZONE: Self = Self(2);
-    /// [`Change::separate`](crate::Change::separate) is supported.
+    /// [`PhotoChange::separate`](crate::PhotoChange::separate) is supported.
     pub const SEPARATED_FILES: Self = Self(2);
     /// [`Settings::tokens`](crate::Settings::tokens) and the version of the secrets are supported.
     pub const TOKENS: Self = Self(2);
-    /// [`Change::adjustments`](crate::Change::adjustments) is supported.
+    /// [`PhotoChange::adjustments`](crate::PhotoChange::adjustments) is supported.
     pub const ADJUSTMENTS: Self = Self(2);
     /// The settings of albums, their links and the public address are supported.
     pub const ALBUM_SETTINGS: Self = Self(2);
     /// Tokens of phones, the setting that allows them, and [`LibraryEdit::Uploads`](crate::LibraryEdit::Uploads) are
     /// supported.
     pub const PHONES: Self = Self(2);
-    /// [`Change::faces`](crate::Change::faces), birthdays and the switches of recognition are supported.
+    /// [`PhotoChange::faces`](crate::PhotoChange::faces), birthdays and the switches of recognition are supported.
     pub const RECOGNITION: Self = Self(2);
     /// An edit can name pending edits that its author had seen, and no rule depends on where a block ends.
     pub const SEEN_PENDING: Self = Self(3);
@@ -68,7 +68,7 @@ impl FeatureLevel {
     pub const FOLDERS: Self = Self(3);
     /// Guessed values and answers to proposals are supported.
     pub const PROPOSALS: Self = Self(3);
-    /// [`Change::title`](crate::Change::title) is supported, and so is a title in a file that is read again.
+    /// [`PhotoChange::title`](crate::PhotoChange::title) is supported, and so is a title in a file that is read again.
     pub const TITLES: Self = Self(3);
     /// [`Adjustments::colours`](crate::Adjustments::colours) is supported.
     pub const COLOURS: Self = Self(3);

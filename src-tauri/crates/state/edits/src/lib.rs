@@ -9,7 +9,7 @@ pub mod burst;
 mod conflict;
 pub mod field;
 pub mod guess;
-pub mod item;
+pub mod ids;
 pub mod label;
 pub mod level;
 pub mod merge;
@@ -17,12 +17,12 @@ pub mod own_place;
 pub mod payload;
 pub mod people;
 pub mod photo;
-pub mod photo_id;
 mod register;
 pub mod settings;
 mod settings_error;
 mod span;
 pub mod upload_note;
+pub mod whole_photo;
 mod writer;
 
 pub use kinfolio_chain::{DeviceId, Edit, EditId, Height};
@@ -34,20 +34,20 @@ pub use kinfolio_metadata::{
 
 pub use field::{FieldError, FieldType};
 pub use guess::{Answer, Guess, GuessSource};
-pub use item::{Regrouped, Role};
+pub use ids::{ActionId, FileHash, ImportId};
 pub use label::{LabelError, LabelKind, LabelRename};
 pub use level::{FeatureLevel, Levels};
 pub use own_place::{OwnPlace, PlaceChange};
 pub use payload::{
-    ActionName, BackupFolder, Change, ChangeError, DecodedEdit, EditContext, LibraryEdit,
-    PhotoAdded, edits_by_device, labels, library_edits, photos_added,
+    ActionName, BackupFolder, ChangeError, DecodedEdit, EditContext, LibraryEdit, PhotoAdded,
+    PhotoChange, edits_by_device, labels, library_edits, photos_added,
 };
 pub use photo::{
     Action, ActionKind, Conflict, Field, FieldValue, HistoryEntry, HistoryEvent, LabelCount,
-    MonthCount, Part, Photo, TimelineRow, Undone, Written,
+    MonthCount, Part, PhotoFile, TimelineRow, Undone, Written,
 };
-pub use photo_id::{ActionId, ImportId, PhotoId};
 pub use settings::{
     Placement, Setting, SettingConflict, Settings, SettingsChange, SettingsError, Span,
 };
 pub use upload_note::{InboxFile, SenderId, Sha1, UploadNote};
+pub use whole_photo::{Regrouped, Role};

@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use crate::conflict::{Conflict, Field, Written};
 use crate::guess::{Answer, Guess};
 use crate::label::{LabelKind, LabelRename};
-use crate::payload::Change;
+use crate::payload::PhotoChange;
 use crate::people::MarkLog;
 use kinfolio_metadata::{Adjustments, Position, WallTime};
 
@@ -99,7 +99,7 @@ impl Annotations {
         (!written.is_empty()).then(|| PreviousValues::of_labels(moved.list, written))
     }
 
-    fn apply_labels(&mut self, author: &Author, change: &Change, names: &Names) {
+    fn apply_labels(&mut self, author: &Author, change: &PhotoChange, names: &Names) {
         for list in LabelKind::ALL {
             let labels = self.labels_mut(list);
             for label in change.removes(list) {
@@ -116,7 +116,7 @@ impl Annotations {
     pub(crate) fn offer(
         &mut self,
         author: &Author,
-        change: &Change,
+        change: &PhotoChange,
         names: &Names,
     ) -> PreviousValues {
         let before = PreviousValues::of(self, change);
@@ -153,7 +153,7 @@ impl Annotations {
     }
 
     /// Applies an edit. Returns the replaced values that its author had not seen, and the data needed to undo it.
-    pub fn apply(&mut self, author: &Author, change: &Change, names: &Names) -> Effect {
+    pub fn apply(&mut self, author: &Author, change: &PhotoChange, names: &Names) -> Effect {
         let before = PreviousValues::of(self, change);
         self.apply_labels(author, change, names);
         let mut unseen = Vec::new();

@@ -13,15 +13,15 @@ use kinfolio_chain::{Batch, Block, DeviceId, Height, Payload, Summary};
 pub use kinfolio_common::limits::CAPTION_CHARS_MAX;
 use kinfolio_metadata::{Drawing, Metadata};
 
+pub use crate::ids::ActionName;
+use crate::ids::{ActionId, FileHash, ImportId};
 use crate::label::{LabelKind, LabelRename};
 use crate::level::FeatureLevel;
 use crate::own_place::PlaceChange;
-pub use crate::photo_id::ActionName;
-use crate::photo_id::{ActionId, ImportId, PhotoId};
 use crate::settings::SettingsChange;
 use crate::upload_note::{SenderId, UploadNote};
 
-pub use change::{Change, ChangeError, labels};
+pub use change::{ChangeError, PhotoChange, labels};
 pub use wire::DecodeError;
 
 /// The highest rating; 0 means none.
@@ -35,18 +35,18 @@ pub enum LibraryEdit {
     /// One change to any number of photos.
     Change {
         /// Which photos.
-        photos: Vec<PhotoId>,
+        photos: Vec<FileHash>,
         /// What changes on each of them.
-        change: Change,
+        change: PhotoChange,
     },
     /// Details from a file whose photo is already in the library. Labels are added and empty values are filled.
     /// Existing values stay, and different ones from the file are kept beside them as conflicts. Needs
     /// [`FeatureLevel::FOUND_VALUES`].
     Found {
         /// Which photos.
-        photos: Vec<PhotoId>,
+        photos: Vec<FileHash>,
         /// Details that apply to each of them.
-        change: Change,
+        change: PhotoChange,
     },
     /// A later version has read the files of photos again. The result replaces what was read before, once per photo
     /// and revision. Changes by people stay. Needs [`FeatureLevel::READ_AGAIN`].
@@ -54,13 +54,13 @@ pub enum LibraryEdit {
         /// The [`READING_REVISION`](kinfolio_metadata::READING_REVISION) of that version.
         revision: u32,
         /// Which photos.
-        photos: Vec<PhotoId>,
+        photos: Vec<FileHash>,
         /// What was read; `None` if nothing is better than before. Without EXIF fields, the existing ones stay.
         metadata: Option<Box<Metadata>>,
     },
     /// The picture of a photo that [is undrawn](Metadata::is_undrawn) was decoded. Any other stays as it is. It is no
     /// work on the photo, and cannot be undone.
-    Drawn(PhotoId, Drawing),
+    Drawn(FileHash, Drawing),
     /// A label was created, with or without photos.
     LabelMade {
         /// Its list.
@@ -76,7 +76,7 @@ pub enum LibraryEdit {
         /// The bucket's address.
         bucket: String,
         /// Which originals.
-        originals: Vec<PhotoId>,
+        originals: Vec<FileHash>,
         /// Their generation: 0, or the height at which they were purged before they were added again.
         generation: Height,
         /// When the last of them was verified, in Unix milliseconds.
@@ -87,7 +87,7 @@ pub enum LibraryEdit {
         /// The bucket's address.
         bucket: String,
         /// Which originals.
-        originals: Vec<PhotoId>,
+        originals: Vec<FileHash>,
         /// Their generation, as in [`LibraryEdit::Stored`].
         generation: Height,
         /// The chain height that the author had seen when the deletion started.
@@ -102,7 +102,7 @@ pub enum LibraryEdit {
         /// When the check finished, in Unix milliseconds.
         verified_ms: i64,
         /// Originals that are missing or damaged.
-        missing: Vec<PhotoId>,
+        missing: Vec<FileHash>,
         /// Whether this continues the report of the previous edit.
         more: bool,
     },
@@ -110,16 +110,16 @@ pub enum LibraryEdit {
     /// known, so that the last copy is never dropped.
     Kept {
         /// Originals that were downloaded and verified.
-        held: Vec<PhotoId>,
+        held: Vec<FileHash>,
         /// Originals that the author no longer wants to keep.
-        dropped: Vec<PhotoId>,
+        dropped: Vec<FileHash>,
         /// When the last downloaded original was hashed, in Unix milliseconds.
         verified_ms: i64,
     },
     /// Recorded copies of originals are missing or damaged. This always takes effect, even for the last copy.
     Lost {
         /// The originals.
-        originals: Vec<PhotoId>,
+        originals: Vec<FileHash>,
         /// The address of the bucket without these copies; `None`: the author has lost its own.
         bucket: Option<String>,
     },
@@ -127,24 +127,24 @@ pub enum LibraryEdit {
     /// lost either. [`LibraryEdit::Lost`] ends that. Write it with [`LibraryEdit::left_in_place`].
     InPlace {
         /// The originals.
-        originals: Vec<PhotoId>,
+        originals: Vec<FileHash>,
     },
     /// Originals are deleted on all devices, but only those of photos in the trash. The records and their histories
     /// stay.
     Purged {
         /// The photos to purge.
-        photos: Vec<PhotoId>,
+        photos: Vec<FileHash>,
     },
     /// A further source has brought the files of these photos, and was told that they are there. Undoing their import
     /// no longer moves them to the trash. Needs [`FeatureLevel::WHOLE_PHOTOS`].
     Delivered {
         /// Which photos.
-        photos: Vec<PhotoId>,
+        photos: Vec<FileHash>,
     },
     /// The files of these photos were also found in another folder. Needs [`FeatureLevel::FOLDERS`].
     FoundIn {
         /// Which photos.
-        photos: Vec<PhotoId>,
+        photos: Vec<FileHash>,
         /// The folder, relative to the imported path.
         folder: String,
     },
@@ -183,7 +183,7 @@ pub struct EditContext {
 impl LibraryEdit {
     /// The edits that say that originals are in place, for one batch. They need no feature level: older versions skip
     /// the second one, and learn from the first that the author has no copy.
-    pub fn left_in_place(originals: &[PhotoId]) -> [Bytes; 2] {
+    pub fn left_in_place(originals: &[FileHash]) -> [Bytes; 2] {
         let originals = originals.to_vec();
         let lost = Self::Lost {
             originals: originals.clone(),
@@ -265,7 +265,7 @@ pub fn library_edits(batch: &Batch) -> impl Iterator<Item = LibraryEdit> + '_ {
 #[derive(Clone, Debug, PartialEq)]
 pub struct PhotoAdded {
     /// The SHA-256 of the original's bytes.
-    pub id: PhotoId,
+    pub id: FileHash,
     /// The import that added it.
     pub import: ImportId,
     /// The token or link that added it, if that may not change the household's photos.

@@ -8,11 +8,11 @@ use serde::{Deserialize, Serialize};
 
 pub use crate::conflict::{Conflict, Field, FieldValue, Written};
 use crate::guess::{Answer, GuessSource};
-use crate::item::Role;
+use crate::ids::{FileHash, ImportId};
 use crate::label::{LabelKind, LabelRename};
 use crate::own_place::{OwnPlace, PlaceChange};
-use crate::payload::{ActionName, Change};
-use crate::photo_id::{ImportId, PhotoId};
+use crate::payload::{ActionName, PhotoChange};
+use crate::whole_photo::Role;
 
 /// The endings of what people write themselves, and of tracks.
 const DOCUMENTS: [&str; 14] = [
@@ -20,11 +20,12 @@ const DOCUMENTS: [&str; 14] = [
     "pages",
 ];
 
-/// A photo at the catalogue's height.
+/// The record of one file, at the catalogue's height. What people call a photo can have several files, as a Live Photo
+/// does: see [`crate::whole_photo`].
 #[derive(Clone, Debug, PartialEq)]
-pub struct Photo {
+pub struct PhotoFile {
     /// The SHA-256 of the original's bytes.
-    pub id: PhotoId,
+    pub id: FileHash,
     /// The import that first added it.
     pub import: ImportId,
     /// The file's name.
@@ -95,7 +96,7 @@ pub struct Photo {
     pub pending: bool,
 }
 
-impl Photo {
+impl PhotoFile {
     /// Whether it is a file that may contain or describe other photos of the library. Kinfolio does not know what is
     /// in an archive, a catalogue or an unknown file, so the rule lists only the files that are not.
     pub fn may_be_about_others(&self) -> bool {
@@ -152,7 +153,7 @@ impl Photo {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Part {
     /// The file's id.
-    pub id: PhotoId,
+    pub id: FileHash,
     /// What it is.
     pub role: Role,
 }
@@ -161,7 +162,7 @@ pub struct Part {
 #[derive(Clone, Debug, PartialEq)]
 pub struct TimelineRow {
     /// The photo's id.
-    pub id: PhotoId,
+    pub id: FileHash,
     /// The capture time.
     pub taken_at: WallTime,
     /// The kind of file.
@@ -182,7 +183,7 @@ pub struct TimelineRow {
     pub has_motion: bool,
     /// See [`Metadata::duration_ms`].
     pub duration_ms: Option<u64>,
-    /// The files that belong to it; only in a list of items.
+    /// The files that belong to it; only in a list of whole photos.
     pub parts: Vec<Part>,
     /// Whether it is a favourite.
     pub favorite: bool,
@@ -234,13 +235,13 @@ pub enum HistoryEvent {
     AddedAgain,
     /// The file was imported again with these details. They filled empty values; different ones are kept beside the
     /// existing values.
-    Found(Box<Change>),
+    Found(Box<PhotoChange>),
     /// A later version has read the file again, with this result.
     Reread(Box<Metadata>),
     /// The photo was changed.
     Changed {
         /// The change.
-        change: Box<Change>,
+        change: Box<PhotoChange>,
         /// Other values that the author had not seen.
         unseen: Vec<(Field, Written)>,
     },
@@ -275,7 +276,7 @@ pub enum ActionKind {
     /// Photos were added.
     Added,
     /// Photos were changed, all in the same way.
-    Changed(Box<Change>),
+    Changed(Box<PhotoChange>),
     /// A later version has read the files of photos again, and found better values.
     Reread,
     /// A label was created.

@@ -3,7 +3,7 @@
 
 use kinfolio_chain::Height;
 
-use crate::photo_id::PhotoId;
+use crate::ids::FileHash;
 
 kinfolio_common::hex_id!(
     /// Identifies a phone, a program or the guests of a link: the beginning of the hash of the token or link.
@@ -17,7 +17,7 @@ pub type Sha1 = [u8; 20];
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct InboxFile {
     /// Its content.
-    pub photo: PhotoId,
+    pub photo: FileHash,
     /// Its time as the sender gave it, in Unix milliseconds.
     pub modified_ms: i64,
 }
@@ -26,9 +26,9 @@ pub struct InboxFile {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum UploadNote {
     /// An original has this SHA-1.
-    Sha1(PhotoId, Sha1),
+    Sha1(FileHash, Sha1),
     /// A sender has uploaded a photo, whether it was new or not, at this time in Unix milliseconds.
-    Received(SenderId, PhotoId, i64),
+    Received(SenderId, FileHash, i64),
     /// A sender's inbox has this file at a path, or none any more.
     Inbox(SenderId, String, Option<InboxFile>),
     /// A session of a sender's app has received the changes up to a height.

@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 use tantivy::collector::{Collector, SegmentCollector};
 use tantivy::columnar::{Column, ColumnValues};
 use tantivy::{DocId, Score, SegmentOrdinal, SegmentReader};
@@ -28,14 +28,14 @@ const COMPARED_MAX: usize = 4_000;
 #[derive(Debug, Default)]
 pub struct Alike {
     /// The groups, each ordered by id.
-    pub groups: Vec<Vec<PhotoId>>,
+    pub groups: Vec<Vec<FileHash>>,
 }
 
 impl Alike {
-    pub(crate) fn of(mut pictures: Vec<(u64, PhotoId)>) -> Alike {
+    pub(crate) fn of(mut pictures: Vec<(u64, FileHash)>) -> Alike {
         pictures.sort_unstable_by_key(|(_, id)| *id);
         let likenesses: Vec<_> = pictures.iter().map(|(likeness, _)| *likeness).collect();
-        let mut groups: Vec<Vec<PhotoId>> = groups(&likenesses)
+        let mut groups: Vec<Vec<FileHash>> = groups(&likenesses)
             .into_iter()
             .map(|group| group.into_iter().map(|at| pictures[at].1).collect())
             .collect();
@@ -44,7 +44,7 @@ impl Alike {
     }
 
     /// All photos in the groups.
-    pub fn photos(&self) -> impl Iterator<Item = &PhotoId> {
+    pub fn photos(&self) -> impl Iterator<Item = &FileHash> {
         self.groups.iter().flatten()
     }
 }
@@ -97,7 +97,7 @@ fn join(above: &mut [usize], one: usize, other: usize) {
 pub(crate) struct LikenessCollector;
 
 impl Collector for LikenessCollector {
-    type Fruit = Vec<(u64, PhotoId)>;
+    type Fruit = Vec<(u64, FileHash)>;
     type Child = SegmentLikenesses;
 
     fn for_segment(
@@ -120,8 +120,8 @@ impl Collector for LikenessCollector {
 
     fn merge_fruits(
         &self,
-        segments: Vec<Vec<(u64, PhotoId)>>,
-    ) -> tantivy::Result<Vec<(u64, PhotoId)>> {
+        segments: Vec<Vec<(u64, FileHash)>>,
+    ) -> tantivy::Result<Vec<(u64, FileHash)>> {
         Ok(segments.concat())
     }
 }
@@ -130,11 +130,11 @@ impl Collector for LikenessCollector {
 pub(crate) struct SegmentLikenesses {
     likeness: Option<Column<u64>>,
     id: [Arc<dyn ColumnValues<u64>>; 4],
-    found: Vec<(u64, PhotoId)>,
+    found: Vec<(u64, FileHash)>,
 }
 
 impl SegmentCollector for SegmentLikenesses {
-    type Fruit = Vec<(u64, PhotoId)>;
+    type Fruit = Vec<(u64, FileHash)>;
 
     fn collect(&mut self, document: DocId, _: Score) {
         let likeness = self.likeness.as_ref();
@@ -145,10 +145,10 @@ impl SegmentCollector for SegmentLikenesses {
         for (bytes, part) in id.chunks_exact_mut(8).zip(&self.id) {
             bytes.copy_from_slice(&part.get_val(document).to_be_bytes());
         }
-        self.found.push((likeness, PhotoId(id)));
+        self.found.push((likeness, FileHash(id)));
     }
 
-    fn harvest(self) -> Vec<(u64, PhotoId)> {
+    fn harvest(self) -> Vec<(u64, FileHash)> {
         self.found
     }
 }

@@ -7,7 +7,7 @@ mod text;
 
 use std::ops::Bound;
 
-use kinfolio_catalog::{DeviceId, PhotoId};
+use kinfolio_catalog::{DeviceId, FileHash};
 use tantivy::query::{EnableScoring, Query as _, RangeQuery, TermSetQuery};
 use tantivy::schema::Field;
 use tantivy::{Term, i64_to_u64};
@@ -45,11 +45,14 @@ pub(crate) struct Compiler<'a> {
 }
 
 impl Compiler<'_> {
-    /// Excludes the trash, unless the query mentions it, and files that belong to others, if it is about items.
+    /// Excludes the trash, unless the query mentions it, and files that belong to others, if it is about whole
+    /// photos.
     pub(crate) fn filter(&self) -> Filter {
         let query = self.query;
         let trashed = (!query.mentions_trash()).then_some(Flag::Trashed.token());
-        let excluded = trashed.into_iter().chain(query.of_items.then_some(PART));
+        let excluded = trashed
+            .into_iter()
+            .chain(query.of_whole_photos.then_some(PART));
         let excluded = excluded.chain(self.withholds_hidden.then_some(Flag::Hidden.token()));
         let excluded = excluded.map(|flag| Filter::Not(Box::new(token(self.fields.flag, flag))));
         let root = query.root.as_ref();
@@ -125,7 +128,7 @@ impl Compiler<'_> {
             Node::Photos(photos) => any_photo(self.fields, photos),
             Node::Ranked(photos) => {
                 let (best, rest) = photos.split_at(photos.len().min(RANKED_ALONE));
-                let tier = |(rank, ids): (u32, &[PhotoId])| {
+                let tier = |(rank, ids): (u32, &[FileHash])| {
                     (SCORE_TYPO / rank as f32, any_photo(self.fields, ids))
                 };
                 let ranks = best.chunks(1).chain(rest.chunks(RANKED_TOGETHER));
@@ -135,7 +138,7 @@ impl Compiler<'_> {
                 self.any_term(self.alike.photos().map(|id| self.fields.id_term(id)))
             }
             Node::Flag(flag) => token(self.fields.flag, flag.token()),
-            Node::Type(kind) if self.query.of_items => Filter::Any(vec![
+            Node::Type(kind) if self.query.of_whole_photos => Filter::Any(vec![
                 token(self.fields.kind, kind),
                 token(self.fields.kind_of_parts, kind),
             ]),
@@ -212,7 +215,7 @@ impl Compiler<'_> {
 }
 
 /// Ids share no prefixes, so looking up each is faster than building one automaton for all.
-pub(crate) fn any_photo(fields: &Fields, photos: &[PhotoId]) -> Filter {
+pub(crate) fn any_photo(fields: &Fields, photos: &[FileHash]) -> Filter {
     Filter::Terms(photos.iter().map(|id| fields.id_term(id)).collect())
 }
 

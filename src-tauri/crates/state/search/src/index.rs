@@ -70,7 +70,7 @@ struct Inner {
     is_counted: AtomicBool,
     /// The photos that the running update has done, and has to do.
     progress: Mutex<Option<(u64, u64)>>,
-    /// For files, and for items.
+    /// For files, and for whole photos.
     alike: Mutex<[[KnownAlike; 2]; 2]>,
     vocabulary: Mutex<Vocabulary>,
     /// Without hidden photos and with them, each with the state of the catalogue that they are from.
@@ -265,7 +265,7 @@ impl Index {
     pub fn place_tree(&self, view: &View) -> Result<Vec<PlaceNode>, IndexError> {
         let leaves = self.collect(
             view,
-            &Query::all().of_items(),
+            &Query::all().of_whole_photos(),
             &NamesCollector { column: PLACE_LEAF },
         )?;
         Ok(place_terms::tree(&leaves))
@@ -283,30 +283,30 @@ impl Index {
     }
 
     /// Photos that look alike, without the trash. Computed on the first call after the index has changed. With
-    /// `of_items`, files that belong together count as one.
+    /// `of_whole_photos`, files that belong together count as one.
     ///
     /// # Errors
     /// If the index cannot be read.
-    pub fn alike(&self, view: &View, of_items: bool) -> Result<Arc<Alike>, IndexError> {
-        self.alike_in(&self.inner.reader.searcher(), view, of_items)
+    pub fn alike(&self, view: &View, of_whole_photos: bool) -> Result<Arc<Alike>, IndexError> {
+        self.alike_in(&self.inner.reader.searcher(), view, of_whole_photos)
     }
 
     fn alike_in(
         &self,
         searcher: &Searcher,
         view: &View,
-        of_items: bool,
+        of_whole_photos: bool,
     ) -> Result<Arc<Alike>, IndexError> {
         let generation = searcher.generation().generation_id();
-        let known =
-            &mut self.inner.alike.lock()[usize::from(view.shows_hidden())][usize::from(of_items)];
+        let known = &mut self.inner.alike.lock()[usize::from(view.shows_hidden())]
+            [usize::from(of_whole_photos)];
         if let Some((of, alike)) = &*known
             && *of == generation
         {
             return Ok(alike.clone());
         }
         let mut all = Query::all();
-        all.of_items = of_items;
+        all.of_whole_photos = of_whole_photos;
         let filter = self.compiled(searcher, view, &all)?;
         let pictures = filter.collect(searcher, &LikenessCollector)?;
         let alike = Arc::new(Alike::of(pictures));
@@ -322,7 +322,7 @@ impl Index {
         query: &Query,
     ) -> Result<Filter, IndexError> {
         let alike = if query.asks_for_duplicates() {
-            self.alike_in(searcher, view, query.of_items)?
+            self.alike_in(searcher, view, query.of_whole_photos)?
         } else {
             Arc::default()
         };

@@ -8,7 +8,7 @@ use std::collections::HashMap;
 use std::f64::consts::PI;
 use std::sync::Arc;
 
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 use tantivy::collector::{Collector, SegmentCollector};
 use tantivy::columnar::{Column, ColumnValues};
 use tantivy::{DocId, Score, SegmentOrdinal, SegmentReader};
@@ -39,7 +39,7 @@ pub struct Cluster {
     /// Number of photos.
     pub count: u64,
     /// The newest photo.
-    pub newest: PhotoId,
+    pub newest: FileHash,
 }
 
 /// A square of the grid: its column and row from the north-west.
@@ -82,7 +82,7 @@ impl SquareStats {
             lon: self.lon_sum / self.count as f64,
             bounds: self.bounds,
             count: self.count,
-            newest: PhotoId(newest),
+            newest: FileHash(newest),
         }
     }
 }

@@ -5,7 +5,7 @@ mod collect;
 mod cursor;
 mod labels;
 
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 use tantivy::Searcher;
 
 use crate::filter::Filter;
@@ -24,7 +24,7 @@ pub struct Page {
     /// Number of matching photos on all pages.
     pub total: u64,
     /// The photos on this page, in order.
-    pub ids: Vec<PhotoId>,
+    pub ids: Vec<FileHash>,
     /// The cursor of the next page; `None` on the last one.
     pub next: Option<String>,
     /// Common properties of all matches; only on the first page.

@@ -17,7 +17,7 @@ mod value;
 use std::ops::{Bound, Range};
 
 use jiff::civil::Date;
-use kinfolio_catalog::{PhotoId, Safety};
+use kinfolio_catalog::{FileHash, Safety};
 pub use kinfolio_common::limits::{QUERY_CHARS_MAX, QUERY_DEPTH_MAX, QUERY_TERMS_MAX};
 use kinfolio_messages::Message;
 
@@ -37,7 +37,7 @@ pub struct Query {
     /// `None` for an empty query.
     pub(crate) root: Option<Node>,
     /// Whether files that belong together count as one.
-    pub(crate) of_items: bool,
+    pub(crate) of_whole_photos: bool,
     phrases: Vec<Phrase>,
     /// Its words without quotes, in rows of those that follow each other. A row can spell the name of a place.
     pub(crate) rows: Vec<Vec<TypedWord>>,
@@ -130,15 +130,15 @@ pub(crate) enum Node {
     /// Words in the picture.
     Text(Words),
     /// Pictures that look like this one.
-    Like(PhotoId),
+    Like(FileHash),
     /// Pictures that fit a description.
     About(String),
     /// Photos whose originals are this safe.
     Safety(Safety),
     /// These photos.
-    Photos(Vec<PhotoId>),
+    Photos(Vec<FileHash>),
     /// These photos, the most relevant first.
-    Ranked(Vec<PhotoId>),
+    Ranked(Vec<FileHash>),
 }
 
 /// The name of a tag or album.
@@ -339,10 +339,10 @@ impl Query {
         Query::default()
     }
 
-    /// The same query for items: of the files that belong together, it finds the one that is shown.
-    pub fn of_items(self) -> Query {
+    /// The same query for whole photos: of the files that belong together, it finds the one that is shown.
+    pub fn of_whole_photos(self) -> Query {
         Query {
-            of_items: true,
+            of_whole_photos: true,
             ..self
         }
     }

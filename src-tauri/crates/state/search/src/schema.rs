@@ -2,7 +2,7 @@
 
 mod document;
 
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 use tantivy::Term;
 use tantivy::schema::{
     BytesOptions, FAST, Field, INDEXED, IndexRecordOption, STRING, Schema, TextFieldIndexing,
@@ -161,7 +161,7 @@ impl Fields {
     }
 
     /// The term that only this photo's document has.
-    pub(crate) fn id_term(&self, id: &PhotoId) -> Term {
+    pub(crate) fn id_term(&self, id: &FileHash) -> Term {
         Term::from_field_bytes(self.id, short_id(id))
     }
 }
@@ -194,6 +194,6 @@ impl Flag {
 }
 
 /// Ids are hashes, so half their length is unique. Each further byte makes the dictionary larger and slower to build.
-fn short_id(id: &PhotoId) -> &[u8] {
+fn short_id(id: &FileHash) -> &[u8] {
     &id.0[..16]
 }

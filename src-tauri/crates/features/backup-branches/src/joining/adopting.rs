@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use bytes::Bytes;
-use kinfolio_catalog::{Divided, Extent, PhotoId, Privacy, SettingsChange, View};
+use kinfolio_catalog::{Divided, Extent, FileHash, Privacy, SettingsChange, View};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_node::{
     Batch, DeviceId, EditId, EditRange, EpochId, Height, Holding, MEMBERS_MAX, Node, Note, Payload,
@@ -29,9 +29,9 @@ pub struct Findings {
     /// The work that waits for a person, by the device that is asked about.
     pub waiting: BTreeMap<DeviceId, Waiting>,
     /// The photos that are added there, and are not adopted yet.
-    pub waiting_photos: BTreeSet<PhotoId>,
+    pub waiting_photos: BTreeSet<FileHash>,
     /// The photos that the restored history has purged behind a gap.
-    pub purged: BTreeSet<PhotoId>,
+    pub purged: BTreeSet<FileHash>,
     /// The tokens, links and settings that it has changed there, in order.
     pub settings: Vec<SettingsChange>,
 }

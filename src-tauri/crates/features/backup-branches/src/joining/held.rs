@@ -9,7 +9,7 @@ use std::path::Path;
 use bytes::Bytes;
 use kinfolio_catalog::Extent;
 use kinfolio_core::error::Result;
-use kinfolio_core::files::StateFile;
+use kinfolio_core::folder::files::StateFile;
 use kinfolio_node::{Batch, DeviceId, EditId, EditRange, Height, Node, Summary};
 use serde::{Deserialize, Serialize};
 

@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use kinfolio_backup_store::{Bucket, BundleFile};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::pending::{self, Finding, Listing};
-use kinfolio_core::shown;
+use kinfolio_core::household::pending::{self, Finding, Listing};
+use kinfolio_core::projection::updating;
 use kinfolio_messages::Message;
 use kinfolio_node::{BundleError, DeviceId, EditRange, Holding, Intake, Node};
 
@@ -75,7 +75,7 @@ pub async fn take_before_removal(backup: &Backup, device: DeviceId) {
             is_wanted,
         )
         .await?;
-        shown::update(backup).await
+        updating::update(backup).await
     };
     if !matches!(
         tokio::time::timeout(REMOVAL_WAIT_MAX, taking).await,

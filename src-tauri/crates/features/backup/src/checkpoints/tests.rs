@@ -30,7 +30,7 @@ async fn write(backup: &Backup, edits: u64) {
     let receipt = backup.node().submit(edits.collect()).await.unwrap();
     // On a busy machine, they are still pending when the node answers.
     let height = receipt.height.unwrap_or(next);
-    backup.wait_until_shown(height).await.unwrap();
+    backup.projection().wait_until_shown(height).await.unwrap();
 }
 
 /// Stores a checkpoint's content without its manifest, as if the process had been killed.

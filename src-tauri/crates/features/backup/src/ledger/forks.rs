@@ -6,7 +6,7 @@ use kinfolio_backup_branches::{Fork, Part, tell_forks};
 use kinfolio_backup_store::Bucket;
 use kinfolio_catalog::{FeatureLevel, LibraryEdit};
 use kinfolio_core::error::Result;
-use kinfolio_core::submit::send;
+use kinfolio_core::writing::submit::send;
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_node::{Block, Excerpt};
 

@@ -35,7 +35,11 @@ pub(super) async fn create(
     let here = backup.clone();
     let from = at.next;
     let of = *part;
-    let Some(excerpt) = backup.blocking(move || take(&here, of, from)).await? else {
+    let Some(excerpt) = backup
+        .tasks()
+        .blocking(move || take(&here, of, from))
+        .await?
+    else {
         return Ok(Created::Nothing);
     };
     // One of these blocks may have replaced the key.
@@ -126,7 +130,7 @@ pub(super) async fn follow(
         }
         Ok(false)
     };
-    if backup.blocking(compare).await? {
+    if backup.tasks().blocking(compare).await? {
         return Ok(Fit::Differs);
     }
     at.is_second = true;

@@ -1,7 +1,7 @@
 //! A purged original that another device is still uploading.
 
-use kinfolio_catalog::{Change, ImportId, Metadata, PhotoAdded, SettingsChange};
-use kinfolio_core::submit::record_settings;
+use kinfolio_catalog::{ImportId, Metadata, PhotoAdded, PhotoChange, SettingsChange};
+use kinfolio_core::writing::submit::record_settings;
 use kinfolio_node::Term;
 
 use super::*;
@@ -11,7 +11,7 @@ async fn an_upload_is_waited_for_without_filling_the_ledger() {
     let folder = tempfile::tempdir().unwrap();
     let (backup, nas) = crate::tests::new_backup(folder.path()).await;
 
-    let id = PhotoId([1; 32]);
+    let id = FileHash([1; 32]);
     let added = PhotoAdded {
         id,
         import: ImportId([0; 8]),
@@ -51,9 +51,9 @@ async fn an_upload_is_waited_for_without_filling_the_ledger() {
     let term = Term::try_from(Duration::from_secs(600)).unwrap();
     backup.node().claim(task.clone(), term).await.unwrap();
 
-    let trash = Change {
+    let trash = PhotoChange {
         trash: Some(true),
-        ..Change::default()
+        ..PhotoChange::default()
     };
     for edit in [
         LibraryEdit::Change {

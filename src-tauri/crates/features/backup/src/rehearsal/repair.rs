@@ -221,6 +221,9 @@ async fn rebuilt(
     };
     let here = backup.clone();
     let part = Part { to, ..*part };
-    let excerpt = backup.blocking(move || take(&here, part, from)).await?;
+    let excerpt = backup
+        .tasks()
+        .blocking(move || take(&here, part, from))
+        .await?;
     Ok(excerpt.map(|one| (one.end(), one.encode().into())))
 }

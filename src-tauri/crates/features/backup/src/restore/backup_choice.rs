@@ -5,9 +5,9 @@ use std::path::Path;
 
 use kinfolio_backup_store::Bucket;
 use kinfolio_catalog::{LibraryEdit, SettingsChange, library_edits};
-use kinfolio_core::background::{Change, Errors, Next, Worker};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::submit::send;
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
+use kinfolio_core::writing::submit::send;
 use kinfolio_node::{Node, Positions};
 
 use crate::Backup;
@@ -38,7 +38,7 @@ pub(crate) struct RecordingBackupChoice;
 
 impl Worker<Backup> for RecordingBackupChoice {
     const ERRORS: Errors<Backup> = Errors::Log("cannot make the restored backup the household's");
-    const CHANGES: &'static [Change] = &[Change::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Household];
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let _alone = backup.state.choosing.lock().await;

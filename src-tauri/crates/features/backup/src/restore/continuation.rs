@@ -18,7 +18,7 @@ use kinfolio_backup_branches::{
 };
 use kinfolio_backup_store::{Bucket, LedgerFile};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::layout::Layout;
+use kinfolio_core::folder::layout::Layout;
 use kinfolio_node::{Answer, Height, NewEpoch, PermissionError, RestorePermission};
 
 use super::RestoreError;

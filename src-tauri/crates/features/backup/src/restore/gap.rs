@@ -10,11 +10,11 @@ use std::path::Path;
 use bytes::Bytes;
 use kinfolio_backup_branches::joining::{RESTORE, empty_copy, has};
 use kinfolio_catalog::album::AlbumSetting;
-use kinfolio_catalog::{Change, LibraryEdit, PhotoId, SettingsChange, View};
-use kinfolio_core::background::{self, Errors, Next, Worker};
+use kinfolio_catalog::{FileHash, LibraryEdit, PhotoChange, SettingsChange, View};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::files::StateFile;
-use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
+use kinfolio_core::folder::files::StateFile;
+use kinfolio_core::tasks::worker::{self, Errors, Next, Worker};
+use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
 use kinfolio_environment::random;
 use kinfolio_messages::Message;
 use kinfolio_node::{Batch, EditId, EditRange, Incarnation, MEMBERS_MAX, Node};
@@ -30,7 +30,7 @@ struct Left {
     /// The edits, in hexadecimal, that bring back links, tokens and the settings from behind the gap.
     access: Vec<String>,
     /// The photos that were purged behind the gap. A copy cannot do that.
-    purges: BTreeSet<PhotoId>,
+    purges: BTreeSet<FileHash>,
 }
 
 fn file(root: &Path) -> StateFile<Left> {
@@ -105,7 +105,7 @@ pub(super) async fn keep_new(node: &Node, gaps: Vec<(String, Message)>) -> Resul
 pub(super) async fn close_access(
     (root, node): (&Path, &Node),
     view: &View,
-    purged: BTreeSet<PhotoId>,
+    purged: BTreeSet<FileHash>,
     later: Vec<SettingsChange>,
 ) -> Result<bool> {
     let mut off = SettingsChange::default();
@@ -135,12 +135,12 @@ pub(super) async fn close_access(
     };
     let access = [on].into_iter().chain(later).filter_map(encode);
     let access: Vec<_> = access.map(hex::encode).collect();
-    let change = Change {
+    let change = PhotoChange {
         hidden: Some(true),
-        ..Change::default()
+        ..PhotoChange::default()
     };
     let photos = Vec::from_iter(purged.iter().copied());
-    let hiding = kinfolio_core::submit::payloads(&photos, &change, Default::default());
+    let hiding = kinfolio_core::writing::submit::payloads(&photos, &change, Default::default());
     let edits: Vec<_> = encode(off).into_iter().chain(hiding).collect();
 
     let is_paused = !access.is_empty();
@@ -155,7 +155,7 @@ pub(super) async fn close_access(
 }
 
 /// The photos that were purged behind the gap, while the restored ledger does not say so.
-pub(super) fn purges(root: &Path) -> BTreeSet<PhotoId> {
+pub(super) fn purges(root: &Path) -> BTreeSet<FileHash> {
     left(root).purges
 }
 
@@ -188,7 +188,7 @@ pub(crate) struct RepeatingPurges;
 
 impl Worker<Backup> for RepeatingPurges {
     const ERRORS: Errors<Backup> = Errors::Log("cannot repeat the purges of the restored ledger");
-    const CHANGES: &'static [background::Change] = &[background::Change::Household];
+    const TRIGGERS: &'static [worker::Trigger] = &[worker::Trigger::Household];
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let _alone = backup.state.choosing.lock().await;

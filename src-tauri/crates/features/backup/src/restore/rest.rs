@@ -7,9 +7,9 @@ use std::path::Path;
 use kinfolio_backup_branches::Entries;
 use kinfolio_backup_branches::joining::{Adopter, Others, Own, WaitReason, held};
 use kinfolio_backup_store::{Bucket, OriginalId};
-use kinfolio_catalog::{Catalog, Change, HistoryEvent, ImportId, LibraryEdit, PhotoId, View};
+use kinfolio_catalog::{Catalog, FileHash, HistoryEvent, ImportId, LibraryEdit, PhotoChange, View};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::purge_conflict::{taken_out_of_trash, without_details};
+use kinfolio_core::writing::purge_conflict::{taken_out_of_trash, without_details};
 use kinfolio_environment::random;
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_messages::Message;
@@ -150,7 +150,7 @@ impl Source<'_> {
         let mut sentences = Vec::new();
         let mut taken = None;
         for (object, size) in found.originals {
-            let id = PhotoId(object.sha256());
+            let id = FileHash(object.sha256());
             let findings = &others.findings;
             let is_known = view.contains(&id)?;
             let is_purged = is_known && !view.contains_unpurged(&id)?;
@@ -174,9 +174,9 @@ impl Source<'_> {
                     let mut edits = vec![LibraryEdit::PhotoAdded(Box::new(without_details(photo)))];
                     if is_back {
                         added += 1;
-                        let change = Change {
+                        let change = PhotoChange {
                             hidden: Some(true),
-                            ..Change::default()
+                            ..PhotoChange::default()
                         };
                         let photos = vec![id];
                         edits.push(LibraryEdit::Change { photos, change });
@@ -204,13 +204,13 @@ impl Source<'_> {
 
 /// Whether another branch has kept a photo that is purged here: somebody worked on it without knowing of the purge, or
 /// took it out of the trash afterwards.
-fn is_kept_elsewhere(view: &View, id: &PhotoId) -> Result<bool> {
+fn is_kept_elsewhere(view: &View, id: &FileHash) -> Result<bool> {
     Ok(taken_out_of_trash(view, id)?.is_some() || view.is_purge_contested(id)?)
 }
 
 /// Whether an original of a purged photo was stored after the purge. Its file was imported again then.
 fn is_after_purge(view: &View, object: OriginalId) -> Result<bool> {
-    let mut history = view.history(&PhotoId(object.sha256()))?.into_iter().rev();
+    let mut history = view.history(&FileHash(object.sha256()))?.into_iter().rev();
     let purge = history.find(|entry| entry.what == HistoryEvent::Purged);
     Ok(purge
         .and_then(|purge| purge.height)

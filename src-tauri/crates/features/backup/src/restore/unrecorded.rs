@@ -6,9 +6,9 @@ use futures_util::{StreamExt, TryStreamExt, stream};
 use kinfolio_backup_branches::joining::Others;
 use kinfolio_backup_branches::{Entry, What, bucket_error};
 use kinfolio_backup_store::{Bucket, LedgerFile, OriginalId, StrayContent};
-use kinfolio_catalog::{Cursor, ImportId, LibraryEdit, PhotoAdded, PhotoId, View};
+use kinfolio_catalog::{Cursor, FileHash, ImportId, LibraryEdit, PhotoAdded, View};
 use kinfolio_core::error::{Result, original_error, preview_error};
-use kinfolio_core::settings::zone_of;
+use kinfolio_core::household::settings::zone_of;
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_node::{BlockHash, Excerpt, Height};
 use kinfolio_stores::{OriginalError, OriginalStore, PreviewStore, read_unrecorded};
@@ -126,7 +126,7 @@ pub(super) fn record(
     root: &Path,
     view: &View,
     import: ImportId,
-    (id, size): (PhotoId, u64),
+    (id, size): (FileHash, u64),
 ) -> Result<LibraryEdit> {
     let originals = OriginalStore::open(root).map_err(|error| original_error(root, error))?;
     let previews = PreviewStore::open(root).map_err(|error| preview_error(root, error))?;

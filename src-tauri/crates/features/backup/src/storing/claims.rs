@@ -4,9 +4,9 @@ use std::fmt::Write;
 use std::time::Duration;
 
 use futures_util::future::join_all;
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 use kinfolio_core::error::Result;
-use kinfolio_core::purge_conflict;
+use kinfolio_core::writing::purge_conflict;
 use kinfolio_node::{Height, TaskName};
 use sha2::{Digest, Sha256};
 use tokio::time::Instant;
@@ -22,7 +22,7 @@ const TAKEN_PAUSE: Duration = Duration::from_secs(20);
 /// An original that this device has to store.
 #[derive(Clone, Debug)]
 pub(super) struct Claimed {
-    pub(super) id: PhotoId,
+    pub(super) id: FileHash,
     /// Length in bytes.
     pub(super) size: u64,
     /// Its generation, see `Snapshot::generation`.
@@ -37,7 +37,7 @@ pub(super) async fn free(
     backup: &Backup,
     waiting: &mut UploadQueue,
     address: &str,
-    ready: Vec<(PhotoId, u64, Height)>,
+    ready: Vec<(FileHash, u64, Height)>,
 ) -> Result<Vec<Claimed>> {
     if ready.is_empty() {
         return Ok(Vec::new());
@@ -50,7 +50,7 @@ pub(super) async fn free(
         ready.into_iter().map(times).collect::<Result<Vec<_>>>()
     });
     let has_majority = may_claim(backup);
-    let levels = backup.shown().view().levels()?;
+    let levels = backup.projection().view().levels()?;
     let has_older = purge_conflict::others(backup)
         .iter()
         .any(|one| one.reachable && purge_conflict::is_older(&levels, one));
@@ -127,7 +127,7 @@ pub(super) async fn renew(backup: &Backup, held: &[Claimed]) -> Result<()> {
 
 /// The name of the task that stores an original. It changes with each generation, and each time the
 /// bucket has lost the original.
-pub(crate) fn task(id: PhotoId, generation: Height, address: &str, lost: u64) -> Result<TaskName> {
+pub(crate) fn task(id: FileHash, generation: Height, address: &str, lost: u64) -> Result<TaskName> {
     let mut name = match generation {
         0 => format!("store original {id} in {address}"),
         generation => {

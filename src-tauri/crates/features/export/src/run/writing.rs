@@ -50,6 +50,7 @@ impl Export<'_> {
                 let time = copy.file_time(self.exporter);
                 if !self
                     .exporter
+                    .tasks()
                     .blocking(move || Ok(set_time(&path, time)))
                     .await?
                 {
@@ -110,7 +111,7 @@ impl Export<'_> {
             let folder = path.parent().unwrap_or(&to);
             fs::create_dir_all(folder).doing("create", folder)
         };
-        self.exporter.blocking(prepare).await
+        self.exporter.tasks().blocking(prepare).await
     }
 
     /// Creates the file first: if that fails, the original need not be downloaded.
@@ -157,6 +158,7 @@ impl Export<'_> {
         let looked = path.to_owned();
         if self
             .exporter
+            .tasks()
             .blocking(move || Ok(is_another_programs(&looked)))
             .await?
         {

@@ -12,11 +12,11 @@ use std::fs;
 use std::path::{Component, Path, PathBuf};
 use std::time::SystemTime;
 
-use kinfolio_catalog::{DeviceId, PhotoId};
+use kinfolio_catalog::{DeviceId, FileHash};
 use kinfolio_common::files;
 use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 use kinfolio_core::error::{IoContext, Result};
-use kinfolio_core::files::AppendLog;
+use kinfolio_core::folder::files::AppendLog;
 use kinfolio_formats::xmp::checksum::is_unchanged;
 use kinfolio_stores::file_check::hash;
 
@@ -25,10 +25,10 @@ use crate::details::beside;
 use crate::messages;
 
 /// The photo, the relative path, and the hash of the content. Without a hash, the file is no longer ours.
-type Record = (PhotoId, PathBuf, Option<PhotoId>);
+type Record = (FileHash, PathBuf, Option<FileHash>);
 
 /// Whether a photo of the library would be written to this relative path.
-pub(super) type Belongs<'a> = dyn Fn(PhotoId, &Path) -> Result<bool> + 'a;
+pub(super) type Belongs<'a> = dyn Fn(FileHash, &Path) -> Result<bool> + 'a;
 
 pub(super) struct OwnFiles {
     root: PathBuf,
@@ -36,8 +36,8 @@ pub(super) struct OwnFiles {
     log: AppendLog,
     /// The size and time of the list after our last change.
     seen: Option<(u64, SystemTime)>,
-    by_photo: HashMap<PhotoId, BTreeMap<PathBuf, PhotoId>>,
-    owners: HashMap<PathBuf, PhotoId>,
+    by_photo: HashMap<FileHash, BTreeMap<PathBuf, FileHash>>,
+    owners: HashMap<PathBuf, FileHash>,
 }
 
 fn list_in(root: &Path, device: DeviceId) -> PathBuf {
@@ -150,17 +150,17 @@ impl OwnFiles {
         }
     }
 
-    pub(super) fn photos(&self) -> impl Iterator<Item = PhotoId> {
+    pub(super) fn photos(&self) -> impl Iterator<Item = FileHash> {
         self.by_photo.keys().copied()
     }
 
     /// The files of a photo, with their hashes.
-    pub(super) fn of(&self, photo: &PhotoId) -> BTreeMap<PathBuf, PhotoId> {
+    pub(super) fn of(&self, photo: &FileHash) -> BTreeMap<PathBuf, FileHash> {
         self.by_photo.get(photo).cloned().unwrap_or_default()
     }
 
     /// Whether a photo's original can have this path. An earlier export of it can, and is never touched.
-    pub(super) fn is_free_for(&self, photo: PhotoId, size: u64, path: &Path) -> bool {
+    pub(super) fn is_free_for(&self, photo: FileHash, size: u64, path: &Path) -> bool {
         let whole = self.root.join(path);
         match self.owners.get(path) {
             // A file that was cut or edited no longer stands for the original.
@@ -175,14 +175,19 @@ impl OwnFiles {
     }
 
     /// Whether the file at this path has this content, or had it until somebody changed it.
-    pub(super) fn is_current(&self, photo: PhotoId, path: &Path, content: PhotoId) -> bool {
+    pub(super) fn is_current(&self, photo: FileHash, path: &Path, content: FileHash) -> bool {
         let whole = self.root.join(path);
         self.of(&photo).get(path) == Some(&content)
             || whole.is_file() && hash(&whole).ok() == Some(content)
     }
 
     /// Lists a file that is about to be written, and makes its folder. Returns `false` if something is there already.
-    pub(super) fn claim(&mut self, photo: PhotoId, path: &Path, content: PhotoId) -> Result<bool> {
+    pub(super) fn claim(
+        &mut self,
+        photo: FileHash,
+        path: &Path,
+        content: FileHash,
+    ) -> Result<bool> {
         let whole = self.root.join(path);
         if whole.symlink_metadata().is_ok() {
             return Ok(false);
@@ -197,7 +202,12 @@ impl OwnFiles {
     }
 
     /// Deletes a file with the folders that become empty, unless somebody has changed it.
-    pub(super) fn release(&mut self, photo: PhotoId, path: &Path, content: PhotoId) -> Result<()> {
+    pub(super) fn release(
+        &mut self,
+        photo: FileHash,
+        path: &Path,
+        content: FileHash,
+    ) -> Result<()> {
         self.expect_disk()?;
         let whole = self.root.join(path);
         self.expect_no_link(&whole)?;

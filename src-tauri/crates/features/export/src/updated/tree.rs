@@ -5,10 +5,10 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use futures_util::TryStreamExt;
-use kinfolio_catalog::{DeviceId, Photo, PhotoId, Role, View};
-use kinfolio_core::changed_photos::Position;
+use kinfolio_catalog::{DeviceId, FileHash, PhotoFile, Role, View};
+use kinfolio_core::copies::safety::Places;
 use kinfolio_core::error::Result;
-use kinfolio_core::safety::Places;
+use kinfolio_core::reading::cache_invalidation::Position;
 use kinfolio_formats::hash::Hash;
 use kinfolio_messages::Trouble;
 use kinfolio_stores::original_check::inspect;
@@ -32,16 +32,16 @@ pub(super) struct Tree {
     position: Position,
     /// Whether the library had hidden photos then.
     had_hidden: bool,
-    waiting: BTreeSet<PhotoId>,
-    failed: BTreeMap<PhotoId, Trouble>,
+    waiting: BTreeSet<FileHash>,
+    failed: BTreeMap<FileHash, Trouble>,
     /// Sidecars that lack a change of their photo, and are not ours to replace.
-    outdated: BTreeMap<PhotoId, PathBuf>,
+    outdated: BTreeMap<FileHash, PathBuf>,
 }
 
 impl Tree {
     fn open(exporter: &Exporter, view: &View, folder: Folder) -> Result<Self> {
         let template = folder.template.parse().map_err(ExportError::from)?;
-        let all = exporter.shown().view();
+        let all = exporter.projection().view();
         let belongs = |id, path: &Path| belongs_at(&all, &template, id, path);
         let former = former_devices(exporter, view)?;
         let own = OwnFiles::open(&folder.path, exporter.device(), &former, &belongs)?;
@@ -121,12 +121,12 @@ impl Tree {
     }
 
     /// Updates all files of a photo together, so that they get the same number.
-    async fn update(&mut self, exporter: &Exporter, id: PhotoId) -> Result<()> {
+    async fn update(&mut self, exporter: &Exporter, id: FileHash) -> Result<()> {
         self.outdated.remove(&id);
         let own = self.own.clone();
         let template = self.template.clone();
         let plan = exporter.read(move |view| {
-            let mut files = view.photos(&view.item(&id)?)?;
+            let mut files = view.photos(&view.files_of_photo(&id)?)?;
             files.retain(|file| !file.trashed && !file.purged);
             if let Some(first) = files.first()
                 && view.withholds_content(first)?
@@ -155,7 +155,7 @@ impl Tree {
     async fn write(
         &mut self,
         exporter: &Exporter,
-        photo: Photo,
+        photo: PhotoFile,
         paths: Vec<PathBuf>,
     ) -> Result<()> {
         let id = photo.id;
@@ -175,6 +175,7 @@ impl Tree {
                     .map_err(|error| write_error(&whole, error))?;
                 let time = copy.file_time(exporter);
                 exporter
+                    .tasks()
                     .blocking(move || Ok(set_time(&whole, time)))
                     .await?;
             }
@@ -203,7 +204,7 @@ impl Tree {
             let own = self.own.clone();
             let whole = self.root.join(&path);
             let is_current = move || Ok(own.lock().is_current(id, &path, content));
-            if !exporter.blocking(is_current).await? {
+            if !exporter.tasks().blocking(is_current).await? {
                 self.outdated.insert(id, whole);
             }
         }
@@ -214,14 +215,15 @@ impl Tree {
     async fn begin(
         &self,
         exporter: &Exporter,
-        photo: PhotoId,
+        photo: FileHash,
         path: &Path,
-        content: PhotoId,
+        content: FileHash,
     ) -> Result<Option<(Part, PathBuf)>> {
         let own = self.own.clone();
         let whole = self.root.join(path);
         let path = path.to_owned();
         if !exporter
+            .tasks()
             .blocking(move || own.lock().claim(photo, &path, content))
             .await?
         {
@@ -242,8 +244,8 @@ impl Tree {
     async fn release(
         &self,
         exporter: &Exporter,
-        photo: PhotoId,
-        is_outdated: impl Fn(&Path, PhotoId) -> bool + Send + 'static,
+        photo: FileHash,
+        is_outdated: impl Fn(&Path, FileHash) -> bool + Send + 'static,
     ) -> Result<()> {
         let own = self.own.clone();
         let all = exporter.showing_hidden(true);
@@ -258,7 +260,7 @@ impl Tree {
                 .of(&photo)
                 .into_iter()
                 .filter(|(path, content)| is_outdated(path, *content))
-                .filter(|(path, _)| all.in_place().at(&root.join(path)).is_none())
+                .filter(|(path, _)| all.stores().in_place.at(&root.join(path)).is_none())
             {
                 if content != photo || can_do_without(&all, &view, photo, &path)? {
                     own.release(photo, &path, content)?;
@@ -266,7 +268,7 @@ impl Tree {
             }
             Ok(())
         };
-        exporter.blocking(release).await
+        exporter.tasks().blocking(release).await
     }
 }
 
@@ -285,25 +287,25 @@ fn former_devices(exporter: &Exporter, view: &View) -> Result<Vec<DeviceId>> {
 
 /// Whether the library has a good copy of an original, or has purged it. Damage is an error, so that this is asked
 /// again after the repair.
-fn can_do_without(exporter: &Exporter, view: &View, id: PhotoId, copy: &Path) -> Result<bool> {
+fn can_do_without(exporter: &Exporter, view: &View, id: FileHash, copy: &Path) -> Result<bool> {
     let Some(photo) = view.photo(&id)? else {
         return Ok(false);
     };
     if !photo.purged
-        && exporter.originals().can_read(&id)
-        && inspect(exporter.originals(), id, photo.size).is_some()
+        && exporter.stores().originals.can_read(&id)
+        && inspect(&exporter.stores().originals, id, photo.size).is_some()
     {
-        exporter.suspect_copies().here(id);
+        exporter.copies().suspects.here(id);
         return Err(ExportError::LeftAlone(copy.to_owned(), messages::LAST_GOOD_COPY).into());
     }
     // A file in place was hashed above.
-    Ok(exporter.originals().can_read(&id) || !Places::of(exporter).lacks_copy(view, &id)?)
+    Ok(exporter.stores().originals.can_read(&id) || !Places::of(exporter).lacks_copy(view, &id)?)
 }
 
 /// Whether the template gives a file this path, with any number. A purged photo has none, because its file there may be
 /// the last one.
-fn belongs_at(view: &View, template: &Template, id: PhotoId, path: &Path) -> Result<bool> {
-    let files = view.photos(&view.item(&id)?)?;
+fn belongs_at(view: &View, template: &Template, id: FileHash, path: &Path) -> Result<bool> {
+    let files = view.photos(&view.files_of_photo(&id)?)?;
     let Some(file) = files.iter().find(|file| file.id == id && !file.purged) else {
         return Ok(false);
     };
@@ -324,7 +326,7 @@ fn belongs_at(view: &View, template: &Template, id: PhotoId, path: &Path) -> Res
 }
 
 /// For each album of a photo, the paths of its files.
-fn paths(files: &[Photo], template: &Template, own: &OwnFiles) -> Vec<Vec<PathBuf>> {
+fn paths(files: &[PhotoFile], template: &Template, own: &OwnFiles) -> Vec<Vec<PathBuf>> {
     let mut albums: BTreeSet<_> = files
         .iter()
         .flat_map(|file| &file.albums)

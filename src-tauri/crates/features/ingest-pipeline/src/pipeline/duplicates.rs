@@ -1,15 +1,15 @@
 //! What the pipeline asks about each file that it has hashed. It keeps no list of files itself.
 
-use kinfolio_metadata::PhotoId;
+use kinfolio_metadata::FileHash;
 
 /// Says which originals are new. All workers ask it before they make previews, so that a duplicate costs only its hash.
 pub trait Duplicates: Send + Sync {
     /// Whether the library or this import has an original at the moment.
-    fn presence(&self, id: &PhotoId) -> Presence;
+    fn presence(&self, id: &FileHash) -> Presence;
 
     /// Makes a new original [`Presence::Reserved`]. Of all calls for one id, only the first returns true. That caller
     /// must report its file as new, or the import must fail, because the other files count as duplicates of it.
-    fn reserve(&self, id: PhotoId) -> bool;
+    fn reserve(&self, id: FileHash) -> bool;
 }
 
 /// Whether an original is there already.

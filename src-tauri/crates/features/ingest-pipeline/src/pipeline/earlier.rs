@@ -8,7 +8,7 @@ use crate::sidecar_finder::{DescribingFiles, is_in_takeout};
 use kinfolio_formats::details::Described;
 use kinfolio_formats::names;
 use kinfolio_formats::sidecars::SidecarDetails;
-use kinfolio_metadata::PhotoId;
+use kinfolio_metadata::FileHash;
 use kinfolio_pixels::source::Source;
 use kinfolio_stores::metadata;
 
@@ -26,14 +26,14 @@ pub trait EarlierParts: Send + Sync {
     fn in_folder(&self, folder: &str) -> Vec<DescribedPhoto>;
 
     /// The JSON file about the album that this folder is.
-    fn album_json(&self, folder: &str) -> Option<PhotoId>;
+    fn album_json(&self, folder: &str) -> Option<FileHash>;
 }
 
 /// A JSON file in the library.
 #[derive(Clone, Copy, Debug)]
 pub struct EarlierJson {
     /// Its original.
-    pub id: PhotoId,
+    pub id: FileHash,
     /// Whether it is hidden.
     pub is_hidden: bool,
 }

@@ -8,7 +8,7 @@ use kinfolio_formats::endings::has_media_name;
 use kinfolio_formats::names::escaped_path;
 use kinfolio_formats::sniff;
 use kinfolio_messages::Message;
-use kinfolio_metadata::{Kind, PhotoId};
+use kinfolio_metadata::{FileHash, Kind};
 use kinfolio_pixels::source::Source;
 use kinfolio_stores::cancel::Cancel;
 use kinfolio_stores::file_check;
@@ -28,7 +28,7 @@ const OTHER_PICTURES: [&str; 10] = [
 #[derive(Debug)]
 pub enum Content {
     /// It has this hash. The message says why an import leaves it out, although it is a picture or a video.
-    Hashed(PhotoId, Option<Message>),
+    Hashed(FileHash, Option<Message>),
     /// An import leaves it out or only reads it.
     LeftOut(Message),
     /// Nothing can be said about it.
@@ -117,7 +117,7 @@ fn content(path: &Path, left_out: Option<Message>) -> io::Result<Content> {
 }
 
 /// Whether a file lies where a library or a backup keeps an original, and so may be one of the copies that count.
-fn is_stored_copy(path: &Path, id: PhotoId) -> bool {
+fn is_stored_copy(path: &Path, id: FileHash) -> bool {
     let name = id.to_string();
     path.file_name()
         .is_some_and(|own| own.as_encoded_bytes().starts_with(name.as_bytes()))

@@ -7,7 +7,7 @@ use std::path::PathBuf;
 
 use kinfolio_formats::details::Described;
 use kinfolio_messages::Message;
-use kinfolio_metadata::{Metadata, PhotoId, TakenSource};
+use kinfolio_metadata::{FileHash, Metadata, TakenSource};
 use kinfolio_stores::original_store::FileInPlace;
 
 /// The result for a file, or the progress. Each file has exactly one of the first three results, unless the import is
@@ -55,7 +55,7 @@ pub struct Prepared {
     /// Its folder relative to the imported path, separated by `/`.
     pub folder: String,
     /// The SHA-256 of its content.
-    pub id: PhotoId,
+    pub id: FileHash,
     /// Length in bytes.
     pub size: u64,
     /// False if the original was already stored but not in the ledger, because an earlier import was interrupted.
@@ -98,7 +98,7 @@ impl Prepared {
 #[derive(Debug, Clone)]
 pub struct KnownFile {
     /// The SHA-256 of the original.
-    pub id: PhotoId,
+    pub id: FileHash,
     /// The file's path, with unprintable characters escaped. Empty for an upload.
     pub path: String,
     /// As [`Prepared::folder`].

@@ -13,7 +13,7 @@ use super::scan::Scan;
 use kinfolio_environment::threads;
 use kinfolio_formats::names::escaped_path;
 use kinfolio_messages::Message;
-use kinfolio_metadata::PhotoId;
+use kinfolio_metadata::FileHash;
 use kinfolio_stores::Cancel;
 use kinfolio_stores::original_store::{OriginalError, Staged};
 use parking_lot::Mutex;
@@ -47,7 +47,7 @@ struct Job<'a> {
     stop: Cancel,
     fatal: Mutex<Option<ImportError>>,
     /// Older originals that this import has found intact, so that each is read only once; 32 bytes for each.
-    whole: Mutex<HashSet<PhotoId>>,
+    whole: Mutex<HashSet<FileHash>>,
     // These four are the parts of `Progress`.
     found: AtomicU64,
     scanned: AtomicBool,

@@ -13,7 +13,7 @@ use kinfolio_ingest_pipeline::{
     Candidate, Duplicates, ImportError, Outcome, Pipeline, PipelineOptions, Prepared, Presence,
     Summary,
 };
-use kinfolio_metadata::PhotoId;
+use kinfolio_metadata::FileHash;
 use kinfolio_stores::{Cancel, OriginalStore, PreviewSize, PreviewStore};
 use tokio::sync::mpsc;
 use turbojpeg::{Compressor, Image, PixelFormat, Subsamp};
@@ -23,19 +23,19 @@ pub struct House {
     pub dir: tempfile::TempDir,
     pub originals: OriginalStore,
     pub previews: PreviewStore,
-    pub known: Arc<Mutex<HashSet<PhotoId>>>,
+    pub known: Arc<Mutex<HashSet<FileHash>>>,
     pub in_place: bool,
 }
 
 /// Finds duplicates without a catalogue.
 #[derive(Default)]
 pub struct KnownIds {
-    recorded: Arc<Mutex<HashSet<PhotoId>>>,
-    reserved: Mutex<HashSet<PhotoId>>,
+    recorded: Arc<Mutex<HashSet<FileHash>>>,
+    reserved: Mutex<HashSet<FileHash>>,
 }
 
 impl Duplicates for KnownIds {
-    fn presence(&self, id: &PhotoId) -> Presence {
+    fn presence(&self, id: &FileHash) -> Presence {
         if self.recorded.lock().unwrap().contains(id) {
             Presence::Recorded
         } else if self.reserved.lock().unwrap().contains(id) {
@@ -45,7 +45,7 @@ impl Duplicates for KnownIds {
         }
     }
 
-    fn reserve(&self, id: PhotoId) -> bool {
+    fn reserve(&self, id: FileHash) -> bool {
         self.reserved.lock().unwrap().insert(id)
     }
 }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use futures_util::{StreamExt, stream};
-use kinfolio_metadata::PhotoId;
+use kinfolio_metadata::FileHash;
 use kinfolio_stores::original_store::{FileInPlace, FilesInPlace, Hashed};
 use kinfolio_stores::{
     Cancel, Expected, OriginalError, OriginalFault, OriginalStore, original_check,
@@ -15,15 +15,15 @@ use sha2::{Digest, Sha256};
 
 use crate::fixtures::{House, files_below};
 
-fn id_of(bytes: &[u8]) -> PhotoId {
-    PhotoId(Sha256::digest(bytes).into())
+fn id_of(bytes: &[u8]) -> FileHash {
+    FileHash(Sha256::digest(bytes).into())
 }
 
 #[test]
 fn ids_print_and_parse() {
     fn check(text: &str, valid: bool) {
         assert_eq!(
-            text.parse::<PhotoId>()
+            text.parse::<FileHash>()
                 .is_ok_and(|id| id.to_string() == text),
             valid,
             "{text}"
@@ -159,7 +159,7 @@ async fn originals_are_read_in_ranges() {
 struct OneFile(FileInPlace);
 
 impl FilesInPlace for OneFile {
-    fn unchanged(&self, _: &PhotoId) -> Option<FileInPlace> {
+    fn unchanged(&self, _: &FileHash) -> Option<FileInPlace> {
         self.0.is_unchanged().then(|| self.0.clone())
     }
 }

@@ -5,7 +5,7 @@
 
 use std::collections::HashSet;
 
-use kinfolio_catalog::{Photo, PhotoId, View};
+use kinfolio_catalog::{FileHash, PhotoFile, View};
 use kinfolio_core::error::Result;
 use kinfolio_ingest_pipeline::{Duplicates, KnownFile, Presence};
 use kinfolio_stores::FileInPlace;
@@ -22,12 +22,12 @@ pub(super) struct Finder {
     ingest: Ingest,
     rights: Rights,
     /// Originals that occurred first in this run; 32 bytes for each new photo.
-    reserved: Mutex<HashSet<PhotoId>>,
+    reserved: Mutex<HashSet<FileHash>>,
 }
 
 impl Duplicates for Finder {
-    fn presence(&self, id: &PhotoId) -> Presence {
-        let presence = in_catalogue(&self.ingest.shown().view(), id, self.rights);
+    fn presence(&self, id: &FileHash) -> Presence {
+        let presence = in_catalogue(&self.ingest.projection().view(), id, self.rights);
         // If the catalogue fails here, the error is reported when the record is written.
         match presence.unwrap_or(Presence::New) {
             Presence::New if self.reserved.lock().contains(id) => Presence::Reserved,
@@ -35,13 +35,13 @@ impl Duplicates for Finder {
         }
     }
 
-    fn reserve(&self, id: PhotoId) -> bool {
+    fn reserve(&self, id: FileHash) -> bool {
         self.reserved.lock().insert(id)
     }
 }
 
 /// Whether the catalogue has an original. One that was deleted for good is new again only if a person brings it.
-fn in_catalogue(view: &View, id: &PhotoId, rights: Rights) -> Result<Presence> {
+fn in_catalogue(view: &View, id: &FileHash, rights: Rights) -> Result<Presence> {
     if view.contains_unpurged(id)? {
         Ok(Presence::Recorded)
     } else if !rights.restores_purged && view.contains(id)? {
@@ -78,7 +78,7 @@ impl Admission {
     }
 
     /// Whether these bytes must not even be stored.
-    pub(crate) fn refuses(&self, id: &PhotoId) -> bool {
+    pub(crate) fn refuses(&self, id: &FileHash) -> bool {
         self.finder().presence(id) == Presence::Refused
     }
 
@@ -86,12 +86,12 @@ impl Admission {
     pub(super) async fn claim<'a>(
         &mut self,
         ingest: &'a Ingest,
-        id: PhotoId,
+        id: FileHash,
     ) -> Result<Option<Claim<'a>>> {
-        while !ingest.claims().take(id) {
+        while !ingest.stores().claims.take(id) {
             // Our own claims are released first, so that two imports cannot deadlock.
             self.write_records().await?;
-            ingest.claims().wait(id).await;
+            ingest.stores().claims.wait(id).await;
         }
         let claim = Claim { ingest, id };
         let rights = self.rights;
@@ -120,7 +120,7 @@ impl Admission {
             let copies = view.copy_locations(&[id], here)?;
             let photo = view.photo(&id)?;
             // People who undo an import know what else they have imported on that device.
-            let is_own = |photo: &Photo| {
+            let is_own = |photo: &PhotoFile| {
                 photo.import == import || rights.is_undoable && photo.added_by == here
             };
             let is_further_source = !photo.as_ref().is_none_or(is_own);
@@ -149,18 +149,20 @@ impl Admission {
         if duplicate.is_further_source {
             self.delivered.push(id);
         }
-        let was_in_place = self.ingest.in_place().contains(&id);
-        if (duplicate.returned || repaired || was_in_place) && self.ingest.originals().holds(&id) {
+        let was_in_place = self.ingest.stores().in_place.contains(&id);
+        if (duplicate.returned || repaired || was_in_place)
+            && self.ingest.stores().originals.holds(&id)
+        {
             // The check records that this device holds it.
-            self.ingest.suspect_copies().here(id);
+            self.ingest.copies().suspects.here(id);
         }
         Ok(Verdict::Duplicate(duplicate))
     }
 
     /// Uses the file of a known photo as its original, unless this device has one.
-    fn leave_in_place(&mut self, id: PhotoId, file: Option<FileInPlace>) {
+    fn leave_in_place(&mut self, id: FileHash, file: Option<FileInPlace>) {
         match file {
-            Some(file) if self.ingest.originals().can_read(&id) => {
+            Some(file) if self.ingest.stores().originals.can_read(&id) => {
                 self.duplicates_in_place.push((id, file));
             }
             file => self.in_place.extend(file.map(|file| (id, file))),
@@ -171,11 +173,11 @@ impl Admission {
 /// The claim on an original while it is looked at. Released when dropped.
 pub(super) struct Claim<'a> {
     ingest: &'a Ingest,
-    id: PhotoId,
+    id: FileHash,
 }
 
 impl Drop for Claim<'_> {
     fn drop(&mut self) {
-        self.ingest.claims().release([self.id]);
+        self.ingest.stores().claims.release([self.id]);
     }
 }

@@ -14,10 +14,10 @@ use harness::library::flip;
 use harness::pictures::small;
 use harness::prng::Prng;
 use kinfolio_catalog::settings::Scope;
-use kinfolio_catalog::{Change, LibraryEdit, Photo, PhotoId, SenderId};
+use kinfolio_catalog::{FileHash, LibraryEdit, PhotoChange, PhotoFile, SenderId};
 use kinfolio_core::Core;
-use kinfolio_core::founding::{Founding, found};
-use kinfolio_core::submit::send;
+use kinfolio_core::lifecycle::founding::{Founding, found};
+use kinfolio_core::writing::submit::send;
 use sha2::{Digest, Sha256};
 use tempfile::TempDir;
 
@@ -82,17 +82,21 @@ async fn system_every_ingest_path_applies_every_admission_rule() {
         };
 
         let id = bring(&plain).await.id;
-        let action = ingest.shown().view().last_action(ingest.device()).unwrap();
+        let action = ingest
+            .projection()
+            .view()
+            .last_action(ingest.device())
+            .unwrap();
         assert_eq!(action.is_some(), is_undoable, "{way:?}: undo");
 
         bring(&plain).await;
         assert_eq!(
-            ingest.shown().view().history(&id).unwrap().len(),
+            ingest.projection().view().history(&id).unwrap().len(),
             1,
             "{way:?}: duplicate"
         );
 
-        let stored = ingest.originals().path(&id);
+        let stored = ingest.stores().originals.path(&id);
         flip(&stored);
         bring(&plain).await;
         assert!(
@@ -100,9 +104,9 @@ async fn system_every_ingest_path_applies_every_admission_rule() {
             "{way:?}: damaged copy"
         );
 
-        let change = Change {
+        let change = PhotoChange {
             trash: Some(true),
-            ..Change::default()
+            ..PhotoChange::default()
         };
         send(
             ingest,
@@ -124,14 +128,19 @@ async fn system_every_ingest_path_applies_every_admission_rule() {
         )
         .await
         .unwrap();
-        ingest.originals().remove(&id).unwrap();
+        ingest.stores().originals.remove(&id).unwrap();
         let is_back = [!bring(&plain).await.purged, stored.exists()];
         assert_eq!(is_back, [restores_purged; 2], "{way:?}: deleted for good");
 
         Way::Import.bring(ingest, &still).await.unwrap();
         let part = bring(&video).await;
         assert_eq!(
-            ingest.shown().view().item(&part.id).unwrap().len(),
+            ingest
+                .projection()
+                .view()
+                .files_of_photo(&part.id)
+                .unwrap()
+                .len(),
             1 + usize::from(may_edit),
             "{way:?}: Live Photo"
         );
@@ -171,7 +180,7 @@ async fn system_every_ingest_path_applies_every_admission_rule() {
 
         if let Some(disk) = &disk {
             // The index would free some space when it has caught up.
-            ingest.wait_until_indexed().await.unwrap();
+            ingest.projection().wait_until_indexed().await.unwrap();
             fs::File::options()
                 .append(true)
                 .open(&last)
@@ -203,10 +212,14 @@ async fn a_file_of_an_uploader_belongs_only_to_its_own_photos_that_come_later() 
         first.bring(ingest, &video).await.unwrap();
         later.bring(ingest, &still).await.unwrap();
         let [still, video] = [&still, &video].map(|path| photo(ingest, path).unwrap());
-        let item = ingest.shown().view().item(&still.id).unwrap();
+        let whole_photo = ingest
+            .projection()
+            .view()
+            .files_of_photo(&still.id)
+            .unwrap();
         assert_eq!(
             (
-                item.len(),
+                whole_photo.len(),
                 still.albums == video.albums,
                 still.tags == video.tags
             ),
@@ -338,9 +351,9 @@ async fn open(root: &Path) -> Ingest {
     Ingest::start(Core::open(root).await.unwrap(), false, Arc::new(drop))
 }
 
-fn photo(ingest: &Ingest, path: &Path) -> Option<Photo> {
-    let id = PhotoId(Sha256::digest(fs::read(path).unwrap()).into());
-    ingest.shown().view().photo(&id).unwrap()
+fn photo(ingest: &Ingest, path: &Path) -> Option<PhotoFile> {
+    let id = FileHash(Sha256::digest(fs::read(path).unwrap()).into());
+    ingest.projection().view().photo(&id).unwrap()
 }
 
 fn sidecar(path: &Path) -> PathBuf {

@@ -3,8 +3,8 @@
 use bytes::Bytes;
 use kinfolio_catalog::{FeatureLevel, LibraryEdit};
 use kinfolio_core::error::Result;
-use kinfolio_core::features;
-use kinfolio_core::submit::{PHOTOS_PER_PAYLOAD, send};
+use kinfolio_core::writing::feature_level;
+use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
 use tokio::time::Instant;
 
 use super::Admission;
@@ -52,7 +52,7 @@ impl Admission {
         let folders = std::mem::take(&mut self.folders);
         let edits = self.ingest.read(move |view| folders.edits(view)).await?;
         if !edits.is_empty()
-            && features::need(&self.ingest, FeatureLevel::FOLDERS)
+            && feature_level::need(&self.ingest, FeatureLevel::FOLDERS)
                 .await
                 .is_ok()
         {
@@ -79,7 +79,7 @@ impl Admission {
         }
         let sent = self.send(edits).await;
         let ids = self.batch.take();
-        self.ingest.claims().release(ids.iter().copied());
+        self.ingest.stores().claims.release(ids.iter().copied());
         sent.map(|()| self.written.added.extend(ids))
     }
 
@@ -89,8 +89,8 @@ impl Admission {
         if !self.duplicates_in_place.is_empty() {
             let files = std::mem::take(&mut self.duplicates_in_place);
             let here = self.ingest.clone();
-            let note = move || here.in_place().add_duplicates(&files);
-            self.ingest.blocking(note).await?;
+            let note = move || here.stores().in_place.add_duplicates(&files);
+            self.ingest.tasks().blocking(note).await?;
         }
         if self.in_place.is_empty() {
             return Ok(Vec::new());
@@ -99,7 +99,8 @@ impl Admission {
         let files = std::mem::take(&mut self.in_place);
         let ids = Vec::from_iter(files.iter().map(|(id, _)| *id));
         self.ingest
-            .blocking(move || here.in_place().add(files))
+            .tasks()
+            .blocking(move || here.stores().in_place.add(files))
             .await?;
         Ok(LibraryEdit::left_in_place(&ids).into())
     }

@@ -5,10 +5,10 @@ use std::cell::RefCell;
 use std::sync::Arc;
 
 use jiff::Timestamp;
-use kinfolio_catalog::{PhotoId, View};
-use kinfolio_core::copy_counts;
+use kinfolio_catalog::{FileHash, View};
+use kinfolio_core::copies::copy_counts;
+use kinfolio_core::copies::safety::{Absent, Copies, Place, Places, Safety};
 use kinfolio_core::error::Result;
-use kinfolio_core::safety::{Absent, Copies, Place, Places, Safety};
 use kinfolio_core::services::{BackupCopies, Presence};
 use kinfolio_environment::{now_ms, threads};
 use kinfolio_messages::Message;
@@ -17,7 +17,7 @@ use tokio::sync::{mpsc, oneshot};
 use crate::{Ingest, messages};
 
 /// An original with its length, and where to say whether the backup has it.
-type Question = (PhotoId, u64, oneshot::Sender<bool>);
+type Question = (FileHash, u64, oneshot::Sender<bool>);
 
 /// The household's copies during one check. Its methods block.
 pub(super) struct CurrentCopies {
@@ -33,7 +33,7 @@ pub(super) async fn with_current(
     backup: Arc<dyn BackupCopies>,
     work: impl FnOnce(&CurrentCopies) + Send + 'static,
 ) {
-    let closing = ingest.closing();
+    let closing = ingest.tasks().closing();
     let presence = closing.run_until_cancelled(backup.look()).await;
     let presence = presence.unwrap_or(Presence::Away);
     // The count finds out when other devices have seen the backup. Without it, fewer copies count.
@@ -77,7 +77,7 @@ pub(super) async fn with_current(
 }
 
 impl CurrentCopies {
-    pub(super) fn recorded(&self, view: &View, id: &PhotoId) -> Result<Copies> {
+    pub(super) fn recorded(&self, view: &View, id: &FileHash) -> Result<Copies> {
         self.places.copies(view, id)
     }
 
@@ -89,7 +89,7 @@ impl CurrentCopies {
     /// Why an original is safe, or as an error, why it is not.
     pub(super) fn second_copy(
         &self,
-        id: PhotoId,
+        id: FileHash,
         size: u64,
         mut copies: Copies,
     ) -> Result<Message, Message> {
@@ -132,7 +132,7 @@ impl CurrentCopies {
     }
 
     /// Leaves out a copy in the backup that is recorded and cannot be found, and says so.
-    fn leave_out_gone(&self, id: PhotoId, size: u64, copies: &mut Copies) -> Option<Message> {
+    fn leave_out_gone(&self, id: FileHash, size: u64, copies: &mut Copies) -> Option<Message> {
         let (place, reason) = match &self.backup {
             Presence::Connected(name)
                 if copies.in_backup(name).is_some() && !self.is_in_backup(id, size) =>
@@ -152,7 +152,7 @@ impl CurrentCopies {
         Some(reason.into())
     }
 
-    fn is_in_backup(&self, id: PhotoId, size: u64) -> bool {
+    fn is_in_backup(&self, id: FileHash, size: u64) -> bool {
         let (answer, answered) = oneshot::channel();
         self.questions.send((id, size, answer)).is_ok() && threads::wait(answered) == Ok(true)
     }

@@ -67,7 +67,7 @@ impl Download {
 
     /// Whether it was cancelled, or the library closes.
     pub fn is_stopped(&self) -> bool {
-        self.cancel.is_cancelled() || self.ingest.closing().is_cancelled()
+        self.cancel.is_cancelled() || self.ingest.tasks().closing().is_cancelled()
     }
 
     /// Reports how many files there are.

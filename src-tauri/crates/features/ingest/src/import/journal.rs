@@ -7,7 +7,7 @@ use std::{fs, io};
 use kinfolio_catalog::ImportId;
 use kinfolio_common::files::{self, ignore_missing};
 use kinfolio_core::error::{IoContext, LibraryError, Result};
-use kinfolio_core::files::StateFile;
+use kinfolio_core::folder::files::StateFile;
 use serde::{Deserialize, Serialize};
 
 use super::path_text;

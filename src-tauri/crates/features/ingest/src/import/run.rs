@@ -10,9 +10,9 @@ use std::collections::{HashMap, HashSet};
 use std::mem::take;
 use std::time::Duration;
 
-use kinfolio_catalog::{Kind, PhotoId, View};
+use kinfolio_catalog::{FileHash, Kind, View};
 use kinfolio_core::error::{Code, LibraryError, Result};
-use kinfolio_core::wrong_clock;
+use kinfolio_core::writing::wrong_clock;
 use kinfolio_environment::threads::spawn_streaming;
 use kinfolio_formats::names::escaped_path;
 use kinfolio_ingest_pipeline::messages::ONLINE_ONLY;
@@ -66,10 +66,10 @@ pub(super) async fn run(
         begun,
         told: begun,
     };
-    crate::takeout_parts::wait_for_index(&ingest).await;
+    crate::takeout_parts::wait_for_index(ingest.projection()).await;
     let ended = loop {
         let ended = import.work().await;
-        if ingest.closing().is_cancelled() {
+        if ingest.tasks().closing().is_cancelled() {
             // The journal is kept, so that the next process resumes the import.
             return;
         }
@@ -127,7 +127,7 @@ pub(super) fn event(job: &Job) -> Job {
 }
 
 /// [`Job::parts`] and [`Job::other_files`].
-fn count_no_photos(view: &View, added: &[PhotoId]) -> Result<(u64, u64)> {
+fn count_no_photos(view: &View, added: &[FileHash]) -> Result<(u64, u64)> {
     let mut parts = 0;
     let mut others = 0;
     for some in added.chunks(1_000) {
@@ -151,9 +151,9 @@ struct Import<'a> {
     resumed: bool,
     admission: Admission,
     /// Photos that this run has already counted, if the import was resumed.
-    counted: HashSet<PhotoId>,
+    counted: HashSet<FileHash>,
     /// The photos whose previews come at the end, with their escaped paths.
-    undrawn: HashMap<PhotoId, String>,
+    undrawn: HashMap<FileHash, String>,
     /// The escaped paths from which this run has had no file yet, although they had some before.
     unread: HashSet<String>,
     /// Whether a path was gone when this run began. It may be back by the end, and has to be read then.
@@ -207,7 +207,7 @@ impl Import<'_> {
 
     /// Receives outcomes until there are no more, and writes batches when they are due.
     async fn record(&mut self, outcomes: &mut mpsc::Receiver<Outcome>) -> Result<()> {
-        let closing = self.ingest.closing();
+        let closing = self.ingest.tasks().closing();
         loop {
             let deadline = self.admission.deadline();
             let due = async {
@@ -333,7 +333,7 @@ impl Import<'_> {
     }
 
     /// Whether this import added the photo before its process ended.
-    async fn is_mine(&self, id: PhotoId) -> Result<bool> {
+    async fn is_mine(&self, id: FileHash) -> Result<bool> {
         let mine = self.plan.id;
         let by = self
             .ingest
@@ -364,7 +364,11 @@ impl Import<'_> {
     }
 
     async fn end(&mut self, ended: Result<Summary>) {
-        let found = tokio::time::timeout(INDEX_PATIENCE, self.ingest.wait_until_indexed()).await;
+        let found = tokio::time::timeout(
+            INDEX_PATIENCE,
+            self.ingest.projection().wait_until_indexed(),
+        )
+        .await;
         if found.is_err() {
             tracing::warn!("the search index is behind; searches will find the new photos soon");
         }

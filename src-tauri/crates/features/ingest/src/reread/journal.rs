@@ -4,15 +4,15 @@
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
-use kinfolio_catalog::{ActionId, LibraryEdit, PhotoId};
+use kinfolio_catalog::{ActionId, FileHash, LibraryEdit};
 use kinfolio_common::files::{self, ignore_missing};
 use kinfolio_core::error::{IoContext, Result};
-use kinfolio_core::files::{AppendLog, Cursor};
+use kinfolio_core::folder::files::{AppendLog, Cursor};
 
 pub(super) struct Journal {
     path: PathBuf,
     log: AppendLog,
-    photos: HashSet<PhotoId>,
+    photos: HashSet<FileHash>,
 }
 
 impl Journal {
@@ -32,7 +32,7 @@ impl Journal {
         })
     }
 
-    pub(super) fn contains(&self, id: &PhotoId) -> bool {
+    pub(super) fn contains(&self, id: &FileHash) -> bool {
         self.photos.contains(id)
     }
 
@@ -41,7 +41,7 @@ impl Journal {
     }
 
     /// Adds the result for a photo.
-    pub(super) fn add(&mut self, id: PhotoId, edit: &LibraryEdit) -> Result<()> {
+    pub(super) fn add(&mut self, id: FileHash, edit: &LibraryEdit) -> Result<()> {
         self.log.append([edit.encode()])?;
         self.photos.insert(id);
         Ok(())
@@ -77,7 +77,7 @@ mod tests {
     fn results_survive_a_restart_and_those_without_checksums_are_read_again() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("reread");
-        let id = PhotoId([1; 32]);
+        let id = FileHash([1; 32]);
         let edit = LibraryEdit::Reread {
             revision: 1,
             photos: vec![id],

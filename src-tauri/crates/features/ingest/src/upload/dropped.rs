@@ -48,7 +48,7 @@ impl DroppedLists {
             created.doing("write", &folder)
         };
         Ok(Self {
-            file: ingest.blocking(create).await?.into(),
+            file: ingest.tasks().blocking(create).await?.into(),
             length: 0,
             within: HashMap::new(),
         })
@@ -101,7 +101,7 @@ impl DroppedLists {
                 read(&file, self.within.get(&position))
             }))
         };
-        ingest.blocking(details).await
+        ingest.tasks().blocking(details).await
     }
 }
 

@@ -16,9 +16,10 @@ use jiff::tz::TimeZone;
 use kinfolio_catalog::settings::Scope;
 use kinfolio_catalog::{ImportId, SenderId};
 use kinfolio_common::files;
-use kinfolio_core::background::{Errors, Next, Worker};
 use kinfolio_core::error::{Code, LibraryError, Result};
-use kinfolio_core::files::StateFile;
+use kinfolio_core::folder::files::StateFile;
+use kinfolio_core::tasks::Tasks;
+use kinfolio_core::tasks::worker::{Errors, Next, Worker};
 use kinfolio_environment::random;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
@@ -178,7 +179,7 @@ pub async fn create(
 /// It is unknown, or it is complete and cannot be stored.
 pub async fn progress(ingest: &Ingest, id: UploadId) -> Result<Progress, ResumeError> {
     let here = ingest.clone();
-    uninterrupted(ingest, async move {
+    uninterrupted(ingest.tasks(), async move {
         let turn = Turn::take(&here, id).await;
         turn.finish(turn.load().await?).await
     })
@@ -199,7 +200,7 @@ where
     S: Stream<Item = io::Result<Bytes>> + Send + Unpin + 'static,
 {
     let here = ingest.clone();
-    uninterrupted(ingest, async move {
+    uninterrupted(ingest.tasks(), async move {
         let turn = Turn::take(&here, id).await;
         let mut progress = turn.load().await?;
         if progress.offset != offset {
@@ -227,11 +228,11 @@ pub async fn cancel(ingest: &Ingest, id: UploadId) -> Result<(), ResumeError> {
 }
 
 /// Finishes the work even if the client disconnects.
-async fn uninterrupted<F>(ingest: &Ingest, work: F) -> Result<Progress, ResumeError>
+async fn uninterrupted<F>(tasks: &Tasks, work: F) -> Result<Progress, ResumeError>
 where
     F: Future<Output = Result<Progress, ResumeError>> + Send + 'static,
 {
-    let done = ingest.tasks().spawn(work).await;
+    let done = tasks.spawn(work).await;
     done.map_err(|_| LibraryError::Closing)?
 }
 
@@ -277,6 +278,7 @@ impl Turn {
     async fn load(&self) -> Result<Progress, ResumeError> {
         let file = StateFile::json(self.path("json"));
         self.ingest
+            .tasks()
             .blocking(move || file.read_if_intact())
             .await?
             .ok_or(ResumeError::Unknown(self.id))
@@ -285,7 +287,10 @@ impl Turn {
     async fn save(&self, progress: &Progress) -> Result<()> {
         let file = StateFile::json(self.path("json"));
         let progress = progress.clone();
-        self.ingest.blocking(move || file.write(&progress)).await
+        self.ingest
+            .tasks()
+            .blocking(move || file.write(&progress))
+            .await
     }
 
     async fn delete(&self) -> Result<()> {
@@ -320,7 +325,7 @@ impl Turn {
         file.set_len(progress.offset).await.map_err(failed)?;
         let mut written = file.seek(SeekFrom::End(0)).await.map_err(failed)?;
         let mut asked = self.turns.asked.subscribe();
-        let closing = self.ingest.closing();
+        let closing = self.ingest.tasks().closing();
         let broken = |detail: String| Err(LibraryError::UploadBroken { detail });
         let ended = loop {
             let piece = tokio::select! {
@@ -396,7 +401,7 @@ impl Worker<Ingest> for Expiring {
 
     async fn round(&mut self, ingest: &Ingest) -> Result<Next> {
         let folder = ingest.layout().uploads();
-        let expired = ingest.blocking(move || {
+        let expired = ingest.tasks().blocking(move || {
             let mut changed: HashMap<UploadId, SystemTime> = HashMap::new();
             for entry in std::fs::read_dir(folder).into_iter().flatten().flatten() {
                 let id = entry

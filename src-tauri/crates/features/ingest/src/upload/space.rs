@@ -44,6 +44,7 @@ impl<'a> Space<'a> {
             .collect();
         let root = ingest.layout().root().to_path_buf();
         let disk = ingest
+            .tasks()
             .blocking(move || fs4::statvfs(&root).doing("measure", &root))
             .await?;
         let reserved = running.iter().map(|one| one.bytes).sum();

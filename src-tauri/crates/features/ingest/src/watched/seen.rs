@@ -6,7 +6,7 @@ use std::fs;
 use std::path::Path;
 
 use kinfolio_common::files;
-use kinfolio_core::files::AppendLog;
+use kinfolio_core::folder::files::AppendLog;
 use kinfolio_ingest_pipeline::messages;
 use kinfolio_messages::{Message, MessageText};
 

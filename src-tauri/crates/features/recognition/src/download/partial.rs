@@ -5,6 +5,7 @@ use std::io::{self, Seek, Write};
 use std::path::{Path, PathBuf};
 
 use kinfolio_common::files;
+use kinfolio_core::folder::layout::Layout;
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_vision::published::Published;
 
@@ -14,8 +15,8 @@ use crate::Recognizer;
 /// Photos and edits come first, so a download leaves this much space free.
 const FREE_BYTES_MIN: u64 = 500_000_000;
 
-pub(super) fn folder(recognizer: &Recognizer) -> PathBuf {
-    recognizer.layout().models().join("incomplete")
+pub(super) fn folder(layout: &Layout) -> PathBuf {
+    layout.models().join("incomplete")
 }
 
 pub(super) struct Partial {
@@ -25,15 +26,11 @@ pub(super) struct Partial {
 }
 
 /// Fails if the rest of these files would fill the disk.
-pub(super) fn expect_space(
-    recognizer: &Recognizer,
-    files: &[Partial],
-) -> Result<(), DownloadProblem> {
+pub(super) fn expect_space(layout: &Layout, files: &[Partial]) -> Result<(), DownloadProblem> {
     let rest: u64 = files.iter().map(|one| one.file.bytes - one.len()).sum();
     // The folder for models can be a link to another disk.
-    let models = recognizer.layout().models();
-    let free =
-        fs4::available_space(&models).or_else(|_| fs4::available_space(recognizer.layout().root()));
+    let models = layout.models();
+    let free = fs4::available_space(&models).or_else(|_| fs4::available_space(layout.root()));
     match (rest + FREE_BYTES_MIN).saturating_sub(free.unwrap_or(u64::MAX)) {
         bytes if bytes > 0 && rest > 0 => Err(DownloadProblem::NoSpace { bytes }),
         _ => Ok(()),
@@ -44,7 +41,7 @@ impl Partial {
     pub(super) fn of(recognizer: &Recognizer, file: &'static Published) -> Partial {
         Partial {
             file,
-            path: folder(recognizer).join(hex::encode(file.sha256)),
+            path: folder(recognizer.layout()).join(hex::encode(file.sha256)),
             target: recognizer.layout().models().join(file.path),
         }
     }

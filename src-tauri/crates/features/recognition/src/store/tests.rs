@@ -2,11 +2,11 @@
 
 use std::fs;
 
-use super::{Cursor, Findings, Job, ModelId, PhotoId, Record, Store, decode};
+use super::{Cursor, FileHash, Findings, Job, ModelId, Record, Store, decode};
 
 fn record(photo: u8, model: u8, ms: i64) -> Record {
     Record {
-        photo: PhotoId([photo; 32]),
+        photo: FileHash([photo; 32]),
         job: Job::Text,
         model: ModelId([model; 8]),
         turns: 0,
@@ -87,7 +87,7 @@ fn deleted_findings_are_removed_from_disk() {
             .count()
     };
     store.add(vec![record(1, 1, 1), record(2, 1, 1)]).unwrap();
-    store.keep_only(&[Job::Text], &[PhotoId([1; 32])]).unwrap();
+    store.keep_only(&[Job::Text], &[FileHash([1; 32])]).unwrap();
     assert_eq!(on_disk(), 1);
     store.keep_only(&[Job::Faces], &[]).unwrap();
     store.add(vec![record(3, 1, 1)]).unwrap();
@@ -134,11 +134,11 @@ fn the_best_embeddings_come_first_after_every_kind_of_change() {
     store.add(vec![picture(4, 1, 20)]).unwrap();
     assert_eq!(best(&store).unwrap(), [4, 3, 1]);
 
-    store.keep_only(&[Job::Text], &[PhotoId([1; 32])]).unwrap();
+    store.keep_only(&[Job::Text], &[FileHash([1; 32])]).unwrap();
     store.add(vec![picture(6, 0, 10)]).unwrap();
     for store in [store, open()] {
         assert_eq!(best(&store).unwrap(), [4, 6, 3]);
-        let embedding = store.embedding(Job::Text, ModelId([1; 8]), PhotoId([2; 32]));
+        let embedding = store.embedding(Job::Text, ModelId([1; 8]), FileHash([2; 32]));
         assert!(embedding.unwrap() == picture(2, 0, -1).findings.embedding);
     }
 }
@@ -166,12 +166,12 @@ fn damage_that_is_found_while_deleting_makes_the_device_copy_again() {
         .add((1..5).map(|photo| picture(photo, 0, 3)).collect())
         .unwrap();
     fs::write(store.path("cursors"), "").unwrap();
-    store.keep_only(&[Job::Text], &[PhotoId([1; 32])]).unwrap();
+    store.keep_only(&[Job::Text], &[FileHash([1; 32])]).unwrap();
     assert!(store.path("cursors").exists());
 
     let whole = fs::read(store.log()).unwrap();
     fs::write(store.log(), &whole[..whole.len() - 1]).unwrap();
-    store.keep_only(&[Job::Text], &[PhotoId([2; 32])]).unwrap();
+    store.keep_only(&[Job::Text], &[FileHash([2; 32])]).unwrap();
     assert!(!store.path("cursors").exists());
     assert!(store.contents().unwrap().has_lost);
     assert_eq!(best(&store).unwrap(), [3]);

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 use kinfolio_core::error::Result;
-use kinfolio_core::peers::within_reach;
+use kinfolio_core::household::peers::within_reach;
 use kinfolio_node::Height;
 
 use super::{DownloadKind, Downloads, MISSING_MAX, Missing};
@@ -22,7 +22,7 @@ impl Downloads {
         while self.missing.len() < MISSING_MAX && self.missing.len() <= 2 * before {
             let seen = self.pending_seen;
             let here = replication.device();
-            let originals = replication.originals().clone();
+            let originals = replication.stores().originals.clone();
             let look = replication.read(move |view| {
                 let (ids, upto) = view.pending_changes(seen, LOOK_MAX)?;
                 let copies = view.copy_locations(&ids, here)?.into_iter();
@@ -65,7 +65,10 @@ impl Downloads {
 
     /// The missing pending photos that are not worth a request. Their records reach a cloud days before the last
     /// original does, and it charges for each attempt.
-    pub(super) async fn unavailable(&self, replication: &Replication) -> Result<BTreeSet<PhotoId>> {
+    pub(super) async fn unavailable(
+        &self,
+        replication: &Replication,
+    ) -> Result<BTreeSet<FileHash>> {
         let pending = self
             .missing
             .iter()
@@ -95,7 +98,7 @@ impl Downloads {
         if !self.pending_here.is_empty() && replication.may_record() {
             let _held = replication.state.copies_lock.lock().await;
             self.pending_here
-                .retain(|id| replication.originals().holds(id));
+                .retain(|id| replication.stores().originals.holds(id));
             records::record(replication, &self.pending_here, &[]).await?;
         }
         self.pending_here.clear();

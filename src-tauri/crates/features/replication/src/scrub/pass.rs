@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use kinfolio_catalog::{Height, PhotoId, Span};
+use kinfolio_catalog::{FileHash, Height, Span};
 use kinfolio_core::error::Result;
-use kinfolio_core::files::StateFile;
+use kinfolio_core::folder::files::StateFile;
 use kinfolio_environment::now_ms;
 use serde::{Deserialize, Serialize};
 
@@ -28,7 +28,7 @@ pub(super) struct Pass {
     pub(super) checked: u64,
     /// Number of repaired originals and previews.
     pub(super) repaired: u64,
-    missing: BTreeSet<PhotoId>,
+    missing: BTreeSet<FileHash>,
 }
 
 /// The status of the current or latest pass.
@@ -86,11 +86,11 @@ impl Pass {
         }
     }
 
-    pub(super) fn misses(&mut self, id: PhotoId) {
+    pub(super) fn misses(&mut self, id: FileHash) {
         self.missing.insert(id);
     }
 
-    pub(super) fn missing(&self) -> Vec<PhotoId> {
+    pub(super) fn missing(&self) -> Vec<FileHash> {
         self.missing.iter().copied().collect()
     }
 

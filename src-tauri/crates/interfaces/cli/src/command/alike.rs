@@ -2,7 +2,7 @@
 
 use clap::Args;
 use kinfolio_api_types::alike::{AlikeBody, KeepBody};
-use kinfolio_library::catalog::PhotoId;
+use kinfolio_library::catalog::FileHash;
 
 use crate::api::Api;
 use crate::failure::Result;
@@ -16,10 +16,10 @@ pub(crate) struct AlikeArgs {
     pub(crate) limit: u32,
     /// Keep this photo; it gets the tags, albums, people and best rating of the others
     #[arg(long, value_name = "ID", requires = "others")]
-    pub(crate) keep: Option<PhotoId>,
+    pub(crate) keep: Option<FileHash>,
     /// The other photos, which are moved to the trash
     #[arg(value_name = "ID", requires = "keep")]
-    pub(crate) others: Vec<PhotoId>,
+    pub(crate) others: Vec<FileHash>,
     /// Do not ask for confirmation if a link will show the kept photo
     #[arg(long, requires = "keep")]
     pub(crate) yes: bool,

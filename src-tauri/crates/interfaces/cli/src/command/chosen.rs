@@ -11,7 +11,7 @@ use std::path::Path;
 use kinfolio_api_types::names::{NameFound, NamedPhoto, NamesBody, NamesFound};
 use kinfolio_api_types::record::PhotoRecord;
 use kinfolio_api_types::search::SearchResults;
-use kinfolio_library::catalog::PhotoId;
+use kinfolio_library::catalog::FileHash;
 use sha2::{Digest, Sha256};
 
 use super::search::with_query;
@@ -22,7 +22,7 @@ use crate::output::{Output, counted, print_error, safe};
 /// The selected photos.
 pub(super) enum PhotoSelection {
     /// Photos that the arguments name.
-    Photos(Vec<PhotoId>),
+    Photos(Vec<FileHash>),
     /// Photos that a query finds.
     QueryWords(QueryWords),
 }
@@ -69,7 +69,7 @@ pub(super) async fn chosen(
     let mut ids = BTreeSet::new();
     let mut others = Vec::new();
     for text in arguments {
-        match text.parse::<PhotoId>() {
+        match text.parse::<FileHash>() {
             Ok(id) => drop(ids.insert(id)),
             Err(_) => others.push(text.as_str()),
         }
@@ -267,7 +267,7 @@ impl Found {
     }
 
     /// The photos with these names. Reports a name that several photos share.
-    fn photos(&self, names: &[&str]) -> BTreeSet<PhotoId> {
+    fn photos(&self, names: &[&str]) -> BTreeSet<FileHash> {
         let mut ids = BTreeSet::new();
         for name in names.iter().collect::<BTreeSet<_>>() {
             let photos = self.0.get(*name).map(|one| one.photos.as_slice());
@@ -282,7 +282,7 @@ impl Found {
             ids.extend(
                 photos
                     .iter()
-                    .filter_map(|one| one.id.parse::<PhotoId>().ok()),
+                    .filter_map(|one| one.id.parse::<FileHash>().ok()),
             );
         }
         ids

@@ -4,7 +4,7 @@ use clap::Args;
 use kinfolio_api_types::State;
 use kinfolio_api_types::change::{EditsDone, PurgeBody};
 use kinfolio_api_types::foreseen::PurgeForeseen;
-use kinfolio_library::catalog::PhotoId;
+use kinfolio_library::catalog::FileHash;
 
 use super::chosen::{NameMatch, PhotoSelection, chosen};
 use super::search::with_query;
@@ -20,7 +20,7 @@ pub(crate) struct PurgeArgs {
     pub(crate) photos: Vec<String>,
     /// Purge this photo even if only its last copy is known to be good; may be repeated
     #[arg(long = "last-copy", value_name = "ID")]
-    pub(crate) last_copies: Vec<PhotoId>,
+    pub(crate) last_copies: Vec<FileHash>,
     /// Do not ask for confirmation
     #[arg(long)]
     pub(crate) yes: bool,

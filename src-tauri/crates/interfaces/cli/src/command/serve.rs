@@ -105,7 +105,7 @@ pub(crate) async fn run(root: &Path, args: &ServeArgs) -> Result<ExitCode> {
     };
     let served = api::until_told(&library, (&args.api, bound), peer, &prepared, stop).await;
     // Open the socket first, so that clients that see the library in use can connect.
-    let _ = files::remove_file(library.layout().socket());
+    let _ = files::remove_file(library.core().layout().socket());
     library.close().await;
     tracing::info!("ended");
     served.map(|()| ExitCode::SUCCESS)

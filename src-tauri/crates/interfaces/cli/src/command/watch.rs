@@ -69,7 +69,7 @@ async fn change(api: &Api, args: &ImportArgs) -> Result<()> {
 /// Watches until a signal comes, and answers other commands meanwhile.
 async fn watch(library: &Library, api: &Api) -> Result<()> {
     let mut stop = StopSignals::listen().map_err(Failure::Runtime)?;
-    let path = library.layout().socket();
+    let path = library.core().layout().socket();
     let listener = socket::bind(&path).map_err(|source| Failure::Io {
         doing: "listen on",
         path: path.clone(),
@@ -78,7 +78,7 @@ async fn watch(library: &Library, api: &Api) -> Result<()> {
     tokio::spawn(serve::on_socket(
         listener,
         router(library, Access::Local),
-        library.closing(),
+        library.core().tasks().closing(),
     ));
     watched::start(library.ingest());
     print_error(

@@ -22,7 +22,7 @@ pub struct Root(pub PathBuf);
 
 impl FromRef<App> for Root {
     fn from_ref(app: &App) -> Self {
-        Self(app.library.layout().root().to_owned())
+        Self(app.library.core().layout().root().to_owned())
     }
 }
 

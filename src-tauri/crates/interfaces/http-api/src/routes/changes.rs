@@ -4,7 +4,7 @@ use axum::Json;
 use axum::extract::State;
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::event::ChangesBody;
-use kinfolio_library::{Library, changes};
+use kinfolio_library::{Library, change_feed};
 use serde::Deserialize;
 
 use crate::extract::Query;
@@ -42,6 +42,6 @@ pub(crate) async fn changes(
     Query(params): Query<ChangesParams>,
 ) -> Result<Json<ChangesBody>, Problem> {
     let limit = super::search::bounded(params.limit, LIMIT_DEFAULT, LIMIT_MAX)?;
-    let changes = changes::since(&library, params.since.unwrap_or(0), limit).await?;
+    let changes = change_feed::since(library.core(), params.since.unwrap_or(0), limit).await?;
     Ok(Json(ChangesBody::from(&changes)))
 }

@@ -97,7 +97,7 @@ pub(crate) async fn file_list(
         for (name, list) in lists(&library, job)? {
             if body.list.is_none_or(|only| only == name) {
                 wanted.push(list.all().map_err(|error| {
-                    LibraryError::io("keep the list in", library.layout().root(), error)
+                    LibraryError::io("keep the list in", library.core().layout().root(), error)
                 })?);
             }
         }
@@ -106,6 +106,8 @@ pub(crate) async fn file_list(
     if let Some(to) = body.to {
         let to = absolute(&to)?;
         library
+            .core()
+            .tasks()
             .blocking(move || {
                 save(files, &to).map_err(|error| LibraryError::io("write", &to, error))
             })

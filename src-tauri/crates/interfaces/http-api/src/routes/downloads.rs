@@ -11,7 +11,7 @@ use kinfolio_api_types::Problem;
 use kinfolio_api_types::export::{DownloadBody, FormatBody, NewDownload};
 use kinfolio_http_access::Caller;
 use kinfolio_library::access::Grant;
-use kinfolio_library::catalog::{Photo, PhotoId};
+use kinfolio_library::catalog::{FileHash, PhotoFile};
 use kinfolio_library::edit::Selection;
 use kinfolio_library::export::copy::{self, Content, PhotoCopy};
 use kinfolio_library::export::{self, ExportError, ExportId, Permit, Purpose};
@@ -60,10 +60,10 @@ impl Permit for SignedIn {
 ))]
 pub(crate) async fn exported(
     State(library): State<Library>,
-    Segment(id): Segment<PhotoId>,
+    Segment(id): Segment<FileHash>,
     Query(format): Query<FormatBody>,
 ) -> Result<Response, Problem> {
-    let photo = browse::photo(&library, id).await?.value.what;
+    let photo = browse::photo(library.core(), id).await?.value.what;
     let mut response =
         copy_response(&library, photo, format.try_into()?, &HeaderMap::new()).await?;
     // The same address gives something else after an edit.
@@ -167,7 +167,7 @@ pub(super) fn zip_response(name: &str, zip: Body) -> Response {
 
 pub(super) async fn copy_response(
     library: &Library,
-    photo: Photo,
+    photo: PhotoFile,
     purpose: Purpose,
     headers: &HeaderMap,
 ) -> Result<Response, Problem> {

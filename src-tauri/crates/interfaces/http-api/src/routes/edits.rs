@@ -7,7 +7,7 @@ use kinfolio_api_types::bodies;
 use kinfolio_api_types::change::{EditsBody, EditsDone, PurgeBody, ShiftBody};
 use kinfolio_api_types::foreseen::PurgeForeseen;
 use kinfolio_api_types::names::{NamesBody, NamesFound};
-use kinfolio_library::catalog::{Change, PhotoId};
+use kinfolio_library::catalog::{FileHash, PhotoChange};
 use kinfolio_library::edit::{self, Selection};
 use kinfolio_library::{Library, file_names, purge};
 
@@ -31,10 +31,10 @@ pub(crate) async fn apply(
     extract::Json(body): extract::Json<EditsBody>,
 ) -> Result<Json<EditsDone>, Problem> {
     let selection = selected(body.ids, body.query, body.except, body.group)?;
-    let change = Change::try_from(body.change)?;
+    let change = PhotoChange::try_from(body.change)?;
     let done = edit::apply(&library, selection, change, share.or_yes()).await?;
     let unchanged =
-        done.photos > 0 && kinfolio_library::undo::latest_changed_nothing(&library).await?;
+        done.photos > 0 && kinfolio_library::undo::latest_changed_nothing(library.core()).await?;
     Ok(Json(EditsDone {
         unchanged,
         ..done.into()
@@ -123,18 +123,18 @@ pub(crate) async fn names(
 
 /// The photos that a body selects, by ids or by a query. With `group`, all their files.
 pub(super) fn selected(
-    ids: Option<Vec<PhotoId>>,
+    ids: Option<Vec<FileHash>>,
     query: Option<String>,
-    except: Option<Vec<PhotoId>>,
+    except: Option<Vec<FileHash>>,
     group: bool,
 ) -> Result<Selection, Problem> {
     match (ids, query, except) {
-        (Some(ids), None, None) if group => Ok(Selection::Items(ids)),
+        (Some(ids), None, None) if group => Ok(Selection::WholePhotos(ids)),
         (Some(ids), None, None) => Ok(Selection::Ids(ids)),
         (None, Some(query), except) => Ok(Selection::Query {
             query,
             except: except.into_iter().flatten().collect(),
-            of_items: group,
+            of_whole_photos: group,
         }),
         _ => {
             let detail = "select the photos either by `ids`, or by `query` and optionally `except`";

@@ -13,7 +13,7 @@ use futures_util::{Stream, StreamExt, stream};
 use kinfolio_api_types::event::named;
 use kinfolio_http_access::Caller;
 use kinfolio_library::PHOTOS_NAMED_MAX;
-use kinfolio_library::{CoreEvent, Event, Library, changes};
+use kinfolio_library::{CoreEvent, Event, Library, change_feed};
 use serde::Deserialize;
 use tokio_stream::wrappers::BroadcastStream;
 
@@ -71,7 +71,7 @@ pub(crate) async fn stream(
     // Before the replay, so that nothing falls between the two.
     let events = BroadcastStream::new(library.events());
     let since = last.or(params.since);
-    let mut announced = library.height();
+    let mut announced = library.core().projection().height();
     let first = since
         .is_none()
         .then(|| sse::Event::default().id(announced.to_string()));
@@ -81,7 +81,7 @@ pub(crate) async fn stream(
             // After missed events, the client reads everything again.
             event.unwrap_or_else(|_| {
                 Event::Core(CoreEvent::Photos {
-                    height: library.height(),
+                    height: library.core().projection().height(),
                     ids: None,
                 })
             })
@@ -99,8 +99,12 @@ pub(crate) async fn stream(
     let library = app.library.clone();
     let watched = caller.clone();
     let ended = async move {
-        while watched.is_valid(&library) && !library.closing().is_cancelled() {
-            let _ = tokio::time::timeout(CHECK_INTERVAL, library.closing().cancelled_owned()).await;
+        while watched.is_valid(&library) && !library.core().tasks().closing().is_cancelled() {
+            let _ = tokio::time::timeout(
+                CHECK_INTERVAL,
+                library.core().tasks().closing().cancelled_owned(),
+            )
+            .await;
         }
     };
     let events = replayed
@@ -112,8 +116,8 @@ pub(crate) async fn stream(
 /// The changes after a height, a page at a time.
 fn replay(library: Library, since: Option<u64>) -> impl Stream<Item = sse::Event> {
     stream::unfold((library, since), async |(library, since)| {
-        let Ok(page) = changes::since(&library, since?, PHOTOS_NAMED_MAX).await else {
-            let height = library.height();
+        let Ok(page) = change_feed::since(library.core(), since?, PHOTOS_NAMED_MAX).await else {
+            let height = library.core().projection().height();
             let ids = None;
             return Some((
                 encoded(

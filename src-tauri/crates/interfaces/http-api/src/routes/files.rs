@@ -188,7 +188,7 @@ pub(crate) async fn upload(
 pub(super) fn origin(library: &Library, caller: &Caller) -> Result<Origin, PhoneError> {
     let grant = caller.grant().ok_or(PhoneError::Scope)?;
     let library = crate::hidden::unless_locked(library.clone(), caller);
-    Ok(uploads::origin_of(&library, grant))
+    Ok(uploads::origin_of(library.core(), grant))
 }
 
 /// Stores a body that has sidecars of these lengths, and then the file.

@@ -44,8 +44,8 @@ pub(crate) async fn healthz() -> Json<Health> {
     responses((status = 200, body = Health), (status = 503, response = Problem))
 ))]
 pub(crate) async fn readyz(State(library): State<Library>) -> Result<Json<Health>, Problem> {
-    let reason = match household::status(&library).standing {
-        _ if library.closing().is_cancelled() => "it is stopping",
+    let reason = match household::status(library.core()).standing {
+        _ if library.core().tasks().closing().is_cancelled() => "it is stopping",
         VotingStatus::Good => return Ok(healthz().await),
         VotingStatus::Healing => "it is repairing its ledger, or its library was copied",
         VotingStatus::Removed => "it was removed from the household",

@@ -56,9 +56,9 @@ pub(crate) async fn settings(
     State(library): State<Library>,
 ) -> Result<Json<HouseholdBody>, Problem> {
     let devices = household::devices(&library)?;
-    let status = household::status(&library);
-    let settings = household::settings(&library);
-    let (conflicts, names) = household::conflicts(&library)?;
+    let status = household::status(library.core());
+    let settings = household::settings(library.core());
+    let (conflicts, names) = household::conflicts(library.core())?;
     let names = Names::new(names);
     let conflicts = conflicts.iter();
     let conflicts = conflicts.map(|one| SettingConflictBody::new(one, &names));
@@ -80,7 +80,7 @@ pub(crate) async fn choose_setting(
     Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<SettingChoice>,
 ) -> Result<Json<HouseholdChanged>, Problem> {
-    let (conflicts, _) = household::conflicts(&library)?;
+    let (conflicts, _) = household::conflicts(library.core())?;
     let edit = |one: &SettingConflict| {
         let values = one.replaced.iter().chain([&one.kept]);
         let mut edits = values.map(|(_, written)| written.edit);
@@ -337,6 +337,7 @@ pub(crate) async fn invite(
         &invitation,
         qr(&invitation.to_string().to_ascii_uppercase())?,
         library
+            .core()
             .node()
             .network_addresses()
             .unwrap_or_default()
@@ -363,7 +364,7 @@ pub(crate) async fn let_in(
     extract::Json(body): extract::Json<LetIn>,
 ) -> Result<StatusCode, Problem> {
     caller.expect_token()?;
-    household::let_in(&library, invitation, &body.check_words)?;
+    household::let_in(library.core(), invitation, &body.check_words)?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -381,7 +382,7 @@ pub(crate) async fn withdraw(
     State(library): State<Library>,
     Segment(invitation): Segment<InvitationId>,
 ) -> Result<StatusCode, Problem> {
-    household::withdraw(&library, invitation)?;
+    household::withdraw(library.core(), invitation)?;
     Ok(StatusCode::NO_CONTENT)
 }
 

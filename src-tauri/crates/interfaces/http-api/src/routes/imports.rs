@@ -31,7 +31,7 @@ pub(crate) async fn list(
     jobs.extend(import::list(library.ingest()));
     let imports = jobs
         .iter()
-        .map(|job| ImportJob::shown_to(job, &library.view(), caller.is_admin()))
+        .map(|job| ImportJob::shown_to(job, &library.core().view(), caller.is_admin()))
         .collect();
     Ok(Json(Imports { imports }))
 }
@@ -129,7 +129,7 @@ pub(crate) async fn get(
     let job = import::get(library.ingest(), id)?;
     Ok(Json(ImportJob::shown_to(
         &job,
-        &library.view(),
+        &library.core().view(),
         caller.is_admin(),
     )))
 }

@@ -4,8 +4,8 @@ use axum::Json;
 use axum::extract::{Path, State};
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::change::EditsDone;
-use kinfolio_api_types::items::GroupParams;
 use kinfolio_api_types::labels::{Counted, LabelChange, NewLabel, People, Tags};
+use kinfolio_api_types::whole_photos::GroupParams;
 use kinfolio_library::Library;
 use kinfolio_library::catalog::LabelKind;
 use kinfolio_library::labels;
@@ -215,7 +215,7 @@ async fn listed(
     list: LabelKind,
     params: GroupParams,
 ) -> Result<Vec<Counted>, Problem> {
-    let labels = labels::list(library, list, params.group)
+    let labels = labels::list(library.core(), list, params.group)
         .await?
         .value
         .into_iter();

@@ -49,7 +49,7 @@ pub(crate) async fn blocks(
     let limit = bounded(params.limit, LIMIT_DEFAULT, LIMIT_MAX)?;
     let from = params.from.unwrap_or(0);
     Ok(Json(
-        ledger::blocks(&library, from, limit, BlockBody::new).await?,
+        ledger::blocks(library.core(), from, limit, BlockBody::new).await?,
     ))
 }
 
@@ -70,7 +70,7 @@ pub(crate) async fn append(
     Query(_wait): Query<EntryParams>,
     entry: Bytes,
 ) -> Result<Json<EntryBody>, Problem> {
-    let receipt = ledger::append(&library, entry).await?;
+    let receipt = ledger::append(library.core(), entry).await?;
     Ok(Json(EntryBody::new(&receipt)))
 }
 
@@ -94,9 +94,9 @@ pub(crate) async fn proof(
     let proof = match (params.edit, params.height, params.from, params.to) {
         (Some(edit), height, None, None) => {
             let edit = edit.parse().map_err(|detail: String| bad(&detail))?;
-            let proof = ledger::prove_inclusion(&library, edit, height).await?;
+            let proof = ledger::prove_inclusion(library.core(), edit, height).await?;
             if let Some((_, edit)) = &proof
-                && is_withheld(&library.view(), &edit.payload, caller.is_admin())?
+                && is_withheld(&library.core().view(), &edit.payload, caller.is_admin())?
             {
                 let detail = "the proof contains an edit that you may not read: ask for it on the library's own PC";
                 return Err(Problem::new(StatusCode::FORBIDDEN, "edit_withheld", detail));
@@ -104,7 +104,7 @@ pub(crate) async fn proof(
             proof.map(|(proof, _)| serde_json::to_value(proof))
         }
         (None, None, Some(from), to) => {
-            let proof = ledger::prove_consistency(&library, from, to).await?;
+            let proof = ledger::prove_consistency(library.core(), from, to).await?;
             proof.map(serde_json::to_value)
         }
         _ => {
@@ -141,9 +141,9 @@ pub(crate) async fn block(
     Extension(caller): Extension<Caller>,
     Segment(height): Segment<u64>,
 ) -> Result<Json<BlockDetail>, Problem> {
-    match ledger::block(&library, height).await? {
+    match ledger::block(library.core(), height).await? {
         Some(block) => {
-            let detail = library.read(move |view| {
+            let detail = library.core().read(move |view| {
                 let mut detail = BlockDetail::new(&block);
                 for (body, edit) in detail.edits.iter_mut().zip(block.edits()) {
                     if is_withheld(view, &edit.payload, caller.is_admin())? {

@@ -21,7 +21,7 @@ use crate::extract::{self, Segment};
 ))]
 pub(crate) async fn list_links(State(library): State<Library>) -> Result<Json<Links>, Problem> {
     Ok(Json(Links {
-        public_address: household::settings(&library).public_address,
+        public_address: household::settings(library.core()).public_address,
         links: links::list(&library)?.iter().map(Into::into).collect(),
     }))
 }

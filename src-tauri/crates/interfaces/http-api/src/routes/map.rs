@@ -26,7 +26,7 @@ pub(crate) async fn map(
         let detail = format!("zoom must be between 0 and {ZOOM_MAX}, not {}", params.zoom);
         return Err(Problem::bad_request("bad_zoom", detail));
     }
-    let found = query::clusters(&library, &params.bbox, params.zoom, params.group).await?;
+    let found = query::clusters(library.core(), &params.bbox, params.zoom, params.group).await?;
     Ok(Json(MapBody {
         height: found.height,
         total: found
@@ -48,7 +48,7 @@ pub(crate) async fn map(
     responses((status = 200, body = Places))
 ))]
 pub(crate) async fn places(State(library): State<Library>) -> Result<Json<Places>, Problem> {
-    let places = counted(query::places(&library).await?);
+    let places = counted(query::places(library.core()).await?);
     Ok(Json(Places { places }))
 }
 
@@ -60,7 +60,7 @@ pub(crate) async fn places(State(library): State<Library>) -> Result<Json<Places
     responses((status = 200, body = Cameras))
 ))]
 pub(crate) async fn cameras(State(library): State<Library>) -> Result<Json<Cameras>, Problem> {
-    let cameras = counted(query::cameras(&library).await?);
+    let cameras = counted(query::cameras(library.core()).await?);
     Ok(Json(Cameras { cameras }))
 }
 

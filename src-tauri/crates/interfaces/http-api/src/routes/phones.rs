@@ -39,7 +39,7 @@ fn addresses(library: &Library) -> Vec<PhoneAddress> {
         .map(|(_, address)| address.port());
     all.retain(|(_, address)| port.is_none() || !address.ip().is_loopback());
     let by_name = port.map(|port| PhoneAddress {
-        url: format!("https://{}:{port}", phones::host_name(library)),
+        url: format!("https://{}:{port}", phones::host_name(library.core())),
         device: None,
     });
     let of_devices = all.into_iter().map(|(device, address)| PhoneAddress {
@@ -81,12 +81,12 @@ pub(crate) async fn list_phones(State(library): State<Library>) -> Result<Json<P
         uploaded_at: phone.uploaded_ms.map(moment),
         state: phone.listed.state.into(),
     };
-    let left_out = phones::inbox::left_out(&library).await?;
+    let left_out = phones::inbox::left_out(library.core()).await?;
     let trouble = phones::listening(&library).and_then(Result::err);
     Ok(Json(Phones {
         left_out_count: left_out.count(),
         left_out: Rejected::first_of(&left_out),
-        allowed: phones::are_allowed(&library),
+        allowed: phones::are_allowed(library.core()),
         certificate_outdated: kinfolio_http_server::tls::root_has_wrong_dates(&library),
         trouble: trouble.as_ref().map(ToString::to_string),
         trouble_said: trouble.as_ref().map(Into::into),
@@ -151,7 +151,7 @@ pub(crate) async fn connect_phone(
 ) -> Result<(StatusCode, Json<PhoneConnected>), Problem> {
     client.expect_secure()?;
     caller.expect_token()?;
-    phones::are_allowed(&library)
+    phones::are_allowed(library.core())
         .then_some(())
         .ok_or(PhoneError::Off)?;
     wait_for_listener(&library, true).await;
@@ -202,7 +202,7 @@ pub(crate) async fn this_phone(
         .map(|token| [(header::SET_COOKIE, cookie::write_phone(&library, token))]);
     let phone = ThisPhone {
         name: sender(&library, &caller)?.name(&library),
-        household: household::status(&library).household,
+        household: household::status(library.core()).household,
         addresses: addresses(&library),
         family_token,
     };
@@ -223,7 +223,7 @@ pub(crate) async fn known_photos(
     extract::Json(body): extract::Json<PhotoIds>,
 ) -> Result<Json<KnownPhotos>, Problem> {
     kinfolio_library::delivered::record(
-        &library,
+        library.core(),
         Some(sender(&library, &caller)?.id),
         body.ids.clone(),
     )

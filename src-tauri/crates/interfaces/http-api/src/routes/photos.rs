@@ -10,14 +10,14 @@ use axum::response::{IntoResponse, Response};
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::change::ChangeBody;
 use kinfolio_api_types::history::{History, HistoryItem, Names};
-use kinfolio_api_types::items::GroupParams;
 use kinfolio_api_types::record::{PhotoEdited, PhotoRecord};
+use kinfolio_api_types::whole_photos::GroupParams;
 use kinfolio_environment::PerProcess;
 use kinfolio_http_server::media::DURATION;
-use kinfolio_library::catalog::{Change, Photo, PhotoId};
+use kinfolio_library::catalog::{FileHash, PhotoChange, PhotoFile};
 use kinfolio_library::edit::{self, Selection};
 use kinfolio_library::{Library, browse};
-use kinfolio_library::{export, items};
+use kinfolio_library::{export, whole_photos};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::conditions::{expect_match, not_modified, record_tag};
@@ -41,18 +41,18 @@ pub(super) const ASK_AGAIN: &str = "private, no-cache";
 ))]
 pub(crate) async fn record(
     State(library): State<Library>,
-    Segment(id): Segment<PhotoId>,
+    Segment(id): Segment<FileHash>,
 ) -> Result<Response, Problem> {
     let record = current(&library, id).await?;
     Ok(([(header::ETAG, record_tag(&record))], Json(record)).into_response())
 }
 
-async fn current(library: &Library, id: PhotoId) -> Result<PhotoRecord, Problem> {
-    let at = browse::photo(library, id).await?;
+async fn current(library: &Library, id: FileHash) -> Result<PhotoRecord, Problem> {
+    let at = browse::photo(library.core(), id).await?;
     let replicas = browse::replicas(library, id).await?;
     let in_place_on = browse::left_in_place(library, id).await?;
-    let item = items::item(library, id).await?;
-    let sha1 = kinfolio_library::phones::uploads::sha1(library, id)
+    let whole_photo = whole_photos::of_file(library.core(), id).await?;
+    let sha1 = kinfolio_library::phones::uploads::sha1(library.core(), id)
         .await?
         .map(hex::encode);
     let recognised =
@@ -61,7 +61,7 @@ async fn current(library: &Library, id: PhotoId) -> Result<PhotoRecord, Problem>
     Ok(PhotoRecord {
         sha1,
         in_place_on: in_place_on.iter().map(ToString::to_string).collect(),
-        ..PhotoRecord::new(&at, &replicas, &item).with_recognised(recognised)
+        ..PhotoRecord::new(&at, &replicas, &whole_photo).with_recognised(recognised)
     })
 }
 
@@ -83,7 +83,7 @@ async fn current(library: &Library, id: PhotoId) -> Result<PhotoRecord, Problem>
 ))]
 pub(crate) async fn change(
     State(library): State<Library>,
-    Segment(id): Segment<PhotoId>,
+    Segment(id): Segment<FileHash>,
     Query(params): Query<GroupParams>,
     headers: HeaderMap,
     Query(share): Query<ShareParams>,
@@ -98,11 +98,11 @@ pub(crate) async fn change(
         expect_match(&headers, &current(&library, id).await?)?;
     }
     let selection = if params.group {
-        Selection::Items(vec![id])
+        Selection::WholePhotos(vec![id])
     } else {
         Selection::Ids(vec![id])
     };
-    let change = Change::try_from(body)?;
+    let change = PhotoChange::try_from(body)?;
     let done = edit::apply(&library, selection, change, share.or_yes()).await?;
     // The change may have hidden it.
     let photo = current(&library.with_hidden(), id).await?;
@@ -125,9 +125,9 @@ pub(crate) async fn change(
 ))]
 pub(crate) async fn history(
     State(library): State<Library>,
-    Segment(id): Segment<PhotoId>,
+    Segment(id): Segment<FileHash>,
 ) -> Result<Json<History>, Problem> {
-    let at = browse::history(&library, id).await?;
+    let at = browse::history(library.core(), id).await?;
     let names = Names::new(at.value.devices);
     let entries = at.value.what.iter();
     let entries = entries
@@ -154,7 +154,7 @@ pub(crate) async fn history(
 ))]
 pub(crate) async fn sidecar(
     State(library): State<Library>,
-    Segment(id): Segment<PhotoId>,
+    Segment(id): Segment<FileHash>,
 ) -> Result<Response, Problem> {
     let sidecar = export::xmp(library.exporter(), id).await?;
     let kind = [(header::CONTENT_TYPE, "application/rdf+xml")];
@@ -180,19 +180,19 @@ pub(crate) async fn sidecar(
 ))]
 pub(crate) async fn original(
     State(library): State<Library>,
-    Segment(id): Segment<PhotoId>,
+    Segment(id): Segment<FileHash>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let photo = browse::photo(&library, id).await?.value.what;
+    let photo = browse::photo(library.core(), id).await?.value.what;
     whole_file(&library, &photo, &headers).await
 }
 
 pub(super) async fn whole_file(
     library: &Library,
-    photo: &Photo,
+    photo: &PhotoFile,
     headers: &HeaderMap,
 ) -> Result<Response, Problem> {
-    let duration = browse::duration(library, photo).await;
+    let duration = browse::duration(library.core(), photo).await;
     let whole = FilePart {
         tag: format!("\"{}\"", photo.id),
         within: 0..photo.size,
@@ -227,10 +227,10 @@ pub(super) async fn whole_file(
 ))]
 pub(crate) async fn motion(
     State(library): State<Library>,
-    Segment(id): Segment<PhotoId>,
+    Segment(id): Segment<FileHash>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let photo = browse::photo(&library, id).await?.value.what;
+    let photo = browse::photo(library.core(), id).await?.value.what;
     let Some(video) = photo.metadata.motion else {
         let detail = "there is no video inside this file: `files` in its record names others that belong to it";
         return Err(Problem::not_found("no_motion", detail));
@@ -254,7 +254,7 @@ struct FilePart<'a> {
 
 async fn file_part(
     library: &Library,
-    photo: &Photo,
+    photo: &PhotoFile,
     part: &FilePart<'_>,
     headers: &HeaderMap,
 ) -> Result<Response, Problem> {

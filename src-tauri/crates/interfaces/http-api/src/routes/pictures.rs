@@ -9,7 +9,7 @@ use kinfolio_api_types::Problem;
 use kinfolio_api_types::adjustments::{ChannelsBody, RotateBody, ToneBody, turns};
 use kinfolio_api_types::change::EditsDone;
 use kinfolio_library::browse::{self, PreviewSize};
-use kinfolio_library::catalog::{Adjustments, PhotoId};
+use kinfolio_library::catalog::{Adjustments, FileHash};
 use kinfolio_library::{Library, export, pictures};
 use serde::Deserialize;
 
@@ -86,7 +86,7 @@ fn tag_of(adjustments: Adjustments) -> String {
 ))]
 pub(crate) async fn thumbnail(
     State(library): State<Library>,
-    Segment(id): Segment<PhotoId>,
+    Segment(id): Segment<FileHash>,
     Query(params): Query<ThumbnailParams>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
@@ -97,7 +97,7 @@ pub(crate) async fn thumbnail(
     };
     let adjustments = match parsed(params.adjust.as_deref())? {
         Some(given) => given,
-        None => pictures::adjustments(&library, id).await?,
+        None => pictures::adjustments(library.core(), id).await?,
     };
     if params.placeholder
         && adjustments.is_none()
@@ -111,7 +111,7 @@ pub(crate) async fn thumbnail(
     }
     let end = tag_of(adjustments);
     // Browsers have to ask again while previews are renewed, and for adjustments that are not in the address.
-    let is_final = params.revision.is_none() || browse::previews_are_current(&library);
+    let is_final = params.revision.is_none() || browse::previews_are_current(library.core());
     let (tag, caching) = match is_final {
         true if params.adjust.is_some() || adjustments.is_none() => {
             (format!("\"{id}-{px}{end}\""), FOR_GOOD)
@@ -144,11 +144,11 @@ pub(crate) async fn thumbnail(
 ))]
 pub(crate) async fn picture(
     State(library): State<Library>,
-    Segment(id): Segment<PhotoId>,
+    Segment(id): Segment<FileHash>,
     Query(params): Query<PictureParams>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let photo = browse::photo(&library, id).await?.value.what;
+    let photo = browse::photo(library.core(), id).await?.value.what;
     let adjustments = parsed(params.adjust.as_deref())?.unwrap_or(photo.adjustments);
     let tag = format!(
         "\"{id}-picture-{}{}\"",
@@ -177,7 +177,7 @@ pub(crate) async fn picture(
 ))]
 pub(crate) async fn improvement(
     State(library): State<Library>,
-    Segment(id): Segment<PhotoId>,
+    Segment(id): Segment<FileHash>,
 ) -> Result<Json<ToneBody>, Problem> {
     Ok(Json(pictures::improvement(&library, id).await?.into()))
 }
@@ -194,7 +194,7 @@ pub(crate) async fn improvement(
 ))]
 pub(crate) async fn restoration(
     State(library): State<Library>,
-    Segment(id): Segment<PhotoId>,
+    Segment(id): Segment<FileHash>,
 ) -> Result<Json<ChannelsBody>, Problem> {
     Ok(Json(pictures::restoration(&library, id).await?.into()))
 }

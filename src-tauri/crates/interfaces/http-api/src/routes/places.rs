@@ -21,7 +21,7 @@ use crate::extract::{self, Segment};
     responses((status = 200, body = PlaceTree))
 ))]
 pub(crate) async fn place_tree(State(library): State<Library>) -> Result<Json<PlaceTree>, Problem> {
-    let places = bodies(query::place_tree(&library).await?);
+    let places = bodies(query::place_tree(library.core()).await?);
     Ok(Json(PlaceTree { places }))
 }
 
@@ -49,7 +49,7 @@ pub(crate) async fn place_reviews(
     responses((status = 200, body = OwnPlaces))
 ))]
 pub(crate) async fn own_places(State(library): State<Library>) -> Result<Json<OwnPlaces>, Problem> {
-    let places = bodies(places::list(&library).await?);
+    let places = bodies(places::list(library.core()).await?);
     Ok(Json(OwnPlaces { places }))
 }
 

@@ -12,7 +12,7 @@ use kinfolio_api_types::faces::{
 use kinfolio_api_types::labels::Defined;
 use kinfolio_api_types::recognition::{RecognitionChange, RecognitionStatus};
 use kinfolio_library::Library;
-use kinfolio_library::catalog::{Area, PhotoId};
+use kinfolio_library::catalog::{Area, FileHash};
 use kinfolio_library::query::SEARCH_LIMIT_MAX;
 use kinfolio_library::recognition::{self, decisions, download, people};
 
@@ -97,7 +97,7 @@ pub(crate) async fn decide_faces(
 ))]
 pub(crate) async fn face(
     State(library): State<Library>,
-    Segment(id): Segment<PhotoId>,
+    Segment(id): Segment<FileHash>,
     Query(params): Query<AreaParams>,
 ) -> Result<Response, Problem> {
     let area = params.area.parse::<Area>();
@@ -156,7 +156,7 @@ pub(crate) async fn recognition_status(
     State(library): State<Library>,
 ) -> Result<Json<RecognitionStatus>, Problem> {
     let status = recognition::status(library.recognizer()).await?;
-    let folder = library.layout().models();
+    let folder = library.core().layout().models();
     Ok(Json(RecognitionStatus {
         jobs: status.jobs.into_iter().map(Into::into).collect(),
         waiting_for: status.pause.map(Into::into),

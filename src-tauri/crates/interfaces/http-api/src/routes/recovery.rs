@@ -35,7 +35,7 @@ pub(crate) async fn show(
     Extension(caller): Extension<Caller>,
 ) -> Result<Json<RecoveryKeyBody>, Problem> {
     caller.expect_local(ELSEWHERE)?;
-    shown(&theft::recovery_key(&library)?)
+    shown(&theft::recovery_key(library.core())?)
 }
 
 fn shown(key: &RecoveryKey) -> Result<Json<RecoveryKeyBody>, Problem> {
@@ -63,7 +63,7 @@ pub(crate) async fn save(
     caller.expect_local(ELSEWHERE)?;
     let key = match body.next {
         Some(true) => theft::next_key(&library)?,
-        Some(false) | None => theft::recovery_key(&library)?,
+        Some(false) | None => theft::recovery_key(library.core())?,
     };
     restore::save_recovery_key(&key, &PathBuf::from(body.path))?;
     Ok(StatusCode::NO_CONTENT)

@@ -20,7 +20,7 @@ use kinfolio_library::{Library, LibraryError, restore};
 pub(crate) async fn rehearse_restore(
     State(library): State<Library>,
 ) -> Result<Json<RehearsalBody>, Problem> {
-    let closing = library.closing();
+    let closing = library.core().tasks().closing();
     let rehearsed = closing.run_until_cancelled(rehearsal::run(library.backup()));
     Ok(Json(rehearsed.await.ok_or(LibraryError::Closing)??.into()))
 }

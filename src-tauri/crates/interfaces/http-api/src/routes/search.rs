@@ -32,7 +32,7 @@ pub(crate) async fn search(
         query: params.q,
         limit: bounded(params.limit, LIMIT_DEFAULT, SEARCH_LIMIT_MAX)?,
         cursor: params.cursor,
-        of_items: params.group,
+        of_whole_photos: params.group,
         forms: params.forms.unwrap_or(true),
         sort: params.sort.map(|sort| match sort {
             SortBy::Newest => Sort::Newest,

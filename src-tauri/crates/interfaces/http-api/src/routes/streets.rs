@@ -60,7 +60,7 @@ impl From<StreetMap> for StreetMapBody {
 pub(crate) async fn street_maps(
     State(library): State<Library>,
 ) -> Result<Json<StreetMaps>, Problem> {
-    let maps = bodies(streets::list(&library).await?);
+    let maps = bodies(streets::list(library.core()).await?);
     Ok(Json(StreetMaps { maps }))
 }
 

@@ -16,8 +16,8 @@ use kinfolio_library::{Library, backup, household_tasks, withheld};
     responses((status = 200, body = Tasks))
 ))]
 pub(crate) async fn claimed(State(library): State<Library>) -> Result<Json<Tasks>, Problem> {
-    let held = household_tasks::list(&library).await?;
-    let root = library.layout().root();
+    let held = household_tasks::list(library.core()).await?;
+    let root = library.core().layout().root();
     let described = |status: backup::Status| {
         let failing = status.trouble.as_ref().and(status.bucket.as_ref());
         BucketBody {
@@ -25,7 +25,7 @@ pub(crate) async fn claimed(State(library): State<Library>) -> Result<Json<Tasks
             ..status.into()
         }
     };
-    let view = library.view();
+    let view = library.core().view();
     let tasks = held.iter().map(TaskBody::new);
     let is_shown = |one: &TaskBody| matches!(withheld::is_in_text(&view, &one.task), Ok(false));
     Ok(Json(Tasks {

@@ -25,7 +25,7 @@ pub(crate) async fn months(
     State(library): State<Library>,
     Query(params): Query<TimelineParams>,
 ) -> Result<Json<Timeline>, Problem> {
-    let at = browse::months(&library, params.group, params.dated).await?;
+    let at = browse::months(library.core(), params.group, params.dated).await?;
     let (undated, other_files) = at.value.apart.unzip();
     let months: Vec<_> = at
         .value
@@ -60,7 +60,7 @@ pub(crate) async fn undated(
 ) -> Result<Json<Month>, Problem> {
     let from = params.from.unwrap_or_default() as usize;
     let limit = bounded(params.limit, u32::MAX, u32::MAX)?;
-    let at = browse::undated(&library, from, limit, params.group).await?;
+    let at = browse::undated(library.core(), from, limit, params.group).await?;
     let rows = at.value.iter().map(|row| Row {
         undated: true,
         ..Row::new(row, None)
@@ -77,7 +77,7 @@ fn part(month: YearMonth, params: &MonthParams) -> Result<MonthPart, Problem> {
         month,
         from: params.from.unwrap_or_default() as usize,
         limit: bounded(params.limit, u32::MAX, u32::MAX)?,
-        of_items: params.group,
+        of_whole_photos: params.group,
         only_dated: params.dated,
     })
 }
@@ -97,7 +97,7 @@ pub(crate) async fn month(
     Segment(month): Segment<YearMonth>,
     Query(params): Query<MonthParams>,
 ) -> Result<Json<Month>, Problem> {
-    let at = browse::month(&library, part(month, &params)?).await?;
+    let at = browse::month(library.core(), part(month, &params)?).await?;
     Ok(Json(Month {
         month: month.to_string(),
         height: at.height,
@@ -120,7 +120,7 @@ pub(crate) async fn days(
     Segment(month): Segment<YearMonth>,
     Query(params): Query<MonthParams>,
 ) -> Result<Json<MonthDays>, Problem> {
-    let at = browse::days(&library, part(month, &params)?).await?;
+    let at = browse::days(library.core(), part(month, &params)?).await?;
     Ok(Json(MonthDays {
         month: month.to_string(),
         height: at.height,

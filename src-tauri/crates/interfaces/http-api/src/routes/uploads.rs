@@ -54,7 +54,12 @@ pub(crate) struct UploadProgress {
     responses((status = 204, description = "See `Tus-Version`, `Tus-Extension` and `Tus-Max-Size`"))
 ))]
 pub(crate) async fn upload_options(State(library): State<Library>) -> Response {
-    let max = library.settings().limits.upload_bytes_max.to_string();
+    let max = library
+        .core()
+        .settings()
+        .limits
+        .upload_bytes_max
+        .to_string();
     let headers = [
         ("tus-extension", "creation,termination,expiration"),
         ("tus-max-size", &max),

@@ -10,7 +10,7 @@ use axum::response::{IntoResponse, Response};
 use kinfolio_api_types::Problem;
 use kinfolio_http_server::media::DURATION;
 use kinfolio_library::Library;
-use kinfolio_library::catalog::PhotoId;
+use kinfolio_library::catalog::FileHash;
 use kinfolio_library::videos::{self, Playable, Sound};
 use serde::{Deserialize, Serialize};
 use tokio::fs::File;
@@ -78,7 +78,7 @@ pub(crate) struct VideoSound {
 ))]
 pub(crate) async fn sound(
     State(library): State<Library>,
-    Segment(id): Segment<PhotoId>,
+    Segment(id): Segment<FileHash>,
 ) -> Result<Json<VideoSound>, Problem> {
     let sound = match videos::sound(&library, id).await? {
         None => SoundKind::None,
@@ -101,7 +101,7 @@ pub(crate) async fn sound(
 ))]
 pub(crate) async fn prepare(
     State(library): State<Library>,
-    Segment(id): Segment<PhotoId>,
+    Segment(id): Segment<FileHash>,
 ) -> Result<Json<Prepared>, Problem> {
     let state = match videos::playable(&library, id).await? {
         Playable::Ready { .. } => VideoState::Ready,
@@ -129,7 +129,7 @@ pub(crate) async fn prepare(
 ))]
 pub(crate) async fn video(
     State(library): State<Library>,
-    Segment(id): Segment<PhotoId>,
+    Segment(id): Segment<FileHash>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     converted(&library, id, &headers).await
@@ -137,7 +137,7 @@ pub(crate) async fn video(
 
 pub(super) async fn converted(
     library: &Library,
-    id: PhotoId,
+    id: FileHash,
     headers: &HeaderMap,
 ) -> Result<Response, Problem> {
     let (file, size, duration) = match videos::playable(library, id).await? {

@@ -14,7 +14,7 @@ use kinfolio_http_access::client::Client;
 use kinfolio_http_access::cookie;
 use kinfolio_library::Library;
 use kinfolio_library::browse::PreviewSize;
-use kinfolio_library::catalog::{Photo, PhotoId};
+use kinfolio_library::catalog::{FileHash, PhotoFile};
 use kinfolio_library::export::Purpose;
 use kinfolio_library::links::{LinkError, LinkId, Visit};
 use kinfolio_library::pictures;
@@ -176,7 +176,7 @@ pub(crate) struct VersionParams {
 pub(crate) async fn shared_photo(
     State(library): State<Library>,
     Extension(client): Extension<Client>,
-    Segments((link, id)): Segments<(LinkId, PhotoId)>,
+    Segments((link, id)): Segments<(LinkId, FileHash)>,
     Query(VersionParams { version }): Query<VersionParams>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
@@ -193,7 +193,7 @@ pub(crate) async fn shared_photo(
 
 async fn version_of(
     library: &Library,
-    photo: Photo,
+    photo: PhotoFile,
     version: Version,
     download: Purpose,
     headers: &HeaderMap,

@@ -32,7 +32,7 @@ fn attributes<'a>(pairs: impl IntoIterator<Item = (&'a str, Value)>) -> Value {
 }
 
 pub(super) fn resource(library: &Library) -> Value {
-    let device = household::status(library).device;
+    let device = household::status(library.core()).device;
     let name = kinfolio_environment::text_variable("OTEL_SERVICE_NAME")
         .unwrap_or_else(|| "kinfolio".to_owned());
     let about = [

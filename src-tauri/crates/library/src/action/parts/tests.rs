@@ -1,26 +1,26 @@
 //! Actions in parts, with parts of one photo each.
 
 use bytes::Bytes;
-use kinfolio_catalog::{Change, PhotoId};
-use kinfolio_core::changing;
+use kinfolio_catalog::{FileHash, PhotoChange};
 use kinfolio_core::event::Event;
-use kinfolio_core::founding::{self, Founding};
-use kinfolio_core::selection::PHOTOS_MAX;
-use kinfolio_core::submit::{self, payloads, undoable_context};
+use kinfolio_core::lifecycle::founding::{self, Founding};
+use kinfolio_core::reading::selection::PHOTOS_MAX;
+use kinfolio_core::writing::large_changes;
+use kinfolio_core::writing::submit::{self, payloads, undoable_context};
 
 use super::{PART_BYTES_MAX, split, write};
 use crate::tests::pending::{Alone, add};
 use crate::{Library, undo};
 
-fn five_stars() -> Change {
-    Change {
+fn five_stars() -> PhotoChange {
+    PhotoChange {
         rating: Some(5),
-        ..Change::default()
+        ..PhotoChange::default()
     }
 }
 
 /// Adds three photos, and returns them with the parts of one action that rates them.
-async fn prepare(library: &Library) -> (Vec<PhotoId>, Vec<Vec<Bytes>>) {
+async fn prepare(library: &Library) -> (Vec<FileHash>, Vec<Vec<Bytes>>) {
     let mut photos = Vec::new();
     let mut parts = Vec::new();
     let context = undoable_context();
@@ -32,8 +32,8 @@ async fn prepare(library: &Library) -> (Vec<PhotoId>, Vec<Vec<Bytes>>) {
     (photos, parts)
 }
 
-fn ratings(library: &Library, photos: &[PhotoId]) -> Vec<u8> {
-    let photos = library.shown().view().photos(photos).unwrap();
+fn ratings(library: &Library, photos: &[FileHash]) -> Vec<u8> {
+    let photos = library.core().projection().view().photos(photos).unwrap();
     photos.iter().map(|photo| photo.rating).collect()
 }
 
@@ -49,7 +49,7 @@ async fn only_device(folder: &tempfile::TempDir) -> Library {
 #[test]
 fn only_a_change_above_the_limit_has_parts() {
     let of = |photos| -> Vec<_> {
-        let photos = vec![PhotoId([7; 32]); photos];
+        let photos = vec![FileHash([7; 32]); photos];
         payloads(&photos, &five_stars(), undoable_context()).collect()
     };
     assert_eq!(split(of(PHOTOS_MAX)).len(), 1);
@@ -109,8 +109,8 @@ async fn a_large_change_has_progress_while_it_runs() {
     let library = only_device(&folder).await;
     let (_, parts) = prepare(&library).await;
     let mut events = library.events();
-    let progress = || changing::progress(&library).map(|at| (at.done, at.of));
-    let running = changing::begin(&library, 1_000_000);
+    let progress = || large_changes::progress(library.core()).map(|at| (at.done, at.of));
+    let running = large_changes::begin(library.core(), 1_000_000);
     assert_eq!(progress(), Some((0, 1_000_000)));
     while !matches!(
         events.try_recv().unwrap(),

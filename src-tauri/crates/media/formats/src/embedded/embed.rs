@@ -17,7 +17,7 @@ use super::XMP_PREFIX;
 use crate::hash::Hash;
 use crate::xmp::checksum::{is_unchanged, with_checksum};
 use crate::xmp::writer::{CurrentDetails, is_mergeable, merged};
-use kinfolio_metadata::PhotoId;
+use kinfolio_metadata::FileHash;
 
 /// Maximum size of a picture in bytes, because it is changed in memory.
 pub const FILE_BYTES_MAX: u64 = 256 << 20;
@@ -34,7 +34,7 @@ const COPY_OF: &str = "CopyOf";
 /// if its format has no place for them, or too little.
 pub fn with_details(
     file: &[u8],
-    id: &PhotoId,
+    id: &FileHash,
     sidecar: Option<&[u8]>,
     now: &CurrentDetails,
 ) -> Option<Vec<u8>> {
@@ -57,7 +57,7 @@ pub fn with_details(
 /// As [`with_details`], and also corrects or removes date, place and caption in EXIF and IPTC.
 pub fn with_corrected_exif(
     file: &[u8],
-    id: &PhotoId,
+    id: &FileHash,
     sidecar: Option<&[u8]>,
     now: &CurrentDetails,
 ) -> Option<Vec<u8>> {
@@ -95,7 +95,7 @@ pub fn are_alike(one: &[u8], other: &[u8]) -> bool {
 
 /// The [`CurrentDetails::copy_kind`] of a copy of this photo that [`with_details`] made. `None` for other files, and if
 /// another program has changed it since.
-pub fn unchanged_copy(file: &[u8], id: &PhotoId) -> Option<String> {
+pub fn unchanged_copy(file: &[u8], id: &FileHash) -> Option<String> {
     let parts = Parts::of(file)?;
     let packet = parts.packet.clone().and_then(|range| file.get(range));
     let packet = String::from_utf8_lossy(packet.unwrap_or_default());
@@ -165,7 +165,7 @@ impl Parts {
     }
 
     /// The SHA-256 of everything but the packet.
-    fn hash_without_packet(&self, file: &[u8]) -> PhotoId {
+    fn hash_without_packet(&self, file: &[u8]) -> FileHash {
         let mut hash = Hash::default();
         match self.kind {
             Kind::Jpeg { .. } | Kind::Png => {

@@ -15,7 +15,7 @@ use super::packet::{Packet, Property, RDF};
 use crate::details::{Account, Described, DetailSources, Removed, words};
 use crate::taken::Evidence;
 use crate::xmp::{self, CORRECTED_DATE, CORRECTED_POSITION, KINFOLIO};
-use kinfolio_metadata::{PhotoId, Position, Precision, Taken, WallTime};
+use kinfolio_metadata::{FileHash, Position, Precision, Taken, WallTime};
 
 pub use regions::FaceRegions;
 
@@ -70,7 +70,7 @@ pub struct CurrentDetails {
     /// Whether a person set the position.
     pub is_position_corrected: bool,
     /// The photo, if the sidecar's name does not tell.
-    pub original: Option<PhotoId>,
+    pub original: Option<FileHash>,
     /// For metadata inside a copied picture: the photo and the rest of the copy, see [`crate::embedded::embed`].
     pub copy_of: Option<String>,
     /// What kind of copy that is, or empty. A later export replaces only copies of its own kind.
@@ -141,7 +141,7 @@ pub fn is_own_sidecar(text: &str) -> bool {
 }
 
 /// Whether a sidecar names another photo as its own, also after another program has written it again.
-pub fn is_of_other(sidecar: &str, photo: &PhotoId) -> bool {
+pub fn is_of_other(sidecar: &str, photo: &FileHash) -> bool {
     let named = sidecar.split_once("kinfolio:Original");
     let id = named.map(|(_, rest)| rest.trim_start_matches(['>', '=', '"', '\'']));
     id.is_some_and(|id| !id.starts_with(&photo.to_string()))

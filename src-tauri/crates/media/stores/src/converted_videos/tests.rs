@@ -38,7 +38,7 @@ fn boxes(mut file: &[u8]) -> Vec<String> {
 async fn a_video_can_be_read_while_it_is_converted_and_has_an_index_afterwards() {
     let folder = tempfile::tempdir().unwrap();
     let videos = ConvertedVideos::open(folder.path()).unwrap();
-    let id = PhotoId([7; 32]);
+    let id = FileHash([7; 32]);
     assert!(videos.get(&id).unwrap().is_none());
     let draft = videos.draft().unwrap();
     let sizes = Mutex::new(Vec::new());
@@ -75,7 +75,7 @@ async fn a_video_can_be_read_while_it_is_converted_and_has_an_index_afterwards()
 async fn a_non_video_file_is_rejected_with_a_reason() {
     let folder = tempfile::tempdir().unwrap();
     let videos = ConvertedVideos::open(folder.path()).unwrap();
-    let id = PhotoId([7; 32]);
+    let id = FileHash([7; 32]);
     let path = folder
         .path()
         .join(kinfolio_common::platform::System::CURRENT.stored_name("-i concat:a|b.avi"));
@@ -95,7 +95,7 @@ async fn a_non_video_file_is_rejected_with_a_reason() {
 fn the_least_recently_used_videos_are_evicted() {
     let folder = tempfile::tempdir().unwrap();
     let videos = ConvertedVideos::open(folder.path()).unwrap();
-    let ids = [1, 2, 3, 4].map(|number| PhotoId([number; 32]));
+    let ids = [1, 2, 3, 4].map(|number| FileHash([number; 32]));
     for (age, id) in ids.iter().enumerate() {
         fs::write(videos.path(id), [0; 100]).unwrap();
         let used = SystemTime::from(kinfolio_environment::now())
@@ -117,7 +117,7 @@ async fn a_playlist_does_not_show_the_video_that_it_names() {
     let videos = ConvertedVideos::open(folder.path()).unwrap();
     let list = made(folder.path()).with_file_name("list");
     fs::write(&list, "ffconcat version 1.0\nfile video.avi\n").unwrap();
-    let id = PhotoId([7; 32]);
+    let id = FileHash([7; 32]);
     let draft = videos.draft().unwrap();
     let converted = videos.convert(&id, (&list, None), &draft, false, |_| ());
     assert!(converted.await.is_err());

@@ -13,7 +13,7 @@ use futures_util::{Stream, StreamExt};
 use kinfolio_common::files::{self, ignore_missing};
 use kinfolio_environment::threads;
 use kinfolio_formats::hash::Hash;
-use kinfolio_metadata::PhotoId;
+use kinfolio_metadata::FileHash;
 use tempfile::NamedTempFile;
 use tokio::sync::mpsc;
 
@@ -28,12 +28,12 @@ type Piece = io::Result<Option<Bytes>>;
 
 impl OriginalStore {
     /// How many bytes of an original earlier downloads have left.
-    pub fn partial_len(&self, id: &PhotoId) -> u64 {
+    pub fn partial_len(&self, id: &FileHash) -> u64 {
         fs::metadata(self.partial_path(id)).map_or(0, |found| found.len())
     }
 
     /// The file with the most bytes of an original that is being downloaded. They are not verified yet.
-    pub fn arriving(&self, id: &PhotoId) -> Option<PathBuf> {
+    pub fn arriving(&self, id: &FileHash) -> Option<PathBuf> {
         let name = id.to_string();
         let entries = fs::read_dir(self.dir.join(STAGING)).ok()?.flatten();
         entries
@@ -46,7 +46,7 @@ impl OriginalStore {
     /// [`OriginalError::Mismatch`], the bytes that were used are deleted.
     pub async fn put_download(
         &self,
-        id: PhotoId,
+        id: FileHash,
         offset: u64,
         rest: impl Stream<Item = io::Result<Bytes>> + Send,
     ) -> Result<Stored, OriginalError> {
@@ -75,7 +75,7 @@ impl OriginalStore {
 
     fn write_download(
         &self,
-        id: PhotoId,
+        id: FileHash,
         offset: u64,
         mut pieces: mpsc::Receiver<Piece>,
     ) -> Result<Staged, OriginalError> {
@@ -115,7 +115,7 @@ impl OriginalStore {
     }
 
     /// A file with the first `offset` bytes, which no other download uses, and their hash.
-    fn take_partial(&self, id: &PhotoId, offset: u64) -> io::Result<(NamedTempFile, Hash)> {
+    fn take_partial(&self, id: &FileHash, offset: u64) -> io::Result<(NamedTempFile, Hash)> {
         let path =
             files::temporary(&self.dir.join(STAGING), &format!("{id}."), "")?.into_temp_path();
         if offset > 0 {
@@ -131,13 +131,13 @@ impl OriginalStore {
         Ok((NamedTempFile::from_parts(file, path), hash))
     }
 
-    pub(super) fn remove_partial(&self, id: &PhotoId) -> Result<(), OriginalError> {
+    pub(super) fn remove_partial(&self, id: &FileHash) -> Result<(), OriginalError> {
         let path = self.partial_path(id);
         ignore_missing(files::remove_file(&path))
             .map_err(|error| OriginalError::store(&path, error))
     }
 
-    fn partial_path(&self, id: &PhotoId) -> PathBuf {
+    fn partial_path(&self, id: &FileHash) -> PathBuf {
         self.dir.join(STAGING).join(id.to_string())
     }
 }
@@ -145,7 +145,7 @@ impl OriginalStore {
 /// Deletes a file that an earlier process left in the staging folder, unless it is a recent part of a missing original.
 pub(super) fn clean_up(originals: &Path, file: &Path) -> io::Result<()> {
     let is_useful = || {
-        let id: PhotoId = file.file_stem()?.to_str()?.parse().ok()?;
+        let id: FileHash = file.file_stem()?.to_str()?.parse().ok()?;
         // A read-only one was about to get its final name, and cannot be continued.
         let modified = fs::metadata(file)
             .ok()

@@ -5,13 +5,13 @@ use std::path::PathBuf;
 use std::time::UNIX_EPOCH;
 
 use kinfolio_common::platform;
-use kinfolio_metadata::PhotoId;
+use kinfolio_metadata::FileHash;
 use serde::{Deserialize, Serialize};
 
 /// Knows where such files are.
 pub trait FilesInPlace: Send + Sync {
     /// The file of an original, if it has not changed since it was hashed.
-    fn unchanged(&self, id: &PhotoId) -> Option<FileInPlace>;
+    fn unchanged(&self, id: &FileHash) -> Option<FileInPlace>;
 }
 
 /// A person's file that was hashed.

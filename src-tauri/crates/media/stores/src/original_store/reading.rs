@@ -10,7 +10,7 @@ use futures_util::StreamExt;
 use futures_util::stream::{self, BoxStream};
 use kinfolio_common::platform;
 use kinfolio_formats::names::escaped_path;
-use kinfolio_metadata::PhotoId;
+use kinfolio_metadata::FileHash;
 
 use super::{FileState, OriginalError, OriginalStore, blocking};
 
@@ -30,7 +30,7 @@ pub struct OriginalRange {
 }
 
 struct Opened {
-    id: PhotoId,
+    id: FileHash,
     path: String,
     file: File,
     size: u64,
@@ -43,7 +43,7 @@ impl OriginalStore {
     /// file in place changes meanwhile, the stream fails before it returns a new byte.
     pub async fn open_range(
         &self,
-        id: &PhotoId,
+        id: &FileHash,
         range: Option<Range<u64>>,
     ) -> Result<OriginalRange, OriginalError> {
         let store = self.clone();
@@ -73,7 +73,7 @@ impl OriginalStore {
         })
     }
 
-    fn open_file(&self, id: PhotoId) -> Result<Opened, OriginalError> {
+    fn open_file(&self, id: FileHash) -> Result<Opened, OriginalError> {
         let (path, hashed) = match self.file_in_place(&id) {
             Some(file) => (file.path, Some(file.state)),
             None => (self.stored_path(&id), None),

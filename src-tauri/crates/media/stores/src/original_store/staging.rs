@@ -12,7 +12,7 @@ use kinfolio_common::{files, platform};
 use kinfolio_environment::threads;
 use kinfolio_formats::hash::Hash;
 use kinfolio_formats::names::escaped_path;
-use kinfolio_metadata::PhotoId;
+use kinfolio_metadata::FileHash;
 use tempfile::NamedTempFile;
 use tokio::sync::mpsc;
 
@@ -27,7 +27,7 @@ pub(super) const CHUNK: usize = 512 * 1024;
 #[derive(Debug)]
 pub struct Staged {
     /// The SHA-256 of its content.
-    pub id: PhotoId,
+    pub id: FileHash,
     /// Length in bytes.
     pub size: u64,
     /// When the source was last modified, if the system reports it.
@@ -41,7 +41,7 @@ pub struct Staged {
 #[derive(Debug)]
 pub struct Hashed {
     /// The SHA-256 of its content.
-    pub id: PhotoId,
+    pub id: FileHash,
     /// Where it is, and its length.
     pub file: FileInPlace,
     /// When it was last modified, if the system reports it.

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use kinfolio_metadata::{Drawing, PhotoId};
+use kinfolio_metadata::{Drawing, FileHash};
 use kinfolio_pixels::source::Source;
 use parking_lot::Mutex;
 
@@ -24,14 +24,14 @@ const KEPT_BYTES_MAX: u64 = 16 << 20;
 const RECENT_MAX: usize = 20_000;
 
 /// Recent results by photo. An entry stays locked while its photo is being drawn.
-pub(super) type Recent = Mutex<HashMap<PhotoId, Arc<Mutex<Option<Drawing>>>>>;
+pub(super) type Recent = Mutex<HashMap<FileHash, Arc<Mutex<Option<Drawing>>>>>;
 
 impl PreviewStore {
     /// What an original's picture shows. Its previews are stored afterwards, if it has any. Blocks like
     /// [`PreviewStore::ensure`].
     pub fn drawing(
         &self,
-        id: &PhotoId,
+        id: &FileHash,
         originals: &OriginalStore,
         orientation: u8,
     ) -> Result<Drawing, PreviewError> {
@@ -54,7 +54,7 @@ impl PreviewStore {
 
     /// The small picture inside a HEIC original, as JPEG. It can be wrong or show what was cropped away, so it is never
     /// stored, where it would be taken for a preview.
-    pub fn placeholder(&self, id: &PhotoId, originals: &OriginalStore) -> Option<Bytes> {
+    pub fn placeholder(&self, id: &FileHash, originals: &OriginalStore) -> Option<Bytes> {
         let length = originals
             .len(id)
             .ok()?
@@ -67,7 +67,7 @@ impl PreviewStore {
 
     pub(super) fn draw(
         &self,
-        id: &PhotoId,
+        id: &FileHash,
         originals: &OriginalStore,
         orientation: u8,
     ) -> Result<Drawing, PreviewError> {

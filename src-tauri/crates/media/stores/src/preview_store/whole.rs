@@ -7,7 +7,7 @@ use std::path::PathBuf;
 
 use bytes::Bytes;
 use kinfolio_common::files::{self, ignore_missing};
-use kinfolio_metadata::{Adjustments, PhotoId};
+use kinfolio_metadata::{Adjustments, FileHash};
 use kinfolio_pixels::preview::{QUALITY, Rendering, Size};
 use kinfolio_pixels::source::Source;
 
@@ -26,7 +26,7 @@ impl PreviewStore {
     /// if it was not opened lately, which can take seconds. Adjusted photos are drawn each time.
     pub fn whole(
         &self,
-        id: &PhotoId,
+        id: &FileHash,
         originals: &OriginalStore,
         orientation: u8,
         adjustments: Adjustments,
@@ -61,7 +61,7 @@ impl PreviewStore {
     /// Draws a photo as JPEG without metadata, and does not store it.
     pub fn render(
         &self,
-        id: &PhotoId,
+        id: &FileHash,
         originals: &OriginalStore,
         how: Rendering,
     ) -> Result<Vec<u8>, PreviewError> {
@@ -77,12 +77,12 @@ impl PreviewStore {
         })
     }
 
-    pub(super) fn whole_paths(&self, id: &PhotoId) -> impl Iterator<Item = PathBuf> {
+    pub(super) fn whole_paths(&self, id: &FileHash) -> impl Iterator<Item = PathBuf> {
         let screens = SCREENS_PX.map(Some).into_iter().chain([None]);
         screens.map(move |screen| self.whole_path(id, screen))
     }
 
-    fn whole_path(&self, id: &PhotoId, screen: Option<u32>) -> PathBuf {
+    fn whole_path(&self, id: &FileHash, screen: Option<u32>) -> PathBuf {
         let size = screen.map(|px| format!("-{px}")).unwrap_or_default();
         self.dir.join("whole").join(format!("{id}{size}.jpg"))
     }

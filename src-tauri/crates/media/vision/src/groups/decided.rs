@@ -93,7 +93,7 @@ pub(super) fn faces<'a>(photo: &PhotoFaces<'a>) -> Vec<Decided<'a>> {
 /// The faces of a photo that have names. This needs no model.
 pub fn named_areas(people: &PeopleInPhoto) -> Vec<(String, Area)> {
     let photo = PhotoFaces {
-        photo: kinfolio_metadata::PhotoId([0; 32]),
+        photo: kinfolio_metadata::FileHash([0; 32]),
         faces: &[],
         clusters: &[],
         people,

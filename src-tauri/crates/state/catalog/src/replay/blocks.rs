@@ -6,7 +6,7 @@ use kinfolio_edits::merge::{Author, Seen, Stamp};
 use kinfolio_edits::payload::EditContext;
 
 use super::{EditOrigin, Replay};
-use crate::PhotoId;
+use crate::FileHash;
 use crate::rights::Rights;
 use crate::state::EditPosition;
 use crate::writing::Tables;
@@ -127,7 +127,7 @@ impl<'t> BlockReplay<'t> {
     }
 
     /// Writes the photos and the height; returns the changed photos.
-    pub(crate) fn finish(self, next: Height) -> Result<Vec<PhotoId>, CatalogError> {
+    pub(crate) fn finish(self, next: Height) -> Result<Vec<FileHash>, CatalogError> {
         let counted = [
             (tables::META_UNKNOWN, self.replay.unknown),
             (tables::META_NEWER, self.replay.newer),

@@ -3,11 +3,11 @@
 //! One edit in the ledger renames a label on thousands of photos, so its cost grows with their number. If a device
 //! uses the old name without knowing of the rename, the new name applies.
 
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::label::{LabelKind, LabelRename};
 use kinfolio_edits::level::FeatureLevel;
 use kinfolio_edits::merge::{Names, Renames, Stamp};
-use kinfolio_edits::payload::Change;
-use kinfolio_edits::photo_id::PhotoId;
+use kinfolio_edits::payload::PhotoChange;
 
 use super::{EditOrigin, Replay};
 use crate::CatalogError;
@@ -169,7 +169,7 @@ impl Replay<'_> {
         place: &EditOrigin,
         moved: Option<LabelRename>,
         made: Vec<(LabelKind, String, bool)>,
-        photos: &[PhotoId],
+        photos: &[FileHash],
     ) -> Result<(), CatalogError> {
         let by = place.author.stamp;
         let row = RelabelRow { by, moved, made };
@@ -178,7 +178,7 @@ impl Replay<'_> {
     }
 
     /// Reverts an edit of a list of labels; returns the photos whose labels must be restored.
-    pub(super) fn unmake(&mut self, at: EditPosition) -> Result<Vec<PhotoId>, CatalogError> {
+    pub(super) fn unmake(&mut self, at: EditPosition) -> Result<Vec<FileHash>, CatalogError> {
         let Some((row, photos)) = self.state.labels.take_relabel(at)? else {
             return Ok(Vec::new());
         };
@@ -192,7 +192,7 @@ impl Replay<'_> {
     pub(super) fn with_current_names(
         &mut self,
         place: &EditOrigin,
-        change: &mut Change,
+        change: &mut PhotoChange,
     ) -> Result<Names, CatalogError> {
         let mut names = Names::default();
         if change

@@ -6,7 +6,7 @@
 //! refusing them would not bring the copies back.
 
 use kinfolio_chain::Height;
-use kinfolio_edits::photo_id::PhotoId;
+use kinfolio_edits::ids::FileHash;
 
 use super::{EditOrigin, Replay};
 use crate::CatalogError;
@@ -16,8 +16,8 @@ impl Replay<'_> {
     pub(super) fn kept(
         &mut self,
         place: &EditOrigin,
-        held: &[PhotoId],
-        dropped: &[PhotoId],
+        held: &[FileHash],
+        dropped: &[FileHash],
         verified_ms: i64,
     ) -> Result<(), CatalogError> {
         let device = place.author.stamp.edit().device;
@@ -45,7 +45,7 @@ impl Replay<'_> {
         &mut self,
         place: &EditOrigin,
         bucket: &str,
-        originals: &[PhotoId],
+        originals: &[FileHash],
         generation: Height,
         verified_ms: i64,
     ) -> Result<(), CatalogError> {
@@ -71,7 +71,7 @@ impl Replay<'_> {
     pub(super) fn lost(
         &mut self,
         place: &EditOrigin,
-        originals: &[PhotoId],
+        originals: &[FileHash],
         bucket: Option<&str>,
     ) -> Result<(), CatalogError> {
         let device = place.author.stamp.edit().device;
@@ -97,7 +97,7 @@ impl Replay<'_> {
     pub(super) fn in_place(
         &mut self,
         place: &EditOrigin,
-        originals: &[PhotoId],
+        originals: &[FileHash],
     ) -> Result<(), CatalogError> {
         let device = place.author.stamp.edit().device;
         for id in originals {
@@ -117,7 +117,7 @@ impl Replay<'_> {
         &mut self,
         place: &EditOrigin,
         bucket: &str,
-        originals: &[PhotoId],
+        originals: &[FileHash],
         generation: Height,
         seen: Height,
     ) -> Result<(), CatalogError> {

@@ -7,31 +7,31 @@
 use std::collections::BTreeSet;
 
 use kinfolio_edits::album::AlbumSetting;
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::level::FeatureLevel;
-use kinfolio_edits::photo_id::PhotoId;
 use kinfolio_edits::settings::SettingsChange;
 
 use super::{EditOrigin, Replay};
 use crate::CatalogError;
-use crate::items::ReadItems;
 use crate::row::{HistoryKind, Purge};
+use crate::whole_photos::ReadWholePhotos;
 
 impl Replay<'_> {
     /// Must be called before any of these files is moved to the trash or purged.
     pub(super) fn prepare_removal(
         &mut self,
         place: &EditOrigin,
-        files: impl IntoIterator<Item = PhotoId>,
+        files: impl IntoIterator<Item = FileHash>,
     ) -> Result<(), CatalogError> {
-        // Items are up to date only in the state.
+        // Whole photos are up to date only in the state.
         self.store()?;
         for id in files {
-            let item = self.state.item(&id)?;
-            if item.len() < 2 {
+            let whole_photo = self.state.files_of_photo(&id)?;
+            if whole_photo.len() < 2 {
                 continue;
             }
             let mut work = Vec::new();
-            for file in &item {
+            for file in &whole_photo {
                 if let Some(one) = self.working(file)? {
                     work.extend(
                         one.now
@@ -44,12 +44,12 @@ impl Replay<'_> {
                 }
             }
             work.sort_by_key(|stamp| (stamp.height, stamp.index));
-            for file in &item {
+            for file in &whole_photo {
                 let Some(one) = self.working(file)? else {
                     continue;
                 };
                 let siblings = &mut one.now.removal.siblings;
-                siblings.extend(item.iter().filter(|other| *other != file));
+                siblings.extend(whole_photo.iter().filter(|other| *other != file));
                 siblings.sort_unstable();
                 siblings.dedup();
                 if place.author.level >= FeatureLevel::WHOLE_PHOTOS {
@@ -64,7 +64,7 @@ impl Replay<'_> {
     pub(super) fn judge(
         &mut self,
         place: &EditOrigin,
-        id: &PhotoId,
+        id: &FileHash,
         what: &HistoryKind,
     ) -> Result<(), CatalogError> {
         match what {
@@ -88,7 +88,7 @@ impl Replay<'_> {
     pub(super) fn note_work(
         &mut self,
         place: &EditOrigin,
-        id: &PhotoId,
+        id: &FileHash,
     ) -> Result<bool, CatalogError> {
         let siblings = self
             .working(id)?
@@ -108,7 +108,7 @@ impl Replay<'_> {
     fn keep_file(
         &mut self,
         EditOrigin { author, .. }: &EditOrigin,
-        id: &PhotoId,
+        id: &FileHash,
     ) -> Result<bool, CatalogError> {
         let Some(file) = self.working(id)?.map(|one| &mut one.now) else {
             return Ok(false);
@@ -146,7 +146,7 @@ impl Replay<'_> {
     pub(super) fn delivered(
         &mut self,
         place: &EditOrigin,
-        photos: &[PhotoId],
+        photos: &[FileHash],
     ) -> Result<(), CatalogError> {
         for id in photos {
             if let Some(one) = self.working(id)? {
@@ -159,7 +159,7 @@ impl Replay<'_> {
     }
 
     /// Whether a further source has brought any file of a photo.
-    pub(super) fn is_delivered_again(&mut self, id: &PhotoId) -> Result<bool, CatalogError> {
+    pub(super) fn is_delivered_again(&mut self, id: &FileHash) -> Result<bool, CatalogError> {
         let siblings = self
             .working(id)?
             .map(|one| one.now.removal.siblings.clone());
@@ -178,7 +178,7 @@ impl Replay<'_> {
     pub(super) fn purge(
         &mut self,
         place: &EditOrigin,
-        photos: &[PhotoId],
+        photos: &[FileHash],
     ) -> Result<(), CatalogError> {
         self.prepare_removal(place, photos.iter().copied())?;
         let by = place.author.stamp;

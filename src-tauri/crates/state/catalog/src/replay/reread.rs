@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::payload::{LibraryEdit, PhotoAdded};
-use kinfolio_edits::photo_id::PhotoId;
 use kinfolio_metadata::{Drawing, Metadata};
 
 use super::{EditOrigin, Replay};
@@ -16,7 +16,7 @@ impl Replay<'_> {
     pub(super) fn drawn(
         &mut self,
         place: &EditOrigin,
-        id: &PhotoId,
+        id: &FileHash,
         drawing: Drawing,
         raw: &[u8],
     ) -> Result<(), CatalogError> {
@@ -37,7 +37,7 @@ impl Replay<'_> {
         &mut self,
         place: &EditOrigin,
         revision: u32,
-        photos: &[PhotoId],
+        photos: &[FileHash],
         metadata: Option<&Metadata>,
         raw: &[u8],
     ) -> Result<(), CatalogError> {
@@ -76,7 +76,7 @@ impl Replay<'_> {
     pub(super) fn undo_reread(
         &mut self,
         at: EditPosition,
-        id: &PhotoId,
+        id: &FileHash,
         before: Option<EditPosition>,
     ) -> Result<bool, CatalogError> {
         let Some(facts) = self.working(id)?.map(|one| (one.now.reread, one.now.facts)) else {

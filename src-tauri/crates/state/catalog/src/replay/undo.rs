@@ -5,10 +5,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::merge::Stamp;
 use kinfolio_edits::payload::{ActionName, LibraryEdit};
 use kinfolio_edits::photo::Undone;
-use kinfolio_edits::photo_id::PhotoId;
 
 use super::{EditOrigin, Replay};
 use crate::CatalogError;
@@ -22,7 +22,7 @@ impl Replay<'_> {
         name: ActionName,
     ) -> Result<(), CatalogError> {
         // For each photo, whether anything was reverted.
-        let mut reverted = BTreeMap::<PhotoId, bool>::new();
+        let mut reverted = BTreeMap::<FileHash, bool>::new();
         let steps = self.state.take_steps(name)?;
         self.prepare_removal(place, steps.iter().filter_map(|(_, added)| *added))?;
         for (at, added) in steps.into_iter().rev() {
@@ -58,8 +58,8 @@ impl Replay<'_> {
     fn rescued_by(
         &mut self,
         at: EditPosition,
-        photos: &BTreeSet<PhotoId>,
-    ) -> Result<Vec<PhotoId>, CatalogError> {
+        photos: &BTreeSet<FileHash>,
+    ) -> Result<Vec<FileHash>, CatalogError> {
         let mut rescued = Vec::new();
         for id in photos {
             if let Some(row) = self.state.history(id, at)?
@@ -79,7 +79,7 @@ impl Replay<'_> {
         &mut self,
         place: &EditOrigin,
         at: EditPosition,
-        id: PhotoId,
+        id: FileHash,
     ) -> Result<Option<(Stamp, bool)>, CatalogError> {
         // A photo that did not exist at the time of the change has no such entry.
         let Some(row) = self.state.history(&id, at)? else {
@@ -124,7 +124,7 @@ impl Replay<'_> {
         &mut self,
         at: EditPosition,
         undo: Stamp,
-    ) -> Result<BTreeSet<PhotoId>, CatalogError> {
+    ) -> Result<BTreeSet<FileHash>, CatalogError> {
         let words = self.state.payload(at)?.ok_or(CatalogError::Row("edits"))?;
         match LibraryEdit::decode(&words) {
             Ok(

@@ -1,8 +1,8 @@
 //! Reads the edits of one photo.
 
 use kinfolio_chain::EditId;
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::photo::HistoryEntry;
-use kinfolio_edits::photo_id::PhotoId;
 
 use super::Snapshot;
 use super::records::entry;
@@ -16,7 +16,7 @@ const LAST: EditPosition = (u64::MAX, u32::MAX);
 
 impl Snapshot {
     /// Every edit of a photo in chain order; empty if the photo is unknown.
-    pub fn history(&self, id: &PhotoId) -> Result<Vec<HistoryEntry>, CatalogError> {
+    pub fn history(&self, id: &FileHash) -> Result<Vec<HistoryEntry>, CatalogError> {
         let rows = self.history_rows(id, FIRST, LAST)?.into_iter();
         rows.map(|(at, row)| entry(row, || self.payload(at)))
             .collect()
@@ -25,21 +25,21 @@ impl Snapshot {
     /// The effect of an edit on a photo.
     pub(crate) fn history_at(
         &self,
-        id: &PhotoId,
+        id: &FileHash,
         at: EditPosition,
     ) -> Result<Option<HistoryRow>, CatalogError> {
         Ok(self.history_rows(id, at, at)?.pop().map(|(_, row)| row))
     }
 
     /// The edits in a photo's history, in chain order.
-    pub(crate) fn editors(&self, id: &PhotoId) -> Result<Vec<EditId>, CatalogError> {
+    pub(crate) fn editors(&self, id: &FileHash) -> Result<Vec<EditId>, CatalogError> {
         let rows = self.history_rows(id, FIRST, LAST)?;
         Ok(rows.iter().map(|(_, row)| row.by.edit()).collect())
     }
 
     fn history_rows(
         &self,
-        id: &PhotoId,
+        id: &FileHash,
         first: EditPosition,
         last: EditPosition,
     ) -> Result<Vec<(EditPosition, HistoryRow)>, CatalogError> {

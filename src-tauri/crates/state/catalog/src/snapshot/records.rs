@@ -4,7 +4,7 @@ use kinfolio_edits::label::LabelKind;
 use kinfolio_edits::merge::{PENDING, Visibility};
 use kinfolio_edits::own_place::OwnPlace;
 use kinfolio_edits::payload::LibraryEdit;
-use kinfolio_edits::photo::{HistoryEntry, HistoryEvent, Photo};
+use kinfolio_edits::photo::{HistoryEntry, HistoryEvent, PhotoFile};
 use kinfolio_metadata::Metadata;
 
 use crate::CatalogError;
@@ -18,7 +18,7 @@ pub(super) fn record(
     row: &PhotoRow,
     visibility: Visibility,
     places: &[OwnPlace],
-) -> Result<Photo, CatalogError> {
+) -> Result<PhotoFile, CatalogError> {
     let Ok(LibraryEdit::PhotoAdded(facts)) = LibraryEdit::decode(facts) else {
         return Err(CatalogError::Row("edits"));
     };
@@ -47,7 +47,7 @@ pub(super) fn record(
         .filter(|_| given.is_none());
     let position = given.unwrap_or(guessed.map(|guess| guess.value));
     let other_folders = row.folders.iter().filter(|other| **other != facts.folder);
-    Ok(Photo {
+    Ok(PhotoFile {
         other_folders: other_folders.cloned().collect(),
         id: facts.id,
         import: facts.import,

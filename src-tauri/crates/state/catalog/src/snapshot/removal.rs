@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use kinfolio_chain::{DeviceId, EditId, Height};
-use kinfolio_edits::photo_id::PhotoId;
+use kinfolio_edits::ids::FileHash;
 
 use crate::household::read_or_default;
 use crate::{CatalogError, Snapshot, tables};
@@ -11,7 +11,7 @@ use crate::{CatalogError, Snapshot, tables};
 /// Methods fail only if the file cannot be read.
 impl Snapshot {
     /// Whether a file is purged, and somebody worked on its photo without knowing of that.
-    pub fn is_purge_contested(&self, id: &PhotoId) -> Result<bool, CatalogError> {
+    pub fn is_purge_contested(&self, id: &FileHash) -> Result<bool, CatalogError> {
         Ok(self
             .row(id)?
             .and_then(|row| row.removal.purge)
@@ -19,7 +19,7 @@ impl Snapshot {
     }
 
     /// The devices that had no copy of a purged file, and have written nothing since they learnt of the purge.
-    pub fn unheard_since_purge(&self, id: &PhotoId) -> Result<Vec<DeviceId>, CatalogError> {
+    pub fn unheard_since_purge(&self, id: &FileHash) -> Result<Vec<DeviceId>, CatalogError> {
         let Some(purge) = self.row(id)?.and_then(|row| row.removal.purge) else {
             return Ok(Vec::new());
         };
@@ -35,7 +35,7 @@ impl Snapshot {
     }
 
     /// The last edit that worked on a photo while this file was in the trash.
-    pub fn work_in_trash(&self, id: &PhotoId) -> Result<Option<EditId>, CatalogError> {
+    pub fn work_in_trash(&self, id: &FileHash) -> Result<Option<EditId>, CatalogError> {
         Ok(self
             .row(id)?
             .and_then(|row| row.removal.work_in_trash)
@@ -43,14 +43,14 @@ impl Snapshot {
     }
 
     /// Whether it is recorded that more than one source has brought a file.
-    pub fn is_delivered_again(&self, id: &PhotoId) -> Result<bool, CatalogError> {
+    pub fn is_delivered_again(&self, id: &FileHash) -> Result<bool, CatalogError> {
         Ok(self
             .row(id)?
             .is_some_and(|row| row.removal.is_delivered_again))
     }
 
     /// The other files of a photo from which one was moved to the trash, wherever they are now.
-    pub fn siblings(&self, id: &PhotoId) -> Result<Vec<PhotoId>, CatalogError> {
+    pub fn siblings(&self, id: &FileHash) -> Result<Vec<FileHash>, CatalogError> {
         Ok(self
             .row(id)?
             .map(|row| row.removal.siblings)

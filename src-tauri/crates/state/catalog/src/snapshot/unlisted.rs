@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::label::LabelKind;
-use kinfolio_edits::photo_id::PhotoId;
 
 use crate::listing::Day;
 use crate::storage::ReadableTable;
@@ -19,7 +19,7 @@ impl Snapshot {
     }
 
     /// Whether a photo is hidden, even if the other reads leave it out.
-    pub fn is_hidden(&self, id: &PhotoId) -> Result<bool, CatalogError> {
+    pub fn is_hidden(&self, id: &FileHash) -> Result<bool, CatalogError> {
         Ok(self
             .transaction
             .open_table(tables::HIDDEN)?
@@ -28,7 +28,7 @@ impl Snapshot {
     }
 
     /// Whether the reads leave out this photo.
-    pub fn withholds(&self, id: &PhotoId) -> Result<bool, CatalogError> {
+    pub fn withholds(&self, id: &FileHash) -> Result<bool, CatalogError> {
         Ok(!self.shows_hidden && self.is_hidden(id)?)
     }
 
@@ -40,7 +40,7 @@ impl Snapshot {
     /// Whether they leave out these photos, and there are any. A label that only they have must not be named.
     pub fn withholds_all(
         &self,
-        ids: impl IntoIterator<Item = PhotoId>,
+        ids: impl IntoIterator<Item = FileHash>,
     ) -> Result<bool, CatalogError> {
         let mut has_any = false;
         for id in ids {
@@ -53,17 +53,17 @@ impl Snapshot {
     }
 
     /// All hidden files, even if the other reads leave them out.
-    pub fn hidden(&self) -> Result<Vec<PhotoId>, CatalogError> {
+    pub fn hidden(&self) -> Result<Vec<FileHash>, CatalogError> {
         let table = self.transaction.open_table(tables::HIDDEN)?;
         let rows = table.range(&[0; 32]..=&[255; 32])?;
-        rows.map(|row| Ok(PhotoId(*row?.0.value()))).collect()
+        rows.map(|row| Ok(FileHash(*row?.0.value()))).collect()
     }
 
     /// The ids that the reads do not leave out.
     pub fn shown_among(
         &self,
-        ids: impl IntoIterator<Item = PhotoId>,
-    ) -> Result<Vec<PhotoId>, CatalogError> {
+        ids: impl IntoIterator<Item = FileHash>,
+    ) -> Result<Vec<FileHash>, CatalogError> {
         let hidden = self.transaction.open_table(tables::HIDDEN)?;
         let mut shown = Vec::new();
         for id in ids {
@@ -74,7 +74,7 @@ impl Snapshot {
         Ok(shown)
     }
 
-    /// The numbers of such files by day. `counts` gets the reason, and whether they are parts of an item.
+    /// The numbers of such files by day. `counts` gets the reason, and whether they are parts of a photo.
     pub(crate) fn unlisted_days(
         &self,
         days: Range<Day>,
@@ -93,7 +93,7 @@ impl Snapshot {
         Ok(sums)
     }
 
-    /// For the labels of a list, the numbers of files that the reads leave out: all of them, or only parts of items.
+    /// For the labels of a list, the numbers of files that the reads leave out: all of them, or only parts of photos.
     pub(crate) fn withheld_labels(
         &self,
         list: LabelKind,

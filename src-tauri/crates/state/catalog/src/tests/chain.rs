@@ -8,8 +8,8 @@ use kinfolio_chain::{
     Batch, Block, BlockHash, ConfigHash, DeviceId, Founding, HistoryRoot, Incarnation, Member,
     Owner, Payload, RecoveryKey, Role,
 };
+use kinfolio_edits::ids::{ActionId, FileHash, ImportId};
 use kinfolio_edits::payload::{ActionName, EditContext, LibraryEdit, PhotoAdded};
-use kinfolio_edits::photo_id::{ActionId, ImportId, PhotoId};
 use kinfolio_metadata::{Kind, Metadata, Position, Taken, TakenSource, WallTime};
 
 /// Blocks, starting with the founding one.
@@ -129,7 +129,7 @@ pub(super) fn photo(n: u8, taken: &str) -> LibraryEdit {
 pub(super) fn tagged(n: u8, taken: &str, tags: &[&str]) -> LibraryEdit {
     let at: WallTime = taken.parse().unwrap();
     LibraryEdit::PhotoAdded(Box::new(PhotoAdded {
-        id: PhotoId([n; 32]),
+        id: FileHash([n; 32]),
         import: ImportId([n; 8]),
         uploader: None,
         name: format!("{n}.jpg"),

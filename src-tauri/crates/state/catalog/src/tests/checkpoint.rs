@@ -4,7 +4,7 @@ use std::io;
 
 use bytes::Bytes;
 use kinfolio_edits::label::LabelKind;
-use kinfolio_edits::payload::Change;
+use kinfolio_edits::payload::PhotoChange;
 use sha2::{Digest, Sha256};
 
 use super::chain::{Chain, tagged};
@@ -21,9 +21,9 @@ fn some(dir: &tempfile::TempDir) -> (Catalog, Chain) {
             &[tagged(n, "2019-07-14", &["x", "y/z"])],
         );
     }
-    let caption = Change {
+    let caption = PhotoChange {
         caption: Some("At the lake".to_owned()),
-        ..Change::default()
+        ..PhotoChange::default()
     };
     chain.block(2, 19, &[change(&[id(3), id(4)], caption)]);
     let catalog = open(dir);

@@ -1,9 +1,9 @@
 //! Tests of household settings, placement of originals, and purges.
 
 use kinfolio_chain::DeviceId;
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::payload::LibraryEdit;
 use kinfolio_edits::photo::HistoryEvent;
-use kinfolio_edits::photo_id::PhotoId;
 use kinfolio_edits::settings::{Placement, Settings, SettingsChange, Span};
 
 use super::chain::{Chain, photo, tagged, undo};
@@ -43,7 +43,7 @@ fn counted_as_told(catalog: &Catalog, devices: &[DeviceId]) {
     assert_eq!(visited, asked);
 }
 
-fn kept(held: &[PhotoId], dropped: &[PhotoId]) -> LibraryEdit {
+fn kept(held: &[FileHash], dropped: &[FileHash]) -> LibraryEdit {
     LibraryEdit::Kept {
         held: held.to_vec(),
         dropped: dropped.to_vec(),
@@ -51,7 +51,7 @@ fn kept(held: &[PhotoId], dropped: &[PhotoId]) -> LibraryEdit {
     }
 }
 
-fn purge(photos: &[PhotoId]) -> LibraryEdit {
+fn purge(photos: &[FileHash]) -> LibraryEdit {
     LibraryEdit::Purged {
         photos: photos.to_vec(),
     }

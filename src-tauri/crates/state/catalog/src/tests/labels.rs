@@ -1,7 +1,7 @@
 //! Tests of renaming, merging and removing labels in small scenarios.
 
 use kinfolio_edits::label::{LabelKind, LabelRename};
-use kinfolio_edits::payload::{Change, LibraryEdit};
+use kinfolio_edits::payload::{LibraryEdit, PhotoChange};
 use kinfolio_edits::photo::{ActionKind, HistoryEvent};
 
 use super::chain::{Chain, photo, tagged, undo};
@@ -89,9 +89,9 @@ fn two_tags_can_be_merged() {
     chain.acts(1, 2, &[(3, renamed("ab", "a"))]);
     check(&chain, &["a", "a/b"], &["a"], &[("a", 2), ("a/b", 1)]);
     // Removing the label removes both.
-    let off = Change {
+    let off = PhotoChange {
         remove_tags: own(&["a"]),
-        ..Change::default()
+        ..PhotoChange::default()
     };
     chain.acts(2, 3, &[(1, change(&[id(2)], off))]);
     check(&chain, &["a", "a/b"], &[], &[("a", 1), ("a/b", 1)]);
@@ -173,9 +173,9 @@ fn a_label_edit_can_be_undone() {
 #[test]
 fn albums_have_plain_names() {
     let mut chain = Chain::founded();
-    let albums = |names: &[&str]| Change {
+    let albums = |names: &[&str]| PhotoChange {
         add_albums: own(names),
-        ..Change::default()
+        ..PhotoChange::default()
     };
     chain.acts(1, 0, &[(1, photo(1, "2019-07-14"))]);
     chain.acts(1, 1, &[(2, change(&[id(1)], albums(&["a", "a/b"])))]);

@@ -1,10 +1,10 @@
 //! The later change counts, in whatever order changes reach the ledger.
 
 use kinfolio_edits::album::AlbumSetting;
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::level::FeatureLevel;
-use kinfolio_edits::payload::{Change, LibraryEdit};
-use kinfolio_edits::photo::Photo;
-use kinfolio_edits::photo_id::PhotoId;
+use kinfolio_edits::payload::{LibraryEdit, PhotoChange};
+use kinfolio_edits::photo::PhotoFile;
 use kinfolio_edits::settings::SettingsChange;
 use kinfolio_metadata::Position;
 use proptest::prelude::{ProptestConfig, prop};
@@ -27,8 +27,8 @@ fn household(level: FeatureLevel) -> Chain {
     chain
 }
 
-fn values(n: u8) -> Change {
-    Change {
+fn values(n: u8) -> PhotoChange {
+    PhotoChange {
         caption: Some(n.to_string()),
         taken_at: format!("200{n}-01-01").parse().ok(),
         position: Some(Some(Position {
@@ -36,7 +36,7 @@ fn values(n: u8) -> Change {
             lon: 0.0,
         })),
         rating: Some(n),
-        ..Change::default()
+        ..PhotoChange::default()
     }
 }
 
@@ -51,7 +51,7 @@ fn replayed<T>(chain: &Chain, read: impl FnOnce(&Catalog) -> T) -> T {
     read(&catalog)
 }
 
-fn shown(catalog: &Catalog) -> Photo {
+fn shown(catalog: &Catalog) -> PhotoFile {
     catalog.photo(&id(1)).unwrap().unwrap()
 }
 
@@ -89,11 +89,11 @@ proptest! {
                 chain.acts(device, base, &[(time, change(&[id(n)], values(value)))]);
             }
         }
-        let ids: Vec<PhotoId> = (2..).take(orders.len()).map(id).collect();
+        let ids: Vec<FileHash> = (2..).take(orders.len()).map(id).collect();
         let photos = replayed(&chain, |catalog| catalog.view().unwrap().photos(&ids).unwrap());
         prop_assert_eq!(photos.len(), orders.len());
         for photo in photos {
-            let Change { caption, taken_at, position, rating, .. } = values(winner);
+            let PhotoChange { caption, taken_at, position, rating, .. } = values(winner);
             prop_assert_eq!((Some(photo.caption), Some(photo.taken_at)), (caption, taken_at));
             prop_assert_eq!((Some(photo.position), Some(photo.rating)), (position, rating));
             prop_assert_eq!(photo.conflicts.len(), if is_conflict { 4 } else { 0 });
@@ -150,9 +150,9 @@ fn earlier_work_beats_a_file_and_the_trash() {
     };
     let trash = change(
         &[id(1)],
-        Change {
+        PhotoChange {
             trash: Some(true),
-            ..Change::default()
+            ..PhotoChange::default()
         },
     );
     for later in [found, trash] {

@@ -4,11 +4,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinfolio_chain::{Block, DeviceId, Edit, EditId, Payload};
+use kinfolio_edits::ids::{ActionId, FileHash};
 use kinfolio_edits::label::LabelKind;
 use kinfolio_edits::level::FeatureLevel;
-use kinfolio_edits::payload::{ActionName, Change, DecodedEdit, LibraryEdit};
+use kinfolio_edits::payload::{ActionName, DecodedEdit, LibraryEdit, PhotoChange};
 use kinfolio_edits::photo::{Field, FieldValue, Undone};
-use kinfolio_edits::photo_id::{ActionId, PhotoId};
 use proptest::prop_assert_eq;
 use proptest::test_runner::TestCaseError;
 
@@ -47,16 +47,16 @@ impl Write {
 struct Act {
     edit: EditId,
     action: ActionId,
-    added: Option<PhotoId>,
-    photos: BTreeSet<PhotoId>,
+    added: Option<FileHash>,
+    photos: BTreeSet<FileHash>,
     keys: Vec<Key>,
 }
 
 #[derive(Default)]
 pub(super) struct Model {
-    photos: BTreeSet<PhotoId>,
+    photos: BTreeSet<FileHash>,
     /// Every write that was not undone, in chain order.
-    writes: BTreeMap<(PhotoId, Key), Vec<Write>>,
+    writes: BTreeMap<(FileHash, Key), Vec<Write>>,
     acts: Vec<Act>,
     undone: BTreeMap<EditId, Undone>,
 }
@@ -235,11 +235,11 @@ impl Model {
         Ok(())
     }
 
-    fn of(&self, id: PhotoId, key: Key) -> &[Write] {
+    fn of(&self, id: FileHash, key: Key) -> &[Write] {
         self.writes.get(&(id, key)).map_or(&[], Vec::as_slice)
     }
 
-    fn value(&self, id: PhotoId, field: Field) -> Option<FieldValue> {
+    fn value(&self, id: FileHash, field: Field) -> Option<FieldValue> {
         let last = self.of(id, Key::Field(field)).last()?;
         match &last.wrote {
             Wrote::Value(value) => Some(value.clone()),
@@ -248,7 +248,7 @@ impl Model {
     }
 
     /// Values that no later writer had seen or also written.
-    fn conflicts(&self, id: PhotoId) -> Vec<(Field, EditId, Vec<EditId>)> {
+    fn conflicts(&self, id: FileHash) -> Vec<(Field, EditId, Vec<EditId>)> {
         let fields = [
             Field::Caption,
             Field::Rating,
@@ -283,7 +283,7 @@ impl Model {
     }
 
     /// Labels with an add that no later remove had seen.
-    fn labels(&self, id: PhotoId, list: LabelKind) -> Vec<String> {
+    fn labels(&self, id: FileHash, list: LabelKind) -> Vec<String> {
         let mut names = Vec::new();
         for ((photo, key), writes) in &self.writes {
             let Key::Label(of, label) = key else { continue };
@@ -301,7 +301,7 @@ impl Model {
 }
 
 /// The writes of a change. If it both adds and removes a label, only the add counts.
-fn written(change: &Change) -> Vec<(Key, Wrote)> {
+fn written(change: &PhotoChange) -> Vec<(Key, Wrote)> {
     let lists = [
         (LabelKind::Tags, &change.remove_tags, &change.add_tags),
         (LabelKind::Albums, &change.remove_albums, &change.add_albums),

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use kinfolio_edits::ids::{FileHash, ImportId};
 use kinfolio_edits::label::{LabelKind, LabelRename};
-use kinfolio_edits::payload::{Change, LibraryEdit};
-use kinfolio_edits::photo_id::{ImportId, PhotoId};
+use kinfolio_edits::payload::{LibraryEdit, PhotoChange};
 use kinfolio_metadata::Adjustments;
 use kinfolio_metadata::{Kind, Metadata, Position, Taken, TakenSource, WallTime};
 use proptest::prelude::{Just, Strategy, any, prop, prop_oneof};
@@ -48,7 +48,7 @@ fn labels() -> impl Strategy<Value = LibraryEdit> {
             .prop_map(|(list, from, to)| LibraryEdit::LabelMoved(LabelRename { list, from, to })),
         (1..3u32, 1..6u8, option::of(date())).prop_map(|(revision, n, date)| LibraryEdit::Reread {
             revision,
-            photos: vec![PhotoId([n; 32])],
+            photos: vec![FileHash([n; 32])],
             metadata: date.map(|date| Box::new(read(date))),
         }),
     ]
@@ -69,7 +69,7 @@ fn date() -> impl Strategy<Value = &'static str> {
     sample::select(&DATES[..])
 }
 
-fn change() -> impl Strategy<Value = Change> {
+fn change() -> impl Strategy<Value = PhotoChange> {
     let position = prop_oneof![
         Just(None),
         Just(Some(Position {
@@ -115,7 +115,7 @@ fn change() -> impl Strategy<Value = Change> {
             let faces = verdicts
                 .map(|verdict| crate::FaceMark { area, verdict })
                 .collect();
-            Change {
+            PhotoChange {
                 add_tags,
                 remove_tags,
                 add_albums,
@@ -134,14 +134,14 @@ fn change() -> impl Strategy<Value = Change> {
                 trash,
                 adjustments,
                 faces,
-                ..Change::default()
+                ..PhotoChange::default()
             }
         },
     )
 }
 
 /// The same photo as one of several files that belong together if their dates are equal.
-fn file_of_item(n: u8, edit: LibraryEdit) -> LibraryEdit {
+fn file_of_whole_photo(n: u8, edit: LibraryEdit) -> LibraryEdit {
     let LibraryEdit::PhotoAdded(mut photo) = edit else {
         return edit;
     };
@@ -158,11 +158,11 @@ fn file_of_item(n: u8, edit: LibraryEdit) -> LibraryEdit {
 }
 
 pub(super) fn edit() -> impl Strategy<Value = LibraryEdit> {
-    let ids = prop::collection::vec((1..6u8).prop_map(|n| PhotoId([n; 32])), 1..4);
+    let ids = prop::collection::vec((1..6u8).prop_map(|n| FileHash([n; 32])), 1..4);
     prop_oneof![
         (1..6u8, date(), tag_list()).prop_map(|(n, date, tags)| {
             let tags: Vec<_> = tags.iter().map(String::as_str).collect();
-            file_of_item(n, tagged(n, date, &tags))
+            file_of_whole_photo(n, tagged(n, date, &tags))
         }),
         (ids.clone(), change()).prop_map(|(photos, change)| LibraryEdit::Change { photos, change }),
         (ids.clone(), any::<i64>(), "[a-c]{1,2}").prop_map(|(originals, verified_ms, bucket)| {
@@ -312,10 +312,10 @@ proptest! {
             }
             let view = catalog.view().unwrap();
             let mut files = 0;
-            for month in view.item_months().unwrap() {
-                let items = view.item_month(month.month, 0, usize::MAX).unwrap();
-                prop_assert_eq!(items.len() as u64, month.count);
-                files += items.iter().map(|item| 1 + item.parts.len() as u64).sum::<u64>();
+            for month in view.whole_photo_months().unwrap() {
+                let whole_photos = view.whole_photo_month(month.month, 0, usize::MAX).unwrap();
+                prop_assert_eq!(whole_photos.len() as u64, month.count);
+                files += whole_photos.iter().map(|whole_photo| 1 + whole_photo.parts.len() as u64).sum::<u64>();
             }
             // Notes without a photo are shown nowhere.
             prop_assert!(files == listed || files + 1 == listed);
@@ -339,7 +339,7 @@ proptest! {
     fn edits_round_trip_through_their_encoding(edit in prop_oneof![edit(), labels()]) {
         let read = LibraryEdit::decode(&edit.encode());
         match edit {
-            LibraryEdit::Change { change, .. } if change == Change::default() => {
+            LibraryEdit::Change { change, .. } if change == PhotoChange::default() => {
                 proptest::prop_assert!(read.is_err());
             }
             LibraryEdit::Change { photos, change } => {

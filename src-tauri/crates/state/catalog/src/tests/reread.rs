@@ -1,9 +1,9 @@
 //! Tests of what a later version reads from the files of existing photos.
 
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::level::FeatureLevel;
-use kinfolio_edits::payload::{Change, LibraryEdit};
-use kinfolio_edits::photo::{ActionKind, HistoryEvent, Photo, Undone};
-use kinfolio_edits::photo_id::PhotoId;
+use kinfolio_edits::payload::{LibraryEdit, PhotoChange};
+use kinfolio_edits::photo::{ActionKind, HistoryEvent, PhotoFile, Undone};
 use kinfolio_metadata::{Drawing, Metadata, Position, READING_REVISION, Taken, TakenSource};
 use proptest::prelude::{Just, Strategy, any};
 use proptest::{prop_assert_eq, proptest};
@@ -24,7 +24,7 @@ fn read(taken: &str) -> Metadata {
     }
 }
 
-fn reread(photos: &[PhotoId], taken: &str) -> LibraryEdit {
+fn reread(photos: &[FileHash], taken: &str) -> LibraryEdit {
     LibraryEdit::Reread {
         revision: READING_REVISION,
         photos: photos.to_vec(),
@@ -32,7 +32,7 @@ fn reread(photos: &[PhotoId], taken: &str) -> LibraryEdit {
     }
 }
 
-fn nothing_new(photos: &[PhotoId]) -> LibraryEdit {
+fn nothing_new(photos: &[FileHash]) -> LibraryEdit {
     LibraryEdit::Reread {
         revision: READING_REVISION,
         photos: photos.to_vec(),
@@ -58,11 +58,11 @@ fn applied(chain: &Chain) -> (tempfile::TempDir, Catalog) {
     (dir, catalog)
 }
 
-fn shown(catalog: &Catalog, n: u8) -> Photo {
+fn shown(catalog: &Catalog, n: u8) -> PhotoFile {
     catalog.photo(&id(n)).unwrap().unwrap()
 }
 
-fn outdated(catalog: &Catalog) -> Vec<PhotoId> {
+fn outdated(catalog: &Catalog) -> Vec<FileHash> {
     let snapshot = catalog.snapshot().unwrap();
     let all = snapshot.outdated(None, 9).unwrap();
     let one_by_one = std::iter::successors(snapshot.outdated(None, 1).unwrap().pop(), |last| {
@@ -152,14 +152,14 @@ fn purged_photos_are_not_read_and_those_that_return_are_read_again() {
 }
 
 /// What a person may enter about photo 1.
-fn entered() -> impl Strategy<Value = Change> {
+fn entered() -> impl Strategy<Value = PhotoChange> {
     let taken = proptest::option::of(Just("1965-08".parse().unwrap()));
     let place = proptest::option::of(Just(Some(Position { lat: 9.0, lon: 9.0 })));
-    (taken, place, "[ab]{1,2}").prop_map(|(taken_at, position, caption)| Change {
+    (taken, place, "[ab]{1,2}").prop_map(|(taken_at, position, caption)| PhotoChange {
         taken_at,
         position,
         caption: Some(caption),
-        ..Change::default()
+        ..PhotoChange::default()
     })
 }
 

@@ -3,11 +3,11 @@
 //! Each test runs with devices that all support the current rules, and with one device of the first released version,
 //! whose behaviour stays unchanged.
 
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::label::{LabelKind, LabelRename};
 use kinfolio_edits::level::FeatureLevel;
-use kinfolio_edits::payload::{Change, LibraryEdit};
+use kinfolio_edits::payload::{LibraryEdit, PhotoChange};
 use kinfolio_edits::photo::{Field, FieldValue};
-use kinfolio_edits::photo_id::PhotoId;
 use kinfolio_edits::settings::{Setting, SettingsChange};
 use proptest::prelude::{Strategy, any, prop, prop_oneof};
 use proptest::{prop_assert, proptest};
@@ -61,10 +61,10 @@ fn check(
     }
 }
 
-fn caption(text: &str) -> Change {
-    Change {
+fn caption(text: &str) -> PhotoChange {
+    PhotoChange {
         caption: Some(text.to_owned()),
-        ..Change::default()
+        ..PhotoChange::default()
     }
 }
 
@@ -148,9 +148,9 @@ fn a_concurrently_edited_photo_stays_out_of_the_trash() {
 
 #[test]
 fn undoing_an_import_keeps_photos_that_others_have_edited() {
-    let into_album = Change {
+    let into_album = PhotoChange {
         add_albums: vec!["Summer".to_owned()],
-        ..Change::default()
+        ..PhotoChange::default()
     };
     for behind in [0, 1] {
         check(
@@ -240,9 +240,9 @@ fn moved(list: LabelKind, from: &str, to: Option<&str>) -> LibraryEdit {
 fn people(level: FeatureLevel, story: impl Fn(&mut Chain, u64)) -> [Vec<String>; 2] {
     let mut chain = household(level);
     let is = |n: u8, name: &str| {
-        let person = Change {
+        let person = PhotoChange {
             add_people: vec![name.to_owned()],
-            ..Change::default()
+            ..PhotoChange::default()
         };
         (2, change(&[id(n)], person))
     };
@@ -257,9 +257,9 @@ fn people(level: FeatureLevel, story: impl Fn(&mut Chain, u64)) -> [Vec<String>;
 #[test]
 fn two_renames_do_not_split_a_person() {
     let of = |text: &str| vec![text.to_owned()];
-    let named = |name: &str| Change {
+    let named = |name: &str| PhotoChange {
         add_people: vec![name.to_owned()],
-        ..Change::default()
+        ..PhotoChange::default()
     };
     let story = |chain: &mut Chain, base| {
         chain.acts(
@@ -339,9 +339,9 @@ fn a_removal_affects_only_the_labels_that_its_author_saw() {
     let off_all = |chain: &mut Chain, base| {
         chain.acts(2, base, &[(3, moved(LabelKind::People, "Ben", None))]);
     };
-    let without = |name: &str| Change {
+    let without = |name: &str| PhotoChange {
         remove_people: vec![name.to_owned()],
-        ..Change::default()
+        ..PhotoChange::default()
     };
     let off_both = |chain: &mut Chain, base| {
         chain.acts(2, base, &[(3, change(&[id(1), id(2)], without("Ben")))]);
@@ -370,7 +370,7 @@ fn file_metadata_fills_empty_fields_without_causing_conflicts() {
     let both = [(1, photo(1, "2019-07-14")), (1, photo(2, "2019-07-14"))];
     chain.acts(1, 2, &both);
     chain.acts(1, 3, &[(2, change(&[id(1)], caption("by hand")))]);
-    let found = Change {
+    let found = PhotoChange {
         rating: Some(4),
         ..caption("from the file")
     };
@@ -458,7 +458,7 @@ proptest! {
             let base = (height - 1).saturating_sub(behind).max(seen[usize::from(device)]);
             seen[usize::from(device)] = base;
             let annotations = if throws { trash(true) } else { add_tag("x") };
-            chain.acts(device, base, &[(2, change(&[PhotoId([n; 32])], annotations))]);
+            chain.acts(device, base, &[(2, change(&[FileHash([n; 32])], annotations))]);
             wrote[usize::from(n)].push(Wrote { device, height, base, throws });
         }
         let (_dir, catalog) = applied(&chain);

@@ -1,17 +1,17 @@
 //! Tests of undo in small scenarios.
 
-use kinfolio_edits::payload::Change;
+use kinfolio_edits::ids::ActionId;
+use kinfolio_edits::payload::PhotoChange;
 use kinfolio_edits::photo::{ActionKind, HistoryEvent, Undone};
-use kinfolio_edits::photo_id::ActionId;
 
 use super::chain::{Chain, photo, tagged, undo};
 use super::{add_tag, change, id, open, trash};
 use crate::Catalog;
 
-fn caption(text: &str) -> Change {
-    Change {
+fn caption(text: &str) -> PhotoChange {
+    PhotoChange {
         caption: Some(text.to_owned()),
-        ..Change::default()
+        ..PhotoChange::default()
     }
 }
 
@@ -69,9 +69,9 @@ fn undo_skips_a_field_that_a_later_edit_changed() {
         check(&chain, "yours", usize::from(base == 1), (0, 1));
     }
     // A change of another field of the same photo does not matter.
-    let starred = Change {
+    let starred = PhotoChange {
         favorite: Some(true),
-        ..Change::default()
+        ..PhotoChange::default()
     };
     chain.acts(2, 2, &[(2, change(&[id(1)], starred))]);
     chain.acts(1, 2, &[(3, undo(1, 2))]);
@@ -96,10 +96,10 @@ fn tags_are_undone_one_by_one() {
         (1, photo(2, "2019-07-14")),
     ];
     chain.acts(1, 0, &both);
-    let swap = Change {
+    let swap = PhotoChange {
         add_tags: vec!["new".to_owned(), "shared".to_owned()],
         remove_tags: vec!["old".to_owned()],
-        ..Change::default()
+        ..PhotoChange::default()
     };
     chain.acts(1, 1, &[(2, change(&[id(1), id(2)], swap))]);
     chain.acts(2, 2, &[(1, change(&[id(1)], add_tag("shared")))]);
@@ -164,7 +164,7 @@ fn a_bulk_edit_is_undone_by_one_edit() {
         .map(|n| {
             let mut id = [0; 32];
             id[..4].copy_from_slice(&n.to_be_bytes());
-            kinfolio_edits::photo_id::PhotoId(id)
+            kinfolio_edits::ids::FileHash(id)
         })
         .collect();
     let added: Vec<_> = photos

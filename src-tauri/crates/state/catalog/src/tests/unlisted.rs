@@ -2,21 +2,21 @@
 
 use kinfolio_edits::label::LabelKind;
 use kinfolio_edits::level::FeatureLevel;
-use kinfolio_edits::payload::{Change, LibraryEdit};
-use kinfolio_edits::photo::Photo;
+use kinfolio_edits::payload::{LibraryEdit, PhotoChange};
+use kinfolio_edits::photo::PhotoFile;
 use proptest::prelude::*;
 
 use super::chain::{Chain, undo};
-use super::items::{file, items};
+use super::whole_photos::{file, whole_photos};
 use super::{add_tag, change, id, open, random, trash};
 
 const DAY: &str = "2019-07-14T10:00:00";
 
-fn set(hidden: Option<bool>, archived: Option<bool>) -> Change {
-    Change {
+fn set(hidden: Option<bool>, archived: Option<bool>) -> PhotoChange {
+    PhotoChange {
         hidden,
         archived,
-        ..Change::default()
+        ..PhotoChange::default()
     }
 }
 
@@ -36,10 +36,10 @@ fn a_file_that_joins_a_hidden_photo_is_hidden_until_the_undo() {
     let view = catalog.view().unwrap().without_hidden();
     assert_eq!(view.photos(&[id(1), id(2)]).unwrap(), []);
     assert_eq!(view.labels(LabelKind::Tags).unwrap(), []);
-    assert!(items(&catalog).is_empty());
+    assert!(whole_photos(&catalog).is_empty());
     chain.block(1, 3, &[undo(1, 1)]);
     catalog.apply(&chain.blocks()[4..]).unwrap();
-    assert_eq!(items(&catalog), [[1, 2]]);
+    assert_eq!(whole_photos(&catalog), [[1, 2]]);
 }
 
 #[test]
@@ -82,12 +82,12 @@ proptest! {
             let view = catalog.view().unwrap().without_hidden();
             let mut files = view.photos(&[1, 2, 3, 4, 5].map(id)).unwrap();
             files.retain(|file| !file.trashed);
-            let count = |is: &dyn Fn(&Photo) -> bool| files.iter().filter(|file| is(file)).count() as u64;
-            let is_shown = |file: &Photo| !view.is_part(&file.id).unwrap();
+            let count = |is: &dyn Fn(&PhotoFile) -> bool| files.iter().filter(|file| is(file)).count() as u64;
+            let is_shown = |file: &PhotoFile| !view.is_part(&file.id).unwrap();
             prop_assert_eq!(view.count().unwrap(), count(&|file| !file.hidden));
             prop_assert_eq!(view.months().unwrap().iter().map(|one| one.count).sum::<u64>(), count(&|file| !file.archived));
-            prop_assert_eq!(items(&catalog).len() as u64, count(&|file| !file.archived && is_shown(file)));
-            for tag in view.item_labels(LabelKind::Tags).unwrap() {
+            prop_assert_eq!(whole_photos(&catalog).len() as u64, count(&|file| !file.archived && is_shown(file)));
+            for tag in view.whole_photo_labels(LabelKind::Tags).unwrap() {
                 prop_assert!(count(&|file| file.tags.contains(&tag.name)) > 0);
                 prop_assert_eq!(tag.count, count(&|file| file.tags.contains(&tag.name) && is_shown(file)));
             }

@@ -1,10 +1,10 @@
 //! Tests of pending edits on top of the chain: they are shown as they will be once they are in it.
 
 use kinfolio_chain::{Batch, DeviceId, EditId, Incarnation, Note, Owner, Payload, Summary};
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::label::LabelKind;
 use kinfolio_edits::payload::LibraryEdit;
-use kinfolio_edits::photo::Photo;
-use kinfolio_edits::photo_id::PhotoId;
+use kinfolio_edits::photo::PhotoFile;
 use proptest::{prop_assert_eq, proptest};
 
 use super::chain::{Chain, context, photo, undo};
@@ -67,7 +67,7 @@ fn show_only(catalog: &Catalog, batches: &[Batch]) -> View {
 fn annotations(view: &View) -> impl PartialEq + std::fmt::Debug + use<> {
     let ids: Vec<_> = (1..6).map(id).collect();
     let photos = view.photos(&ids).unwrap();
-    let blockless = |photo: &Photo| {
+    let blockless = |photo: &PhotoFile| {
         let mut photo = photo.clone();
         (photo.block, photo.added_ms, photo.changed) = (None, None, None);
         photo.pending = false;
@@ -91,9 +91,10 @@ fn annotations(view: &View) -> impl PartialEq + std::fmt::Debug + use<> {
             rows
         })
         .collect();
-    let items = view.item_months().unwrap().into_iter().map(|row| {
-        let mut rows = view.item_month(row.month, 0, usize::MAX).unwrap();
-        let parts = (0..=rows.len()).flat_map(|from| view.item_month(row.month, from, 1).unwrap());
+    let whole_photos = view.whole_photo_months().unwrap().into_iter().map(|row| {
+        let mut rows = view.whole_photo_month(row.month, 0, usize::MAX).unwrap();
+        let parts =
+            (0..=rows.len()).flat_map(|from| view.whole_photo_month(row.month, from, 1).unwrap());
         assert_eq!(
             parts.collect::<Vec<_>>(),
             rows,
@@ -102,8 +103,8 @@ fn annotations(view: &View) -> impl PartialEq + std::fmt::Debug + use<> {
         rows.iter_mut().for_each(|row| row.pending = false);
         (row, rows)
     });
-    let items: Vec<_> = items.collect();
-    let item_labels = LabelKind::ALL.map(|list| view.item_labels(list).unwrap());
+    let whole_photos: Vec<_> = whole_photos.collect();
+    let whole_photo_labels = LabelKind::ALL.map(|list| view.whole_photo_labels(list).unwrap());
     let histories: Vec<usize> = ids
         .iter()
         .map(|id| view.history(id).unwrap().len())
@@ -116,7 +117,7 @@ fn annotations(view: &View) -> impl PartialEq + std::fmt::Debug + use<> {
     (
         photos,
         (months, rows),
-        (items, item_labels),
+        (whole_photos, whole_photo_labels),
         histories,
         counts,
     )
@@ -159,7 +160,7 @@ proptest! {
             prop_assert_eq!(cursor, grown.cursor());
             for id in (1..6).map(id).filter(|id| !changed.contains(id)) {
                 // A change of an own place does not list the photos there.
-                let [now, before] = [&grown, &held].map(|view| view.photo(&id).unwrap().map(|photo| crate::Photo { own_places: Vec::new(), ..photo }));
+                let [now, before] = [&grown, &held].map(|view| view.photo(&id).unwrap().map(|photo| crate::PhotoFile { own_places: Vec::new(), ..photo }));
                 prop_assert_eq!(now, before);
             }
             prop_assert_eq!(annotations(&held), saw);
@@ -251,7 +252,7 @@ fn pending_changes_are_marked_as_pending() {
         history.iter().map(|entry| entry.height).collect::<Vec<_>>(),
         [Some(1), None]
     );
-    assert_eq!(view.photo(&PhotoId([9; 32])).unwrap(), None);
+    assert_eq!(view.photo(&FileHash([9; 32])).unwrap(), None);
 }
 
 #[test]

@@ -4,8 +4,8 @@
 mod privacy;
 
 use bytes::Bytes;
-use kinfolio_edits::payload::{Change, DecodeError, EditContext, LibraryEdit};
-use kinfolio_edits::photo_id::PhotoId;
+use kinfolio_edits::ids::FileHash;
+use kinfolio_edits::payload::{DecodeError, EditContext, LibraryEdit, PhotoChange};
 use kinfolio_edits::settings::SettingsChange;
 
 use super::View;
@@ -26,9 +26,9 @@ pub struct Divided {
     /// Whether it is more than a device's report about itself.
     pub is_work: bool,
     /// The photo that it adds.
-    pub added: Option<PhotoId>,
+    pub added: Option<FileHash>,
     /// The photos that it purges. That is left out.
-    pub purged: Vec<PhotoId>,
+    pub purged: Vec<FileHash>,
     /// Its tokens, links and settings, which are left out too.
     pub settings: Option<SettingsChange>,
 }
@@ -115,7 +115,7 @@ fn encoded(edit: &LibraryEdit, context: EditContext) -> Bytes {
         LibraryEdit::Settings(change) => *change == SettingsChange::default(),
         LibraryEdit::Stored { originals, .. } => originals.is_empty(),
         LibraryEdit::Change { change, .. } | LibraryEdit::Found { change, .. } => {
-            *change == Change::default()
+            *change == PhotoChange::default()
         }
         _ => false,
     };

@@ -1,8 +1,8 @@
 //! Lets a reader follow the photos that change, by blocks and by pending edits.
 
 use kinfolio_chain::Height;
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::merge::PENDING;
-use kinfolio_edits::photo_id::PhotoId;
 
 use super::View;
 use crate::CatalogError;
@@ -43,7 +43,7 @@ impl View {
         &self,
         from: Cursor,
         limit: usize,
-    ) -> Result<(Vec<PhotoId>, Cursor), CatalogError> {
+    ) -> Result<(Vec<FileHash>, Cursor), CatalogError> {
         if from.height == self.height() {
             return self.pending_changes(from, limit);
         }
@@ -63,7 +63,7 @@ impl View {
         &self,
         from: Cursor,
         limit: usize,
-    ) -> Result<(Vec<PhotoId>, Cursor), CatalogError> {
+    ) -> Result<(Vec<FileHash>, Cursor), CatalogError> {
         let (ids, upto) = self.changed_since(Some(self.pending_height(from)?), limit)?;
         let last = self.batch_at(upto.unwrap_or(0))?.or(self.last_batch);
         Ok((
@@ -84,7 +84,7 @@ impl View {
     /// Whether a pending edit or a block above `height` has changed a photo.
     pub fn has_changed_since(
         &self,
-        id: &PhotoId,
+        id: &FileHash,
         height: Option<Height>,
     ) -> Result<bool, CatalogError> {
         Ok(self.row(id)?.map(|row| row.changed) > height)
@@ -94,9 +94,9 @@ impl View {
     /// much faster than reading their records.
     pub fn not_shown(
         &self,
-        ids: &[PhotoId],
+        ids: &[FileHash],
         shows_trash: bool,
-    ) -> Result<Vec<PhotoId>, CatalogError> {
+    ) -> Result<Vec<FileHash>, CatalogError> {
         let rows = self.rows()?;
         let mut found = Vec::new();
         for id in ids {

@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::photo::{MonthCount, TimelineRow};
-use kinfolio_edits::photo_id::PhotoId;
 use kinfolio_metadata::YearMonth;
 
 use super::View;
@@ -24,8 +24,8 @@ impl View {
         Ok(by_month(self.days(ALL_DAYS, false)?))
     }
 
-    /// The months with photos, newest first, with their numbers of items.
-    pub fn item_months(&self) -> Result<Vec<MonthCount>, CatalogError> {
+    /// The months with photos, newest first, with their numbers of whole photos.
+    pub fn whole_photo_months(&self) -> Result<Vec<MonthCount>, CatalogError> {
         Ok(by_month(self.days(ALL_DAYS, true)?))
     }
 
@@ -41,8 +41,8 @@ impl View {
         self.page(span, from, limit, false, |apart| self.lists(apart))
     }
 
-    /// As [`View::month`], but each item is one row, with its other files.
-    pub fn item_month(
+    /// As [`View::month`], but each photo is one row, with its other files.
+    pub fn whole_photo_month(
         &self,
         month: YearMonth,
         from: usize,
@@ -53,9 +53,9 @@ impl View {
     }
 
     /// The numbers of undated photos and of other files, which [`View::only_dated`] leaves out.
-    pub fn count_apart(&self, of_items: bool) -> Result<(u64, u64), CatalogError> {
+    pub fn count_apart(&self, of_whole_photos: bool) -> Result<(u64, u64), CatalogError> {
         let count = |reason| {
-            self.days_apart(reason, of_items)
+            self.days_apart(reason, of_whole_photos)
                 .map(|days| days.values().sum())
         };
         Ok((count(Apart::Undated)?, count(Apart::OtherFile)?))
@@ -66,17 +66,27 @@ impl View {
         &self,
         mut from: usize,
         limit: usize,
-        of_items: bool,
+        of_whole_photos: bool,
     ) -> Result<Vec<TimelineRow>, CatalogError> {
         let mut rows = Vec::new();
-        for ((month, day), count) in self.days_apart(Apart::Undated, of_items)?.into_iter().rev() {
+        for ((month, day), count) in self
+            .days_apart(Apart::Undated, of_whole_photos)?
+            .into_iter()
+            .rev()
+        {
             let count = count as usize;
             let room = limit - rows.len();
             if from < count && room > 0 {
                 let start =
                     YearMonth::from_index(month).wall_ms_range().start + i64::from(day) * DAY_MS;
                 let is_undated = |apart| apart == Some(Apart::Undated);
-                rows.extend(self.page(start..start + DAY_MS, from, room, of_items, is_undated)?);
+                rows.extend(self.page(
+                    start..start + DAY_MS,
+                    from,
+                    room,
+                    of_whole_photos,
+                    is_undated,
+                )?);
             }
             from = from.saturating_sub(count);
         }
@@ -86,10 +96,10 @@ impl View {
     pub(super) fn days_apart(
         &self,
         reason: Apart,
-        of_items: bool,
+        of_whole_photos: bool,
     ) -> Result<DayCounts, CatalogError> {
         self.unlisted_days(ALL_DAYS, |apart, is_part| {
-            apart == reason && !(is_part && of_items)
+            apart == reason && !(is_part && of_whole_photos)
         })
     }
 
@@ -97,15 +107,15 @@ impl View {
         apart.is_none_or(|apart| !self.left_out.contains(&apart))
     }
 
-    /// The numbers of files, or of items, on those of these days that have any.
-    fn days(&self, days: Range<Day>, of_items: bool) -> Result<DayCounts, CatalogError> {
-        let parts = if of_items {
+    /// The numbers of files, or of whole photos, on those of these days that have any.
+    fn days(&self, days: Range<Day>, of_whole_photos: bool) -> Result<DayCounts, CatalogError> {
+        let parts = if of_whole_photos {
             self.counts(tables::PART_DAYS, days.clone())?
         } else {
             DayCounts::new()
         };
         let unlisted = self.unlisted_days(days.clone(), |apart, is_part| {
-            self.left_out.contains(&apart) && !(is_part && of_items)
+            self.left_out.contains(&apart) && !(is_part && of_whole_photos)
         })?;
         let mut listed = self.counts(tables::DAYS, days)?;
         listed.retain(|day, count| {
@@ -133,11 +143,11 @@ impl View {
         span: Range<i64>,
         mut to_skip: usize,
         limit: usize,
-        of_items: bool,
+        of_whole_photos: bool,
         is_shown: impl Fn(Option<Apart>) -> bool,
     ) -> Result<Vec<TimelineRow>, CatalogError> {
         let heads = self.transaction.open_table(tables::HEADS)?;
-        let lowest = PhotoId([0; 32]);
+        let lowest = FileHash([0; 32]);
         let by_time = self.transaction.open_table(tables::BY_TIME)?;
         let stored = by_time.range((span.start, &lowest.0)..(span.end, &lowest.0))?;
         let pending = self.rows()?.into_pending();
@@ -149,8 +159,10 @@ impl View {
             }
             let (key, value) = row?;
             let wall_ms = key.value().0;
-            let id = PhotoId(*key.value().1);
-            if !is_shown(Apart::read(&unlisted, &id)?) || of_items && heads.get(&id.0)?.is_some() {
+            let id = FileHash(*key.value().1);
+            if !is_shown(Apart::read(&unlisted, &id)?)
+                || of_whole_photos && heads.get(&id.0)?.is_some()
+            {
                 continue;
             }
             if to_skip > 0 {
@@ -161,7 +173,7 @@ impl View {
             if let Some(pending) = &pending {
                 row.pending = pending.get(&id)?.is_some();
             }
-            if of_items {
+            if of_whole_photos {
                 row.parts = self.parts(&id)?;
             }
             rows.push(row);

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::label::LabelKind;
 use kinfolio_edits::people::{Birthday, Recognition, ShownPicture};
-use kinfolio_edits::photo_id::PhotoId;
 use kinfolio_metadata::PeopleInPhoto;
 
 use super::View;
@@ -29,7 +29,7 @@ impl View {
 
     /// A photo or video of the timeline. `None` for other files, and for one that is hidden, in the trash or part of
     /// another.
-    pub fn shown_picture(&self, id: &PhotoId) -> Result<Option<ShownPicture>, CatalogError> {
+    pub fn shown_picture(&self, id: &FileHash) -> Result<Option<ShownPicture>, CatalogError> {
         let Some(row) = self.row(id)?.filter(PhotoRow::is_shown_picture) else {
             return Ok(None);
         };
@@ -42,7 +42,7 @@ impl View {
     }
 
     /// The people in a photo, and the decisions about its faces; empty if it is unknown.
-    pub fn people_in(&self, id: &PhotoId) -> Result<PeopleInPhoto, CatalogError> {
+    pub fn people_in(&self, id: &FileHash) -> Result<PeopleInPhoto, CatalogError> {
         let Some(row) = self.row(id)? else {
             return Ok(PeopleInPhoto::default());
         };

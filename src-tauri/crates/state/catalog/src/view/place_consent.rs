@@ -6,7 +6,7 @@
 
 use kinfolio_edits::merge::{Stamp, Writer};
 use kinfolio_edits::own_place::{OwnPlace, PlaceLog};
-use kinfolio_edits::photo::Photo;
+use kinfolio_edits::photo::PhotoFile;
 
 use super::View;
 use crate::household::read_or_default;
@@ -69,9 +69,9 @@ impl PlaceConsent {
     pub fn as_agreed(
         &self,
         view: &View,
-        mut photo: Photo,
+        mut photo: PhotoFile,
         excludes: bool,
-    ) -> Result<Option<(Naming, Photo)>, CatalogError> {
+    ) -> Result<Option<(Naming, PhotoFile)>, CatalogError> {
         let added = view.row(&photo.id)?.map(|row| row.added.position());
         let is_earlier = |edit: &Stamp| Some(edit.position()) < added;
         let naming = match self.covers_update() || self.updates.iter().any(is_earlier) {

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use kinfolio_chain::{DeviceId, EditId};
-use kinfolio_edits::payload::{ActionName, Change, LibraryEdit};
+use kinfolio_edits::ids::FileHash;
+use kinfolio_edits::payload::{ActionName, LibraryEdit, PhotoChange};
 use kinfolio_edits::photo::Action;
-use kinfolio_edits::photo_id::PhotoId;
 
 use super::View;
 use crate::CatalogError;
@@ -39,7 +39,7 @@ impl View {
     }
 
     /// The photos that an action moved to the trash. Undoing it restores them, unless that value has changed since.
-    pub fn trashed_by(&self, name: ActionName) -> Result<Vec<PhotoId>, CatalogError> {
+    pub fn trashed_by(&self, name: ActionName) -> Result<Vec<FileHash>, CatalogError> {
         let mut trashed = Vec::new();
         for (at, added) in self.steps(name)? {
             if added.is_none()
@@ -53,7 +53,7 @@ impl View {
     }
 
     /// The photos on which an action renamed or removed a label, including hidden ones.
-    pub fn relabelled_by(&self, name: ActionName) -> Result<Vec<PhotoId>, CatalogError> {
+    pub fn relabelled_by(&self, name: ActionName) -> Result<Vec<FileHash>, CatalogError> {
         let mut photos = Vec::new();
         for (at, added) in self.steps(name)? {
             if added.is_none() {
@@ -74,9 +74,9 @@ impl View {
             }
         }
         if !photos.is_empty() {
-            let change = Change {
+            let change = PhotoChange {
                 trash: Some(false),
-                ..Change::default()
+                ..PhotoChange::default()
             };
             edits.insert(0, LibraryEdit::Change { photos, change });
         }
@@ -84,7 +84,7 @@ impl View {
     }
 
     /// Whether this undo changed a photo, and no other device has edited it since.
-    pub fn is_as_undone_by(&self, id: &PhotoId, undo: &EditId) -> Result<bool, CatalogError> {
+    pub fn is_as_undone_by(&self, id: &FileHash, undo: &EditId) -> Result<bool, CatalogError> {
         let edits = self.editors(id)?;
         let mut own = edits
             .iter()

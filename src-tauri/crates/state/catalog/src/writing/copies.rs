@@ -1,7 +1,7 @@
 //! The tables that record where originals are.
 
 use kinfolio_chain::{DeviceId, Height};
-use kinfolio_edits::photo_id::PhotoId;
+use kinfolio_edits::ids::FileHash;
 
 use super::Tables;
 use crate::CatalogError;
@@ -16,7 +16,7 @@ impl Tables<'_> {
     pub(crate) fn put_stored(
         &mut self,
         bucket: &str,
-        originals: &[PhotoId],
+        originals: &[FileHash],
         verified_ms: i64,
     ) -> Result<(), CatalogError> {
         for id in originals {
@@ -29,7 +29,7 @@ impl Tables<'_> {
     pub(crate) fn put_leftover(
         &mut self,
         bucket: &str,
-        id: &PhotoId,
+        id: &FileHash,
         generation: Height,
         height: Height,
     ) -> Result<(), CatalogError> {
@@ -41,7 +41,7 @@ impl Tables<'_> {
     pub(crate) fn take_leftover(
         &mut self,
         bucket: &str,
-        id: &PhotoId,
+        id: &FileHash,
         generation: Height,
         seen: Height,
     ) -> Result<(), CatalogError> {
@@ -54,7 +54,7 @@ impl Tables<'_> {
     }
 
     /// Records that a bucket's copy of an original is missing or damaged. Does nothing if no copy is known.
-    pub(crate) fn take_stored(&mut self, bucket: &str, id: &PhotoId) -> Result<(), CatalogError> {
+    pub(crate) fn take_stored(&mut self, bucket: &str, id: &FileHash) -> Result<(), CatalogError> {
         let key = (&id.0, bucket);
         if self.copies.stored.remove(key)? {
             let before = self.losses.get(key)?.map_or(0, |times| times.value());
@@ -93,7 +93,7 @@ impl Tables<'_> {
     pub(crate) fn put_held(
         &mut self,
         device: DeviceId,
-        id: &PhotoId,
+        id: &FileHash,
         verified_ms: i64,
     ) -> Result<(), CatalogError> {
         self.copies.absent.remove((&device.0, &id.0))?;
@@ -105,7 +105,7 @@ impl Tables<'_> {
     pub(crate) fn put_dropped(
         &mut self,
         device: DeviceId,
-        id: &PhotoId,
+        id: &FileHash,
         photo: &PhotoRow,
     ) -> Result<(), CatalogError> {
         let members = read_members(&self.members)?;
@@ -121,7 +121,7 @@ impl Tables<'_> {
     pub(crate) fn put_absent(
         &mut self,
         device: DeviceId,
-        id: &PhotoId,
+        id: &FileHash,
         is_in_place: bool,
     ) -> Result<(), CatalogError> {
         self.copies.held.remove((&device.0, &id.0))?;
@@ -132,7 +132,7 @@ impl Tables<'_> {
     /// The members that have no copy of an original, or are free to drop theirs.
     pub(crate) fn members_without(
         &self,
-        id: &PhotoId,
+        id: &FileHash,
         photo: &PhotoRow,
     ) -> Result<Vec<[u8; 16]>, CatalogError> {
         let settings = read_settings(&self.settings)?;
@@ -152,7 +152,7 @@ impl Tables<'_> {
     pub(crate) fn put_purged(
         &mut self,
         height: Height,
-        id: &PhotoId,
+        id: &FileHash,
         generation: Height,
     ) -> Result<(), CatalogError> {
         // The configured bucket may be receiving an upload that is not recorded yet.
@@ -173,7 +173,11 @@ impl Tables<'_> {
     }
 
     /// Removes the record that a photo was purged at that height, because its file was added again.
-    pub(crate) fn take_purged(&mut self, height: Height, id: &PhotoId) -> Result<(), CatalogError> {
+    pub(crate) fn take_purged(
+        &mut self,
+        height: Height,
+        id: &FileHash,
+    ) -> Result<(), CatalogError> {
         self.purged.remove((height, &id.0))?;
         Ok(())
     }

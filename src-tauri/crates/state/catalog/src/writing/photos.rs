@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
 
 use super::Tables;
-use crate::PhotoId;
-use crate::items::WriteItems;
+use crate::FileHash;
 use crate::listing::{Counts, Listing};
 use crate::row::{self, PhotoRow};
+use crate::whole_photos::WriteWholePhotos;
 use crate::working::Working;
 use crate::{CatalogError, tables};
 
@@ -15,7 +15,7 @@ impl Tables<'_> {
     /// Stores changed photos, and updates everything that lists or counts them.
     pub(crate) fn put_photos(
         &mut self,
-        changed: &BTreeMap<PhotoId, Box<Working>>,
+        changed: &BTreeMap<FileHash, Box<Working>>,
     ) -> Result<(), CatalogError> {
         let mut counts = Counts::default();
         for (id, photo) in changed.iter().filter(|(_, photo)| photo.before.is_none()) {
@@ -34,14 +34,14 @@ impl Tables<'_> {
         for ((list, label), by) in counts.labels {
             self.labels.count(list, &label, by)?;
         }
-        let parts = self.follow_items(changed)?;
-        self.items.count(parts)?;
+        let parts = self.regroup_files(changed)?;
+        self.whole_photos.count(parts)?;
         self.follow_visibility(changed)
     }
 
     fn write_history(
         &mut self,
-        changed: &BTreeMap<PhotoId, Box<Working>>,
+        changed: &BTreeMap<FileHash, Box<Working>>,
     ) -> Result<(), CatalogError> {
         let mut rows = Vec::new();
         for ((id, at), row) in std::mem::take(&mut self.new_history) {
@@ -64,7 +64,7 @@ impl Tables<'_> {
 
     fn put_photo(
         &mut self,
-        id: &PhotoId,
+        id: &FileHash,
         photo: &Working,
         counts: &mut Counts,
     ) -> Result<(), CatalogError> {

@@ -2,16 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::merge::Visibility;
-use kinfolio_edits::photo_id::PhotoId;
 
 use super::Tables;
-use crate::items::ReadItems;
 use crate::listing::Day;
 use crate::row;
 use crate::storage::{ReadableTable, Table, Writer};
 use crate::tables::Id;
 use crate::unlisted::{Apart, Entry};
+use crate::whole_photos::ReadWholePhotos;
 use crate::working::Working;
 use crate::{CatalogError, tables};
 
@@ -21,8 +21,8 @@ pub(super) struct Unlisted<'t> {
     hidden: Table<'t, Id, ()>,
     days: Table<'t, (Day, u8, bool), u64>,
     labels: Table<'t, (u8, &'static str, bool), u64>,
-    /// Files whose items have gained or lost one since the last update.
-    pub(super) regrouped: BTreeSet<PhotoId>,
+    /// Files whose photos have gained or lost one since the last update.
+    pub(super) regrouped: BTreeSet<FileHash>,
 }
 
 impl<'t> Unlisted<'t> {
@@ -36,7 +36,7 @@ impl<'t> Unlisted<'t> {
         })
     }
 
-    fn put(&mut self, id: &PhotoId, now: Option<Entry>) -> Result<(), CatalogError> {
+    fn put(&mut self, id: &FileHash, now: Option<Entry>) -> Result<(), CatalogError> {
         let before = Entry::read(&self.entries, id)?;
         if before == now {
             return Ok(());
@@ -73,10 +73,10 @@ impl<'t> Unlisted<'t> {
 }
 
 impl Tables<'_> {
-    /// Updates the tables after these photos and their items were stored.
+    /// Updates the tables after these files and their grouping were stored.
     pub(super) fn follow_visibility(
         &mut self,
-        changed: &BTreeMap<PhotoId, Box<Working>>,
+        changed: &BTreeMap<FileHash, Box<Working>>,
     ) -> Result<(), CatalogError> {
         let mut open = std::mem::take(&mut self.unlisted.regrouped);
         for (id, photo) in changed {
@@ -89,7 +89,7 @@ impl Tables<'_> {
         while let Some(id) = open.pop_first() {
             let mut files = Vec::new();
             let mut visibility = Visibility::default();
-            for file in self.item(&id)? {
+            for file in self.files_of_photo(&id)? {
                 let row = self.file(&file)?.ok_or(CatalogError::Row("parts"))?;
                 visibility.hidden |= row.annotations.visibility().hidden;
                 visibility.archived |= row.annotations.visibility().archived;

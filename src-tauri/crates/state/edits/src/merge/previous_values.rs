@@ -13,7 +13,7 @@ use super::{Annotations, Stamp};
 use crate::conflict::FieldValue;
 use crate::guess::Guess;
 use crate::label::LabelKind;
-use crate::payload::Change;
+use crate::payload::PhotoChange;
 use crate::register::Register;
 use kinfolio_metadata::{Adjustments, Position, WallTime};
 
@@ -40,7 +40,7 @@ pub struct PreviousValues {
 
 impl PreviousValues {
     /// The values that `change` is about to replace.
-    pub(super) fn of(annotations: &Annotations, change: &Change) -> PreviousValues {
+    pub(super) fn of(annotations: &Annotations, change: &PhotoChange) -> PreviousValues {
         let mut labels = Vec::new();
         for list in LabelKind::ALL {
             let written = change.adds(list).iter().chain(change.removes(list));
@@ -78,7 +78,7 @@ impl PreviousValues {
     }
 
     /// Whether `change`, which replaced these values, wrote the same ones and resolved no conflict.
-    pub fn are_those_of(&self, change: &Change) -> bool {
+    pub fn are_those_of(&self, change: &PhotoChange) -> bool {
         /// `usual` is the value without any edit, if that is known.
         fn same<T: Clone + PartialEq + Into<FieldValue>>(
             before: Option<&Register<T>>,

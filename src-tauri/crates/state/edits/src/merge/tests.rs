@@ -26,23 +26,23 @@ fn author(device: u8, seq: u64, height: Height, base: Height) -> Author {
     }
 }
 
-fn caption(text: &str) -> Change {
-    Change {
+fn caption(text: &str) -> PhotoChange {
+    PhotoChange {
         caption: Some(text.to_owned()),
-        ..Change::default()
+        ..PhotoChange::default()
     }
 }
 
-fn tags(add: &[&str], remove: &[&str]) -> Change {
+fn tags(add: &[&str], remove: &[&str]) -> PhotoChange {
     let owned = |tags: &[&str]| tags.iter().map(|&tag| tag.to_owned()).collect();
-    Change {
+    PhotoChange {
         add_tags: owned(add),
         remove_tags: owned(remove),
-        ..Change::default()
+        ..PhotoChange::default()
     }
 }
 
-fn annotations(edits: &[(Author, Change)]) -> Annotations {
+fn annotations(edits: &[(Author, PhotoChange)]) -> Annotations {
     let mut annotations = Annotations::default();
     for (author, change) in edits {
         annotations.apply(author, change, &Names::default());
@@ -154,23 +154,23 @@ fn every_field_can_be_set_and_can_conflict() {
         offset_minutes: Some(60),
         ..WallTime::default()
     };
-    let first = Change {
+    let first = PhotoChange {
         caption: Some("a".into()),
         rating: Some(3),
         favorite: Some(true),
         taken_at: Some(at(1)),
         position: Some(Some(Position { lat: 1.0, lon: 2.0 })),
         trash: Some(false),
-        ..Change::default()
+        ..PhotoChange::default()
     };
-    let second = Change {
+    let second = PhotoChange {
         caption: Some("b".into()),
         rating: Some(4),
         favorite: Some(false),
         taken_at: Some(at(2)),
         position: Some(None),
         trash: Some(true),
-        ..Change::default()
+        ..PhotoChange::default()
     };
     let annotations = annotations(&[(author(1, 0, 1, 0), first), (author(2, 0, 2, 0), second)]);
     assert_eq!(
@@ -203,7 +203,7 @@ fn every_field_can_be_set_and_can_conflict() {
 
 #[test]
 fn a_removal_affects_only_the_additions_that_its_author_saw() {
-    let check = |edits: &[(Author, Change)], expect: &[&str]| {
+    let check = |edits: &[(Author, PhotoChange)], expect: &[&str]| {
         assert_eq!(annotations(edits).tags.names().collect::<Vec<_>>(), expect);
     };
     let add = tags(&["x"], &[]);
@@ -243,7 +243,7 @@ fn a_removal_affects_only_the_additions_that_its_author_saw() {
 }
 
 /// A chain of tag edits by a few devices. What a device has seen never shrinks.
-fn tag_chains() -> impl Strategy<Value = Vec<(Author, Change)>> {
+fn tag_chains() -> impl Strategy<Value = Vec<(Author, PhotoChange)>> {
     let tag_set = || prop::collection::vec(prop::sample::select(vec!["x", "y"]), 0..3);
     let step = (1..4u8, 0..3u64, 0..6u64, tag_set(), tag_set());
     prop::collection::vec(step, 0..40).prop_map(|steps| {
@@ -263,7 +263,7 @@ fn tag_chains() -> impl Strategy<Value = Vec<(Author, Change)>> {
 }
 
 /// Whether a tag is present, computed from all edits at once: it has an add that no later remove had seen.
-fn standing(chain: &[(Author, Change)], tag: &str) -> bool {
+fn standing(chain: &[(Author, PhotoChange)], tag: &str) -> bool {
     let knows = |later: &Author, earlier: &Author| {
         earlier.stamp.height <= later.seen.height
             || (earlier.stamp.device == later.stamp.device && earlier.stamp.seq < later.stamp.seq)

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Annotations, Author, Effect, Names, PreviousValues, Stamp};
 use crate::level::FeatureLevel;
-use crate::payload::Change;
+use crate::payload::PhotoChange;
 use crate::register::{Entry, Register};
 
 /// The last edit of a photo by each device, the latest one first.
@@ -46,12 +46,12 @@ impl RecentWork {
 }
 
 /// Whether a change shows that somebody wants to keep the photo.
-fn is_work(change: &Change) -> bool {
-    let rest = Change {
+fn is_work(change: &PhotoChange) -> bool {
+    let rest = PhotoChange {
         trash: None,
         ..change.clone()
     };
-    change.trash != Some(true) && (change.trash.is_some() || rest != Change::default())
+    change.trash != Some(true) && (change.trash.is_some() || rest != PhotoChange::default())
 }
 
 impl Annotations {
@@ -59,7 +59,7 @@ impl Annotations {
     pub fn change(
         &mut self,
         author: &Author,
-        change: &Change,
+        change: &PhotoChange,
         names: &Names,
         added: Stamp,
     ) -> Effect {
@@ -70,7 +70,7 @@ impl Annotations {
         if is_work(change) {
             self.worked.note(author.stamp);
             if change.trash.is_none() && self.is_trashed_unseen_by(author) {
-                let wanted = Change {
+                let wanted = PhotoChange {
                     trash: Some(false),
                     ..change.clone()
                 };
@@ -82,7 +82,7 @@ impl Annotations {
         match unseen {
             Some(work) if change.trash == Some(true) && !self.trashed() => {
                 let before = self.trash.clone();
-                let rest = Change {
+                let rest = PhotoChange {
                     trash: None,
                     ..change.clone()
                 };
@@ -102,7 +102,7 @@ impl Annotations {
     pub fn import_again(
         &mut self,
         author: &Author,
-        change: &Change,
+        change: &PhotoChange,
         names: &Names,
     ) -> PreviousValues {
         if author.level < FeatureLevel::WORK_KEEPS_PHOTOS {

@@ -14,7 +14,7 @@ use kinfolio_metadata::{Adjustments, AdjustmentsError, Colours, FaceMark, Positi
 
 /// A change of photos; `None` or empty fields keep the current value.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Change {
+pub struct PhotoChange {
     /// Tags to add. If a tag is both added and removed, it is added.
     pub add_tags: Vec<String>,
     /// Tags to remove, without the tags nested in them.
@@ -63,7 +63,7 @@ pub struct Change {
     /// The answer to a proposal.
     pub answer: Option<Answer>,
     /// With `trash` and `answer`: the photo of which they are copies. Only their history has it.
-    pub replaced_by: Option<crate::PhotoId>,
+    pub replaced_by: Option<crate::FileHash>,
 }
 
 /// Why a change is invalid.
@@ -105,7 +105,7 @@ pub enum ChangeError {
     Nothing,
 }
 
-impl Change {
+impl PhotoChange {
     /// The lowest feature level that has all of its fields.
     pub fn level(&self) -> FeatureLevel {
         let separate = self.separate.map(|_| FeatureLevel::SEPARATED_FILES);
@@ -136,10 +136,10 @@ impl Change {
 
     /// Whether it does nothing else.
     pub(crate) fn sets_only_visibility(&self) -> bool {
-        let alone = Change {
+        let alone = PhotoChange {
             hidden: self.hidden,
             archived: self.archived,
-            ..Change::default()
+            ..PhotoChange::default()
         };
         self.sets_visibility() && *self == alone
     }
@@ -163,15 +163,15 @@ impl Change {
     }
 
     /// Only the label changes.
-    pub(crate) fn labels_only(&self) -> Change {
-        Change {
+    pub(crate) fn labels_only(&self) -> PhotoChange {
+        PhotoChange {
             add_tags: self.add_tags.clone(),
             remove_tags: self.remove_tags.clone(),
             add_albums: self.add_albums.clone(),
             remove_albums: self.remove_albums.clone(),
             add_people: self.add_people.clone(),
             remove_people: self.remove_people.clone(),
-            ..Change::default()
+            ..PhotoChange::default()
         }
     }
 
@@ -192,7 +192,7 @@ impl Change {
     ///
     /// # Errors
     /// [`ChangeError`] describes the first invalid value.
-    pub fn checked(mut self) -> Result<Change, ChangeError> {
+    pub fn checked(mut self) -> Result<PhotoChange, ChangeError> {
         for (list, texts) in self.labels_mut() {
             check_count(list, texts)?;
         }
@@ -200,8 +200,8 @@ impl Change {
     }
 
     /// The same for a change in the ledger, where versions before bbfd3aa stored any number of labels.
-    pub(super) fn checked_as_stored(mut self) -> Result<Change, ChangeError> {
-        if self == Change::default() {
+    pub(super) fn checked_as_stored(mut self) -> Result<PhotoChange, ChangeError> {
+        if self == PhotoChange::default() {
             return Err(ChangeError::Nothing);
         }
         let excess = |text: &Option<String>| {
@@ -236,7 +236,7 @@ impl Change {
             let value = value.as_deref().map(field::value).transpose()?;
             Ok((field::name(&name)?, value))
         });
-        Ok(Change {
+        Ok(PhotoChange {
             fields: fields.collect::<Result<_, FieldError>>()?,
             taken_at: self.taken_at.map(WallTime::clamped),
             adjustments: self.adjustments.map(Adjustments::checked).transpose()?,
@@ -277,16 +277,16 @@ fn normalised(list: LabelKind, texts: &[String]) -> Result<Vec<String>, LabelErr
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{LibraryEdit, PhotoId};
+    use crate::{FileHash, LibraryEdit};
 
     #[test]
     fn a_stored_change_with_more_labels_than_the_limit_is_read() {
-        let change = Change {
+        let change = PhotoChange {
             add_tags: (0..=CHANGE_LABELS_MAX).map(|n| format!("t{n}")).collect(),
-            ..Change::default()
+            ..PhotoChange::default()
         };
         assert!(change.clone().checked().is_err());
-        let photos = vec![PhotoId([1; 32])];
+        let photos = vec![FileHash([1; 32])];
         let edit = LibraryEdit::Change { photos, change };
         assert_eq!(LibraryEdit::decode(&edit.encode()).unwrap(), edit);
     }

@@ -22,8 +22,8 @@ use prost::Message;
 use taken::{time_from_wire, time_to_wire};
 
 use super::{ActionName, ChangeError, DecodedEdit, EditContext, LibraryEdit};
+use crate::ids::{ActionId, FileHash};
 use crate::level::FeatureLevel;
-use crate::photo_id::{ActionId, PhotoId};
 use crate::settings::SettingsError;
 
 #[allow(clippy::all)]
@@ -48,7 +48,7 @@ pub enum DecodeError {
     Malformed(#[from] prost::DecodeError),
     /// An id has the wrong length.
     #[error("the edit has a photo id of {0} bytes; 32 are expected")]
-    PhotoId(usize),
+    FileHash(usize),
     /// An undo does not specify an action.
     #[error(
         "the undo does not specify an action: 16 bytes for the device and 8 for its action are expected"
@@ -314,18 +314,18 @@ fn array<const N: usize>(bytes: &[u8]) -> Option<[u8; N]> {
     bytes.try_into().ok()
 }
 
-fn photo_id(bytes: &[u8]) -> Result<PhotoId, DecodeError> {
+fn photo_id(bytes: &[u8]) -> Result<FileHash, DecodeError> {
     let id = bytes
         .try_into()
-        .map_err(|_| DecodeError::PhotoId(bytes.len()))?;
-    Ok(PhotoId(id))
+        .map_err(|_| DecodeError::FileHash(bytes.len()))?;
+    Ok(FileHash(id))
 }
 
-fn ids_to_wire(ids: &[PhotoId]) -> Vec<Vec<u8>> {
+fn ids_to_wire(ids: &[FileHash]) -> Vec<Vec<u8>> {
     ids.iter().map(|id| id.0.to_vec()).collect()
 }
 
-fn ids_from_wire(ids: &[Vec<u8>]) -> Result<Vec<PhotoId>, DecodeError> {
+fn ids_from_wire(ids: &[Vec<u8>]) -> Result<Vec<FileHash>, DecodeError> {
     ids.iter().map(|id| photo_id(id)).collect()
 }
 

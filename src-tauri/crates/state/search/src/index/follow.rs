@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::sync::atomic::Ordering;
 
-use kinfolio_catalog::{Cursor, Height, Naming, OwnPlace, Photo, PhotoId, View};
+use kinfolio_catalog::{Cursor, FileHash, Height, Naming, OwnPlace, PhotoFile, View};
 use parking_lot::MutexGuard;
 use tantivy::query::TermSetQuery;
 use tantivy::{IndexWriter, TantivyError};
@@ -27,7 +27,7 @@ const COMMIT_PHOTOS: usize = 100_000;
 
 impl Index {
     /// All photos whose documents match.
-    pub(super) fn all(&self, filter: &Filter) -> Result<Vec<PhotoId>, TantivyError> {
+    pub(super) fn all(&self, filter: &Filter) -> Result<Vec<FileHash>, TantivyError> {
         let searcher = self.inner.reader.searcher();
         let mut found = Vec::new();
         let mut after = None;
@@ -50,7 +50,7 @@ impl Index {
     }
 
     /// The photos whose documents lack one of these places that they lie in, or have another one.
-    fn misplaced(&self, places: &[OwnPlace]) -> Result<Vec<PhotoId>, TantivyError> {
+    fn misplaced(&self, places: &[OwnPlace]) -> Result<Vec<FileHash>, TantivyError> {
         let fields = &self.inner.fields;
         let mut gone = BTreeSet::new();
         let mut wrong = Vec::new();
@@ -248,7 +248,7 @@ impl Index {
     }
 
     /// Deletes the documents of photos. Each query searches every segment, so there are few and large ones.
-    fn delete(&self, index: &IndexWriter, ids: &[PhotoId]) -> Result<(), IndexError> {
+    fn delete(&self, index: &IndexWriter, ids: &[FileHash]) -> Result<(), IndexError> {
         for some in ids.chunks(COMMIT_PHOTOS) {
             let terms = some.iter().map(|id| self.inner.fields.id_term(id));
             index.delete_query(Box::new(TermSetQuery::new(terms)))?;
@@ -257,7 +257,7 @@ impl Index {
     }
 
     /// Writes the documents of photos that have none.
-    fn add(&self, index: &IndexWriter, view: &View, ids: &[PhotoId]) -> Result<(), IndexError> {
+    fn add(&self, index: &IndexWriter, view: &View, ids: &[FileHash]) -> Result<(), IndexError> {
         ids.chunks(FOLLOW_PHOTOS)
             .try_for_each(|some| self.add_records(index, view, view.photos(some)?))
     }
@@ -266,7 +266,7 @@ impl Index {
         &self,
         index: &IndexWriter,
         view: &View,
-        photos: Vec<Photo>,
+        photos: Vec<PhotoFile>,
     ) -> Result<(), IndexError> {
         let fields = &self.inner.fields;
         let mut cache = WordCache::default();
@@ -277,7 +277,7 @@ impl Index {
                 parts => view.photos(parts)?,
             };
             let is_part = view.is_part(&photo.id)?;
-            index.add_document(fields.document_in_item(
+            index.add_document(fields.document_in_whole_photo(
                 &photo,
                 is_part,
                 &parts,

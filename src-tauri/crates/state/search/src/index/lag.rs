@@ -1,7 +1,7 @@
 //! Keeps results right while the index is behind the catalogue: for a moment after each change, and for as long as a
 //! full disk blocks it. Photos whose documents are out of date are judged by their records.
 
-use kinfolio_catalog::{Cursor, Naming, PhotoId, View};
+use kinfolio_catalog::{Cursor, FileHash, Naming, View};
 use tantivy::Searcher;
 
 use super::{Index, IndexError};
@@ -36,7 +36,7 @@ impl Index {
     }
 
     /// The photos that have changed after the cursor. Some may come twice.
-    fn changed_after(&self, view: &View, mut cursor: Cursor) -> Result<Vec<PhotoId>, IndexError> {
+    fn changed_after(&self, view: &View, mut cursor: Cursor) -> Result<Vec<FileHash>, IndexError> {
         let mut changed = Vec::new();
         // The index is empty, or newer than the view.
         if cursor.height.is_none() || cursor.height > view.height() {
@@ -60,8 +60,8 @@ impl Index {
         searcher: &Searcher,
         view: &View,
         query: &Query,
-        mut changed: Vec<PhotoId>,
-    ) -> Result<Vec<PhotoId>, IndexError> {
+        mut changed: Vec<FileHash>,
+    ) -> Result<Vec<FileHash>, IndexError> {
         // A document also has the words of the files that belong to its photo.
         changed.extend(view.alike_files(&changed)?);
         let filter = Filter::all([

@@ -6,7 +6,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::panic::{self, AssertUnwindSafe};
 use std::path::Path;
 
-use kinfolio_catalog::{Cursor, Photo, PhotoId, View};
+use kinfolio_catalog::{Cursor, FileHash, PhotoFile, View};
 use tantivy::schema::{Field, IndexRecordOption, Value};
 use tantivy::{DocSet, IndexMeta, SegmentReader, TERMINATED, TantivyError};
 
@@ -26,7 +26,7 @@ pub struct StoredIndex {
 }
 
 struct Entry {
-    id: PhotoId,
+    id: FileHash,
     is_pending: bool,
     /// The sum of the hashes of its flags, tags, albums, kinds, rating and capture time.
     digest: u64,
@@ -76,7 +76,7 @@ impl StoredIndex {
     }
 
     /// The photos that have more than one document.
-    pub fn repeated(&self) -> impl Iterator<Item = PhotoId> {
+    pub fn repeated(&self) -> impl Iterator<Item = FileHash> {
         self.entries
             .chunk_by(|one, next| one.id == next.id)
             .filter(|same| same.len() > 1)
@@ -88,7 +88,7 @@ impl StoredIndex {
     ///
     /// # Errors
     /// If the catalogue cannot be read.
-    pub fn mismatches(&self, view: &View) -> Result<Vec<(PhotoId, Mismatch)>, IndexError> {
+    pub fn mismatches(&self, view: &View) -> Result<Vec<(FileHash, Mismatch)>, IndexError> {
         let mut found = Vec::new();
         if self.cursor.height > view.height() {
             return Ok(found);
@@ -169,7 +169,7 @@ fn with_columns(segment: &SegmentReader) -> Result<Vec<Entry>, TantivyError> {
             bytes.copy_from_slice(&part.first(doc).unwrap_or(0).to_be_bytes());
         }
         Entry {
-            id: PhotoId(id),
+            id: FileHash(id),
             is_pending: false,
             digest: hash((rating.first(doc), taken.first(doc))),
         }
@@ -203,7 +203,7 @@ fn add_terms(
 }
 
 /// What [`Entry::digest`] must be for a photo.
-fn digest(fields: &Fields, photo: &Photo) -> u64 {
+fn digest(fields: &Fields, photo: &PhotoFile) -> u64 {
     let document = fields.document(photo, &mut WordCache::default());
     let mut digest = hash((Some(u64::from(photo.rating)), Some(photo.taken_at.wall_ms)));
     for field in compared(fields) {

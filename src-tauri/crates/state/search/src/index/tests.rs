@@ -1,6 +1,5 @@
 //! Tests of searches in small libraries, and of the index after crashes, damage and version changes.
 
-mod items;
 mod large;
 mod library;
 mod pending;
@@ -9,13 +8,14 @@ mod random;
 mod sentences;
 mod stale;
 mod typed;
+mod whole_photos;
 mod words;
 
 use std::fs;
 use std::path::Path;
 
 use kinfolio_catalog::{
-    Catalog, Change, Exposure, Kind, LibraryEdit, Metadata, PhotoAdded, PhotoId,
+    Catalog, Exposure, FileHash, Kind, LibraryEdit, Metadata, PhotoAdded, PhotoChange,
 };
 
 use super::{Index, IndexError};
@@ -317,12 +317,12 @@ fn position_searches_are_exact_on_a_sphere() {
 #[test]
 fn annotations_are_searchable_immediately() {
     let mut library = Library::of(family());
-    let caption = |text: &str| Change {
+    let caption = |text: &str| PhotoChange {
         caption: Some(text.to_owned()),
         rating: Some(5),
         favorite: Some(true),
         add_tags: vec!["new".to_owned()],
-        ..Change::default()
+        ..PhotoChange::default()
     };
     let raw = photo("raw.nef", "2015-06-01").id;
     library.change(&[raw], caption("Grandma's garden"));
@@ -341,9 +341,9 @@ fn annotations_are_searchable_immediately() {
     library.contradict(&[raw], caption("The neighbours"));
     check(&library, "garden ", &[]);
     check_all(&library, &["neighbours", "has:conflict"], &["raw"]);
-    let trash = Change {
+    let trash = PhotoChange {
         trash: Some(true),
-        ..Change::default()
+        ..PhotoChange::default()
     };
     library.change(&[raw], trash);
     check_all(&library, &["neighbours", "tag:new", "rating:5"], &[]);
@@ -451,9 +451,9 @@ fn an_index_that_fell_behind_catches_up() {
     let index = library.dir.path().join("index");
     let copy = library.dir.path().join("copy");
     copy_dir(&index, &copy);
-    let add_tag = |tag: &str| Change {
+    let add_tag = |tag: &str| PhotoChange {
         add_tags: vec![tag.to_owned()],
-        ..Change::default()
+        ..PhotoChange::default()
     };
     library.change(&[photo("raw.nef", "2015-06-01").id], add_tag("late"));
     library.append([LibraryEdit::PhotoAdded(Box::new(photo(
@@ -575,7 +575,7 @@ fn a_damaged_or_foreign_index_is_built_again() {
 #[test]
 fn photos_that_look_alike_are_found_until_one_goes_to_the_trash() {
     let like = |n: u8, likeness: Option<u64>| PhotoAdded {
-        id: PhotoId([n; 32]),
+        id: FileHash([n; 32]),
         metadata: Metadata {
             likeness,
             ..photo(&format!("photo {n}"), "2019-07-14").metadata
@@ -593,13 +593,13 @@ fn photos_that_look_alike_are_found_until_one_goes_to_the_trash() {
     // A video whose first frame is the same picture.
     (photos[4].metadata.kind, photos[4].metadata.likeness) = (Kind::Video, Some(0));
     let mut library = Library::of(photos);
-    let ids = |found: &[u8]| found.iter().map(|n| PhotoId([*n; 32])).collect::<Vec<_>>();
+    let ids = |found: &[u8]| found.iter().map(|n| FileHash([*n; 32])).collect::<Vec<_>>();
     let find = |library: &Library, query: &str| library.page(query, Sort::Newest, None, 10).ids;
     assert_eq!(find(&library, "is:duplicate"), ids(&[2, 1]));
     assert_eq!(find(&library, "-is:duplicate"), ids(&[5, 4, 3]));
-    let trash = Change {
+    let trash = PhotoChange {
         trash: Some(true),
-        ..Change::default()
+        ..PhotoChange::default()
     };
     library.change(&ids(&[1]), trash);
     assert_eq!(find(&library, "is:duplicate"), ids(&[]));

@@ -1,6 +1,6 @@
 //! Searches among records that are not in the index, such as photos as a change would leave them.
 
-use kinfolio_catalog::{Naming, Photo, PhotoId, View};
+use kinfolio_catalog::{FileHash, Naming, PhotoFile, View};
 use tantivy::directory::RamDirectory;
 use tantivy::tokenizer::TokenizerManager;
 use tantivy::{IndexReader, ReloadPolicy};
@@ -20,9 +20,9 @@ impl Index {
         &self,
         view: &View,
         query: &Query,
-        photos: &[Photo],
+        photos: &[PhotoFile],
         naming: Naming,
-    ) -> Result<Vec<PhotoId>, IndexError> {
+    ) -> Result<Vec<FileHash>, IndexError> {
         if photos.is_empty() {
             return Ok(Vec::new());
         }
@@ -37,8 +37,9 @@ impl Index {
         for photo in photos {
             let parts: Vec<_> = view.parts(&photo.id)?.iter().map(|part| part.id).collect();
             let parts = view.photos(&parts)?;
-            writer
-                .add_document(fields.document_in_item(photo, false, &parts, naming, &mut cache))?;
+            writer.add_document(
+                fields.document_in_whole_photo(photo, false, &parts, naming, &mut cache),
+            )?;
         }
         let reader = writer.finalize()?.reader_builder();
         let reader: IndexReader = reader.reload_policy(ReloadPolicy::Manual).try_into()?;

@@ -2,7 +2,7 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 
 use crate::query::Sort;
 
@@ -37,12 +37,12 @@ impl Key {
         turned(sort, part)
     }
 
-    pub(super) fn id(&self, sort: Sort) -> PhotoId {
+    pub(super) fn id(&self, sort: Sort) -> FileHash {
         let mut id = [0; 32];
         for (bytes, &part) in id.chunks_exact_mut(8).zip(&self.id) {
             bytes.copy_from_slice(&turned(sort, part).to_be_bytes());
         }
-        PhotoId(id)
+        FileHash(id)
     }
 }
 

@@ -1,6 +1,6 @@
 //! Puts what was recognised in pictures into a query. That is not in the index, so the caller names the photos.
 
-use kinfolio_catalog::PhotoId;
+use kinfolio_catalog::FileHash;
 
 use super::parser::{joined, not};
 use super::{Node, Query, TextField, Words};
@@ -84,7 +84,7 @@ pub enum Asked<'a> {
     /// Photos with these words in the picture.
     Text(&'a Pattern<'a>),
     /// The photos that look most like this one, the best first.
-    Like(PhotoId),
+    Like(FileHash),
     /// The photos that fit a description, the best first, and whether there may be any number of them.
     ///
     /// Guesses come with their filters, and the photos that these leave may decide what fits well enough. Any other
@@ -95,10 +95,10 @@ pub enum Asked<'a> {
     /// Pictures that could fit any description, because they are not analysed.
     Unanalysed,
     /// The other files of these photos. Only the shown file is analysed, and what leaves it out must leave them out.
-    Parts(&'a [PhotoId]),
+    Parts(&'a [FileHash]),
 }
 
-type Find<'a, E> = &'a mut dyn FnMut(Asked<'_>) -> Result<Vec<PhotoId>, E>;
+type Find<'a, E> = &'a mut dyn FnMut(Asked<'_>) -> Result<Vec<FileHash>, E>;
 
 impl Query {
     /// Adds the photos that `find` names. Words without quotes also ask for people, things and text.
@@ -145,14 +145,14 @@ impl Query {
 
     /// The query for those of these photos that it finds, with their order as the relevance.
     #[must_use]
-    pub fn among(&self, photos: Vec<PhotoId>) -> Query {
+    pub fn among(&self, photos: Vec<FileHash>) -> Query {
         let unscored = self.root.iter().map(|root| not(not(root.clone())));
         self.with_all(unscored.chain([Node::Ranked(photos)]).collect())
     }
 
     /// The same query without these photos.
     #[must_use]
-    pub fn except(&self, photos: Vec<PhotoId>) -> Query {
+    pub fn except(&self, photos: Vec<FileHash>) -> Query {
         self.with_all(
             self.root
                 .iter()
@@ -199,7 +199,7 @@ impl Node {
         let with_videos = has_forms || is_excluding;
         let mut ask = |asked: Asked<'_>| -> Result<_, E> {
             let mut photos = find(asked)?;
-            if is_excluding && !query.of_items {
+            if is_excluding && !query.of_whole_photos {
                 photos.extend(find(Asked::Parts(&photos))?);
             }
             Ok(photos)
@@ -266,7 +266,7 @@ impl Node {
         Ok(())
     }
 
-    fn or(&mut self, photos: Vec<PhotoId>, node: fn(Vec<PhotoId>) -> Node) {
+    fn or(&mut self, photos: Vec<FileHash>, node: fn(Vec<FileHash>) -> Node) {
         if !photos.is_empty() {
             *self = Node::Or(vec![self.clone(), node(photos)]);
         }
@@ -275,7 +275,7 @@ impl Node {
 
 #[cfg(test)]
 mod tests {
-    use super::{Asked, PhotoId, Query, Searchable};
+    use super::{Asked, FileHash, Query, Searchable};
 
     /// Whether a query asks for a picture of a hot dog with the text "Bäckerei Müller".
     fn asks(text: &str) -> bool {
@@ -317,11 +317,11 @@ mod tests {
             let mut asks = false;
             let found = Query::parse(text).unwrap().recognise::<()>(&mut |asked| {
                 asks |= matches!(asked, Asked::Parts([_]));
-                Ok(vec![PhotoId([1; 32])])
+                Ok(vec![FileHash([1; 32])])
             });
             found.is_ok() && asks
         };
-        let like = format!("like:{}", PhotoId([1; 32]));
+        let like = format!("like:{}", FileHash([1; 32]));
         for text in ["person:a", "thing:b", "text:c", "about:d", &like] {
             assert!(asks_for_parts(&format!("-{text}")), "{text}");
             assert!(!asks_for_parts(text), "{text}");

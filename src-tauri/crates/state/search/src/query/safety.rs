@@ -1,7 +1,7 @@
 //! Puts the safety of originals into a query. It changes without an edit of the photo, so it is not in the index, and
 //! the caller names the photos.
 
-use kinfolio_catalog::{PhotoId, Safety};
+use kinfolio_catalog::{FileHash, Safety};
 
 use super::{Node, Query};
 
@@ -14,7 +14,7 @@ impl Query {
     }
 
     /// Answers those. A photo that is not listed matches none of them.
-    pub fn set_safety(&mut self, photos: &[(PhotoId, Safety)]) {
+    pub fn set_safety(&mut self, photos: &[(FileHash, Safety)]) {
         let mut nodes = Vec::from_iter(&mut self.root);
         while let Some(node) = nodes.pop() {
             match node {

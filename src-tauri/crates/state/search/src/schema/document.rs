@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use jiff::civil::Date;
-use kinfolio_catalog::{Kind, Naming, Photo, Position};
+use kinfolio_catalog::{Kind, Naming, PhotoFile, Position};
 use tantivy::TantivyDocument;
 
 use super::{Fields, PART, short_id};
@@ -17,12 +17,12 @@ use crate::{calendar, cameras, fold, geo, own, place_terms};
 const VIDEO_LIKENESS: u64 = 0x9e37_79b9_7f4a_7c15;
 
 impl Fields {
-    /// The document of a file within its item.
-    pub(crate) fn document_in_item(
+    /// The document of a file within its photo.
+    pub(crate) fn document_in_whole_photo(
         &self,
-        photo: &Photo,
+        photo: &PhotoFile,
         is_part: bool,
-        parts: &[Photo],
+        parts: &[PhotoFile],
         naming: Naming,
         cache: &mut WordCache,
     ) -> TantivyDocument {
@@ -42,8 +42,8 @@ impl Fields {
         document
     }
 
-    /// The document of a file, without its place and its item.
-    pub(crate) fn document(&self, photo: &Photo, cache: &mut WordCache) -> TantivyDocument {
+    /// The document of a file, without its place and its photo.
+    pub(crate) fn document(&self, photo: &PhotoFile, cache: &mut WordCache) -> TantivyDocument {
         let mut document = TantivyDocument::default();
         document.add_bytes(self.id, short_id(&photo.id));
         for (field, part) in self.id_parts.into_iter().zip(photo.id.0.chunks_exact(8)) {
@@ -126,7 +126,7 @@ impl Fields {
     fn add_place(
         &self,
         document: &mut TantivyDocument,
-        photo: &Photo,
+        photo: &PhotoFile,
         Position { lat, lon }: Position,
         naming: Naming,
         cache: &mut WordCache,
@@ -157,7 +157,7 @@ impl Fields {
         }
     }
 
-    fn add_words(&self, document: &mut TantivyDocument, photo: &Photo, cache: &mut WordCache) {
+    fn add_words(&self, document: &mut TantivyDocument, photo: &PhotoFile, cache: &mut WordCache) {
         let metadata = &photo.metadata;
         let camera = metadata.camera_name();
         let common_name =
@@ -216,7 +216,7 @@ impl Fields {
 }
 
 /// The first and the last day on which it may have been taken.
-fn days(photo: &Photo) -> (Date, Date) {
+fn days(photo: &PhotoFile) -> (Date, Date) {
     let possible = photo.taken_at.possible_ms();
     (
         calendar::date_of(possible.start),
@@ -224,12 +224,12 @@ fn days(photo: &Photo) -> (Date, Date) {
     )
 }
 
-fn size(photo: &Photo) -> (u64, u64) {
+fn size(photo: &PhotoFile) -> (u64, u64) {
     let (width, height) = photo.shown_size();
     (width.into(), height.into())
 }
 
-fn flags(photo: &Photo) -> impl Iterator<Item = Flag> {
+fn flags(photo: &PhotoFile) -> impl Iterator<Item = Flag> {
     let (width, height) = size(photo);
     let (first, last) = days(photo);
     let easter = calendar::easter(first.year());
@@ -264,7 +264,7 @@ fn flags(photo: &Photo) -> impl Iterator<Item = Flag> {
 }
 
 /// All values of `type:` that match the photo.
-fn kinds(photo: &Photo) -> Vec<String> {
+fn kinds(photo: &PhotoFile) -> Vec<String> {
     let kind = match photo.metadata.kind {
         Kind::Photo => "photo",
         Kind::Raw => "raw",

@@ -10,7 +10,7 @@ use crate::sidecar_finder::DescribingFiles;
 use bytes::Bytes;
 use kinfolio_formats::details::Described;
 use kinfolio_formats::names::{escaped, escaped_path, uploaded};
-use kinfolio_metadata::PhotoId;
+use kinfolio_metadata::FileHash;
 use kinfolio_pixels::source::Source;
 use kinfolio_stores::metadata;
 use kinfolio_stores::original_store::{FileInPlace, Hashed, Held, OriginalError};
@@ -59,7 +59,7 @@ impl<'a> Wanted<'a> {
 
     fn as_known(
         &self,
-        id: PhotoId,
+        id: FileHash,
         described: Described,
         in_place: Option<FileInPlace>,
     ) -> KnownFile {
@@ -186,7 +186,7 @@ impl Job<'_> {
     }
 
     /// Counts the bytes of a file that was hashed, and asks whether they are new. `None` if the file is left out.
-    fn look_up(&self, file: &Wanted<'_>, id: PhotoId, size: u64) -> Option<Presence> {
+    fn look_up(&self, file: &Wanted<'_>, id: FileHash, size: u64) -> Option<Presence> {
         self.bytes.fetch_add(size, Ordering::Relaxed);
         let presence = self.pipeline.duplicates.presence(&id);
         if presence == Presence::Refused {
@@ -201,7 +201,7 @@ impl Job<'_> {
         &self,
         file: &Wanted<'_>,
         content: Source,
-        id: PhotoId,
+        id: FileHash,
         modified: Option<SystemTime>,
     ) -> Result<Prepared, ImportError> {
         let size = content.size();
@@ -249,7 +249,7 @@ impl Job<'_> {
     }
 
     /// Whether the store has an intact copy. Each one is read only once.
-    fn is_whole(&self, id: PhotoId, read: impl FnOnce() -> Held) -> bool {
+    fn is_whole(&self, id: FileHash, read: impl FnOnce() -> Held) -> bool {
         if self.whole.lock().contains(&id) {
             return true;
         }

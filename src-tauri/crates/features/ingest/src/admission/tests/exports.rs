@@ -7,8 +7,8 @@ use futures_util::stream;
 use harness::pictures::small;
 use harness::prng::Prng;
 use kinfolio_catalog::settings::Scope;
-use kinfolio_catalog::{Change, LibraryEdit, PhotoId, SenderId};
-use kinfolio_core::submit::send;
+use kinfolio_catalog::{FileHash, LibraryEdit, PhotoChange, SenderId};
+use kinfolio_core::writing::submit::send;
 use sha2::{Digest, Sha256};
 use tempfile::TempDir;
 use zip::ZipWriter;
@@ -68,7 +68,7 @@ async fn archives_and_exports_have_the_rights_of_their_caller() {
     let ids = Vec::from_iter(
         export
             .iter()
-            .map(|(_, bytes)| PhotoId(Sha256::digest(bytes).into())),
+            .map(|(_, bytes)| FileHash(Sha256::digest(bytes).into())),
     );
     export.push(("iCloud/Photos/Photo Details.csv".to_owned(), LIST.into()));
     let archive = zipped(&export);
@@ -83,7 +83,7 @@ async fn archives_and_exports_have_the_rights_of_their_caller() {
             } else {
                 send_files(ingest, &origin, &export).await;
             }
-            let view = ingest.shown().view();
+            let view = ingest.projection().view();
             let photo = |at: usize| view.photo(&ids[at]).unwrap().unwrap();
             let rights = [
                 photo(0).favorite,
@@ -108,7 +108,7 @@ fn zipped(export: &Export) -> Bytes {
     zip.finish().unwrap().into_inner().into()
 }
 
-async fn prepare(ingest: &Ingest, export: &Export, ids: &[PhotoId]) {
+async fn prepare(ingest: &Ingest, export: &Export, ids: &[FileHash]) {
     for (name, bytes) in &export[1..4] {
         let about = Upload::new(Origin::Person, name);
         upload::store(ingest, about, stream::iter([Ok(bytes.clone())]))
@@ -122,16 +122,16 @@ async fn prepare(ingest: &Ingest, export: &Export, ids: &[PhotoId]) {
     for edit in [
         change(
             2,
-            Change {
+            PhotoChange {
                 hidden: Some(true),
-                ..Change::default()
+                ..PhotoChange::default()
             },
         ),
         change(
             3,
-            Change {
+            PhotoChange {
                 trash: Some(true),
-                ..Change::default()
+                ..PhotoChange::default()
             },
         ),
         LibraryEdit::Purged {

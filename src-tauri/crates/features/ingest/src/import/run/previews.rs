@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use std::mem::take;
 
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::rebuilding::Progress;
+use kinfolio_core::projection::rebuilding::Progress;
 use kinfolio_ingest_pipeline::Summary;
 
 use super::Import;
@@ -35,7 +35,7 @@ impl Import<'_> {
             self.tell(done == 0);
             (!cancel.is_cancelled()).then_some(id)
         });
-        let closing = ingest.closing();
+        let closing = ingest.tasks().closing();
         let drawn = closing.run_until_cancelled(drawing::draw_all(ingest, counted));
         drawn.await.ok_or(LibraryError::Closing)??;
         summary.cancelled = cancel.is_cancelled();

@@ -77,7 +77,7 @@ impl Import<'_> {
     pub(super) async fn look(&self) -> Vec<Gone> {
         let seen = self.plan.seen.clone();
         let paths = self.plan.paths.clone();
-        let look = self.ingest.blocking(move || Ok(seen.gone(&paths)));
+        let look = self.ingest.tasks().blocking(move || Ok(seen.gone(&paths)));
         // This fails only while the library closes.
         look.await.unwrap_or_default()
     }
@@ -110,7 +110,8 @@ impl Import<'_> {
     pub(super) async fn wait_for_backup(&mut self) -> Waited {
         let backup = self
             .ingest
-            .backup_place()
+            .copies()
+            .backup_place
             .origin_name()
             .unwrap_or_default()
             .to_owned();
@@ -145,7 +146,7 @@ impl Import<'_> {
                 sleep(LISTEN_EVERY).await;
             }
         };
-        let closing = self.ingest.closing();
+        let closing = self.ingest.tasks().closing();
         let waiting = async {
             tokio::select! {
                 () = closing.cancelled() => Waited::Closing,

@@ -151,7 +151,7 @@ pub(super) async fn until_told(
         None => listen(args.api).await?,
     };
     let address = listener.local_addr().map_err(Failure::Runtime)?;
-    let path = library.layout().socket();
+    let path = library.core().layout().socket();
     let local = socket::bind(&path).map_err(|source| Failure::Io {
         doing: "listen on",
         path,
@@ -181,10 +181,10 @@ pub(super) async fn until_told(
     library.start_backup();
     let mut warnings = Warnings::default();
     warnings.tell(library);
-    tracing::info!(%address, device = %library.device(), "serving");
+    tracing::info!(%address, device = %library.core().device(), "serving");
     announce(&format!(
         "ready api={address} peer={peer} device={}",
-        library.device()
+        library.core().device()
     ))?;
 
     tokio::select! {
@@ -195,7 +195,7 @@ pub(super) async fn until_told(
     tracing::info!("ending");
     stop.cancel();
     // Event streams end when the library closes, not with their requests.
-    library.closing().cancel();
+    library.core().tasks().closing().cancel();
     while listeners.join_next().await.is_some() {}
     while senders.join_next().await.is_some() {}
     Ok(())
@@ -216,7 +216,7 @@ impl Warnings {
         // The next check reads the catalogue again.
         let devices = household::devices(library).unwrap_or_default();
         let devices: Vec<_> = devices.iter().map(MemberBody::new).collect();
-        let here = household::status(library);
+        let here = household::status(library.core());
         let id = here.device.id.to_string();
         let here = advice(standing(&here.standing), &id, &devices);
         let here = here.map(|text| format!("this device does not vote: {text}"));

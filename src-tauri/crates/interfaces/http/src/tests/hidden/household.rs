@@ -279,9 +279,14 @@ impl Household {
     }
 
     async fn note_traces(&mut self) {
-        self.library.wait_until_indexed().await.unwrap();
-        self.names.height = self.library.height();
-        let blocks = self.library.node().blocks(0, 1000).unwrap();
+        self.library
+            .core()
+            .projection()
+            .wait_until_indexed()
+            .await
+            .unwrap();
+        self.names.height = self.library.core().projection().height();
+        let blocks = self.library.core().node().blocks(0, 1000).unwrap();
         let edits = blocks.iter().flat_map(kinfolio_library::node::Block::edits);
         self.names.edits = edits
             .map(|edit| {

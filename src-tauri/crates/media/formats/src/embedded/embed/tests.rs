@@ -11,7 +11,7 @@ use crate::embedded;
 use crate::sniff::sniff;
 use crate::xmp::writer::xmp_sidecar;
 
-const ID: PhotoId = PhotoId([7; 32]);
+const ID: FileHash = FileHash([7; 32]);
 
 fn picture(format: ImageFormat) -> Vec<u8> {
     let pixel = |x: u32, y: u32| image::Rgba([(x * 5) as u8, (y * 9) as u8, 90, 255]);
@@ -98,7 +98,7 @@ fn pixels_stay_and_details_change() {
         assert_eq!(exiftool(&again)["XMP-dc:Title"], "Kept");
         for own in [&copy, &again] {
             assert!(unchanged_copy(own, &ID).is_some(), "{format:?}");
-            assert!(unchanged_copy(own, &PhotoId([8; 32])).is_none());
+            assert!(unchanged_copy(own, &FileHash([8; 32])).is_none());
         }
         assert!(unchanged_copy(&original, &ID).is_none());
         let mut edited = copy.clone();

@@ -6,9 +6,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinfolio_edits::album::AlbumSetting;
+use kinfolio_edits::ids::{ActionId, FileHash};
 use kinfolio_edits::label::{LabelKind, LabelRename};
-use kinfolio_edits::payload::{ActionName, Change, EditContext, LibraryEdit};
-use kinfolio_edits::photo_id::{ActionId, PhotoId};
+use kinfolio_edits::payload::{ActionName, EditContext, LibraryEdit, PhotoChange};
 use kinfolio_edits::settings::SettingsChange;
 use serde::{Deserialize, Serialize};
 
@@ -154,26 +154,26 @@ impl Privacy {
                 return Ok(Some(Parts::all(edit)));
             }
             LibraryEdit::PhotoAdded(photo) => {
-                let held = Change {
+                let held = PhotoChange {
                     add_albums: self.take_linked(&mut photo.albums),
-                    ..Change::default()
+                    ..PhotoChange::default()
                 };
-                (vec![photo.id], held, Change::default())
+                (vec![photo.id], held, PhotoChange::default())
             }
             LibraryEdit::Change { photos, change } | LibraryEdit::Found { photos, change } => {
                 let returns = change.trash == Some(false) && self.is_any_linked(view, photos)?;
-                let held = Change {
+                let held = PhotoChange {
                     add_albums: self.take_linked(&mut change.add_albums),
                     hidden: change.hidden.take_if(|hidden| !*hidden),
                     trash: change.trash.take_if(|_| returns),
                     separate: change.separate.take_if(|_| self.may_show()),
-                    ..Change::default()
+                    ..PhotoChange::default()
                 };
                 (photos.clone(), held, retraction(change))
             }
             _ => return Ok(None),
         };
-        let shows_more = held != Change::default();
+        let shows_more = held != PhotoChange::default();
         if self.has_held {
             held.hidden = held.hidden.or(retracted.hidden);
             // Only there does taking it out of the trash wait too.
@@ -182,7 +182,7 @@ impl Privacy {
             held.remove_albums = retracted.remove_albums;
             held.remove_albums.retain(|album| self.is_linked(album));
         }
-        Ok((held != Change::default()).then(|| Parts {
+        Ok((held != PhotoChange::default()).then(|| Parts {
             now: Some(edit),
             held: changed(photos, held),
             shows_more,
@@ -292,7 +292,7 @@ impl Privacy {
             .collect()
     }
 
-    fn is_any_linked(&self, view: &View, photos: &[PhotoId]) -> Result<bool, CatalogError> {
+    fn is_any_linked(&self, view: &View, photos: &[FileHash]) -> Result<bool, CatalogError> {
         if !self.has_links() {
             return Ok(false);
         }
@@ -301,8 +301,8 @@ impl Privacy {
     }
 
     /// Whether adding these photos again could bring one back from the trash into an album with a link.
-    fn would_return(&self, view: &View, photos: &[PhotoId]) -> Result<bool, CatalogError> {
-        let is_away = |one: &crate::Photo| one.trashed || one.purged;
+    fn would_return(&self, view: &View, photos: &[FileHash]) -> Result<bool, CatalogError> {
+        let is_away = |one: &crate::PhotoFile| one.trashed || one.purged;
         Ok(self.is_any_linked(view, photos)? && view.photos(photos)?.iter().any(is_away))
     }
 }
@@ -322,7 +322,7 @@ impl Effect {
         let (hides, shows) = match edit {
             LibraryEdit::PhotoAdded(photo) => (photo.hidden, true),
             LibraryEdit::Change { change, .. } | LibraryEdit::Found { change, .. } => (
-                retraction(change) != Change::default() || change.separate.is_some(),
+                retraction(change) != PhotoChange::default() || change.separate.is_some(),
                 change.hidden == Some(false)
                     || change.trash == Some(false)
                     || !change.add_albums.is_empty(),
@@ -342,15 +342,15 @@ impl Effect {
 }
 
 /// The part of a change that takes photos out of sight, or out of albums.
-fn retraction(change: &Change) -> Change {
-    Change {
+fn retraction(change: &PhotoChange) -> PhotoChange {
+    PhotoChange {
         hidden: change.hidden.filter(|&hidden| hidden),
         trash: change.trash.filter(|&trash| trash),
         remove_albums: change.remove_albums.clone(),
-        ..Change::default()
+        ..PhotoChange::default()
     }
 }
 
-fn changed(photos: Vec<PhotoId>, change: Change) -> LibraryEdit {
+fn changed(photos: Vec<FileHash>, change: PhotoChange) -> LibraryEdit {
     LibraryEdit::Change { photos, change }
 }

@@ -6,9 +6,9 @@ use kinfolio_metadata::{Drawing, Exposure, Kind, Metadata, Position, Taken};
 use super::taken::{source_from_wire, source_to_wire, time_from_wire, time_to_wire};
 use super::{DecodeError, array, photo_id, proto, video};
 use crate::field;
+use crate::ids::{FileHash, ImportId};
 use crate::label::LabelKind;
 use crate::payload::{CAPTION_CHARS_MAX, LibraryEdit, PhotoAdded, RATING_MAX};
-use crate::photo_id::{ImportId, PhotoId};
 
 pub(super) fn added_to_wire(added: &PhotoAdded) -> proto::PhotoAdded {
     let metadata = &added.metadata;
@@ -141,7 +141,7 @@ pub(super) fn added_from_wire(added: proto::PhotoAdded) -> Result<PhotoAdded, De
     })
 }
 
-pub(super) fn drawn_to_wire(id: &PhotoId, drawing: &Drawing) -> proto::PhotoDrawn {
+pub(super) fn drawn_to_wire(id: &FileHash, drawing: &Drawing) -> proto::PhotoDrawn {
     proto::PhotoDrawn {
         id: id.0.to_vec(),
         width: drawing.width,

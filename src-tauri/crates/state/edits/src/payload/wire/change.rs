@@ -4,12 +4,12 @@ use super::proto::face_mark::Verdict as WireVerdict;
 use super::{DecodeError, guess, position_to_wire, proto, time_from_wire, time_to_wire};
 use crate::guess::Answer;
 use crate::label::{LabelKind, LabelRename};
-use crate::payload::{Change, ChangeError, LibraryEdit, RATING_MAX};
+use crate::payload::{ChangeError, LibraryEdit, PhotoChange, RATING_MAX};
 use kinfolio_metadata::{
     Adjustments, AdjustmentsError, AreaError, Colours, Crop, FaceMark, Position, Tone, Verdict,
 };
 
-pub(super) fn to_wire(change: &Change) -> proto::Change {
+pub(super) fn to_wire(change: &PhotoChange) -> proto::Change {
     let fields = change.fields.iter().map(|(name, value)| proto::FieldValue {
         name: name.clone(),
         value: value.clone(),
@@ -151,7 +151,7 @@ fn adjustments_from_wire(wire: &proto::Adjustments) -> Result<Adjustments, Chang
     })
 }
 
-pub(super) fn from_wire(change: proto::Change) -> Result<Change, DecodeError> {
+pub(super) fn from_wire(change: proto::Change) -> Result<PhotoChange, DecodeError> {
     let rating = match change.rating {
         None => None,
         Some(rating) => match u8::try_from(rating) {
@@ -169,7 +169,7 @@ pub(super) fn from_wire(change: proto::Change) -> Result<Change, DecodeError> {
         }
     };
     let fields = change.fields.into_iter();
-    let change = Change {
+    let change = PhotoChange {
         add_tags: change.add_tags,
         remove_tags: change.remove_tags,
         caption: change.caption,

@@ -3,18 +3,18 @@
 use std::collections::BTreeMap;
 
 use super::{DecodeError, added_from_wire, added_to_wire, ids_from_wire, ids_to_wire, proto};
+use crate::ids::{FileHash, ImportId};
 use crate::payload::{LibraryEdit, PhotoAdded};
-use crate::photo_id::{ImportId, PhotoId};
 use kinfolio_metadata::Metadata;
 
 pub(super) fn to_wire(
     revision: u32,
-    photos: &[PhotoId],
+    photos: &[FileHash],
     metadata: Option<&Metadata>,
 ) -> proto::PhotosReread {
     let read = metadata.map(|metadata| {
         let whole = added_to_wire(&PhotoAdded {
-            id: PhotoId([0; 32]),
+            id: FileHash([0; 32]),
             import: ImportId([0; 8]),
             uploader: None,
             name: String::new(),

@@ -2,11 +2,11 @@
 
 use super::proto::upload_note::Note;
 use super::{DecodeError, array, photo_id, proto};
-use crate::photo_id::PhotoId;
+use crate::ids::FileHash;
 use crate::upload_note::{InboxFile, SenderId, UploadNote};
 
 pub(super) fn to_wire(notes: &[UploadNote]) -> proto::UploadNotes {
-    let wire = |sender: Option<&SenderId>, photo: Option<PhotoId>, note| proto::UploadNote {
+    let wire = |sender: Option<&SenderId>, photo: Option<FileHash>, note| proto::UploadNote {
         sender: sender.map(|sender| sender.0.to_vec()).unwrap_or_default(),
         photo: photo.map(|photo| photo.0.to_vec()).unwrap_or_default(),
         note: Some(note),

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use kinfolio_catalog::{Change, LibraryEdit, PhotoAdded};
+use kinfolio_catalog::{LibraryEdit, PhotoAdded, PhotoChange};
 
 use super::library::{Library, photo};
 use crate::query::Sort;
@@ -43,9 +43,9 @@ fn totals_and_facets_are_exact_for_few_matches_and_for_many() {
     let changed: Vec<_> = (0..PHOTOS).step_by(97).map(|n| numbered(n).id).collect();
     library.change(
         &changed,
-        Change {
+        PhotoChange {
             favorite: Some(true),
-            ..Change::default()
+            ..PhotoChange::default()
         },
     );
 
@@ -82,9 +82,9 @@ fn totals_and_facets_are_exact_for_few_matches_and_for_many() {
 fn index_progress_counts_each_photo_of_a_bulk_edit() {
     let mut library = Library::of((0..2_500).map(numbered));
     let photos = (0..2_400).map(|n| numbered(n).id).collect();
-    let change = Change {
+    let change = PhotoChange {
         add_tags: vec!["all".to_owned()],
-        ..Change::default()
+        ..PhotoChange::default()
     };
     library.append([LibraryEdit::Change { photos, change }]);
     let view = library.catalog.view().unwrap();
@@ -96,9 +96,9 @@ fn index_progress_counts_each_photo_of_a_bulk_edit() {
 
     // So many photos are not compared with the query, but the trash is still left out.
     let photos = library.page("tag:all", Sort::Newest, None, 2_400).ids;
-    let change = Change {
+    let change = PhotoChange {
         trash: Some(true),
-        ..Change::default()
+        ..PhotoChange::default()
     };
     library.append([LibraryEdit::Change { photos, change }]);
     assert_eq!(library.page("", Sort::Newest, None, 1).total, 100);

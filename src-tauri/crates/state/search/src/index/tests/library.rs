@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use ed25519_dalek::{Signature, SigningKey};
 use kinfolio_catalog::{
-    Catalog, Change, ImportId, Kind, LibraryEdit, Metadata, PhotoAdded, PhotoId, Position, Taken,
-    TakenSource,
+    Catalog, FileHash, ImportId, Kind, LibraryEdit, Metadata, PhotoAdded, PhotoChange, Position,
+    Taken, TakenSource,
 };
 use kinfolio_chain::block::Draft;
 use kinfolio_chain::{
@@ -97,13 +97,13 @@ impl Library {
         );
     }
 
-    pub(super) fn change(&mut self, ids: &[PhotoId], change: Change) {
+    pub(super) fn change(&mut self, ids: &[FileHash], change: PhotoChange) {
         let photos = ids.to_vec();
         self.edit([LibraryEdit::Change { photos, change }]);
     }
 
     /// Creates a conflict: another device changes photos without having seen anything.
-    pub(super) fn contradict(&mut self, ids: &[PhotoId], change: Change) {
+    pub(super) fn contradict(&mut self, ids: &[FileHash], change: PhotoChange) {
         let author = self.author;
         self.author.device = DeviceId([0xee; 16]);
         let photos = ids.to_vec();
@@ -202,7 +202,7 @@ pub(super) fn photo(name: &str, taken: &str) -> PhotoAdded {
         *byte = letter;
     }
     PhotoAdded {
-        id: PhotoId(id),
+        id: FileHash(id),
         import: ImportId::default(),
         uploader: None,
         name: name.to_owned(),

@@ -1,6 +1,6 @@
 //! Tests of pending edits in searches: every process finds them at once, and only while they are pending.
 
-use kinfolio_catalog::{Change, LibraryEdit, View};
+use kinfolio_catalog::{LibraryEdit, PhotoChange, View};
 use kinfolio_chain::{Batch, Incarnation, Owner, Payload};
 
 use super::library::{Library, photo, tags};
@@ -41,9 +41,9 @@ fn pending_edits_are_searchable_until_they_are_committed() {
     let a = photo("a.jpg", "2019-01-01").id;
     let tagged = LibraryEdit::Change {
         photos: vec![a],
-        change: Change {
+        change: PhotoChange {
             add_tags: tags(&["sea"]),
-            ..Change::default()
+            ..PhotoChange::default()
         },
     };
     let added = LibraryEdit::PhotoAdded(Box::new(photo("c.jpg", "2020-01-01")));

@@ -3,7 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use kinfolio_catalog::{Change, Exposure, Kind, LibraryEdit, Metadata, Photo, PhotoAdded, PhotoId};
+use kinfolio_catalog::{
+    Exposure, FileHash, Kind, LibraryEdit, Metadata, PhotoAdded, PhotoChange, PhotoFile,
+};
 use proptest::prelude::{BoxedStrategy, Just, Strategy, any, prop, prop_oneof};
 use proptest::{option, prop_assert_eq, proptest, sample};
 use tantivy::SegmentReader;
@@ -113,7 +115,7 @@ impl Ask {
 
     /// Whether the photo matches. `all` is its library. With `open`, this is the end of the query, so the last word
     /// may be incomplete.
-    fn holds(&self, photo: &Photo, all: &[Photo], open: bool) -> bool {
+    fn holds(&self, photo: &PhotoFile, all: &[PhotoFile], open: bool) -> bool {
         match self {
             Ask::Word("France") | Ask::Quoted("France", "France") if is_in_france(photo) => true,
             Ask::Word(word) => texts(photo)
@@ -239,12 +241,12 @@ impl Ask {
 }
 
 /// Whether two photos that are not in the trash differ in at most six bits.
-fn resemble(one: &Photo, other: &Photo) -> bool {
+fn resemble(one: &PhotoFile, other: &PhotoFile) -> bool {
     let (Some(a), Some(b)) = (one.metadata.likeness, other.metadata.likeness) else {
         return false;
     };
     let differ = (0..64).filter(|bit| a >> bit & 1 != b >> bit & 1).count();
-    let is_video = |photo: &Photo| photo.metadata.kind == Kind::Video;
+    let is_video = |photo: &PhotoFile| photo.metadata.kind == Kind::Video;
     is_video(one) == is_video(other)
         && one.id != other.id
         && !one.trashed
@@ -253,13 +255,13 @@ fn resemble(one: &Photo, other: &Photo) -> bool {
 }
 
 /// The value of a custom field, ignoring the case of its name.
-fn value<'p>(photo: &'p Photo, name: &str) -> Option<&'p str> {
+fn value<'p>(photo: &'p PhotoFile, name: &str) -> Option<&'p str> {
     let mut fields = photo.fields.iter();
     let found = fields.find(|(own, _)| plain(own) == plain(name));
     found.map(|(_, value)| value.as_str())
 }
 
-fn day<'p>(photo: &'p Photo, name: &str) -> Option<&'p str> {
+fn day<'p>(photo: &'p PhotoFile, name: &str) -> Option<&'p str> {
     value(photo, name).filter(|own| own.len() == 10 && own.matches('-').count() == 2)
 }
 
@@ -275,7 +277,7 @@ fn words(text: &str) -> Vec<String> {
     words.map(str::to_owned).collect()
 }
 
-fn texts(photo: &Photo) -> Vec<Vec<String>> {
+fn texts(photo: &PhotoFile) -> Vec<Vec<String>> {
     let own = [
         &photo.name,
         &photo.caption,
@@ -293,7 +295,7 @@ fn texts(photo: &Photo) -> Vec<Vec<String>> {
 }
 
 /// The camera's common name: the manufacturer and the model, which may already start with the manufacturer.
-fn camera(photo: &Photo) -> String {
+fn camera(photo: &PhotoFile) -> String {
     let make = &photo.metadata.camera_make;
     let model = &photo.metadata.camera_model;
     match words(make).first() {
@@ -302,7 +304,7 @@ fn camera(photo: &Photo) -> String {
     }
 }
 
-fn is_in_france(photo: &Photo) -> bool {
+fn is_in_france(photo: &PhotoFile) -> bool {
     photo
         .position
         .is_some_and(|at| (48.0..49.0).contains(&at.lat) && (0.0..3.0).contains(&at.lon))
@@ -335,7 +337,7 @@ fn one_typo(a: &str, b: &str) -> bool {
     }
 }
 
-fn number(photo: &Photo, field: &str) -> Option<u64> {
+fn number(photo: &PhotoFile, field: &str) -> Option<u64> {
     match field {
         "iso" => photo.metadata.exposure.iso.map(u64::from),
         "rating" => Some(photo.rating.into()),
@@ -344,7 +346,7 @@ fn number(photo: &Photo, field: &str) -> Option<u64> {
 }
 
 /// The photo's date with the precision of the period.
-fn day_part(photo: &Photo, period: &str) -> String {
+fn day_part(photo: &PhotoFile, period: &str) -> String {
     photo.taken_at.to_string()[..period.len()].to_owned()
 }
 
@@ -422,7 +424,7 @@ fn text() -> impl Strategy<Value = String> {
 }
 
 /// Photos, each with later changes.
-fn pictures() -> impl Strategy<Value = Vec<(PhotoAdded, Change)>> {
+fn pictures() -> impl Strategy<Value = Vec<(PhotoAdded, PhotoChange)>> {
     let tags = || prop::collection::vec(pick(&TAGS).prop_map(str::to_owned), 0..3);
     let position = option::of((pick(&LATS), pick(&LONS)));
     let kind = prop_oneof![Just(Kind::Photo), Just(Kind::Raw), Just(Kind::Video)];
@@ -474,7 +476,7 @@ fn pictures() -> impl Strategy<Value = Vec<(PhotoAdded, Change)>> {
             },
             ..photo(&name, day)
         };
-        let change = Change {
+        let change = PhotoChange {
             caption,
             rating,
             favorite: Some(favorite),
@@ -484,17 +486,17 @@ fn pictures() -> impl Strategy<Value = Vec<(PhotoAdded, Change)>> {
             add_albums,
             add_people,
             fields: own.collect(),
-            ..Change::default()
+            ..PhotoChange::default()
         };
         (added, change)
     });
     prop::collection::vec(picture, 1..24)
 }
 
-fn library(pictures: Vec<(PhotoAdded, Change)>) -> Library {
+fn library(pictures: Vec<(PhotoAdded, PhotoChange)>) -> Library {
     let mut library = Library::founded();
     for (n, (mut added, change)) in (1..).zip(pictures) {
-        added.id = PhotoId([n; 32]);
+        added.id = FileHash([n; 32]);
         let photos = vec![added.id];
         // Some are changed in a separate block, so that the index has to replace them.
         let change = LibraryEdit::Change { photos, change };
@@ -514,7 +516,7 @@ fn library(pictures: Vec<(PhotoAdded, Change)>) -> Library {
 }
 
 /// The whole query as text, and the matching photos, newest first.
-fn answer(library: &Library, asks: &[Ask], space: bool) -> (String, Vec<PhotoId>) {
+fn answer(library: &Library, asks: &[Ask], space: bool) -> (String, Vec<FileHash>) {
     let mut texts: Vec<_> = asks.iter().map(Ask::text).collect();
     if space {
         texts.push(String::new());
@@ -552,7 +554,7 @@ fn score(filter: &Filter, segment: &SegmentReader, only: &DocSet) -> Option<f32>
 }
 
 /// The order by relevance, with a score computed for each photo by itself.
-fn scored(library: &Library, text: &str, newest_first: &[PhotoId]) -> Vec<PhotoId> {
+fn scored(library: &Library, text: &str, newest_first: &[FileHash]) -> Vec<FileHash> {
     let index = &library.index;
     let view = library.catalog.view().unwrap();
     let searcher = index.inner.reader.searcher();
@@ -583,7 +585,7 @@ fn counts(names: impl Iterator<Item = String>) -> Vec<(String, u64)> {
     counts
 }
 
-fn place(photo: &Photo) -> Option<String> {
+fn place(photo: &PhotoFile) -> Option<String> {
     photo
         .position
         .and_then(|at| kinfolio_places::place(at.lat, at.lon).name(None))

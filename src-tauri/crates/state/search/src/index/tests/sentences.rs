@@ -1,6 +1,6 @@
 //! Tests of searches that are sentences.
 
-use kinfolio_catalog::{Change, Kind, PhotoAdded, PhotoId};
+use kinfolio_catalog::{FileHash, Kind, PhotoAdded, PhotoChange};
 
 use super::library::{Library, at, photo, tags};
 use crate::query::{Asked, Meaning, Query, Sort};
@@ -66,7 +66,7 @@ fn found(library: &Library, query: &Query) -> String {
 }
 
 /// The guesses of a model that takes these photos for anything.
-fn guesses(query: &Query, text: &str, fitting: &[PhotoId], exact: Vec<PhotoId>) -> Option<Query> {
+fn guesses(query: &Query, text: &str, fitting: &[FileHash], exact: Vec<FileHash>) -> Option<Query> {
     let mut guesses = query.guesses(text)?;
     let mut answer = |asked: Asked<'_>| match asked {
         Asked::About(..) => Ok::<_, ()>(fitting.to_vec()),
@@ -192,9 +192,9 @@ fn a_shorter_query_keeps_the_other_people_left_out() {
 #[test]
 fn the_place_and_the_people_of_a_hidden_photo_are_no_names() {
     let mut library = Library::of(photos());
-    let hidden = Change {
+    let hidden = PhotoChange {
         hidden: Some(true),
-        ..Change::default()
+        ..PhotoChange::default()
     };
     library.change(&[photos()[4].id, photos()[5].id], hidden);
     let text = "Oma in Munich";

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::PathBuf;
 
-use kinfolio_catalog::{Change, PhotoAdded};
+use kinfolio_catalog::{PhotoAdded, PhotoChange};
 
 use super::copy_dir;
 use super::library::{Library, photo};
@@ -21,9 +21,9 @@ fn numbered(number: u64) -> PhotoAdded {
 /// Ten photos, of which the last commit has changed one. So the first of two segments has a deletion from that commit.
 fn edited_library() -> Library {
     let mut library = Library::of((0..PHOTOS).map(numbered));
-    let favorite = Change {
+    let favorite = PhotoChange {
         favorite: Some(true),
-        ..Change::default()
+        ..PhotoChange::default()
     };
     library.change(&[numbered(0).id], favorite);
     library

@@ -1,0 +1,27 @@
+//! Which devices and backups hold each original, and whether that makes it safe.
+
+pub mod copy_counts;
+pub mod download_progress;
+pub mod safety;
+pub mod suspects;
+
+use std::sync::Arc;
+
+use tokio::sync::watch;
+
+use crate::services::BackupPlace;
+use copy_counts::CopyCounts;
+use download_progress::DownloadProgress;
+use suspects::SuspectCopies;
+
+/// What this device knows about the copies of originals, beyond what the ledger records.
+pub struct Copies {
+    /// Where the backup is, if there is one.
+    pub backup_place: Arc<dyn BackupPlace>,
+    /// How many originals each place holds, once they are counted.
+    pub counts: watch::Sender<Option<CopyCounts>>,
+    /// The download progress of the originals that this device keeps.
+    pub downloads: watch::Sender<DownloadProgress>,
+    /// Copies that may be missing or damaged although the ledger lists them.
+    pub suspects: Arc<SuspectCopies>,
+}

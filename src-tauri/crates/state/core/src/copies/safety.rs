@@ -1,0 +1,452 @@
+//! The one answer to "is this photo safe?". Everything that reassures someone or lets go of a copy asks
+//! [`Places::copies`] for one original, or [`Places::visit`] for all.
+
+mod sightings;
+
+use std::collections::{BTreeMap, HashMap};
+
+use kinfolio_catalog::{BackupFolder, FileHash, ListedOriginal, RecordedCopies, View};
+use kinfolio_environment::now_ms;
+use kinfolio_node::{DeviceId, MemberStatus};
+use kinfolio_search::Query;
+use kinfolio_stores::original_check;
+
+use crate::Core;
+use crate::backup_name::address_of;
+use crate::error::Result;
+use crate::household::settings::settings;
+use sightings::{is_overdue, last_seen};
+
+pub use kinfolio_catalog::Safety;
+pub use sightings::{Absent, Place, UNSEEN_DAYS_MAX};
+pub(crate) use sightings::{Recent, Sightings};
+
+/// The places in which a copy counts at this moment.
+pub struct Places {
+    core: Core,
+    here: DeviceId,
+    /// A restored device assumes that the other members are lost, and has not recorded its own copies yet.
+    is_restored: bool,
+    devices: Vec<DeviceId>,
+    /// The addresses of the backup, each with whether it is on this device's disk, if that is known.
+    backups: Vec<(String, Option<bool>)>,
+    /// What the devices have recorded about the backup's folder.
+    folders: BTreeMap<[u8; 16], BackupFolder>,
+    members: Vec<MemberStatus>,
+    seen: Sightings,
+    now_ms: i64,
+}
+
+/// The verified copies of an original, each with the time of its last check in Unix milliseconds.
+#[derive(Clone, Debug)]
+pub struct Copies {
+    /// By device.
+    pub devices: Vec<(DeviceId, i64)>,
+    /// By the name of the backup or its disk.
+    pub backups: Vec<(String, i64)>,
+    /// The devices that read the original from a person's own folder. Such a file keeps it from being lost, but it can
+    /// vanish at any time, so it is no copy.
+    pub in_place: Vec<DeviceId>,
+    /// Whether the backup's provider has archived its copy. That one is not lost, but it makes no photo safe.
+    pub is_archived: bool,
+    /// What they amount to. A copy that was not seen for [`UNSEEN_DAYS_MAX`] days makes no photo safe.
+    pub safety: Safety,
+}
+
+/// How many of the photos outside the trash are safe. Files that belong together, such as those of a Live Photo, count
+/// once, as the least safe of them.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct SafetyCounts {
+    /// See [`Safety::Safe`].
+    pub safe: u64,
+    /// See [`Safety::OneCopy`].
+    pub one_copy: u64,
+    /// Those of `one_copy` that were left in place on some device.
+    pub in_place: u64,
+    /// The others of `one_copy` that are on this device.
+    pub only_here: u64,
+    /// See [`Safety::Lost`].
+    pub lost: u64,
+    /// Those of `one_copy` that are no photos or videos.
+    pub other_files: u64,
+    /// Those of `other_files` that were left in place.
+    pub other_files_in_place: u64,
+}
+
+/// How safe an original is, from best to worst.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Risk {
+    None,
+    OnlyElsewhere,
+    OnlyHere,
+    InPlace,
+    Lost,
+}
+
+/// Adds up [`SafetyCounts`] from single originals.
+#[derive(Default)]
+pub(crate) struct SafetyCounter {
+    counts: SafetyCounts,
+    /// For files that belong together: the worst risk so far, and whether one is a photo or video.
+    whole_photos: HashMap<FileHash, (Risk, bool)>,
+}
+
+impl Places {
+    /// The current members and backups.
+    pub fn of(core: &Core) -> Self {
+        let status = core.node().status();
+        let is_restored = core.node().is_restored();
+        let members = status.members.iter().map(|member| member.id);
+        let addresses = [core.copies().backup_place.address(), settings(core).bucket]
+            .into_iter()
+            .flatten();
+        let backups = addresses.map(|address| {
+            let is_on_own_disk = if address.starts_with("file:") {
+                core.copies().backup_place.is_on_own_disk(&address)
+            } else {
+                Some(false)
+            };
+            (address, is_on_own_disk)
+        });
+        let now_ms = now_ms();
+        let heard = |member: &MemberStatus| {
+            let seen_ms = member.reachable.then_some(now_ms).or(member.last_seen_ms);
+            Some((member.id, seen_ms?))
+        };
+        let mut seen = Sightings {
+            devices: status.members.iter().filter_map(heard).collect(),
+            backups: core.copies().backup_place.seen(),
+        };
+        // A place in which anyone has verified a copy was there at that time.
+        if let Some(counts) = core.copies().counts.borrow().as_ref() {
+            seen.add(&counts.verified.devices, &counts.verified.backups);
+        }
+        Self {
+            core: core.clone(),
+            here: status.device.id,
+            is_restored,
+            devices: members.filter(|_| !is_restored).collect(),
+            backups: backups.collect(),
+            // A catalogue that cannot be read fails each question about copies, too.
+            folders: core
+                .projection()
+                .view()
+                .backup_folders()
+                .unwrap_or_default(),
+            members: status.members,
+            seen,
+            now_ms,
+        }
+    }
+
+    /// Also counts the earlier devices of a restored household, which are members until its first change.
+    pub fn with_all_members(self) -> Self {
+        Self {
+            devices: self.members.iter().map(|member| member.id).collect(),
+            ..self
+        }
+    }
+
+    /// The copies of one original. What the records say about this device is compared with its disk.
+    pub fn copies(&self, view: &View, id: &FileHash) -> Result<Copies> {
+        let mut recorded = view.recorded_copies(id, &self.devices)?;
+        let Some(photo) = view.photo(id)?.filter(|photo| !photo.purged) else {
+            return Ok(self.judge(id, recorded));
+        };
+        let originals = &self.core.stores().originals.stored();
+        let is_here = originals.len(id).ok().flatten() == Some(photo.size);
+        if !is_here
+            && recorded
+                .devices
+                .extract_if(.., |(device, _)| *device == self.here)
+                .count()
+                > 0
+        {
+            self.core.copies().suspects.here(*id);
+        }
+        let copies = self.judge(id, recorded.clone());
+        // The file has just come back, or it is the damaged one that was recorded as lost.
+        if is_here
+            && copies.count() == 0
+            && original_check::inspect(originals, *id, photo.size).is_none()
+        {
+            recorded.devices.push((self.here, now_ms()));
+            return Ok(self.judge(id, recorded));
+        }
+        Ok(copies)
+    }
+
+    /// Whether the library has this photo, and its original is nowhere.
+    pub fn is_lost(&self, view: &View, id: &FileHash) -> Result<bool> {
+        Ok(view.contains_unpurged(id)? && self.copies(view, id)?.safety == Safety::Lost)
+    }
+
+    /// Whether the library has this photo and no copy of it, so that anyone who has the file should send it.
+    pub fn lacks_copy(&self, view: &View, id: &FileHash) -> Result<bool> {
+        Ok(view.contains_unpurged(id)? && self.copies(view, id)?.count() == 0)
+    }
+
+    /// Visits the copies of every original by the records alone.
+    pub fn visit(&self, view: &View, mut visit: impl FnMut(ListedOriginal, Copies)) -> Result<()> {
+        Ok(view.visit_copies(&self.devices, |original, recorded| {
+            visit(original, self.judge(&original.id, recorded));
+        })?)
+    }
+
+    /// What these copies amount to, for a caller that has left some out.
+    pub fn safety(&self, copies: &Copies) -> Safety {
+        if copies.count() == 0 && copies.in_place.is_empty() {
+            return Safety::Lost;
+        }
+        let counts = |seen_ms| !is_overdue(seen_ms, self.now_ms);
+        let mut devices = copies
+            .devices
+            .iter()
+            .filter(|copy| counts(self.device_seen(copy)));
+        let is_second = |device, copy: &(String, i64)| {
+            let backup = self.backup(&copy.0);
+            counts(self.backup_seen(copy))
+                && !copies.is_archived
+                && backup.is_some_and(|(address, is_here)| self.is_apart(device, address, *is_here))
+        };
+        match (devices.next(), devices.next()) {
+            (Some(_), Some(_)) => Safety::Safe,
+            (Some((device, _)), None)
+                if copies.backups.iter().any(|copy| is_second(*device, copy)) =>
+            {
+                Safety::Safe
+            }
+            _ => Safety::OneCopy,
+        }
+    }
+
+    /// The places of these copies, without devices in reach and without the backup with the name `connected`.
+    pub fn absent(&self, copies: &Copies, connected: Option<&str>) -> Vec<Absent> {
+        self.listed(copies, connected, |_| true)
+    }
+
+    /// The places of these copies that were not seen for [`UNSEEN_DAYS_MAX`] days.
+    pub(crate) fn overdue(&self, copies: &Copies) -> Vec<Absent> {
+        self.listed(copies, None, |seen_ms| is_overdue(seen_ms, self.now_ms))
+    }
+
+    fn listed(
+        &self,
+        copies: &Copies,
+        connected: Option<&str>,
+        is_wanted: impl Fn(Option<i64>) -> bool,
+    ) -> Vec<Absent> {
+        let devices = copies.devices.iter().filter_map(|copy| {
+            let seen_ms = Some(self.device_seen(copy)).filter(|ms| is_wanted(*ms))?;
+            let member = self.members.iter().find(|one| one.id == copy.0)?;
+            (!member.reachable).then(|| (Place::Device(member.id, member.name.clone()), seen_ms))
+        });
+        let backups = copies.backups.iter().filter_map(|copy| {
+            let seen_ms = Some(self.backup_seen(copy)).filter(|ms| is_wanted(*ms))?;
+            (connected != Some(copy.0.as_str())).then(|| (Place::Backup(copy.0.clone()), seen_ms))
+        });
+        let absent = |(place, seen_ms)| Absent {
+            place,
+            seen_ms,
+            is_overdue: is_overdue(seen_ms, self.now_ms),
+        };
+        devices.chain(backups).map(absent).collect()
+    }
+
+    /// The places that were seen recently enough, whenever their copies were verified.
+    pub(crate) fn recent(&self) -> Recent {
+        self.seen.recent(self.now_ms)
+    }
+
+    /// Takes the places as seen at these times too.
+    pub(crate) fn add_sightings(&mut self, seen: &Sightings) {
+        self.seen.add(&seen.devices, &seen.backups);
+    }
+
+    fn device_seen(&self, (device, verified_ms): &(DeviceId, i64)) -> Option<i64> {
+        if *device == self.here {
+            return Some(self.now_ms);
+        }
+        last_seen(*verified_ms, self.seen.devices.get(device))
+    }
+
+    fn backup_seen(&self, (name, verified_ms): &(String, i64)) -> Option<i64> {
+        last_seen(*verified_ms, self.seen.backups.get(name))
+    }
+
+    fn backup(&self, name: &str) -> Option<&(String, Option<bool>)> {
+        let mut backups = self.backups.iter();
+        backups.find(|(address, _)| address == address_of(name))
+    }
+
+    /// Whether a backup is known not to be on a device's disk. `is_here` says whether it is on this device's.
+    fn is_apart(&self, device: DeviceId, address: &str, is_here: Option<bool>) -> bool {
+        if device == self.here || !address.starts_with("file:") {
+            return is_here == Some(false);
+        }
+        is_apart_from_other(address, is_here, self.folders.get(&device.0))
+    }
+
+    fn judge(
+        &self,
+        id: &FileHash,
+        RecordedCopies {
+            mut devices,
+            buckets: mut backups,
+            in_place,
+        }: RecordedCopies,
+    ) -> Copies {
+        // It was hashed when it arrived.
+        if self.is_restored && self.core.stores().originals.holds(id) {
+            devices.push((self.here, 0));
+        }
+        let place = &*self.core.copies().backup_place;
+        backups.retain(|(name, _)| self.backup(name).is_some() && !place.leaves_out_history(name));
+        let mut copies = Copies {
+            is_archived: backups.iter().any(|(name, _)| place.is_archived(name, id)),
+            devices,
+            backups,
+            in_place,
+            safety: Safety::Lost,
+        };
+        copies.safety = self.safety(&copies);
+        copies
+    }
+}
+
+impl Copies {
+    /// Their number. The backup counts once.
+    pub fn count(&self) -> usize {
+        self.devices.len() + usize::from(!self.backups.is_empty())
+    }
+
+    /// Whether this device has one.
+    pub fn is_on(&self, device: DeviceId) -> bool {
+        self.devices.iter().any(|(one, _)| *one == device)
+    }
+
+    /// When the copy in the backup with this name was checked, if it has one.
+    pub fn in_backup(&self, name: &str) -> Option<i64> {
+        self.backups
+            .iter()
+            .find(|(one, _)| one == name)
+            .map(|(_, verified_ms)| *verified_ms)
+    }
+}
+
+impl SafetyCounts {
+    /// The number of all photos.
+    pub fn photos(&self) -> u64 {
+        self.safe + self.one_copy + self.lost
+    }
+
+    fn add(&mut self, risk: Risk, is_media: bool) {
+        match risk {
+            Risk::None => self.safe += 1,
+            Risk::Lost => self.lost += 1,
+            Risk::OnlyElsewhere | Risk::OnlyHere | Risk::InPlace => {
+                self.one_copy += 1;
+                self.only_here += u64::from(risk == Risk::OnlyHere);
+                self.in_place += u64::from(risk == Risk::InPlace);
+                self.other_files += u64::from(!is_media);
+                self.other_files_in_place += u64::from(!is_media && risk == Risk::InPlace);
+            }
+        }
+    }
+}
+
+impl SafetyCounter {
+    pub(crate) fn add(&mut self, original: ListedOriginal, copies: &Copies, here: DeviceId) {
+        let risk = match copies.safety {
+            _ if original.is_trashed => return,
+            Safety::Safe => Risk::None,
+            Safety::Lost => Risk::Lost,
+            Safety::OneCopy if !copies.in_place.is_empty() => Risk::InPlace,
+            Safety::OneCopy if copies.is_on(here) => Risk::OnlyHere,
+            Safety::OneCopy => Risk::OnlyElsewhere,
+        };
+        match original.whole_photo {
+            Some(whole_photo) => {
+                let (worst, is_media) = self
+                    .whole_photos
+                    .entry(whole_photo)
+                    .or_insert((risk, false));
+                *worst = risk.max(*worst);
+                *is_media |= original.is_media;
+            }
+            None => self.counts.add(risk, original.is_media),
+        }
+    }
+
+    pub(crate) fn finish(mut self) -> SafetyCounts {
+        for (risk, is_media) in self.whole_photos.into_values() {
+            self.counts.add(risk, is_media);
+        }
+        self.counts
+    }
+}
+
+/// How many photos are safe. `None` until they are counted.
+pub fn counts(core: &Core) -> Option<SafetyCounts> {
+    core.copies()
+        .counts
+        .borrow()
+        .as_ref()
+        .map(|counts| counts.safety)
+}
+
+/// Answers `is:safe`, `is:only-copy` and `is:lost` in a query.
+pub async fn resolve(core: &Core, mut query: Query) -> Result<Query> {
+    if !query.asks_for_safety() {
+        return Ok(query);
+    }
+    let places = Places::of(core);
+    let resolved = core.read(move |view| {
+        let mut photos = Vec::new();
+        places.visit(view, |original, copies| {
+            photos.push((original.id, copies.safety));
+        })?;
+        query.set_safety(&photos);
+        Ok(query)
+    });
+    resolved.await
+}
+
+/// Whether a folder is known not to be on the disk of another device, by what that device has recorded.
+fn is_apart_from_other(
+    address: &str,
+    is_here: Option<bool>,
+    theirs: Option<&BackupFolder>,
+) -> bool {
+    // If this device knows the folder, it may have another path there.
+    let is_about_it = |theirs: &BackupFolder| is_here.is_some() || theirs.address == address;
+    is_here == Some(true)
+        || theirs.is_some_and(|theirs| is_about_it(theirs) && !theirs.is_on_own_disk)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_folder_may_be_a_share_of_the_other_pc_until_that_pc_says_otherwise() {
+        for (is_here, theirs, expected) in [
+            (Some(true), None, true),
+            (Some(false), None, false),
+            (Some(false), Some(("file:///other", true)), false),
+            (Some(false), Some(("file:///other", false)), true),
+            (None, Some(("file:///other", false)), false),
+            (None, Some(("file:///backup", false)), true),
+        ] {
+            let folder = theirs.map(|(address, is_on_own_disk)| BackupFolder {
+                address: address.to_owned(),
+                is_on_own_disk,
+            });
+            assert_eq!(
+                is_apart_from_other("file:///backup", is_here, folder.as_ref()),
+                expected,
+                "{is_here:?}, {theirs:?}"
+            );
+        }
+    }
+}

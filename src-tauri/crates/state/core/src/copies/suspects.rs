@@ -1,0 +1,71 @@
+//! Reports of copies that may be missing or damaged, although the ledger lists them.
+
+use std::collections::BTreeSet;
+
+use kinfolio_catalog::FileHash;
+use tokio::sync::watch;
+
+use crate::writing::submit::PHOTOS_PER_PAYLOAD;
+
+/// Reports kept per kind. Further ones return when the file is read again, or with the next scrub.
+pub const DOUBTS_MAX: usize = PHOTOS_PER_PAYLOAD;
+
+/// The copies to check.
+#[derive(Debug, Default)]
+pub struct SuspectCopies {
+    reported: watch::Sender<Reported>,
+    repairs: watch::Sender<u64>,
+}
+
+/// The reported originals, by the place of the copy.
+#[derive(Clone, Debug, Default)]
+pub struct Reported {
+    /// On this device.
+    pub here: BTreeSet<FileHash>,
+    /// In the bucket.
+    pub bucket: BTreeSet<FileHash>,
+}
+
+impl SuspectCopies {
+    /// Removes and returns the reports.
+    pub fn take(&self) -> Reported {
+        let mut taken = Reported::default();
+        self.reported.send_if_modified(|all| {
+            std::mem::swap(all, &mut taken);
+            false
+        });
+        taken
+    }
+
+    /// Reports that this device's copy may be missing or damaged.
+    pub fn here(&self, id: FileHash) {
+        self.add(|reported| &mut reported.here, id);
+    }
+
+    /// Reports that the bucket's copy may be missing or damaged.
+    pub fn bucket(&self, id: FileHash) {
+        self.add(|reported| &mut reported.bucket, id);
+    }
+
+    fn add(&self, of: impl Fn(&mut Reported) -> &mut BTreeSet<FileHash>, id: FileHash) {
+        self.reported.send_if_modified(|reported| {
+            let copies = of(reported);
+            copies.len() < DOUBTS_MAX && copies.insert(id)
+        });
+    }
+
+    /// Notes that a reported copy on this device is whole again.
+    pub fn note_repair(&self) {
+        self.repairs.send_modify(|count| *count += 1);
+    }
+
+    /// How often that has happened.
+    pub fn repairs(&self) -> watch::Receiver<u64> {
+        self.repairs.subscribe()
+    }
+
+    /// Changes with each new report.
+    pub fn watch(&self) -> watch::Receiver<Reported> {
+        self.reported.subscribe()
+    }
+}

@@ -1,0 +1,21 @@
+//! A library's folder on this device: its paths, its lock, and the small files in it.
+
+pub mod device_settings;
+pub mod files;
+pub mod layout;
+pub mod permissions;
+pub(crate) mod reserve;
+pub mod token;
+
+use std::fs::File;
+
+use device_settings::DeviceSettings;
+use layout::Layout;
+
+/// The folder of an open library.
+pub(crate) struct Folder {
+    pub(crate) layout: Layout,
+    pub(crate) settings: DeviceSettings,
+    /// Held while the library is open. The system releases it when the process ends.
+    pub(crate) _lock: File,
+}

@@ -1,0 +1,5 @@
+//! The household as this device sees it: its settings, the other devices, and their pending edits.
+
+pub mod peers;
+pub mod pending;
+pub mod settings;

@@ -1,0 +1,197 @@
+//! Exchanges bundles with the devices in reach, while they are too few for a majority.
+
+use std::collections::BTreeSet;
+use std::sync::{Arc, OnceLock};
+use std::time::Duration;
+
+use bytes::Bytes;
+use futures_util::{StreamExt, stream};
+use kinfolio_node::{
+    BUNDLE_BYTES_MAX, DeviceId, EditRange, FileRef, FileRefused, Height, Holding, Intake, Node,
+    OpenedFile,
+};
+
+use super::{Finding, Source, encode, outdated_voter, take};
+use crate::Core;
+use crate::error::{LibraryError, Result};
+use crate::household::peers::{FileKind, read_whole, within_reach};
+use crate::projection::updating;
+use crate::tasks::worker::{Errors, Next, Trigger, Worker};
+
+/// Time between two questions to a device.
+const ASK_EVERY: Duration = Duration::from_secs(2);
+
+/// How long the edits of the devices in reach are waited for at a time.
+const HEARING_TIME_MAX: Duration = Duration::from_secs(10);
+
+/// Most bytes of a list or a bundle.
+const ANSWER_BYTES_MAX: u64 = BUNDLE_BYTES_MAX as u64;
+
+/// Most bytes that are sent in one piece.
+const PIECE_BYTES: usize = 256 << 10;
+
+/// Serves this device's pending edits, and those that it carries.
+#[derive(Default)]
+pub struct Offer(OnceLock<Box<dyn Fn() -> Option<Node> + Send + Sync>>);
+
+impl Offer {
+    /// Until now the node was still opening.
+    pub(crate) fn start(&self, node: &Node) {
+        self.0.get_or_init(|| Box::new(node.weak()));
+    }
+
+    /// Answers with the height and the ranges of all bundles, or with the bundle that begins at the edit `start`.
+    pub async fn serve(
+        self: Arc<Self>,
+        file: FileRef,
+        start: u64,
+    ) -> Result<OpenedFile, FileRefused> {
+        let node = self
+            .0
+            .get()
+            .and_then(|node| node())
+            .ok_or(FileRefused::NotHere)?;
+        let plans = node
+            .bundles(|_| true)
+            .await
+            .map_err(|_| FileRefused::NotHere)?;
+        let bytes = if FileKind::of(file) == Some(FileKind::BundleList) {
+            let ranges = plans.iter().flat_map(|plan| plan.range.to_bytes());
+            node.tip()
+                .height
+                .to_be_bytes()
+                .into_iter()
+                .chain(ranges)
+                .collect()
+        } else {
+            let plan = plans
+                .into_iter()
+                .find(|plan| (file_of(plan.range).id, plan.range.start) == (file.id, start));
+            let encoded = encode(&node, plan.ok_or(FileRefused::NotHere)?).await;
+            encoded.map_err(|error| FileRefused::Unreadable(error.to_string()))?
+        };
+        let pieces: Vec<_> = bytes
+            .chunks(PIECE_BYTES)
+            .map(|piece| Ok(bytes.slice_ref(piece)))
+            .collect();
+        Ok(OpenedFile {
+            size: bytes.len() as u64,
+            pieces: stream::iter(pieces).boxed(),
+        })
+    }
+}
+
+fn file_of(range: EditRange) -> FileRef {
+    FileKind::Bundle.file(range.to_bytes().first_chunk().copied().unwrap_or_default())
+}
+
+/// Another device as a source.
+struct Device<'a>(&'a Node, DeviceId);
+
+impl Device<'_> {
+    /// The height of its chain, and the edits that it has beyond that.
+    async fn list(&self) -> Option<(Height, Vec<EditRange>)> {
+        let list = self.fetch(FileKind::BundleList.file([0; 32]), 0).await?;
+        let (height, ranges) = list.split_first_chunk()?;
+        Some((
+            Height::from_be_bytes(*height),
+            ranges
+                .chunks(EditRange::BYTES)
+                .filter_map(EditRange::from_bytes)
+                .collect(),
+        ))
+    }
+
+    /// `None` if it has gone, or runs a version without bundles.
+    async fn fetch(&self, file: FileRef, offset: u64) -> Option<Bytes> {
+        read_whole(
+            self.0.fetch(self.1, file, offset).await.ok()?,
+            ANSWER_BYTES_MAX,
+        )
+        .await
+    }
+}
+
+impl Source for Device<'_> {
+    type Name = ();
+
+    /// If the bundle has grown since it was listed, it is refused, and taken in the next round.
+    async fn read(&self, range: EditRange, (): &()) -> Result<Option<Bytes>> {
+        Ok(self.fetch(file_of(range), range.start).await)
+    }
+}
+
+/// Whether this device shows every edit that the devices in reach have now. When two PCs meet, the edits of one may be
+/// decided before those of the other have arrived, so nothing is deleted until then.
+pub async fn has_heard_all(core: &Core) -> Result<bool> {
+    let node = core.node();
+    let hearing = async {
+        for device in within_reach(core, None) {
+            let has_more = match Device(node, device).list().await {
+                Some((height, ranges)) => {
+                    core.projection().wait_until_shown(height).await?;
+                    node.holding(ranges)
+                        .await
+                        .map_err(LibraryError::Submit)?
+                        .contains(&Holding::Missing)
+                }
+                None => node
+                    .status()
+                    .members
+                    .iter()
+                    .any(|one| one.id == device && one.pending > Some(0)),
+            };
+            if has_more {
+                return Ok(false);
+            }
+        }
+        updating::update(core).await.map(|()| true)
+    };
+    tokio::time::timeout(HEARING_TIME_MAX, hearing)
+        .await
+        .unwrap_or(Ok(false))
+}
+
+/// Takes the pending edits that the devices in reach have.
+pub(crate) struct FromDevices;
+
+impl Worker for FromDevices {
+    const ERRORS: Errors = Errors::Log("cannot take the pending changes of other devices");
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Household];
+    /// A majority usually forms within this time after the first device appears.
+    const COLLECT: Duration = Duration::from_secs(1);
+
+    async fn round(&mut self, core: &Core) -> Result<Next> {
+        let node = core.node();
+        let devices = within_reach(core, None);
+        if node.status().quorum || devices.is_empty() || !core.may_record() {
+            return Ok(Next::Change);
+        }
+        let mut lists = Vec::new();
+        let mut updated = BTreeSet::new();
+        for device in devices {
+            if let Some((_, list)) = Device(node, device).list().await {
+                updated.insert(device);
+                lists.push((device, list));
+            }
+        }
+        if outdated_voter(core, &updated)?.is_none() {
+            for (device, list) in lists {
+                let mut listing = list
+                    .into_iter()
+                    .map(|range| ((range, ()), Finding::Open))
+                    .collect();
+                let is_new = |_: &EditRange, holding| holding == Holding::Missing;
+                take(
+                    node,
+                    &Device(node, device),
+                    &mut listing,
+                    Intake::InOrder,
+                    is_new,
+                )
+                .await?;
+            }
+        }
+        Ok(Next::Within(ASK_EVERY))
+    }
+}

@@ -1,0 +1,299 @@
+//! Turns a folder into a library: either for the first device of a new household, or for another
+//! device that a household has invited.
+
+use std::fs::{self, File};
+use std::path::{Path, PathBuf};
+
+use kinfolio_common::files;
+use kinfolio_common::platform;
+use kinfolio_node::{
+    Founder, IDENTITY_FOLDER, Invitation, JoinError, JoinRefused, Joined, Newcomer, NodeError,
+    is_legible,
+};
+use kinfolio_stores::OriginalStore;
+
+use crate::error::{IoContext, LibraryError, Result, node_error, original_error};
+use crate::folder::device_settings::DeviceSettings;
+use crate::folder::files::{lock, write_durably};
+use crate::folder::layout::Layout;
+use crate::folder::permissions::{LINK_CHECK, check_file_system};
+use crate::folder::token::Token;
+use crate::projection::checkpoint;
+
+/// Longest name of a household or a device, in characters.
+const NAME_CHARS_MAX: usize = 100;
+
+/// The data for a new household.
+#[derive(Clone, Debug)]
+pub struct Founding {
+    /// The household's name.
+    pub household: String,
+    /// This device's name.
+    pub device: String,
+}
+
+/// Creates a library in `root`: a new household with this device as its first member. Creates the
+/// folder if it is missing. Otherwise it must be empty, except for what a failed attempt to join
+/// left behind.
+///
+/// # Errors
+/// The folder is not empty, a name is not allowed, or the disk cannot be written.
+pub fn found(root: &Path, founding: &Founding) -> Result<()> {
+    check_name("a household", &founding.household)?;
+    check_name("a device", &founding.device)?;
+    let layout = Layout::new(root);
+    let _lock = if is_joining(&layout) {
+        reset_unfinished(&layout, &[])?
+    } else {
+        prepare(&layout, &[])?
+    };
+    let founder = Founder {
+        household: founding.household.clone(),
+        device: founding.device.clone(),
+    };
+    founder
+        .found(root)
+        .map_err(|error| node_error(root, error))?;
+    create_folders(&layout)?;
+    // This comes last, because it is what makes the folder a library.
+    let text = DeviceSettings::template(&founding.household, &founding.device);
+    write_durably(&layout.settings(), text.as_bytes())
+}
+
+/// A folder that becomes the library of another device. It stays locked in the meantime.
+#[derive(Debug)]
+pub struct Joining {
+    layout: Layout,
+    invitation: Invitation,
+    device: String,
+    newcomer: Newcomer,
+    /// Whether the folder existed before. If joining fails, it is left as it was.
+    was_there: bool,
+    had_key: bool,
+    _lock: File,
+}
+
+impl Joining {
+    /// Prepares the folder `root` for another device, called `device`, of the household that
+    /// created this invitation. An interrupted attempt continues when it is repeated with the same
+    /// invitation.
+    ///
+    /// # Errors
+    /// Same as [`found`].
+    pub fn begin(root: &Path, invitation: &Invitation, device: &str) -> Result<Self> {
+        check_name("a device", device)?;
+        let layout = Layout::new(root);
+        let joining = layout.joining();
+        let was_there = root.exists();
+        let had_key = root.join(IDENTITY_FOLDER).exists();
+        let lock = if is_joining(&layout) {
+            reset_unfinished(&layout, &[joining.clone(), root.join(IDENTITY_FOLDER)])?
+        } else {
+            prepare(&layout, &[IDENTITY_FOLDER])?
+        };
+        write_durably(&joining, b"")?;
+        let newcomer = Newcomer::prepare(root, invitation, device);
+        Ok(Self {
+            newcomer: newcomer.map_err(|error| node_error(root, error))?,
+            layout,
+            invitation: invitation.clone(),
+            device: device.to_owned(),
+            was_there,
+            had_key,
+            _lock: lock,
+        })
+    }
+
+    /// The check words, known before any request is sent. The inviting device shows the same ones.
+    pub fn newcomer(&self) -> &Newcomer {
+        &self.newcomer
+    }
+
+    /// Asks to join, and creates the library. The device that created the invitation must be
+    /// reachable. If a user has to accept this device there, this waits until they do. Returns
+    /// `None` if it was `stopped` before that.
+    ///
+    /// # Errors
+    /// The household rejects this device, or the disk cannot be written.
+    pub async fn finish(self, stopped: impl Future<Output = ()>) -> Result<Option<Joined>> {
+        let layout = &self.layout;
+        let joined = tokio::select! {
+            joined = self.newcomer.join() => joined,
+            () = stopped => {
+                self.leave()?;
+                return Ok(None);
+            }
+        };
+        if let Err(NodeError::Join(error)) = &joined
+            && is_final(error)
+        {
+            self.leave()?;
+        }
+        let joined = joined.map_err(|error| node_error(layout.root(), error))?;
+        create_folders(layout)?;
+        if let Err(error) = checkpoint::fetch(layout, &self.invitation).await {
+            tracing::warn!(%error, "the household's photos will appear once the whole ledger is downloaded");
+        }
+        let text = DeviceSettings::template(&joined.household, &self.device);
+        let mark = layout.joining();
+        write_durably(&mark, text.as_bytes())?;
+        make_library(layout, &mark)?;
+        Ok(Some(joined))
+    }
+
+    /// Leaves the folder as it was, unless it already had a key: that key may belong to a member.
+    fn leave(&self) -> Result<()> {
+        if self.had_key {
+            Ok(())
+        } else {
+            leave(&self.layout, self.was_there)
+        }
+    }
+}
+
+/// Whether an attempt to join began in this folder and did not finish.
+fn is_joining(layout: &Layout) -> bool {
+    layout.joining().exists() && !layout.settings().exists()
+}
+
+/// Whether the household has rejected this device, and trying again with the same data cannot help.
+fn is_final(error: &JoinError) -> bool {
+    match error {
+        JoinError::Unreachable(_) => true,
+        JoinError::Refused(refused) => !matches!(refused, JoinRefused::NotNow(_)),
+        JoinError::Broken(_) | JoinError::Answer(_) => false,
+    }
+}
+
+/// Restores the folder to its state before a failed attempt to join.
+fn leave(layout: &Layout, was_there: bool) -> Result<()> {
+    let root = layout.root();
+    let failed = |path: &Path, source| LibraryError::io("remove", path, source);
+    let identity = root.join(IDENTITY_FOLDER);
+    files::remove_dir_all(&identity).map_err(|source| failed(&identity, source))?;
+    for path in [layout.joining(), layout.lock()] {
+        files::remove_file(&path).map_err(|source| failed(&path, source))?;
+    }
+    if was_there {
+        Ok(())
+    } else {
+        fs::remove_dir(root).map_err(|source| failed(root, source))
+    }
+}
+
+/// Renames the marker of the unfinished setup, which holds the settings, to the file that makes the
+/// folder a library.
+pub fn make_library(layout: &Layout, mark: &Path) -> Result<()> {
+    let settings = layout.settings();
+    files::rename(mark, &settings)
+        .and_then(|()| platform::sync_folder(layout.root()))
+        .doing("write", &settings)
+}
+
+/// Deletes what an unfinished setup left behind, except the paths in `keep`. As long as the folder
+/// has the setup's marker it was never a library, so nothing in it was ever in use.
+pub fn reset_unfinished(layout: &Layout, keep: &[PathBuf]) -> Result<File> {
+    let root = layout.root();
+    let lock = lock(layout)?;
+    let entries = fs::read_dir(root).doing("read", root)?;
+    for entry in entries {
+        let path = entry.doing("read", root)?.path();
+        if path == layout.lock() || keep.contains(&path) {
+            continue;
+        }
+        let removed = if path.is_dir() {
+            files::remove_dir_all(&path)
+        } else {
+            files::remove_file(&path)
+        };
+        removed.doing("remove", &path)?;
+    }
+    Ok(lock)
+}
+
+/// Creates the folder and takes its lock. The folder may contain only the allowed names.
+pub fn prepare(layout: &Layout, allowed: &[&str]) -> Result<File> {
+    let root = layout.root();
+    layout.expect_access()?;
+    let was_there = root.exists();
+    if layout.settings().exists() {
+        return Err(LibraryError::AlreadyExists {
+            path: root.to_path_buf(),
+        });
+    }
+    if layout.is_half_restored() {
+        return Err(LibraryError::RestoreUnfinished {
+            path: root.to_path_buf(),
+        });
+    }
+    platform::create_private_folder(root).doing("create", root)?;
+    // Check before locking, because the lock file would stay in a folder that is not ours. Check
+    // again with the lock, when no other process can change the folder.
+    expect_empty(layout, allowed)?;
+    check_file_system(root).inspect_err(|_| {
+        if !was_there {
+            // An empty folder that stays does no harm.
+            let _ = fs::remove_dir(root);
+        }
+    })?;
+    let lock = lock(layout)?;
+    expect_empty(layout, allowed)?;
+    Ok(lock)
+}
+
+/// Checks that the folder contains only the allowed names and its lock.
+fn expect_empty(layout: &Layout, allowed: &[&str]) -> Result<()> {
+    let root = layout.root();
+    let mut entries = fs::read_dir(root).doing("read", root)?;
+    let foreign = |name: &Path| {
+        let is_allowed = allowed
+            .iter()
+            .chain(&LINK_CHECK)
+            .any(|one| root.join(one) == name);
+        name != layout.lock() && !is_allowed
+    };
+    if entries.any(|entry| entry.is_ok_and(|entry| foreign(&entry.path()))) {
+        Err(LibraryError::NotEmpty {
+            path: root.to_path_buf(),
+        })
+    } else {
+        Ok(())
+    }
+}
+
+/// Creates the parts that every library has besides its ledger.
+pub fn create_folders(layout: &Layout) -> Result<()> {
+    let root = layout.root();
+    for folder in [
+        layout.imports(),
+        layout.logs(),
+        layout.catalog(),
+        layout.index(),
+    ] {
+        fs::create_dir(&folder).doing("create", &folder)?;
+    }
+    OriginalStore::open(root).map_err(|error| original_error(root, error))?;
+    Token::create(&layout.token())?;
+    Ok(())
+}
+
+/// Checks the name of `what`, which is "a household" or "a device".
+pub fn check_name(what: &'static str, given: &str) -> Result<()> {
+    let bad = |reason| LibraryError::BadName {
+        what,
+        given: given.to_owned(),
+        reason,
+    };
+    if given.trim().is_empty() {
+        return Err(bad("it needs at least one letter"));
+    }
+    if given.chars().count() > NAME_CHARS_MAX {
+        return Err(bad("the limit is 100 characters"));
+    }
+    if !is_legible(given) {
+        return Err(bad(
+            "it contains characters that are invisible or change how the rest is displayed",
+        ));
+    }
+    Ok(())
+}

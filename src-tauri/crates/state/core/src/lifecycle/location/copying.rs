@@ -1,0 +1,89 @@
+//! Copies a closed library, and reads each copy back.
+
+use std::fs::{self, File};
+use std::io;
+use std::path::Path;
+
+use kinfolio_common::platform;
+use kinfolio_stores::file_check::hash;
+use walkdir::{DirEntry, WalkDir};
+
+use super::LocationError;
+use crate::error::{IoContext, LibraryError, Result};
+use crate::folder::layout::Layout;
+use crate::projection::rebuilding::Progress;
+
+/// What must stay free on the new disk, so that the library opens there.
+const SPARE_BYTES: u64 = 16 << 20;
+
+/// Copies everything durably. The file that makes the folder a library comes last.
+pub(super) fn copy(old: &Layout, new: &Layout, go_on: &dyn Fn(Progress) -> bool) -> Result<()> {
+    let size = |entry: &DirEntry| entry.metadata().map_or(0, |found| found.len());
+    let of: u64 = entries(old).flatten().map(|entry| size(&entry)).sum();
+    let free = fs4::available_space(new.root()).doing("measure", new.root())?;
+    if free < of + SPARE_BYTES {
+        return Err(LocationError::NoRoom {
+            path: new.root().to_owned(),
+            needed_mb: (of + SPARE_BYTES).div_ceil(1_000_000),
+            free_mb: free / 1_000_000,
+        }
+        .into());
+    }
+    let mut done = 0;
+    let mut folders = vec![new.root().to_owned()];
+    for entry in entries(old) {
+        let entry = entry.map_err(io::Error::from).doing("read", old.root())?;
+        if !go_on(Progress { done, of }) {
+            return Err(LibraryError::Closing);
+        }
+        let from = entry.path();
+        let to = new
+            .root()
+            .join(from.strip_prefix(old.root()).unwrap_or(from));
+        if entry.file_type().is_dir() {
+            platform::create_private_folder(&to).doing("create", &to)?;
+            folders.push(to);
+        } else if entry.file_type().is_file() {
+            copy_file(from, &to).doing("copy", from)?;
+        }
+        done += size(&entry);
+    }
+    for folder in folders.iter().rev() {
+        platform::sync_folder(folder).doing("write", folder)?;
+    }
+    copy_file(&old.settings(), &new.settings()).doing("copy", &old.settings())?;
+    let above = new
+        .root()
+        .ancestors()
+        .take(2)
+        .try_for_each(platform::sync_folder);
+    above.doing("write", new.root())
+}
+
+fn entries(library: &Layout) -> impl Iterator<Item = walkdir::Result<DirEntry>> {
+    let apart = [
+        library.lock(),
+        library.settings(),
+        library.scratch(),
+        library.moving(),
+    ];
+    let walk = WalkDir::new(library.root()).min_depth(1).follow_links(true);
+    walk.into_iter()
+        .filter_entry(move |entry| apart.iter().all(|path| path != entry.path()))
+}
+
+fn copy_file(from: &Path, to: &Path) -> io::Result<()> {
+    let mut source = File::open(from)?;
+    let found = source.metadata()?;
+    let mut copy = platform::private_file().create_new(true).open(to)?;
+    io::copy(&mut source, &mut copy)?;
+    copy.set_modified(found.modified()?)?;
+    copy.sync_all()?;
+    drop(copy);
+    fs::set_permissions(to, found.permissions())?;
+    if hash(from)? == hash(to)? {
+        Ok(())
+    } else {
+        Err(io::Error::other("the copy differs from the file"))
+    }
+}

@@ -1,0 +1,319 @@
+//! Opens a library: takes its lock, starts its node, brings its catalogue to the chain's tip, and
+//! starts the background tasks.
+
+use std::fs::File;
+use std::sync::atomic::AtomicBool;
+use std::sync::{Arc, OnceLock};
+
+use kinfolio_catalog::{Catalog, CatalogError, Settings};
+use kinfolio_common::files;
+use kinfolio_node::engine::VotingStatus;
+use kinfolio_node::{NetworkOptions, Node, RestorePermission};
+use kinfolio_search::Index;
+use kinfolio_stores::{ConvertedVideos, OriginalStore, PreviewStore};
+use parking_lot::{Mutex, RwLock};
+use tokio::sync::watch;
+
+use crate::copies::Copies;
+use crate::copies::copy_counts;
+use crate::copies::suspects::SuspectCopies;
+use crate::error::{IoContext, LibraryError, Result, node_error, original_error, preview_error};
+use crate::event::{Event, Listener};
+use crate::folder::Folder;
+use crate::folder::device_settings::DeviceSettings;
+use crate::folder::files::{lock, small_files};
+use crate::folder::layout::{Layout, folder_marks};
+use crate::folder::reserve;
+use crate::folder::token::Token;
+use crate::household::pending;
+use crate::projection::Projection;
+use crate::projection::checkpoint::{self, CheckpointVerification};
+use crate::projection::progress::Followed;
+use crate::projection::rebuilding::{Progress, Rebuilding, Reporter};
+use crate::projection::updating;
+use crate::projection::{followers, replay};
+use crate::services::BackupPlace;
+use crate::stores::Stores;
+use crate::stores::claims::AddsInProgress;
+use crate::stores::in_place::InPlace;
+use crate::tasks::Tasks;
+use crate::tasks::worker;
+use crate::writing::Writing;
+use crate::writing::feature_level;
+use crate::{Core, Inner};
+
+/// The first step: the library is locked, and its stores of files are open.
+pub struct Locked {
+    layout: Layout,
+    settings: DeviceSettings,
+    /// What other devices can be served from.
+    pub served: Served,
+    in_place: Arc<InPlace>,
+    lock: File,
+}
+
+/// What answers to other devices need. They can come before the library is open.
+#[derive(Clone)]
+pub struct Served {
+    /// The originals.
+    pub originals: OriginalStore,
+    /// The previews.
+    pub previews: PreviewStore,
+    /// The videos that were converted for browsers.
+    pub converted_videos: ConvertedVideos,
+    /// Empty until the catalogue has reached the chain's tip.
+    pub catalog: Arc<OnceLock<Catalog>>,
+    /// Damaged or missing files are reported there.
+    pub suspect_copies: Arc<SuspectCopies>,
+    /// The pending edits.
+    pub bundles: Arc<pending::Offer>,
+}
+
+/// The second step: ledger, catalogue and index are open too, and no task runs yet.
+pub struct Parts {
+    locked: Locked,
+    /// The ledger.
+    pub node: Node,
+    /// The catalogue.
+    pub catalog: Catalog,
+    /// The household's settings.
+    pub agreed: watch::Sender<Settings>,
+    index: Index,
+    proving: Option<CheckpointVerification>,
+    /// Whether this process connects to other devices.
+    is_node: bool,
+}
+
+impl Locked {
+    /// Locks the library and opens its stores. Blocks.
+    ///
+    /// # Errors
+    /// There is no library, another process owns it, or it cannot be read.
+    pub fn open(layout: Layout) -> Result<Self> {
+        layout.expect_library()?;
+        let lock = lock(&layout)?;
+        small_files::check_all(layout.root());
+        Token::replace_if_lost(&layout.token());
+        let settings = DeviceSettings::read(&layout.settings())?;
+        checkpoint::clear_false(&layout)?;
+        // What cannot be deleted only takes room.
+        let _ = files::remove_dir_all(layout.scratch());
+        let root = layout.root();
+        let originals = OriginalStore::open(root).map_err(|error| original_error(root, error))?;
+        let in_place = Arc::new(InPlace::open(&layout)?);
+        let originals = originals.with_files_in_place(in_place.clone());
+        let previews = PreviewStore::open(root).map_err(|error| preview_error(root, error))?;
+        let converted_videos = ConvertedVideos::open(root).doing("open the videos in", root)?;
+        let served = Served {
+            originals,
+            previews,
+            converted_videos,
+            catalog: Arc::default(),
+            suspect_copies: Arc::default(),
+            bundles: Arc::default(),
+        };
+        Ok(Self {
+            layout,
+            settings,
+            served,
+            in_place,
+            lock,
+        })
+    }
+
+    /// Opens ledger, catalogue and index. With `options`, the node also connects to the other devices. Blocks.
+    ///
+    /// # Errors
+    /// One of them is damaged, or the disk is full.
+    pub fn with_ledger(
+        self,
+        options: Option<NetworkOptions>,
+        permission: Option<Arc<dyn RestorePermission>>,
+        reporter: &Reporter,
+    ) -> Result<Parts> {
+        let root = self.layout.root();
+        let is_node = options.is_some();
+        let node = match options {
+            None => Node::open_with_folder_marks(root, folder_marks().as_deref()),
+            Some(mut options) => {
+                options.peers.extend(self.settings.peers());
+                options.folder_marks = options.folder_marks.or_else(folder_marks);
+                Node::open_with(root, options)
+            }
+        };
+        let node = node.map_err(|error| node_error(root, error))?;
+        self.served.bundles.start(&node);
+        if let Some(permission) = permission {
+            node.set_restore_permission(permission);
+        }
+        let (catalog, proving) = loop {
+            match open_catalog(&self.layout, &node, reporter) {
+                Err(LibraryError::Catalog(error))
+                    if error.is_disk_full() && reserve::release(&self.layout).unwrap_or(false) => {}
+                opened => break opened?,
+            }
+        };
+        if let Err(error) = reserve::fill(&self.layout) {
+            tracing::debug!(%error, "no disk space was set aside");
+        }
+        if proving.is_none() {
+            self.served.catalog.get_or_init(|| catalog.clone());
+        }
+        Ok(Parts {
+            index: open_index(&self.layout, &node)?,
+            agreed: watch::Sender::new(catalog.snapshot()?.settings()?),
+            locked: self,
+            node,
+            catalog,
+            proving,
+            is_node,
+        })
+    }
+}
+
+impl Parts {
+    /// Starts to follow the chain. Needs a tokio runtime with more than one thread.
+    ///
+    /// # Errors
+    /// The catalogue cannot be brought up to date.
+    pub async fn start(
+        self,
+        backup_place: Arc<dyn BackupPlace>,
+        listener: Listener<Event>,
+    ) -> Result<Core> {
+        let Locked {
+            layout,
+            settings,
+            served,
+            in_place,
+            lock,
+        } = self.locked;
+        let view = self.catalog.view()?;
+        self.node.set_shown_edits(view.last_pending_edits()?).await;
+        let indexed = watch::Sender::new(Followed::default());
+        let tasks = Tasks::default();
+        let projection = Projection {
+            catalog: self.catalog,
+            index: self.index,
+            verification: watch::Sender::new(self.proving),
+            settings: self.agreed,
+            catalog_progress: watch::Sender::new(Followed::at(&view)),
+            index_progress: indexed.subscribe(),
+            view: RwLock::new(view),
+            opened_at: OnceLock::new(),
+            updating: Mutex::default(),
+            indexing: Mutex::default(),
+            lacks_pending: AtomicBool::new(false),
+            is_reindexing: AtomicBool::new(false),
+            root: layout.root().to_path_buf(),
+            closing: tasks.closing(),
+        };
+        let inner = Inner {
+            node: self.node,
+            projection,
+            writing: Writing::default(),
+            stores: Stores {
+                originals: served.originals,
+                in_place,
+                previews: served.previews,
+                converted_videos: served.converted_videos,
+                claims: AddsInProgress::default(),
+            },
+            copies: Copies {
+                backup_place,
+                counts: watch::Sender::default(),
+                downloads: watch::Sender::default(),
+                suspects: served.suspect_copies,
+            },
+            tasks,
+            listener,
+            folder: Folder {
+                layout,
+                settings,
+                _lock: lock,
+            },
+        };
+        let core = Core {
+            inner: Arc::new(inner),
+            shows_hidden: true,
+        };
+        // Show the edits that an earlier process left pending before any request is served. Some of
+        // them may have been decided since the ledger was opened.
+        updating::update(&core).await?;
+        let opened_at = core.projection().view().revision();
+        core.projection().opened_at.get_or_init(|| opened_at);
+        worker::start(&core, followers::CatalogFollower);
+        worker::start(&core, followers::IndexFollower { indexed });
+        worker::start(&core, followers::DeviceEvents);
+        if self.is_node {
+            worker::start(&core, feature_level::Announcing);
+            worker::start(&core, pending::FromDevices);
+        }
+        worker::start(&core, copy_counts::Measuring);
+        worker::start(&core, copy_counts::Counting);
+        worker::start(&core, followers::SettingsFollower);
+        Ok(core)
+    }
+}
+
+/// Opens the index, and empties it if it is from another history. A block that the ledger lacks proves nothing.
+fn open_index(layout: &Layout, node: &Node) -> Result<Index> {
+    let index = Index::open(&layout.index())?;
+    if let Some(origin) = index.origin()
+        && let Ok(Some(block)) = node.block(origin.height)
+        && !origin.is(block.hash())
+    {
+        tracing::warn!(
+            "rebuilding the search index, because it is from another copy of the library"
+        );
+        index.begin_again()?;
+    }
+    Ok(index)
+}
+
+/// The catalogue at the chain's tip. A damaged one is deleted and rebuilt. A catalogue from another
+/// device may be far ahead of the chain until it is verified.
+fn open_catalog(
+    layout: &Layout,
+    node: &Node,
+    reporter: &Reporter,
+) -> Result<(Catalog, Option<CheckpointVerification>)> {
+    let folder = layout.catalog();
+    let attempt = || -> Result<(Catalog, Option<CheckpointVerification>)> {
+        let catalog = Catalog::open(&folder)?;
+        if node.has_new_history() {
+            // It is rebuilt before it is shown.
+            return Ok((catalog, None));
+        }
+        if let Some(proving) = checkpoint::unproven(layout, &catalog) {
+            return Ok((catalog, Some(proving)));
+        }
+        // While other devices repair a damaged ledger, the chain is shorter than the catalogue for
+        // a while.
+        let status = node.status();
+        let healing = status.standing == VotingStatus::Healing && status.members.len() > 1;
+        if catalog.height() > Some(node.tip().height) && !healing {
+            return Err(LibraryError::Catalog(CatalogError::Rebuild {
+                path: folder.clone(),
+                why: "it is ahead of the chain".to_owned(),
+            }));
+        }
+        replay::catch_up(node, &catalog, || {
+            let done = catalog.height().unwrap_or(0);
+            let of = node.tip().height;
+            if done < of {
+                reporter.send_replace(Some(Rebuilding::Catalog(Progress { done, of })));
+            }
+            Ok(())
+        })?;
+        Ok((catalog, None))
+    };
+    match attempt() {
+        Err(LibraryError::Catalog(error)) if error.wants_rebuild() => {
+            tracing::warn!(%error, "rebuilding the catalogue from the ledger");
+            files::remove_dir_all(&folder).doing("remove", &folder)?;
+            attempt()
+        }
+        result => result,
+    }
+}

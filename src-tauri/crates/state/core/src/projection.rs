@@ -1,0 +1,167 @@
+//! What the library derives from the ledger: the catalogue, the search index and the household's settings. They follow
+//! the ledger a little later, so a caller can wait for a change to appear.
+
+pub mod checkpoint;
+pub(crate) mod followers;
+pub(crate) mod progress;
+pub mod rebuilding;
+pub mod replay;
+pub mod updating;
+
+use std::path::PathBuf;
+use std::sync::OnceLock;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use kinfolio_catalog::{Catalog, Revision, Settings, View};
+use kinfolio_search::Index;
+use parking_lot::{Mutex, RwLock};
+use tokio::sync::watch;
+use tokio_util::sync::CancellationToken;
+
+use crate::error::{LibraryError, Result};
+use crate::services::BackupPlace;
+use checkpoint::CheckpointVerification;
+use progress::Followed;
+
+/// The catalogue and the index, and how far they have followed the ledger. It always includes hidden photos, so answers
+/// to a caller come from [`Core::read`](crate::Core::read).
+pub struct Projection {
+    /// The catalogue. Readers use a view of it instead.
+    pub catalog: Catalog,
+    /// The search index.
+    pub index: Index,
+    /// How far the shown checkpoint is verified. `None` if there is none, or if that is done.
+    pub verification: watch::Sender<Option<CheckpointVerification>>,
+    /// The revision that readers get.
+    pub(crate) view: RwLock<View>,
+    pub(crate) settings: watch::Sender<Settings>,
+    pub(crate) catalog_progress: watch::Sender<Followed>,
+    pub(crate) index_progress: watch::Receiver<Followed>,
+    /// What the catalogue showed when the library was opened.
+    pub(crate) opened_at: OnceLock<Revision>,
+    /// Held while the next revision is made.
+    pub(crate) updating: Mutex<()>,
+    /// Held while the index follows a view, so that it gets none of the former history after it was cleared.
+    pub(crate) indexing: Mutex<()>,
+    pub(crate) lacks_pending: AtomicBool,
+    /// Whether the index was cleared for another history, and has not reached the chain's tip yet.
+    pub(crate) is_reindexing: AtomicBool,
+    /// The library's folder, for errors about its disk.
+    pub(crate) root: PathBuf,
+    pub(crate) closing: CancellationToken,
+}
+
+impl Projection {
+    /// The current revision, with hidden photos.
+    pub fn view(&self) -> View {
+        self.view.read().clone()
+    }
+
+    /// Whether there may be pending edits that cannot be shown yet.
+    pub fn lacks_pending(&self) -> bool {
+        self.lacks_pending.load(Ordering::Acquire)
+    }
+
+    /// The height that the catalogue shows.
+    pub fn height(&self) -> u64 {
+        self.catalog_progress.borrow().height.unwrap_or(0)
+    }
+
+    /// The household's settings, and their later changes.
+    pub fn watch_settings(&self) -> watch::Receiver<Settings> {
+        self.settings.subscribe()
+    }
+
+    /// Loads the household's settings from the catalogue.
+    pub fn follow_settings(&self, backup: &dyn BackupPlace) -> Result<()> {
+        let view = self.view();
+        // A backup that was set up here is used at once. It is needed most when there is no majority.
+        let mut settings = view.snapshot().settings()?;
+        let pending = view.settings()?;
+        (settings.bucket, settings.bucket_encrypted) = match backup.restored_from() {
+            Some((address, is_encrypted)) => (Some(address), is_encrypted),
+            None => (pending.bucket, pending.bucket_encrypted),
+        };
+        let agreed = &self.settings;
+        agreed.send_if_modified(|before| std::mem::replace(before, settings.clone()) != settings);
+        Ok(())
+    }
+
+    /// Changes whenever the library shows something new.
+    pub fn watch_shown(&self) -> watch::Receiver<Followed> {
+        self.catalog_progress.subscribe()
+    }
+
+    /// Notifies waiting tasks of what is shown now, and returns its height.
+    pub(crate) fn notify_shown(&self) -> u64 {
+        let now = Followed::at(&self.view());
+        let height = now.height.unwrap_or(0);
+        // Another task that looked later may have notified them first. Without news nobody is notified, or a worker
+        // that brings the view up to date would keep waking itself.
+        self.catalog_progress.send_if_modified(|told| {
+            let later = told.revision <= now.revision && *told != now;
+            if later {
+                *told = now;
+            }
+            later
+        });
+        height
+    }
+
+    /// Notifies waiting tasks why the catalogue is not updated.
+    pub(crate) fn notify_blocked(&self, error: &LibraryError) {
+        let root = &self.root;
+        self.catalog_progress
+            .send_modify(|now| *now = now.held_up(error, root));
+    }
+
+    /// Whether a full disk prevents updates of the catalogue or the index.
+    pub(crate) fn is_out_of_room(&self) -> bool {
+        self.catalog_progress.borrow().is_out_of_room()
+            || self.index_progress.borrow().is_out_of_room()
+    }
+
+    /// Waits until the catalogue shows `height`.
+    pub async fn wait_until_shown(&self, height: u64) -> Result<()> {
+        let shown = self.catalog_progress.subscribe();
+        let there = move |now: &Followed| now.height >= Some(height);
+        self.wait_for(shown, there, "catalogue").await
+    }
+
+    /// Waits until searches include everything that is shown now.
+    pub async fn wait_until_indexed(&self) -> Result<()> {
+        self.wait_until_indexed_from(self.view().revision()).await
+    }
+
+    /// Waits until searches include what was shown when the library was opened. While the index is rebuilt for another
+    /// history, they wait for what is shown now.
+    pub async fn wait_for_initial_index(&self) -> Result<()> {
+        if self.is_reindexing.load(Ordering::Acquire) {
+            return self.wait_until_indexed().await;
+        }
+        let opened_at = self.opened_at.get().copied();
+        self.wait_until_indexed_from(opened_at.unwrap_or(0)).await
+    }
+
+    /// Waits until searches include a revision.
+    pub async fn wait_until_indexed_from(&self, revision: Revision) -> Result<()> {
+        let indexed = self.index_progress.clone();
+        let there = move |now: &Followed| now.height.is_some() && now.revision >= revision;
+        self.wait_for(indexed, there, "search index").await
+    }
+
+    /// Followers stop when the library closes, so nobody may wait for them then.
+    async fn wait_for(
+        &self,
+        followed: watch::Receiver<Followed>,
+        there: impl Fn(&Followed) -> bool,
+        what: &'static str,
+    ) -> Result<()> {
+        let closing = &self.closing;
+        tokio::select! {
+            biased;
+            waited = progress::wait_for(followed, there, what, &self.root) => waited,
+            () = closing.cancelled() => Err(LibraryError::Closing),
+        }
+    }
+}

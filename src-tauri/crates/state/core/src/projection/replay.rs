@@ -1,0 +1,54 @@
+//! Applies the blocks of the chain to a catalogue, in steps of bounded size.
+
+use kinfolio_catalog::{Catalog, FileHash};
+use kinfolio_node::{Batch, Block, Node};
+
+use crate::error::{LibraryError, Result};
+use crate::event::PHOTOS_NAMED_MAX;
+
+/// Most blocks applied in one transaction. Four times as many are faster, but take about 100 MB more memory.
+const BLOCKS_PER_STEP: usize = 64;
+
+/// No further blocks or batches are read into memory once a step has this many bytes.
+pub(crate) const BYTES_PER_STEP: usize = 8 << 20;
+
+/// Applies all blocks that `catalog` does not have yet, and calls `took` after each step. Returns
+/// the photos that changed, up to one more than an event names.
+pub(crate) fn catch_up(
+    node: &Node,
+    catalog: &Catalog,
+    took: impl Fn() -> Result<()>,
+) -> Result<Vec<FileHash>> {
+    let mut changed = Vec::new();
+    loop {
+        let next = catalog.height().map_or(0, |height| height + 1);
+        let blocks = next_blocks(node, next, node.tip().height)?;
+        if blocks.is_empty() {
+            return Ok(changed);
+        }
+        changed.extend(catalog.apply(&blocks)?.changed);
+        changed.truncate(PHOTOS_NAMED_MAX + 1);
+        took()?;
+    }
+}
+
+/// The first of the blocks from `from` to `to`, as many as one step takes.
+pub fn next_blocks(node: &Node, from: u64, to: u64) -> Result<Vec<Block>> {
+    let mut blocks = Vec::new();
+    let mut bytes = 0;
+    for height in (from..=to).take(BLOCKS_PER_STEP) {
+        let Some(block) = node.block(height).map_err(LibraryError::Node)? else {
+            break;
+        };
+        bytes += block
+            .batches()
+            .iter()
+            .map(Batch::encoded_len)
+            .sum::<usize>();
+        blocks.push(block);
+        if bytes >= BYTES_PER_STEP {
+            break;
+        }
+    }
+    Ok(blocks)
+}

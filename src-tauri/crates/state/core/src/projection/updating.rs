@@ -1,0 +1,153 @@
+//! Makes the next revision: the chain plus the pending edits on this device's disk, each exactly once. An edit stops
+//! being pending in the same revision in which its block appears.
+
+use std::sync::atomic::Ordering;
+
+use kinfolio_catalog::{FileHash, Update};
+use kinfolio_node::{Batch, Positions, Waiting};
+use tokio::runtime::Handle;
+
+use crate::Core;
+use crate::error::{LibraryError, Result};
+use crate::event::{Event, PHOTOS_NAMED_MAX};
+use crate::projection::replay::{BYTES_PER_STEP, catch_up, next_blocks};
+
+/// Shows everything that the ledger has now, and tells those who wait for it.
+pub async fn update(core: &Core) -> Result<()> {
+    let here = core.clone();
+    // All of it runs to its end, even if the caller leaves.
+    core.tasks()
+        .blocking(move || {
+            let _alone = here.projection().updating.lock();
+            let before = here.projection().height();
+            let places = || here.projection().view().own_places().ok();
+            let places_before = places();
+            let changed = advance(&here)?;
+            here.projection()
+                .follow_settings(&*here.copies().backup_place)?;
+            let height = here.projection().notify_shown();
+            if before != height {
+                here.tell(Event::Block {
+                    height,
+                    tip: here.node().tip().hash,
+                });
+            }
+            if places() != places_before {
+                here.tell(Event::Photos { height, ids: None });
+            } else if !changed.is_empty() {
+                let ids = (changed.len() <= PHOTOS_NAMED_MAX).then_some(changed);
+                here.tell(Event::Photos { height, ids });
+            }
+            Ok(())
+        })
+        .await
+}
+
+/// Returns the photos that changed, or at least one more than an event names.
+fn advance(core: &Core) -> Result<Vec<FileHash>> {
+    let node = core.node();
+    let catalog = &core.projection().catalog;
+    let projection = core.projection();
+    // A catalogue from another device stays at its height until it is verified, and has none of the pending edits.
+    let is_given = core.projection().verification.borrow().is_some();
+    if !is_given && node.has_new_history() {
+        tracing::warn!(
+            "rebuilding the catalogue and the index, because this device now follows another epoch"
+        );
+        projection.lacks_pending.store(true, Ordering::Release);
+        let _indexing = projection.indexing.lock();
+        projection.is_reindexing.store(true, Ordering::Release);
+        catalog.begin_again()?;
+        // Searches wait for the new revision, so it comes before the index is cleared.
+        publish(core)?;
+        core.projection().index.begin_again()?;
+        node.acknowledge_new_history().map_err(LibraryError::Node)?;
+    }
+    let view = projection.view();
+    if !is_given && view.pending_batches() == 0 && *node.watch_pending().borrow() == 0 {
+        drop(view);
+        projection.lacks_pending.store(false, Ordering::Release);
+        return catch_up(node, catalog, || publish(core));
+    }
+    let waiting = |from| {
+        Handle::current()
+            .block_on(node.waiting(from))
+            .map_err(|error| core.submit_error(error))
+    };
+    let new = waiting(view.pending_positions()?)?;
+    // A ledger under repair is shorter than its catalogue for a while, and does not know what that already contains.
+    if !is_given && view.height() > Some(new.height) {
+        projection.lacks_pending.store(true, Ordering::Release);
+        return Ok(Vec::new());
+    }
+    let only_adds = view.height() == Some(new.height)
+        && view.pending_batches() + new.batches.len() as u64 == new.total as u64;
+    if (is_given || only_adds) && new.batches.is_empty() {
+        projection.lacks_pending.store(false, Ordering::Release);
+        return Ok(Vec::new());
+    }
+    let mut update = catalog.update()?;
+    let fits = |batches: &[Batch]| Ok(is_given || view.can_append(batches)?);
+    if !((is_given || only_adds) && append(core, &mut update, &new, fits)?) {
+        let all = waiting(Positions::new())?;
+        update.drop_pending()?;
+        while update.next_height() <= all.height {
+            if core.tasks().closing().is_cancelled() {
+                return Err(LibraryError::Closing);
+            }
+            let blocks = next_blocks(node, update.next_height(), all.height)?;
+            if blocks.is_empty() {
+                // The ledger was just replaced, and the next update starts from that.
+                return Ok(Vec::new());
+            }
+            update.blocks(&blocks)?;
+        }
+        append(core, &mut update, &all, |_| Ok(true))?;
+    }
+    let changed = update.commit()?.changed;
+    publish(core)?;
+    projection.lacks_pending.store(false, Ordering::Release);
+    Ok(changed)
+}
+
+/// Applies pending batches while they fit. Returns whether all did.
+fn append(
+    core: &Core,
+    update: &mut Update<'_>,
+    waiting: &Waiting,
+    fits: impl Fn(&[Batch]) -> Result<bool>,
+) -> Result<bool> {
+    let node = core.node();
+    let mut stored = waiting.batches.iter().peekable();
+    while stored.peek().is_some() {
+        let mut step = Vec::new();
+        let mut bytes = 0;
+        while let Some(batch) = stored.next_if(|_| bytes < BYTES_PER_STEP) {
+            bytes += batch.summary.bytes;
+            step.push(
+                batch
+                    .read()
+                    .map_err(|error| LibraryError::Node(node.unreadable_batch(error)))?,
+            );
+        }
+        if core.tasks().closing().is_cancelled() && stored.peek().is_some() {
+            return Err(LibraryError::Closing);
+        }
+        if !fits(&step)? {
+            return Ok(false);
+        }
+        update.pending(core.device(), &step)?;
+    }
+    Ok(true)
+}
+
+/// Makes the catalogue's state the next revision. The ledger hears of it first, so that no edit of a pending photo is
+/// written without naming it.
+fn publish(core: &Core) -> Result<()> {
+    let next = core.projection().view().next(&core.projection().catalog)?;
+    if next.pending_batches() > 0 {
+        Handle::current().block_on(core.node().set_shown_edits(next.last_pending_edits()?));
+    }
+    *core.projection().view.write() = next;
+    Ok(())
+}

@@ -1,0 +1,71 @@
+//! Reads the household's tags, albums and people.
+
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, HashMap, HashSet};
+
+use kinfolio_catalog::album::Album;
+use kinfolio_catalog::{LabelCount, LabelKind, View};
+use kinfolio_search::folded;
+
+use crate::Core;
+use crate::error::Result;
+use crate::reading::At;
+
+/// All labels of a list, with their number of photos. Includes labels without photos. With `of_whole_photos`, files
+/// that belong together count as one.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn list(
+    core: &Core,
+    list: LabelKind,
+    of_whole_photos: bool,
+) -> Result<At<Vec<LabelCount>>> {
+    let read = move |catalog: &View| {
+        if of_whole_photos {
+            Ok(catalog.whole_photo_labels(list)?)
+        } else {
+            Ok(catalog.labels(list)?)
+        }
+    };
+    core.read_at(read).await
+}
+
+/// The albums with a link that has not expired, by name.
+pub fn shared_albums(view: &View) -> Result<BTreeMap<String, Album>> {
+    let mut albums = view.albums()?;
+    let now = kinfolio_environment::now_ms();
+    albums.retain(|_, album| album.links.values().any(|link| link.expires_ms > now));
+    Ok(albums)
+}
+
+/// Labels in the household's spelling: `Sea` for `sea`, if the household has only the former. A
+/// search could not tell the two apart.
+pub fn as_known(view: &View, list: LabelKind, labels: Vec<String>) -> Result<Vec<String>> {
+    if labels.is_empty() {
+        return Ok(labels);
+    }
+    let known = view.labels(list)?;
+    let exact: HashSet<_> = known.iter().map(|one| one.name.as_str()).collect();
+    // Reversed, so that the first of several spellings stays.
+    let by_folded = known.iter().rev().map(|one| (folded(&one.name), one));
+    let by_folded = LazyCell::new(|| by_folded.collect::<HashMap<_, _>>());
+    let as_known = |label: String| {
+        if exact.contains(label.as_str()) {
+            return label;
+        }
+        let alike = by_folded.get(&folded(&label));
+        alike.map_or(label, |one| one.name.clone())
+    };
+    let mut labels: Vec<_> = labels.into_iter().map(as_known).collect();
+    let mut met = HashSet::new();
+    labels.retain(|label| met.insert(label.clone()));
+    Ok(labels)
+}
+
+/// The same for one label.
+pub async fn known(core: &Core, list: LabelKind, label: String) -> Result<String> {
+    let asked = vec![label.clone()];
+    let found = core.read(move |view| as_known(view, list, asked));
+    Ok(found.await?.pop().unwrap_or(label))
+}

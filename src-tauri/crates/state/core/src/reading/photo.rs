@@ -1,0 +1,73 @@
+//! What the library knows about one photo.
+
+use kinfolio_catalog::{DeviceId, FileHash, PhotoFile, View};
+use kinfolio_stores::PreviewSize;
+
+use crate::Core;
+use crate::error::{Code, FeatureError, LibraryError, Result};
+use crate::reading::At;
+
+/// The folder of the files that visitors of a link have sent. It tells the household who has added them.
+pub const GUEST_FOLDER: &str = "Guests";
+
+/// A value that refers to devices, together with their names.
+#[derive(Clone, Debug)]
+pub struct WithDeviceNames<T> {
+    /// The requested value.
+    pub what: T,
+    /// The names of all devices that were ever in the ledger, by id.
+    pub devices: Vec<(DeviceId, String)>,
+}
+
+/// A photo's record.
+///
+/// # Errors
+/// [`LibraryError::PhotoUnknown`], or the catalogue cannot be read.
+pub async fn photo(core: &Core, id: FileHash) -> Result<At<WithDeviceNames<PhotoFile>>> {
+    let preview = core.stores().previews.path(&id, PreviewSize::Small);
+    core.read_at(move |catalog| {
+        let what = catalog.photo(&id)?;
+        let mut what = what.ok_or(LibraryError::PhotoUnknown { id })?;
+        // The importing device made no preview, for example without ffmpeg. This one has made it since.
+        if what.metadata.thumbhash.is_empty() && preview.is_file() {
+            let warnings = &mut what.metadata.warnings;
+            warnings.retain(|warning| !warning.sentence().starts_with("no preview:"));
+        }
+        let devices = catalog.devices()?;
+        Ok(WithDeviceNames { what, devices })
+    })
+    .await
+}
+
+/// A file is not handed out, because it may contain or describe a hidden photo.
+#[derive(Debug, thiserror::Error)]
+#[error(
+    "this file may contain or describe hidden photos, so it is locked like them: save it from Other files on the page Hidden, or send the key for hidden photos"
+)]
+pub struct ContentWithheld;
+
+impl FeatureError for ContentWithheld {
+    fn code(&self) -> Code {
+        Code::Forbidden("may_have_hidden_photos")
+    }
+}
+
+/// Checks that a caller with this view may read the content of a file. Downloads and exports must call it.
+///
+/// # Errors
+/// [`ContentWithheld`], or the catalogue cannot be read.
+pub fn expect_content(view: &View, file: &PhotoFile) -> Result<()> {
+    if view.withholds_content(file)? {
+        return Err(ContentWithheld.into());
+    }
+    Ok(())
+}
+
+/// The own place, town or landmark where a photo was taken, with its region and country. `None` on the open sea, and if
+/// the position is unknown.
+pub fn place(photo: &PhotoFile) -> Option<String> {
+    let Some(at) = photo.position else {
+        return photo.typed_place().map(str::to_owned);
+    };
+    kinfolio_places::place(at.lat, at.lon).name(photo.own_place())
+}

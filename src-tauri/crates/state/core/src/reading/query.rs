@@ -1,0 +1,409 @@
+//! Searches for photos, and the data for the map.
+
+use std::sync::Arc;
+
+use kinfolio_catalog::{Adjustments, FieldType, FileHash, Naming, Part, PhotoFile, View};
+use kinfolio_search::{Named, Query, QueryError, folded};
+
+use crate::copies::safety;
+use crate::error::{LibraryError, Result};
+use crate::household::settings::{self, settings};
+use crate::services::Findings;
+use crate::{Core, messages};
+
+pub use kinfolio_search::map::ZOOM_MAX;
+pub use kinfolio_search::{
+    Alternative, Cluster, Facets, Meaning, Phrase, PlaceNode, Sort, Understood,
+};
+
+/// Most photos on one page.
+pub const SEARCH_LIMIT_MAX: u32 = 20_000;
+
+/// Searches in the index and in what was recognised; clones share both.
+#[derive(Clone, derive_more::Deref)]
+pub struct Searcher {
+    #[deref]
+    core: Core,
+    findings: Arc<dyn Findings>,
+}
+
+impl Searcher {
+    /// Searches in this library.
+    pub fn new(core: Core, findings: Arc<dyn Findings>) -> Self {
+        Self { core, findings }
+    }
+
+    /// The same search, with or without hidden photos.
+    #[must_use]
+    pub fn showing_hidden(&self, shows_hidden: bool) -> Self {
+        Self::new(
+            self.core.showing_hidden(shows_hidden),
+            self.findings.clone(),
+        )
+    }
+}
+
+/// A search request.
+#[derive(Clone, Debug)]
+pub struct Wanted {
+    /// The query as the user wrote it.
+    pub query: String,
+    /// Number of photos on this page.
+    pub limit: usize,
+    /// The cursor from the previous page.
+    pub cursor: Option<String>,
+    /// The order. `None` means the usual order for such a query.
+    pub sort: Option<Sort>,
+    /// Whether files that belong together count as one.
+    pub of_whole_photos: bool,
+    /// Whether other forms of words count, unless the query says so itself.
+    pub forms: bool,
+}
+
+/// One page of results.
+#[derive(Clone, Debug, Default)]
+pub struct Found {
+    /// The ledger height that the records show.
+    pub height: u64,
+    /// Number of all matching photos.
+    pub total: u64,
+    /// The photos on this page.
+    pub photos: Vec<PhotoFile>,
+    /// For each of them, the files that belong to it. Empty unless the search was for whole photos.
+    pub parts: Vec<Vec<Part>>,
+    /// The cursor for the next page, if there is one.
+    pub next: Option<String>,
+    /// Facets of all matching photos. Only with the first page.
+    pub facets: Option<Facets>,
+    /// The everyday words in the query, such as `june 2011`.
+    pub phrases: Vec<Phrase>,
+    /// What people may have meant instead.
+    pub alternatives: Vec<Alternative>,
+    /// How the query was read as a sentence. Empty unless forms count.
+    pub understood: Understood,
+}
+
+/// Searches for photos.
+///
+/// # Errors
+/// The query is invalid ([`LibraryError::BadQuery`] says where and why), or the index fails.
+pub async fn search(searcher: &Searcher, wanted: Wanted) -> Result<Found> {
+    let query = read_wanted(searcher, &wanted).await?;
+    let query = resolve(searcher, query, &wanted.query).await?;
+    page(searcher, query, wanted).await
+}
+
+/// The photos that a model takes for what the query describes, the best first. They fit its names, dates and fields,
+/// and [`search`] does not find them.
+///
+/// # Errors
+/// As [`search`], and there may be no model.
+pub async fn guesses(searcher: &Searcher, mut wanted: Wanted) -> Result<Found> {
+    wanted.forms = true;
+    let text = &wanted.query;
+    let query = read_wanted(searcher, &wanted).await?;
+    let Some(guesses) = query.guesses(text) else {
+        return Ok(Found::default());
+    };
+    let exact = every(searcher, resolve(searcher, query, text).await?).await?;
+    let guesses = resolve(searcher, guesses, text).await?.except(exact);
+    wanted.sort.get_or_insert(Sort::Relevance);
+    page(searcher, guesses, wanted).await
+}
+
+/// For a search that finds nothing: the parts without which it would find photos, and how many. Guesses count only
+/// `with_guesses`, because they take longer.
+///
+/// # Errors
+/// As [`search`].
+pub async fn shorter(
+    searcher: &Searcher,
+    wanted: &Wanted,
+    with_guesses: bool,
+) -> Result<Vec<(Alternative, u64)>> {
+    let mut helpful = Vec::new();
+    for shorter in read_wanted(searcher, wanted).await?.shorter(&wanted.query) {
+        let wanted = Wanted {
+            query: shorter.query.clone(),
+            limit: 1,
+            cursor: None,
+            ..*wanted
+        };
+        // What remains may be no valid query.
+        let total_of = |found: Result<Found>| found.map_or(0, |found| found.total);
+        let mut total = total_of(search(searcher, wanted.clone()).await);
+        if with_guesses {
+            total += total_of(guesses(searcher, wanted).await);
+        }
+        helpful.extend((total > 0).then_some((shorter, total)));
+    }
+    Ok(helpful)
+}
+
+async fn read_wanted(searcher: &Searcher, wanted: &Wanted) -> Result<Query> {
+    let query = parse(searcher, &wanted.query)?;
+    let query = if wanted.forms {
+        query.with_forms()
+    } else {
+        query
+    };
+    searcher.projection().wait_for_initial_index().await?;
+    read(searcher, query, &wanted.query, wanted.of_whole_photos).await
+}
+
+async fn page(searcher: &Searcher, query: Query, wanted: Wanted) -> Result<Found> {
+    let here = searcher.clone();
+    searcher
+        .tasks()
+        .blocking(move || {
+            let cursor = wanted.cursor.as_deref();
+            let sort = wanted.sort.unwrap_or_else(|| query.default_sort());
+            let view = here.view();
+            let index = &here.projection().index;
+            let page = index.search(&view, &query, sort, cursor, wanted.limit)?;
+            let photos = view.photos(&page.ids)?;
+            let parts = if wanted.of_whole_photos {
+                photos.iter().map(|photo| view.parts(&photo.id)).collect()
+            } else {
+                Ok(Vec::new())
+            };
+            Ok(Found {
+                height: view.height().unwrap_or(0),
+                total: page.total,
+                photos,
+                parts: parts?,
+                next: page.next,
+                facets: page.facets,
+                phrases: query.phrases().to_vec(),
+                alternatives: index.alternatives(&view, &query, &wanted.query)?,
+                understood: if query.has_forms() {
+                    query.understood().clone()
+                } else {
+                    Understood::default()
+                },
+            })
+        })
+        .await
+}
+
+/// The query for exactly this value of a field.
+pub fn term(field: &str, value: &str) -> String {
+    format!(
+        "{field}:\"{}\"",
+        value.replace('\\', "\\\\").replace('"', "\\\"")
+    )
+}
+
+/// Parses a query. Custom fields in it must be defined and have a matching type.
+pub fn parse(core: &Core, text: &str) -> Result<Query> {
+    let today = kinfolio_environment::now()
+        .to_zoned(settings::zone(core, None))
+        .date();
+    let query = Query::typed(text, today).map_err(LibraryError::BadQuery)?;
+    let wrong = |at, said| Err(LibraryError::BadQuery(QueryError { at, said }));
+    let fields = settings(core).fields;
+    for (at, key, asked) in query.own_fields() {
+        let mut known = fields.iter();
+        let Some((name, of)) = known.find(|(name, _)| folded(name) == key) else {
+            let names = fields.into_keys().collect::<Vec<_>>().join(", ");
+            let said = match names.as_str() {
+                "" => messages::NO_FIELDS.with("field", key),
+                names => messages::NO_FIELD.with("field", key).with("fields", names),
+            };
+            return wrong(at, said);
+        };
+        let holds = match of {
+            FieldType::Number if !asked.number => messages::NUMBERS,
+            FieldType::Date if !asked.day => messages::DAYS,
+            _ => continue,
+        };
+        return wrong(asked.at, holds.with("field", name));
+    }
+    Ok(query)
+}
+
+/// Groups of nearby photos, for the map.
+#[derive(Clone, Debug)]
+pub struct Clusters {
+    /// The ledger height that they show.
+    pub height: u64,
+    /// The clusters, largest first, each with the adjustments of its newest photo.
+    pub clusters: Vec<(Cluster, Adjustments)>,
+}
+
+/// The photos inside a map area, given as `south,west,north,east`, grouped for a zoom level. With `of_whole_photos`,
+/// files that belong together count as one.
+///
+/// # Errors
+/// The area is not valid ([`LibraryError::BadQuery`] says where and why), or the index fails.
+pub async fn clusters(
+    core: &Core,
+    area: &str,
+    zoom: u8,
+    of_whole_photos: bool,
+) -> Result<Clusters> {
+    let query = Query::parse(&format!("in:\"{}\"", area.replace(['"', '\\'], " ")));
+    let mut query = query.map_err(LibraryError::BadQuery)?;
+    if of_whole_photos {
+        query = query.of_whole_photos();
+    }
+    core.projection().wait_for_initial_index().await?;
+    let here = core.clone();
+    core.tasks()
+        .blocking(move || {
+            let view = here.view();
+            let clusters = here
+                .projection()
+                .index
+                .clusters(&view, &query, zoom)?
+                .into_iter();
+            let clusters = clusters.map(|one| {
+                view.adjustments(&one.newest)
+                    .map(|adjustments| (one, adjustments))
+            });
+            Ok(Clusters {
+                height: view.height().unwrap_or(0),
+                clusters: clusters.collect::<Result<_, _>>()?,
+            })
+        })
+        .await
+}
+
+/// All places where photos were taken with their number of photos, most frequent first.
+///
+/// # Errors
+/// The index cannot be read.
+pub async fn places(core: &Core) -> Result<Vec<(String, u64)>> {
+    names(core, Named::Places).await
+}
+
+/// The countries, regions and towns of all photos.
+///
+/// # Errors
+/// The index cannot be read.
+pub async fn place_tree(core: &Core) -> Result<Vec<PlaceNode>> {
+    core.projection().wait_until_indexed().await?;
+    let index = core.projection().index.clone();
+    core.read(move |view| Ok(index.place_tree(view)?)).await
+}
+
+/// All cameras with their number of photos, most frequent first.
+///
+/// # Errors
+/// The index cannot be read.
+pub async fn cameras(core: &Core) -> Result<Vec<(String, u64)>> {
+    names(core, Named::Cameras).await
+}
+
+async fn names(core: &Core, of: Named) -> Result<Vec<(String, u64)>> {
+    let all = parse(core, "")?;
+    core.projection().wait_for_initial_index().await?;
+    let here = core.clone();
+    let read = move || Ok(here.projection().index.names(&here.view(), &all, of)?);
+    core.tasks().blocking(read).await
+}
+
+/// Notes what the words of a parsed query are in this library.
+async fn read(
+    searcher: &Searcher,
+    query: Query,
+    text: &str,
+    of_whole_photos: bool,
+) -> Result<Query> {
+    let query = if of_whole_photos {
+        query.of_whole_photos()
+    } else {
+        query
+    };
+    let here = searcher.clone();
+    let text = text.to_owned();
+    let know = move |view: &View| {
+        let is_thing = |word: &str| here.findings.is_thing(word);
+        Ok(here
+            .projection()
+            .index
+            .know_words(view, query, &text, &is_thing)?)
+    };
+    searcher.read(know).await
+}
+
+/// Adds what the index does not know.
+async fn resolve(searcher: &Searcher, query: Query, text: &str) -> Result<Query> {
+    let query = safety::resolve(searcher, query).await?;
+    let text = text.trim_start_matches("match:forms ");
+    searcher.findings.add_to(query, text).await
+}
+
+async fn prepare(
+    searcher: &Searcher,
+    text: &str,
+    of_whole_photos: bool,
+    naming: Naming,
+) -> Result<Query> {
+    let mut query = read(searcher, parse(searcher, text)?, text, of_whole_photos).await?;
+    if naming != Naming::Current {
+        query.allow_all_typos();
+    }
+    resolve(searcher, query, text).await
+}
+
+/// Those of a few thousand photos that a query would find if these were their records.
+pub async fn matching(
+    searcher: &Searcher,
+    text: &str,
+    photos: Vec<PhotoFile>,
+    naming: Naming,
+) -> Result<Vec<FileHash>> {
+    // The places in the index decide what a sentence means.
+    searcher.projection().wait_for_initial_index().await?;
+    let query = prepare(searcher, text, true, naming).await?;
+    let index = searcher.projection().index.clone();
+    searcher
+        .read(move |view| Ok(index.matching(view, &query, &photos, naming)?))
+        .await
+}
+
+/// The number of photos that match a query.
+pub async fn count(searcher: &Searcher, query: &str) -> Result<u64> {
+    let wanted = Wanted {
+        query: query.to_owned(),
+        limit: 1,
+        cursor: None,
+        sort: Some(Sort::Newest),
+        of_whole_photos: false,
+        forms: false,
+    };
+    Ok(search(searcher, wanted).await?.total)
+}
+
+/// All photos that match `query`, newest first, based on everything that is shown now. With `of_whole_photos`, files
+/// that belong together count as one.
+pub async fn all(searcher: &Searcher, text: &str, of_whole_photos: bool) -> Result<Vec<FileHash>> {
+    // The places in the index decide what a sentence means.
+    searcher.projection().wait_until_indexed().await?;
+    let query = prepare(searcher, text, of_whole_photos, Naming::Current).await?;
+    every(searcher, query).await
+}
+
+async fn every(searcher: &Searcher, query: Query) -> Result<Vec<FileHash>> {
+    let here = searcher.clone();
+    searcher
+        .tasks()
+        .blocking(move || {
+            let view = here.view();
+            let index = &here.projection().index;
+            let mut found = Vec::new();
+            let mut cursor: Option<String> = None;
+            loop {
+                let limit = SEARCH_LIMIT_MAX as usize;
+                let after = cursor.as_deref();
+                let page = index.search(&view, &query, Sort::Newest, after, limit)?;
+                found.extend(page.ids);
+                cursor = page.next;
+                if cursor.is_none() {
+                    return Ok(found);
+                }
+            }
+        })
+        .await
+}

@@ -1,0 +1,61 @@
+//! Files that belong together, such as a Live Photo and its video. Lists show them as one, and an action on one of them
+//! can apply to all.
+
+use std::collections::HashSet;
+
+use kinfolio_catalog::{FileHash, Part, PhotoFile, View};
+
+use crate::Core;
+use crate::error::Result;
+
+/// What people call one photo, as seen from one of its files.
+#[derive(Clone, Debug, Default)]
+pub struct WholePhoto {
+    /// All others, first the one that lists show.
+    pub others: Vec<PhotoFile>,
+    /// Those that belong to this one.
+    pub parts: Vec<Part>,
+}
+
+/// The files that belong together with this one.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn of_file(core: &Core, id: FileHash) -> Result<WholePhoto> {
+    let read = move |view: &View| {
+        let mut files = view.files_of_photo(&id)?;
+        files.retain(|file| *file != id);
+        Ok(WholePhoto {
+            others: view.photos(&files)?,
+            parts: view.parts(&id)?,
+        })
+    };
+    core.read(read).await
+}
+
+/// Some photos, with all of their files.
+pub struct WholePhotos {
+    /// All their files, each once.
+    pub files: Vec<FileHash>,
+    /// The number of whole photos.
+    pub count: u64,
+}
+
+/// The photos to which these files belong.
+pub async fn of(core: &Core, photos: Vec<FileHash>) -> Result<WholePhotos> {
+    let read = move |view: &View| {
+        let mut met = HashSet::with_capacity(photos.len());
+        let mut files = Vec::with_capacity(photos.len());
+        let mut count = 0;
+        for photo in photos {
+            if met.contains(&photo) {
+                continue;
+            }
+            count += 1;
+            let whole_photo = view.files_of_photo(&photo)?;
+            files.extend(whole_photo.into_iter().filter(|file| met.insert(*file)));
+        }
+        Ok(WholePhotos { files, count })
+    };
+    core.read(read).await
+}

@@ -1,0 +1,25 @@
+//! The files of photos on this device. What other devices and the backup hold is in [`crate::copies`].
+
+pub mod claims;
+pub mod in_place;
+
+use std::sync::Arc;
+
+use kinfolio_stores::{ConvertedVideos, OriginalStore, PreviewStore};
+
+use claims::AddsInProgress;
+use in_place::InPlace;
+
+/// The files of photos on this device.
+pub struct Stores {
+    /// The originals, including those in place.
+    pub originals: OriginalStore,
+    /// Where the originals are that it reads from a person's own folders.
+    pub in_place: Arc<InPlace>,
+    /// The previews.
+    pub previews: PreviewStore,
+    /// The videos that were converted for browsers.
+    pub converted_videos: ConvertedVideos,
+    /// The originals that some task is working on.
+    pub claims: AddsInProgress,
+}

@@ -1,0 +1,162 @@
+//! Files in place that move, change and vanish.
+
+use std::fs;
+
+use kinfolio_stores::original_store::Hashed;
+use tempfile::TempDir;
+
+use super::*;
+
+/// A library's list with the files `a.jpg` and `b.jpg`, which have the same length, in `home/photos`.
+struct Setup {
+    dir: TempDir,
+    list: InPlace,
+    a: FileHash,
+    b: FileHash,
+}
+
+impl Setup {
+    fn new() -> Self {
+        let dir = TempDir::new().unwrap();
+        let photos = dir.path().join("home/photos");
+        fs::create_dir_all(&photos).unwrap();
+        let list = InPlace::open(&Layout::new(dir.path())).unwrap();
+        list.add_folders([photos.clone()]).unwrap();
+        let [a, b] = ["a.jpg", "b.jpg"].map(|name| {
+            fs::write(photos.join(name), name).unwrap();
+            let hashed = Hashed::read(&photos.join(name), 0, &Cancel::new()).unwrap();
+            list.add(vec![(hashed.id, hashed.file)]).unwrap();
+            hashed.id
+        });
+        Self { dir, list, a, b }
+    }
+
+    fn path(&self, below_home: &str) -> PathBuf {
+        let mut path = self.dir.path().join("home");
+        path.extend(below_home.split('/'));
+        path
+    }
+
+    fn rename(&self, from: &str, to: &str) {
+        fs::create_dir_all(self.path(to).parent().unwrap()).unwrap();
+        fs::rename(self.path(from), self.path(to)).unwrap();
+    }
+
+    fn reopen(&mut self) {
+        self.list = InPlace::open(&Layout::new(self.dir.path())).unwrap();
+    }
+
+    fn find(&self, id: FileHash) -> Presence {
+        self.list.search_again();
+        self.list.find(id).unwrap().unwrap()
+    }
+
+    fn found_at(&self, id: FileHash) -> PathBuf {
+        assert_eq!(self.find(id), Presence::Here);
+        self.list.unchanged(&id).unwrap().path
+    }
+}
+
+#[test]
+fn a_moved_file_is_found_again_and_its_new_path_survives_a_restart() {
+    for (from, to, expected) in [
+        ("photos/a.jpg", "photos/new.jpg", "photos/new.jpg"),
+        ("photos/a.jpg", "photos/2019/a.jpg", "photos/2019/a.jpg"),
+        ("photos/a.jpg", "sorted/a.jpg", "sorted/a.jpg"),
+        ("photos", "old photos", "old photos/a.jpg"),
+    ] {
+        let mut setup = Setup::new();
+        setup.rename(from, to);
+        assert_eq!(setup.list.unchanged(&setup.a), None);
+        assert_eq!(setup.found_at(setup.a), setup.path(expected));
+        setup.reopen();
+        assert_eq!(
+            setup.list.unchanged(&setup.a).unwrap().path,
+            setup.path(expected)
+        );
+    }
+}
+
+#[test]
+fn two_files_that_swap_their_names_are_both_found() {
+    let setup = Setup::new();
+    // Windows tells files apart only by their times, which may be equal here.
+    setup.list.distrust(setup.a).unwrap();
+    setup.list.distrust(setup.b).unwrap();
+    setup.rename("photos/a.jpg", "photos/c.jpg");
+    setup.rename("photos/b.jpg", "photos/a.jpg");
+    setup.rename("photos/c.jpg", "photos/b.jpg");
+    assert_eq!(setup.found_at(setup.a), setup.path("photos/b.jpg"));
+    assert_eq!(setup.found_at(setup.b), setup.path("photos/a.jpg"));
+}
+
+#[test]
+fn a_file_in_the_trash_or_in_a_backup_is_gone() {
+    let setup = Setup::new();
+    setup.rename("photos/a.jpg", "photos/$RECYCLE.BIN/a.jpg");
+    setup.rename("photos/b.jpg", &format!("photos/backup/{}", setup.b));
+    assert_eq!(
+        [setup.a, setup.b].map(|id| setup.find(id)),
+        [Presence::Gone, Presence::Gone]
+    );
+    let before = *setup.list.arrivals().borrow();
+    setup.rename("photos/$RECYCLE.BIN/a.jpg", "photos/a.jpg");
+    assert_eq!(setup.find(setup.a), Presence::Here);
+    assert!(*setup.list.arrivals().borrow() > before);
+}
+
+#[test]
+fn a_changed_file_is_not_trusted_until_it_has_its_content_again() {
+    let setup = Setup::new();
+    let path = setup.path("photos/a.jpg");
+    fs::write(&path, "retouched").unwrap();
+    let now = Hashed::read(&path, 0, &Cancel::new()).unwrap().id;
+    assert_eq!(setup.list.unchanged(&setup.a), None);
+    assert_eq!(setup.find(setup.a), Presence::Changed(path.clone(), now));
+    fs::write(&path, "a.jpg").unwrap();
+    assert_eq!(setup.found_at(setup.a), path);
+}
+
+#[test]
+fn a_file_on_a_disk_that_is_not_mounted_is_away() {
+    let setup = Setup::new();
+    let mut entry = setup.list.entry(&setup.a).unwrap();
+    entry.disk = Some(setup.path("photos"));
+    setup
+        .list
+        .write(vec![Record::File(setup.a, entry)])
+        .unwrap();
+    fs::remove_file(setup.path("photos/a.jpg")).unwrap();
+    assert_eq!(setup.find(setup.a), Presence::Away);
+    let connected = connected_paths(&Layout::new(setup.dir.path())).unwrap();
+    assert_eq!(Vec::from_iter(connected.into_keys()), [setup.b]);
+}
+
+#[test]
+fn a_file_that_a_damaged_list_has_lost_is_found_by_its_length() {
+    let mut setup = Setup::new();
+    let log = Layout::new(setup.dir.path()).in_place();
+    let bytes = fs::read(&log).unwrap();
+    fs::write(&log, &bytes[..bytes.len() - 1]).unwrap();
+    setup.reopen();
+    assert!(!setup.list.contains(&setup.b));
+    setup.list.expect(setup.b, 5);
+    assert_eq!(setup.found_at(setup.b), setup.path("photos/b.jpg"));
+}
+
+#[test]
+fn forgetting_leaves_the_file_and_shortens_the_list() {
+    let mut setup = Setup::new();
+    let length = |setup: &Setup| {
+        Layout::new(setup.dir.path())
+            .in_place()
+            .metadata()
+            .unwrap()
+            .len()
+    };
+    let before = length(&setup);
+    setup.list.forget([setup.a, setup.b]).unwrap();
+    setup.reopen();
+    assert!(setup.list.is_empty() && length(&setup) < before);
+    assert_eq!(fs::read(setup.path("photos/a.jpg")).unwrap(), b"a.jpg");
+}

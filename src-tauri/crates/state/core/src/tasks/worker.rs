@@ -1,0 +1,338 @@
+//! Runs the background work of an open library. Each worker does one round at a time and says what
+//! the next one waits for. After an error, the pauses get longer.
+
+use std::any::type_name;
+use std::ops::Deref;
+use std::time::Duration;
+
+use futures_util::future::{BoxFuture, ready};
+use futures_util::stream::{BoxStream, select_all};
+use futures_util::{FutureExt, StreamExt};
+use kinfolio_environment::activity::{self, idle};
+use tokio::sync::watch;
+use tokio::time::{Instant, sleep};
+use tokio_stream::wrappers::WatchStream;
+
+use super::Tasks;
+use crate::Core;
+use crate::error::{Code, LibraryError, Result};
+use crate::tasks::log_limit::Repeated;
+
+/// Pause while the disk is full.
+const FULL_PAUSE: Duration = Duration::from_secs(30);
+
+/// After an error that is charged for, the pause is this part of the time for which the work has failed, up to a limit.
+const CHARGED_PAUSE_PART: u32 = 4;
+const CHARGED_PAUSE_MAX: Duration = Duration::from_hours(1);
+
+/// A device counts as busy during pauses up to this long that come before work which is already due.
+const SHORT_PAUSE: Duration = Duration::from_secs(2);
+
+/// What a worker works with: the core, or a feature, which gives access to the core.
+pub trait Host: Clone + Send + Sync + 'static {
+    /// The core of its library.
+    fn core(&self) -> &Core;
+}
+
+impl Host for Core {
+    fn core(&self) -> &Core {
+        self
+    }
+}
+
+impl<T: Deref<Target = Core> + Clone + Send + Sync + 'static> Host for T {
+    fn core(&self) -> &Core {
+        self
+    }
+}
+
+/// A kind of background work.
+pub trait Worker<H: Host = Core>: Send + 'static {
+    /// Where errors are reported.
+    const ERRORS: Errors<H> = Errors::Log("background work failed and will be tried again");
+    /// The changes that it waits for. A change of the household's settings always wakes it.
+    const TRIGGERS: &'static [Trigger] = &[];
+    /// How long further changes are collected after the first.
+    const COLLECT: Duration = Duration::ZERO;
+    /// The first and the longest pause after errors and retries.
+    const PAUSES: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(60));
+    /// Delay before the first round.
+    const DELAY: Duration = Duration::ZERO;
+    /// Whether it relies on the shown catalogue, and so waits until that is verified.
+    const NEEDS_PROOF: bool = true;
+    /// Whether it goes through many originals, and so runs at the low priority of
+    /// [`spawn_bulk`](super::Tasks::spawn_bulk).
+    const IS_BULK: bool = false;
+
+    /// Changes in the state of its own feature that it also waits for.
+    fn own_changes(_host: &H) -> Option<watch::Receiver<()>> {
+        None
+    }
+
+    /// Does one round of the work. A test can call this without the loop.
+    fn round(&mut self, host: &H) -> impl Future<Output = Result<Next>> + Send;
+}
+
+/// When the next round begins.
+pub enum Next {
+    /// At once.
+    Now,
+    /// After a change.
+    Change,
+    /// After a change, but at the latest after this time.
+    Within(Duration),
+    /// After this time, whatever changes.
+    After(Duration),
+    /// After a change, but at the latest after a pause that gets longer each time.
+    Retry,
+    /// Never.
+    Done,
+}
+
+/// Where the errors of a worker are reported, each only once while it lasts.
+pub enum Errors<H = Core> {
+    /// Where people see them. This is called after each round, with its error if it had one.
+    Shown(fn(&H, Option<&LibraryError>)),
+    /// In the log, after this text.
+    Log(&'static str),
+}
+
+/// What a worker can wait for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Trigger {
+    /// The household's settings.
+    Settings,
+    /// The ledger has new blocks.
+    Ledger,
+    /// The ledger has other pending edits.
+    Pending,
+    /// The library shows something new.
+    Catalogue,
+    /// A device came, went or changed.
+    Household,
+    /// Another backup disk is connected, or something on it must be checked.
+    BackupDisk,
+    /// A copy may be missing or damaged.
+    SuspectCopy,
+    /// Such a copy on this device is whole again.
+    Repair,
+    /// Files in place were added or are back.
+    InPlace,
+}
+
+impl Trigger {
+    fn watch(self, core: &Core) -> BoxStream<'static, Option<Self>> {
+        match self {
+            Self::Settings => watched(core.projection().watch_settings(), Some(self)),
+            Self::Ledger => watched(core.node().watch(), Some(self)),
+            Self::Pending => watched(core.node().watch_pending(), Some(self)),
+            Self::Catalogue => watched(core.projection().watch_shown(), Some(self)),
+            Self::Household => watched(core.node().watch_household(), Some(self)),
+            Self::BackupDisk => watched(core.copies().backup_place.disk_changes(), Some(self)),
+            Self::SuspectCopy => watched(core.copies().suspects.watch(), Some(self)),
+            Self::Repair => watched(core.copies().suspects.repairs(), Some(self)),
+            Self::InPlace => watched(core.stores().in_place.arrivals(), Some(self)),
+        }
+    }
+}
+
+/// The changes of a value, each as `kind`.
+fn watched<T: Clone + Send + Sync + 'static>(
+    value: watch::Receiver<T>,
+    kind: Option<Trigger>,
+) -> BoxStream<'static, Option<Trigger>> {
+    WatchStream::from_changes(value).map(move |_| kind).boxed()
+}
+
+/// Starts a worker that runs until the library closes.
+pub fn start<H: Host, W: Worker<H>>(host: &H, worker: W) {
+    spawn(
+        host.core().tasks(),
+        name::<W>(),
+        W::IS_BULK,
+        run(host, worker),
+    );
+}
+
+fn spawn(tasks: &Tasks, name: &'static str, is_bulk: bool, work: BoxFuture<'static, ()>) {
+    let work = activity::track(name, tasks.closing().run_until_cancelled_owned(work));
+    if is_bulk {
+        tasks.spawn(tasks.spawn_bulk(work));
+    } else {
+        tasks.spawn(work);
+    }
+}
+
+/// Runs a worker until it is done.
+pub fn run<H: Host, W: Worker<H>>(host: &H, worker: W) -> BoxFuture<'static, ()> {
+    let schedule = Schedule {
+        name: name::<W>(),
+        triggers: W::TRIGGERS,
+        collect: W::COLLECT,
+        pauses: W::PAUSES,
+        delay: W::DELAY,
+        needs_proof: W::NEEDS_PROOF,
+        shows_errors: matches!(W::ERRORS, Errors::Shown(_)),
+    };
+    let core = host.core().clone();
+    let host = host.clone();
+    schedule.run(core, Box::new(Hosted { host, worker }))
+}
+
+/// The constants of a [`Worker`].
+struct Schedule {
+    name: &'static str,
+    triggers: &'static [Trigger],
+    collect: Duration,
+    pauses: (Duration, Duration),
+    delay: Duration,
+    needs_proof: bool,
+    shows_errors: bool,
+}
+
+impl Schedule {
+    fn run(self, core: Core, mut worker: Box<dyn AnyWorker>) -> BoxFuture<'static, ()> {
+        async move { run_rounds(&core, &self, &mut *worker).await }.boxed()
+    }
+
+    fn pause_after(&self, error: &LibraryError, usual: Duration, failed_for: Duration) -> Duration {
+        match error {
+            LibraryError::Feature(error) if error.is_charged() => usual
+                .min(error.longest_pause())
+                .max(CHARGED_PAUSE_MAX.min(failed_for / CHARGED_PAUSE_PART)),
+            LibraryError::Feature(error) if self.shows_errors => usual.min(error.longest_pause()),
+            _ if !self.shows_errors && error.code() == Code::DiskFull => {
+                FULL_PAUSE.min(self.pauses.1)
+            }
+            _ => usual,
+        }
+    }
+}
+
+/// A [`Worker`] without its type, so that the loop is compiled once for all of them.
+trait AnyWorker: Send {
+    fn own_changes(&self) -> Option<watch::Receiver<()>>;
+    fn round(&mut self) -> BoxFuture<'_, Result<Next>>;
+    fn report(&self, trouble: &mut Repeated, error: Option<&LibraryError>);
+}
+
+struct Hosted<H, W> {
+    host: H,
+    worker: W,
+}
+
+impl<H: Host, W: Worker<H>> AnyWorker for Hosted<H, W> {
+    fn own_changes(&self) -> Option<watch::Receiver<()>> {
+        W::own_changes(&self.host)
+    }
+
+    fn round(&mut self) -> BoxFuture<'_, Result<Next>> {
+        Box::pin(self.worker.round(&self.host))
+    }
+
+    fn report(&self, trouble: &mut Repeated, error: Option<&LibraryError>) {
+        match W::ERRORS {
+            Errors::Shown(show) => show(&self.host, error),
+            Errors::Log(text) => log(text, trouble, error),
+        }
+    }
+}
+
+fn log(text: &str, trouble: &mut Repeated, error: Option<&LibraryError>) {
+    match error {
+        None => trouble.is_over(),
+        Some(error) if trouble.is_due(Instant::now()) => tracing::warn!(%error, "{text}"),
+        Some(_) => {}
+    }
+}
+
+async fn run_rounds(core: &Core, schedule: &Schedule, worker: &mut dyn AnyWorker) {
+    let kinds = schedule.triggers.iter().chain(&[Trigger::Settings]);
+    let mut changes = select_all(kinds.map(|change| change.watch(core)));
+    changes.extend(worker.own_changes().map(|own| watched(own, None)));
+    if schedule.needs_proof {
+        // If the library is gone, it is closing.
+        let _ = idle(
+            core.projection()
+                .verification
+                .subscribe()
+                .wait_for(Option::is_none),
+        )
+        .await;
+    }
+    pause_before_work(schedule.delay).await;
+    let (first, longest) = schedule.pauses;
+    let mut pause = Duration::ZERO;
+    let mut trouble = Repeated::default();
+    let mut failing_since = None;
+    loop {
+        activity::begin_round(schedule.name).await;
+        // The next round sees everything that has changed so far.
+        while changes.next().now_or_never().flatten().is_some() {}
+        let began = Instant::now();
+        let next = worker.round().await;
+        if began.elapsed() > longest {
+            pause = Duration::ZERO;
+        }
+        pause = match next {
+            Ok(Next::Retry) | Err(_) => (pause * 2).clamp(first, longest),
+            Ok(_) => Duration::ZERO,
+        };
+        failing_since = next.is_err().then(|| failing_since.unwrap_or(began));
+        let failed_for = failing_since.map_or(Duration::ZERO, |since| since.elapsed());
+        worker.report(&mut trouble, next.as_ref().err());
+        if !matches!(next, Ok(Next::Now)) {
+            core.tasks().count_pause(schedule.name);
+        }
+        // Catalogue and index try again so soon that they count as behind, and not as resting.
+        let is_behind = next.is_err() && longest <= SHORT_PAUSE;
+        let (wait, is_woken) = match next {
+            Ok(Next::Now) => continue,
+            Ok(Next::Done) => return,
+            Ok(Next::Change) => (Duration::MAX, true),
+            Ok(Next::Within(time)) => (time, true),
+            Ok(Next::After(time)) => (time, false),
+            Ok(Next::Retry) => (pause, true),
+            Err(error) => (schedule.pause_after(&error, pause, failed_for), false),
+        };
+        let mut changes =
+            (&mut changes).filter(|change| ready(is_woken || *change == Some(Trigger::Settings)));
+        let mut recoveries = core.copies().backup_place.recoveries();
+        let waiting = async {
+            tokio::select! {
+                Some(change) = changes.next() => Some(change),
+                Ok(()) = recoveries.changed() => None,
+                () = sleep(wait) => None,
+            }
+        };
+        let woken_by = if is_behind {
+            waiting.await
+        } else {
+            idle(waiting).await
+        };
+        if let Some(change) = woken_by {
+            activity::note_change();
+            if change != Some(Trigger::Catalogue) {
+                // What failed before may work now.
+                pause = Duration::ZERO;
+            }
+            pause_before_work(schedule.collect).await;
+        }
+    }
+}
+
+/// The name of a kind of worker in metrics and tests.
+fn name<W>() -> &'static str {
+    type_name::<W>().rsplit("::").next().unwrap_or_default()
+}
+
+async fn pause_before_work(time: Duration) {
+    if time > SHORT_PAUSE {
+        idle(sleep(time)).await;
+    } else if !time.is_zero() {
+        sleep(time).await;
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,109 @@
+//! Feature levels: this device records which level its version supports, and tells the user which
+//! devices hold the others back.
+
+use std::sync::atomic::Ordering;
+
+use kinfolio_catalog::{FeatureLevel, LibraryEdit};
+use kinfolio_node::{MemberStatus, Role};
+
+use crate::Core;
+use crate::error::{LibraryError, Result};
+use crate::tasks::worker::{Errors, Next, Trigger, Worker};
+
+/// The household's feature level compared with this version's.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Features {
+    /// The household's level.
+    pub level: FeatureLevel,
+    /// Number of edits from newer versions that this one cannot read. They are kept, and applied
+    /// after this device is updated.
+    pub newer_edits: u64,
+}
+
+impl Features {
+    /// Whether this device must be updated to show everything that the household has recorded.
+    pub fn need_update(&self) -> bool {
+        self.newer_edits > 0 || self.level > FeatureLevel::NEWEST
+    }
+}
+
+/// The household's feature level compared with this version's.
+pub async fn features(core: &Core) -> Result<Features> {
+    let here = core.clone();
+    let read = move || {
+        let snapshot = here.projection().view();
+        Ok(Features {
+            level: snapshot.levels()?.level(),
+            newer_edits: snapshot.newer_edits()?,
+        })
+    };
+    core.tasks().blocking(read).await
+}
+
+/// Whether `member` runs an older version than this device. The first release announces no level.
+/// After a downgrade to it, the previously announced level is still in the ledger.
+pub fn is_outdated(announced: Option<FeatureLevel>, member: &MemberStatus) -> bool {
+    member.first_release || announced.is_some_and(|level| level < FeatureLevel::NEWEST)
+}
+
+/// Records in the ledger which feature level this version supports, unless it already is there.
+pub async fn announce(core: &Core) -> Result<()> {
+    let announced = &core.writing().is_level_announced;
+    if announced.load(Ordering::Relaxed) {
+        return Ok(());
+    }
+    let here = core.clone();
+    let known = move || {
+        let levels = here.projection().view().levels()?;
+        Ok(levels.announced_by(here.device()) == Some(FeatureLevel::NEWEST))
+    };
+    if !core.tasks().blocking(known).await? {
+        let edit = LibraryEdit::Supports(FeatureLevel::NEWEST).encode();
+        let submitted = core.node().submit(vec![edit]).await;
+        submitted.map_err(|error| core.submit_error(error))?;
+    }
+    announced.store(true, Ordering::Relaxed);
+    Ok(())
+}
+
+/// Checks that all devices that vote support a level.
+pub async fn need(core: &Core, level: FeatureLevel) -> Result<()> {
+    if level == FeatureLevel::FIRST || features(core).await?.level >= level {
+        return Ok(());
+    }
+    // This device may not have announced its own yet.
+    announce(core).await?;
+    core.projection()
+        .wait_until_shown(core.node().tip().height)
+        .await?;
+    if features(core).await?.level >= level {
+        Ok(())
+    } else {
+        Err(LibraryError::OutdatedDevices)
+    }
+}
+
+/// Records the level as soon as the household has a quorum, so that an updated device that nobody
+/// uses does not hold the others back.
+pub(crate) struct Announcing;
+
+impl Worker for Announcing {
+    const ERRORS: Errors = Errors::Log("cannot record which feature level this device supports");
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Household];
+
+    async fn round(&mut self, core: &Core) -> Result<Next> {
+        // Of three voters that never meet, two learn only through the backup that the third one is updated.
+        let status = core.node().status();
+        let voters = status.members.iter().filter(|one| one.role == Role::Voter);
+        let is_awaited = voters.count() > 2 && core.copies().backup_place.address().is_some();
+        if !core.belongs() || !status.quorum && !is_awaited {
+            return Ok(Next::Change);
+        }
+        announce(core).await?;
+        Ok(Next::Done)
+    }
+}
+/// The household's feature level.
+pub fn level(core: &Core) -> Result<FeatureLevel> {
+    Ok(core.projection().view().snapshot().levels()?.level())
+}
