@@ -1,7 +1,7 @@
 //! The one way in which this crate writes what a person does. Nothing is written without the answer to the question
 //! whether a link may show more photos afterwards.
 
-mod parts;
+mod batches;
 
 use bytes::Bytes;
 use kinfolio_catalog::LibraryEdit;
@@ -9,7 +9,7 @@ use kinfolio_core::error::Result;
 use kinfolio_core::writing::submit::{Done, undoable_context};
 
 use crate::Library;
-use crate::exposure::{self, Share};
+use crate::link_exposure::{self, Share};
 
 /// Edits that may be written. One undo reverts them all.
 pub(crate) struct Action {
@@ -20,13 +20,13 @@ pub(crate) struct Action {
 
 impl Action {
     /// # Errors
-    /// [`exposure::ShowsMore`], or the catalogue cannot be read.
+    /// [`link_exposure::ShowsMore`], or the catalogue cannot be read.
     pub(crate) async fn allowed(
         library: &Library,
         edits: Vec<LibraryEdit>,
         share: Share,
     ) -> Result<Self> {
-        exposure::check(library, &edits, share).await?;
+        link_exposure::check(library, &edits, share).await?;
         let files = |edit: &LibraryEdit| match edit {
             LibraryEdit::Change { photos, .. } | LibraryEdit::Found { photos, .. } => photos.len(),
             _ => 0,
@@ -34,7 +34,7 @@ impl Action {
         let context = undoable_context();
         Ok(Self {
             files: edits.iter().map(files).sum::<usize>() as u64,
-            parts: parts::split(edits.iter().map(|edit| edit.encode_on(context)).collect()),
+            parts: batches::split(edits.iter().map(|edit| edit.encode_on(context)).collect()),
         })
     }
 
@@ -54,6 +54,6 @@ impl Action {
 
     /// The same for a caller that holds the lock against undoing.
     pub(crate) async fn write_locked(self, library: &Library, photos: u64) -> Result<Done> {
-        parts::write(library, self.parts, self.files.max(photos), photos).await
+        batches::write(library, self.parts, self.files.max(photos), photos).await
     }
 }

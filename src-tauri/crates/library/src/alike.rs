@@ -13,7 +13,7 @@ use std::collections::{BTreeSet, HashMap};
 use kinfolio_catalog::{
     ChangeError, FileHash, Kind, LibraryEdit, PhotoChange, PhotoFile, Role, Variant, View,
 };
-use kinfolio_core::copies::safety::Places;
+use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::reading::selection::known;
 use kinfolio_core::writing::submit::{Done, changes};
@@ -22,7 +22,7 @@ use kinfolio_stores::{OriginalStore, original_check};
 
 use crate::Library;
 use crate::action::Action;
-use crate::exposure::Share;
+use crate::link_exposure::Share;
 
 /// Most groups on one page.
 pub const GROUPS_MAX: usize = 500;
@@ -61,7 +61,7 @@ pub async fn groups(
         .tasks()
         .blocking(move || {
             let view = here.core().view();
-            let places = Places::of(here.core());
+            let places = CopyHolders::of(here.core());
             let alike = here
                 .core()
                 .projection()
@@ -130,7 +130,7 @@ pub async fn keep(
         return Err(LibraryError::BadChange(ChangeError::Nothing));
     }
     let count = 1 + others.len() as u64;
-    let places = Places::of(library.core());
+    let places = CopyHolders::of(library.core());
     let originals = library.core().stores().originals.clone();
     let merged = library
         .core()
@@ -159,7 +159,7 @@ pub(crate) struct Merged {
 /// Works that out, and changes nothing.
 pub(crate) fn merge(
     view: &View,
-    places: &Places,
+    places: &CopyHolders,
     originals: &OriginalStore,
     kept: FileHash,
     others: Vec<FileHash>,

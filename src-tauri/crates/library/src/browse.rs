@@ -7,7 +7,7 @@ use kinfolio_catalog::{
     DeviceId, FileHash, HistoryEntry, Kind, MonthCount, PhotoFile, TimelineRow, View, YearMonth,
 };
 use kinfolio_core::Core;
-use kinfolio_core::copies::safety::Places;
+use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::services::ByteStream;
 use kinfolio_pixels::playback;
@@ -160,7 +160,7 @@ pub struct Replica {
 /// The catalogue cannot be read.
 pub async fn replicas(library: &Library, id: FileHash) -> Result<Vec<Replica>> {
     let here = library.core().device();
-    let places = Places::of(library.core()).with_all_members();
+    let places = CopyHolders::of(library.core()).with_all_members();
     let copies = library
         .core()
         .read(move |view| places.copies(view, &id))
@@ -199,7 +199,7 @@ pub async fn replicas(library: &Library, id: FileHash) -> Result<Vec<Replica>> {
 /// # Errors
 /// The catalogue cannot be read.
 pub async fn left_in_place(library: &Library, id: FileHash) -> Result<Vec<DeviceId>> {
-    let places = Places::of(library.core());
+    let places = CopyHolders::of(library.core());
     library
         .core()
         .read(move |view| Ok(places.copies(view, &id)?.in_place))

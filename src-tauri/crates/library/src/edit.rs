@@ -5,16 +5,16 @@ use kinfolio_core::Core;
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::labels;
 use kinfolio_core::reading::selection::selected;
-use kinfolio_core::reading::whole_photos::WholePhotos;
+use kinfolio_core::reading::whole_photos::SelectedFiles;
 use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::changes;
 
 use crate::action::Action;
 use crate::albums::{self, AlbumSetting};
 use crate::error::EditError;
-use crate::{Library, exposure, fields, pictures};
+use crate::{Library, fields, link_exposure, pictures};
 
-pub use crate::exposure::Share;
+pub use crate::link_exposure::Share;
 pub use kinfolio_core::reading::selection::{PHOTOS_MAX, Selection};
 pub use kinfolio_core::writing::submit::{CommitState, Done};
 
@@ -34,7 +34,7 @@ pub async fn apply(
     let change = fields::checked(library, change)?;
     let change = as_known(library.core(), change).await?;
     feature_level::need(library.core(), change.level()).await?;
-    let WholePhotos { files, count } = affected(library, selection, &change).await?;
+    let SelectedFiles { files, count } = affected(library, selection, &change).await?;
     let files = library
         .core()
         .read(move |view| Ok(view.in_import_order(files)?))
@@ -67,7 +67,7 @@ pub async fn album(
             .collect(),
         ..SettingsChange::default()
     };
-    exposure::check(library, &[LibraryEdit::Settings(change)], share).await?;
+    link_exposure::check(library, &[LibraryEdit::Settings(change)], share).await?;
     albums::write(library, &name, settings).await
 }
 
@@ -76,8 +76,8 @@ async fn affected(
     library: &Library,
     selection: Selection,
     change: &PhotoChange,
-) -> Result<WholePhotos> {
-    let WholePhotos { files, count } = match change.adjustments {
+) -> Result<SelectedFiles> {
+    let SelectedFiles { files, count } = match change.adjustments {
         Some(adjustments) => pictures::adjustable(library, selection, adjustments).await?,
         None => selected(library.searcher(), selection).await?,
     };
@@ -89,7 +89,7 @@ async fn affected(
     } else {
         files
     };
-    Ok(WholePhotos { files, count })
+    Ok(SelectedFiles { files, count })
 }
 
 /// The change with its labels in the household's spelling.

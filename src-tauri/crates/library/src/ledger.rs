@@ -100,7 +100,7 @@ pub async fn status(library: &Library) -> Result<Status> {
         bucket: kinfolio_backup::status(library.backup()),
         proving: checkpoint::proving(library.core()),
         changing: large_changes::progress(library.core()),
-        indexing: rebuilding::index(library.core()).await?,
+        indexing: rebuilding::index_progress(library.core()).await?,
         features: feature_level::features(library.core()).await?,
         unknown_settings: library.core().settings().unknown.clone(),
         coming: library.core().copies().downloads.borrow().missing,

@@ -193,7 +193,7 @@ impl Opened {
             shows_hidden: true,
         };
         worker::start(&library, videos::Converting::default());
-        worker::start(&library, crate::purge::held::ReleasingPurges);
+        worker::start(&library, crate::purge::postponed::ReleasingPurges);
         // A short command reaches no other device, so it would take all of them for lost.
         if is_node {
             worker::start(&library, crate::household::removal::FinishingRemovals);

@@ -12,7 +12,7 @@ use kinfolio_catalog::{
 use kinfolio_core::Core;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::reading::selection::{Selection, resolve};
-use kinfolio_core::reading::whole_photos::WholePhotos;
+use kinfolio_core::reading::whole_photos::SelectedFiles;
 use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::{Done, changes};
 use kinfolio_messages::Message;
@@ -22,7 +22,7 @@ use kinfolio_stores::PreviewSize;
 
 use crate::Library;
 use crate::action::Action;
-use crate::exposure::Share;
+use crate::link_exposure::Share;
 
 /// The pictures in a selection, as the result of `keep` for each. Of files that belong together, only the one that
 /// lists show is adjusted.
@@ -51,7 +51,7 @@ pub(crate) async fn adjustable(
     library: &Library,
     selection: Selection,
     adjustments: Adjustments,
-) -> Result<WholePhotos> {
+) -> Result<SelectedFiles> {
     let with_pixels = move |photo: &PhotoFile| {
         let size = (photo.metadata.width, photo.metadata.height);
         let (width, height) = adjustments.size(size);
@@ -63,7 +63,7 @@ pub(crate) async fn adjustable(
     };
     let files = pictures(library, selection, with_pixels).await?;
     let count = files.len() as u64;
-    Ok(WholePhotos { files, count })
+    Ok(SelectedFiles { files, count })
 }
 
 /// Turns pictures by quarters clockwise, all or none, as one action. Videos and other files stay as they are.

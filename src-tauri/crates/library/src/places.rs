@@ -11,7 +11,7 @@ use kinfolio_search::folded;
 
 use crate::action::Action;
 use crate::error::EditError;
-use crate::exposure::Share;
+use crate::link_exposure::Share;
 use crate::{Library, albums};
 
 /// The own places by name.

@@ -5,15 +5,15 @@
 //! individually. So the user can tell a photo that other devices may still have from one that would
 //! be lost.
 
-pub(crate) mod held;
+pub(crate) mod postponed;
 
 use std::collections::BTreeSet;
 
 use kinfolio_catalog::{FileHash, LibraryEdit, View};
-use kinfolio_core::copies::safety::Places;
+use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::selection::{Selection, resolve};
-use kinfolio_core::reading::whole_photos::WholePhotos;
+use kinfolio_core::reading::whole_photos::SelectedFiles;
 use kinfolio_core::writing::purge_conflict;
 use kinfolio_core::writing::submit::{CommitState, Done, PHOTOS_PER_PAYLOAD, edit_context, send};
 use kinfolio_node::MemberStatus;
@@ -32,7 +32,7 @@ pub async fn purge(
     selection: Selection,
     last_copies: Vec<FileHash>,
 ) -> Result<Done> {
-    let WholePhotos { files, count } = resolve(library.searcher(), selection).await?;
+    let SelectedFiles { files, count } = resolve(library.searcher(), selection).await?;
     if files.is_empty() {
         return Ok(Done {
             settled: CommitState::Committed,
@@ -47,10 +47,10 @@ pub async fn purge(
         let count = last.len() as u64;
         return Err(EditError::LastCopy { count, id }.into());
     }
-    let done = if held::older_members(library)?.is_empty() {
+    let done = if postponed::older_members(library)?.is_empty() {
         record(library, &files).await?
     } else {
-        held::hold(&library.with_hidden(), files).await?
+        postponed::hold(&library.with_hidden(), files).await?
     };
     Ok(Done {
         photos: count,
@@ -88,7 +88,7 @@ pub struct Consequences {
 /// # Errors
 /// A photo is unknown or not in the trash, or the query is invalid.
 pub async fn consequences(library: &Library, selection: Selection) -> Result<Consequences> {
-    let WholePhotos { files, count } = resolve(library.searcher(), selection).await?;
+    let SelectedFiles { files, count } = resolve(library.searcher(), selection).await?;
     let away = purge_conflict::away(library.core());
     Ok(Consequences {
         photos: count,
@@ -99,7 +99,7 @@ pub async fn consequences(library: &Library, selection: Selection) -> Result<Con
 
 /// Those of `photos` with fewer than two known good copies. All of `photos` must be in the trash.
 async fn last_copies_of(library: &Library, mut photos: Vec<FileHash>) -> Result<Vec<FileHash>> {
-    let places = Places::of(library.core());
+    let places = CopyHolders::of(library.core());
     let look = move |catalog: &View| {
         for &id in &photos {
             if !catalog.photo(&id)?.is_some_and(|photo| photo.trashed) {

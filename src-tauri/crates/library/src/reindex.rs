@@ -60,7 +60,7 @@ pub async fn reindex(root: &Path, reporter: &Reporter) -> Result<Reindexed> {
             .is_none()
         {
             reporter.send_replace(
-                rebuilding::index(library.core())
+                rebuilding::index_progress(library.core())
                     .await?
                     .map(Rebuilding::Index),
             );

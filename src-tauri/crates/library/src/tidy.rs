@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashSet};
 
 use kinfolio_catalog::{Answer, FeatureLevel, FileHash, LibraryEdit, PhotoChange, View};
-use kinfolio_core::copies::safety::Places;
+use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::{Code, FeatureError, Result};
 use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::{Done, PHOTOS_PER_PAYLOAD};
@@ -11,7 +11,7 @@ use kinfolio_core::writing::submit::{Done, PHOTOS_PER_PAYLOAD};
 pub use kinfolio_tidy::{Card, Folder, Proposal, Reason, Step, version};
 
 use crate::action::Action;
-use crate::exposure::Share;
+use crate::link_exposure::Share;
 use crate::{Library, alike};
 
 /// What people answer.
@@ -143,7 +143,7 @@ impl Plan {
         for (kept, copies) in copies {
             let merged = alike::merge(
                 view,
-                &Places::of(library.core()),
+                &CopyHolders::of(library.core()),
                 &library.core().stores().originals,
                 kept,
                 copies,

@@ -11,7 +11,7 @@ use std::collections::HashSet;
 use kinfolio_catalog::{Action, ActionKind, EditId, FileHash, LibraryEdit, View};
 use kinfolio_core::Core;
 use kinfolio_core::copies::copy_counts::CopyCounts;
-use kinfolio_core::copies::safety::Places;
+use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::Result;
 use kinfolio_core::writing::large_changes;
 use kinfolio_core::writing::submit::{CommitState, edit_context, send};
@@ -155,7 +155,7 @@ pub struct Consequences {
 /// [`EditError::NothingToUndo`], or a catalogue that cannot be read.
 pub async fn consequences(library: &Library) -> Result<Consequences> {
     let device = library.core().device();
-    let places = Places::of(library.core());
+    let places = CopyHolders::of(library.core());
     // Usually the count shows that no original is lost. Then only purged ones must be searched for.
     let lost = library
         .core()

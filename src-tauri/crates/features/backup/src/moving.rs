@@ -11,7 +11,7 @@ use kinfolio_backup_branches::bucket_error;
 use kinfolio_backup_store::{Bucket, BucketError};
 use kinfolio_catalog::{Cursor, FileHash, Height};
 use kinfolio_core::backup_name::address_of;
-use kinfolio_core::copies::safety::Places;
+use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::Result;
 use kinfolio_core::services::ByteStream;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
@@ -179,7 +179,7 @@ async fn absent(
     ids: Vec<FileHash>,
 ) -> Result<(Vec<Candidate>, Awaited)> {
     let here = backup.clone();
-    let places = Places::of(backup);
+    let places = CopyHolders::of(backup);
     let look = backup.read(move |view| {
         let mut found = Vec::new();
         let mut awaited = Awaited::new();

@@ -12,7 +12,7 @@ mod catalog;
 mod continuation;
 mod gap;
 mod ledger;
-mod rest;
+mod salvage;
 mod unrecorded;
 
 use std::path::Path;
@@ -215,7 +215,7 @@ pub async fn restore(
     let ledger = restoring.finish(device.name).map_err(failed)?;
     let told = entries.next;
     let node = open_node(root, &bucket).await?;
-    let source = rest::Source {
+    let source = salvage::Source {
         root,
         node: &node,
         catalog: &made.catalog,

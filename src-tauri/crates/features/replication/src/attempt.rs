@@ -5,7 +5,7 @@ use std::sync::Arc;
 use futures_util::stream::{self, FuturesUnordered};
 use futures_util::{Stream, StreamExt};
 use kinfolio_catalog::{DeviceId, FileHash};
-use kinfolio_core::copies::safety::{Places, Safety};
+use kinfolio_core::copies::safety::{CopyHolders, Safety};
 use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::household::peers::within_reach;
 use kinfolio_node::Node;
@@ -99,7 +99,7 @@ pub(crate) fn is_paused(node: &Node) -> bool {
 /// Publishes how many bytes of these originals are missing. Their downloads count that down.
 pub(crate) async fn note_missing(replication: &Replication, ids: Vec<FileHash>) -> Result<()> {
     let originals = replication.stores().originals.clone();
-    let places = Places::of(replication);
+    let places = CopyHolders::of(replication);
     let sum = replication.read(move |view| {
         let mut bytes = 0_u64;
         for id in &ids {

@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use futures_util::{StreamExt, stream};
 use kinfolio_catalog::FileHash;
-use kinfolio_core::copies::safety::Places;
+use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::Result;
 use kinfolio_core::household::peers::within_reach;
 use kinfolio_node::{DeviceId, FetchError, INSPECTED_MAX};
@@ -168,7 +168,7 @@ impl Confirmed {
         let seen: Vec<_> = seen.collect();
         // The disk may have been removed since.
         let here = replication.copies().backup_place.connected_name();
-        let places = Places::of(replication);
+        let places = CopyHolders::of(replication);
         let look = replication.read(move |view| {
             let mut standing = BTreeSet::new();
             for (id, on) in seen {
@@ -194,7 +194,7 @@ impl Confirmed {
     }
 
     async fn holders(&self, replication: &Replication, ids: Vec<FileHash>) -> Result<Vec<Asked>> {
-        let places = Places::of(replication);
+        let places = CopyHolders::of(replication);
         let address = replication.copies().backup_place.name();
         let look = replication.read(move |catalog| {
             let mut asked = Vec::with_capacity(ids.len());

@@ -15,7 +15,7 @@ use kinfolio_common::files::{self, ignore_missing};
 use kinfolio_common::limits::{FREE_BYTES_MIN, INBOX_PATH_BYTES_MAX};
 use kinfolio_common::platform::System;
 use kinfolio_core::Core;
-use kinfolio_core::copies::safety::Places;
+use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::{Code, LibraryError};
 use kinfolio_core::writing::submit::send;
 use kinfolio_formats::endings::has_media_name;
@@ -115,7 +115,7 @@ impl Inbox {
                 .inbox_file(inbox.sender.id, path)
                 .map_err(io::Error::other)?
                 && !view.is_hidden(&file.photo).map_err(io::Error::other)?
-                && !Places::of(inbox.library.core())
+                && !CopyHolders::of(inbox.library.core())
                     .lacks_copy(view, &file.photo)
                     .map_err(io::Error::other)?
             {
@@ -145,7 +145,7 @@ impl Inbox {
                 ))
             };
             let mut all: BTreeMap<_, _> = local.filter_map(named).collect();
-            let places = Places::of(inbox.library.core());
+            let places = CopyHolders::of(inbox.library.core());
             for (rest, file) in inbox.below(view, path, usize::MAX)? {
                 match rest.split_once('/') {
                     _ if view.is_hidden(&file.photo).map_err(io::Error::other)? => {}

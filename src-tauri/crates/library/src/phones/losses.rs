@@ -6,7 +6,7 @@
 
 use kinfolio_catalog::{FileHash, LibraryEdit, SenderId, UploadNote, View};
 use kinfolio_core::copies::copy_counts;
-use kinfolio_core::copies::safety::Places;
+use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::Result;
 use kinfolio_core::writing::submit::send;
 
@@ -54,7 +54,7 @@ impl AppSession {
     /// # Errors
     /// The ledger cannot write.
     pub async fn note_returned_photos(self, library: &Library) -> Result<()> {
-        let places = Places::of(library.core());
+        let places = CopyHolders::of(library.core());
         let read = move |view: &View| {
             let mut notes = Vec::new();
             if view.synced(self.sender, self.reset_key())?.is_none() {
@@ -114,7 +114,7 @@ impl AppSession {
         if !has_losses {
             return Ok(Vec::new());
         }
-        let places = Places::of(library.core());
+        let places = CopyHolders::of(library.core());
         let read = move |view: &View| {
             let mut lost = Vec::new();
             for id in view.uploads(self.sender)? {

@@ -8,7 +8,7 @@ use kinfolio_catalog::{
     SenderId, Sha1, TakenSource, UploadNote, View,
 };
 use kinfolio_core::Core;
-use kinfolio_core::copies::safety::Places;
+use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::Result;
 use kinfolio_core::household::settings;
 use kinfolio_core::reading::{change_feed, labels, photo};
@@ -44,7 +44,7 @@ pub fn origin_of(core: &Core, grant: Grant) -> Origin {
 pub type Hashed = (PhotoFile, Sha1);
 
 /// Lost photos are left out. A phone must send them again, and must not take them for backed up.
-fn hashed(view: &View, places: &Places, ids: &[FileHash]) -> Result<Vec<Hashed>> {
+fn hashed(view: &View, places: &CopyHolders, ids: &[FileHash]) -> Result<Vec<Hashed>> {
     let mut found = Vec::new();
     for id in ids {
         if !view.is_hidden(id)? && !places.lacks_copy(view, id)? {
@@ -68,7 +68,7 @@ fn sent_by(view: &View, sender: SenderId) -> Result<Vec<FileHash>> {
 /// # Errors
 /// The catalogue cannot be read.
 pub async fn are_known(library: &Library, ids: Vec<FileHash>) -> Result<Vec<bool>> {
-    let places = Places::of(library.core());
+    let places = CopyHolders::of(library.core());
     library
         .core()
         .read(move |view| {
@@ -84,7 +84,7 @@ pub async fn are_known(library: &Library, ids: Vec<FileHash>) -> Result<Vec<bool
 /// # Errors
 /// The catalogue cannot be read.
 pub async fn with_sha1(library: &Library, beginnings: Vec<Vec<u8>>) -> Result<Vec<Vec<Hashed>>> {
-    let places = Places::of(library.core());
+    let places = CopyHolders::of(library.core());
     let read = move |view: &View| {
         beginnings
             .iter()
@@ -120,7 +120,7 @@ pub async fn list(
     from: usize,
     limit: usize,
 ) -> Result<(Vec<Hashed>, usize)> {
-    let places = Places::of(library.core());
+    let places = CopyHolders::of(library.core());
     let read = move |view: &View| {
         let all = sent_by(view, sender)?;
         let page: Vec<_> = all.iter().copied().skip(from).take(limit).collect();
@@ -149,7 +149,7 @@ pub struct Changes {
 pub async fn changes(library: &Library, sender: SenderId, since: u64) -> Result<Changes> {
     const PAGE: usize = 1000;
     let page = change_feed::since(library.core(), since, PAGE).await?;
-    let places = Places::of(library.core());
+    let places = CopyHolders::of(library.core());
     let read = move |view: &View| {
         let mut own = if page.more {
             Vec::new()

@@ -10,7 +10,7 @@ use super::Undone;
 use crate::Library;
 use crate::action;
 use crate::error::EditError;
-use crate::exposure::Share;
+use crate::link_exposure::Share;
 
 /// Most undos that can be redone.
 const DEPTH_MAX: usize = 50;

@@ -21,7 +21,7 @@ use kinfolio_edits::payload::{
 use kinfolio_edits::upload_note::UploadNote;
 
 use crate::CatalogError;
-use crate::rights::Rights;
+use crate::pending_rights::Rights;
 use crate::row::{HistoryKind, HistoryRow, PhotoRow, UnseenRow};
 use crate::state::{EditPosition, Verified};
 use crate::working::{WORKING_MAX, Working};

@@ -6,8 +6,8 @@ use kinfolio_chain::{Batch, Block, DeviceId, Height, Summary};
 use kinfolio_edits::ids::FileHash;
 use redb::{Durability, WriteTransaction};
 
+use crate::pending_rights::Rights;
 use crate::replay::BlockReplay;
-use crate::rights::Rights;
 use crate::storage::{Layers, ReadableTable};
 use crate::writing::Tables;
 use crate::{Applied, Catalog, CatalogError, Inner, compaction, pending, tables};

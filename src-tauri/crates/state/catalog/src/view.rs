@@ -5,13 +5,13 @@
 
 mod adoption;
 mod changes;
-mod content;
 mod month;
 mod pending;
 mod people;
 mod place_consent;
 mod undoing;
 mod whole_photos;
+mod withheld_files;
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -7,9 +7,9 @@
 
 mod commit;
 mod follow;
-mod lag;
 mod naming;
 mod spelling;
+mod stale_results;
 pub mod stored;
 mod trial;
 mod writer;

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use futures_util::TryStreamExt;
 use kinfolio_catalog::{DeviceId, FileHash, PhotoFile, Role, View};
-use kinfolio_core::copies::safety::Places;
+use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::cache_invalidation::Position;
 use kinfolio_formats::hash::Hash;
@@ -299,7 +299,8 @@ fn can_do_without(exporter: &Exporter, view: &View, id: FileHash, copy: &Path) -
         return Err(ExportError::LeftAlone(copy.to_owned(), messages::LAST_GOOD_COPY).into());
     }
     // A file in place was hashed above.
-    Ok(exporter.stores().originals.can_read(&id) || !Places::of(exporter).lacks_copy(view, &id)?)
+    Ok(exporter.stores().originals.can_read(&id)
+        || !CopyHolders::of(exporter).lacks_copy(view, &id)?)
 }
 
 /// Whether the template gives a file this path, with any number. A purged photo has none, because its file there may be

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use jiff::Timestamp;
 use kinfolio_catalog::{FileHash, View};
 use kinfolio_core::copies::copy_counts;
-use kinfolio_core::copies::safety::{Absent, Copies, Place, Places, Safety};
+use kinfolio_core::copies::safety::{Absent, Copies, CopyHolders, Place, Safety};
 use kinfolio_core::error::Result;
 use kinfolio_core::services::{BackupCopies, Presence};
 use kinfolio_environment::{now_ms, threads};
@@ -21,7 +21,7 @@ type Question = (FileHash, u64, oneshot::Sender<bool>);
 
 /// The household's copies during one check. Its methods block.
 pub(super) struct CurrentCopies {
-    places: Places,
+    places: CopyHolders,
     backup: Presence,
     questions: mpsc::UnboundedSender<Question>,
     absent: RefCell<Vec<Absent>>,
@@ -42,7 +42,7 @@ pub(super) async fn with_current(
     }
     let (questions, mut asked) = mpsc::unbounded_channel();
     let copies = CurrentCopies {
-        places: Places::of(&ingest),
+        places: CopyHolders::of(&ingest),
         backup: presence.clone(),
         questions,
         absent: RefCell::default(),

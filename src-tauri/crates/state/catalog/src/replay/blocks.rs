@@ -7,7 +7,7 @@ use kinfolio_edits::payload::EditContext;
 
 use super::{EditOrigin, Replay};
 use crate::FileHash;
-use crate::rights::Rights;
+use crate::pending_rights::Rights;
 use crate::state::EditPosition;
 use crate::writing::Tables;
 use crate::{CatalogError, tables};

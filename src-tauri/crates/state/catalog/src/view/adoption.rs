@@ -10,7 +10,7 @@ use kinfolio_edits::settings::SettingsChange;
 
 use super::View;
 use crate::CatalogError;
-use crate::rights::split;
+use crate::pending_rights::split;
 
 pub use privacy::{Extent, Privacy};
 

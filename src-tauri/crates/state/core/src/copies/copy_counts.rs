@@ -12,7 +12,7 @@ use tokio::time::{Instant, sleep};
 use crate::Core;
 use crate::backup_name::address_of;
 use crate::copies::safety::{
-    Absent, Copies, Places, Recent, Safety, SafetyCounter, SafetyCounts, Sightings,
+    Absent, Copies, CopyHolders, Recent, Safety, SafetyCounter, SafetyCounts, Sightings,
 };
 use crate::error::{IoContext, Result};
 use crate::household::settings;
@@ -122,7 +122,7 @@ pub struct InBucket {
 
 impl CopyCounts {
     /// Counts all originals by their records.
-    fn of(view: &View, places: &Places, empty: &Self, here: DeviceId) -> Result<Self> {
+    fn of(view: &View, places: &CopyHolders, empty: &Self, here: DeviceId) -> Result<Self> {
         let mut counts = empty.clone();
         let mut safety = SafetyCounter::default();
         places.visit(view, |original, copies| {
@@ -314,7 +314,7 @@ pub async fn count(core: &Core) -> Result<Option<Duration>> {
     };
     let revision = core.projection().view().revision();
     let place = &*core.copies().backup_place;
-    let mut places = Places::of(core);
+    let mut places = CopyHolders::of(core);
     let of = Subject {
         revision,
         bucket: name.clone(),

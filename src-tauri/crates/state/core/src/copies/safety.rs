@@ -1,5 +1,5 @@
 //! The one answer to "is this photo safe?". Everything that reassures someone or lets go of a copy asks
-//! [`Places::copies`] for one original, or [`Places::visit`] for all.
+//! [`CopyHolders::copies`] for one original, or [`CopyHolders::visit`] for all.
 
 mod sightings;
 
@@ -22,7 +22,7 @@ pub use sightings::{Absent, Place, UNSEEN_DAYS_MAX};
 pub(crate) use sightings::{Recent, Sightings};
 
 /// The places in which a copy counts at this moment.
-pub struct Places {
+pub struct CopyHolders {
     core: Core,
     here: DeviceId,
     /// A restored device assumes that the other members are lost, and has not recorded its own copies yet.
@@ -91,7 +91,7 @@ pub(crate) struct SafetyCounter {
     whole_photos: HashMap<FileHash, (Risk, bool)>,
 }
 
-impl Places {
+impl CopyHolders {
     /// The current members and backups.
     pub fn of(core: &Core) -> Self {
         let status = core.node().status();
@@ -400,7 +400,7 @@ pub async fn resolve(core: &Core, mut query: Query) -> Result<Query> {
     if !query.asks_for_safety() {
         return Ok(query);
     }
-    let places = Places::of(core);
+    let places = CopyHolders::of(core);
     let resolved = core.read(move |view| {
         let mut photos = Vec::new();
         places.visit(view, |original, copies| {

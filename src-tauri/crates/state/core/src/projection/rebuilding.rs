@@ -28,7 +28,7 @@ pub enum Rebuilding {
 pub type Reporter = watch::Sender<Option<Rebuilding>>;
 
 /// The progress of the search index, if it is far behind the catalogue.
-pub async fn index(core: &Core) -> Result<Option<Progress>> {
+pub async fn index_progress(core: &Core) -> Result<Option<Progress>> {
     let here = core.clone();
     let read = core.read(move |view| Ok(here.projection().index.progress(view)?));
     Ok(read.await?.map(|(done, of)| Progress { done, of }))

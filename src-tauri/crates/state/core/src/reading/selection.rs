@@ -6,7 +6,7 @@ use kinfolio_catalog::{FileHash, View};
 
 use crate::error::{LibraryError, Result};
 use crate::reading::query::{self, Searcher};
-use crate::reading::whole_photos::{self, WholePhotos};
+use crate::reading::whole_photos::{self, SelectedFiles};
 
 /// Most photos that a request may list, and that always change in one block.
 pub const PHOTOS_MAX: usize = 100_000;
@@ -44,14 +44,14 @@ impl Selection {
 }
 
 /// As [`selected`], for work that takes at most [`PHOTOS_MAX`] files.
-pub async fn resolve(searcher: &Searcher, selection: Selection) -> Result<WholePhotos> {
+pub async fn resolve(searcher: &Searcher, selection: Selection) -> Result<SelectedFiles> {
     let whole_photos = selected(searcher, selection).await?;
     too_many(whole_photos.files.len() as u64)?;
     Ok(whole_photos)
 }
 
 /// The files of a selection, and the number of photos that people see in it.
-pub async fn selected(searcher: &Searcher, selection: Selection) -> Result<WholePhotos> {
+pub async fn selected(searcher: &Searcher, selection: Selection) -> Result<SelectedFiles> {
     let is_of_whole_photos = selection.is_of_whole_photos();
     let mut photos = match selection {
         Selection::Query {
@@ -75,7 +75,7 @@ pub async fn selected(searcher: &Searcher, selection: Selection) -> Result<Whole
         return whole_photos::of(searcher, photos).await;
     }
     let count = photos.len() as u64;
-    Ok(WholePhotos {
+    Ok(SelectedFiles {
         files: photos,
         count,
     })

@@ -34,7 +34,7 @@ pub async fn of_file(core: &Core, id: FileHash) -> Result<WholePhoto> {
 }
 
 /// Some photos, with all of their files.
-pub struct WholePhotos {
+pub struct SelectedFiles {
     /// All their files, each once.
     pub files: Vec<FileHash>,
     /// The number of whole photos.
@@ -42,7 +42,7 @@ pub struct WholePhotos {
 }
 
 /// The photos to which these files belong.
-pub async fn of(core: &Core, photos: Vec<FileHash>) -> Result<WholePhotos> {
+pub async fn of(core: &Core, photos: Vec<FileHash>) -> Result<SelectedFiles> {
     let read = move |view: &View| {
         let mut met = HashSet::with_capacity(photos.len());
         let mut files = Vec::with_capacity(photos.len());
@@ -55,7 +55,7 @@ pub async fn of(core: &Core, photos: Vec<FileHash>) -> Result<WholePhotos> {
             let whole_photo = view.files_of_photo(&photo)?;
             files.extend(whole_photo.into_iter().filter(|file| met.insert(*file)));
         }
-        Ok(WholePhotos { files, count })
+        Ok(SelectedFiles { files, count })
     };
     core.read(read).await
 }
