@@ -40,3 +40,25 @@ fn the_replaced_recovery_key_is_the_current_one() {
     let printed = THIRD.stored().json(["recovery-key"]);
     assert_eq!(printed["recovery_key"], THIRD.text("recovery.key").trim());
 }
+
+#[test]
+fn the_catalogue_is_converted_with_all_its_rows() {
+    // What the released program reports for this library.
+    const STATE_HASH: &str = "b993a9c2c11675917243c1a811f51b3127369f881fbf551656e1c5548e643867";
+    let home = THIRD.stored();
+    let folder = home.root().join("catalog");
+    // A rebuild would delete the whole folder.
+    std::fs::write(folder.join("marker"), "").unwrap();
+    std::fs::write(
+        folder.join("catalog.converted"),
+        "from an interrupted start",
+    )
+    .unwrap();
+
+    home.run(["tags"]).succeeded();
+    assert!(folder.join("marker").exists());
+    assert!(!folder.join("catalog.converted").exists());
+    let rebuilt = home.json(["reindex"]);
+    assert_eq!(rebuilt["state_hash_before"], STATE_HASH);
+    assert_eq!(rebuilt["state_hash_after"], STATE_HASH);
+}

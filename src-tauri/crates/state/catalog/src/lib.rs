@@ -16,6 +16,7 @@ mod hash;
 mod household;
 mod labels;
 mod listing;
+mod migration;
 mod pending;
 mod pending_rights;
 mod photo_rows;
@@ -175,7 +176,7 @@ impl Catalog {
             source,
         })?;
         let path = dir.join(FILE);
-        let mut database = open_sound(&path)?;
+        let mut database = migration::open(&path)?;
         let next = Self::prepare(&database, &path, supports)?;
         if compaction::run_if_requested(&mut database, &path).is_err() {
             // After an error, redb refuses to write until the file is opened again.

@@ -12,6 +12,7 @@ use super::{Key, TableDefinition, open_to_read, open_to_write};
 
 type RawTable<'t> = Layered<redb::Table<'t, Raw, Raw>>;
 type Insert = fn(&mut RawTable<'_>, &[u8], &[u8]) -> Result<bool>;
+type ReadTyped = fn(&ReadTransaction, &str, &mut PortableWriter<'_>) -> Result<(), TableError>;
 
 /// A [`TableDefinition`] without its types, so that tables can be listed. It ignores the pending layer.
 pub(crate) struct AnyTable {
@@ -19,15 +20,17 @@ pub(crate) struct AnyTable {
     layers: LayerNames,
     append_portable_key: fn(&[u8], &mut Vec<u8>),
     insert_portable: Insert,
+    read_typed: ReadTyped,
 }
 
-impl<K: Key, V: Value + 'static> TableDefinition<K, V> {
+impl<K: Key + redb::Key, V: Value + 'static> TableDefinition<K, V> {
     pub(crate) const fn untyped(&self) -> AnyTable {
         AnyTable {
             name: self.name,
             layers: self.layers,
             append_portable_key: append_portable_key::<K>,
             insert_portable: insert_portable::<K, V>,
+            read_typed: read_typed::<K, V>,
         }
     }
 }
@@ -42,6 +45,15 @@ impl AnyTable {
             table: open_to_write(transaction, self.layers, false)?,
             insert: self.insert_portable,
         })
+    }
+
+    /// Copies the table from a file in which its keys have redb's own types.
+    pub(crate) fn copy_from_typed(
+        &self,
+        from: &ReadTransaction,
+        to: &WriteTransaction,
+    ) -> Result<(), TableError> {
+        (self.read_typed)(from, self.name, &mut self.create(to)?)
     }
 
     /// Deletes the table. Returns whether it existed.
@@ -81,6 +93,22 @@ impl PortableWriter<'_> {
         (self.insert)(&mut self.table, key, value)?;
         Ok(())
     }
+}
+
+fn read_typed<K: redb::Key + 'static, V: Value + 'static>(
+    transaction: &ReadTransaction,
+    name: &str,
+    writer: &mut PortableWriter<'_>,
+) -> Result<(), TableError> {
+    let table = transaction.open_table(redb::TableDefinition::<K, V>::new(name))?;
+    for row in redb::ReadableTable::iter(&table)? {
+        let (key, value) = row?;
+        writer.insert(
+            K::as_bytes(&key.value()).as_ref(),
+            V::as_bytes(&value.value()).as_ref(),
+        )?;
+    }
+    Ok(())
 }
 
 fn append_portable_key<K: Key>(mut stored: &[u8], portable: &mut Vec<u8>) {

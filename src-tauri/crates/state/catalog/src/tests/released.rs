@@ -9,7 +9,7 @@ use crate::{Catalog, FILE, tables};
 const RELEASED_META: TableDefinition<'_, &str, u64> = TableDefinition::new("meta");
 
 #[test]
-fn the_file_of_a_released_version_requires_a_rebuild() {
+fn a_released_file_that_lacks_tables_requires_a_rebuild() {
     let dir = tempfile::tempdir().unwrap();
     let database = Database::create(dir.path().join(FILE)).unwrap();
     let transaction = database.begin_write().unwrap();
@@ -22,7 +22,7 @@ fn the_file_of_a_released_version_requires_a_rebuild() {
 
     let error = Catalog::open(dir.path()).err().unwrap();
     assert!(error.wants_rebuild(), "{error}");
-    assert!(error.to_string().contains("it has format 32"), "{error}");
+    assert_eq!(dir.path().read_dir().unwrap().count(), 1);
 }
 
 #[test]
