@@ -40,7 +40,6 @@ mod hidden;
 mod household;
 mod immich;
 mod in_place;
-mod items;
 mod joined;
 mod keeping;
 mod kill;
@@ -100,5 +99,6 @@ mod videos;
 mod voter;
 mod watched;
 mod webdav;
+mod whole_photos;
 
 harness::link_kinfolio!();
