@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::Path;
 
+use harness::disk::Disk;
 use harness::house;
 use harness::library::{Household, Ran, ran};
 use harness::pictures::{put, small};
@@ -237,5 +238,53 @@ fn a_photo_that_is_hidden_leaves_the_folder_although_its_list_was_damaged() {
             .map(|name| out.join("1985/1985-01").join(name).exists());
         assert_eq!(left, [false, false, true], "{rest:?}");
         assert!(given.exists(), "{rest:?}");
+    }
+}
+
+fn rename_an_album_by_case(home: &Household, out: &Path) {
+    let names = |folder: &Path| {
+        let entries = folder.read_dir().unwrap();
+        let mut names: Vec<_> = entries
+            .map(|entry| entry.unwrap().file_name().into_string().unwrap())
+            .collect();
+        names.retain(|name| !name.starts_with('.'));
+        names.sort();
+        names.join(" ")
+    };
+    home.json(["edit", "a.png", "b.png", "c.png", "--add-album", "crete"]);
+    let _node = home.serve();
+    home.json([
+        "export",
+        "--keep-updated",
+        "--template={album}/{name}",
+        "--to",
+        &out.to_string_lossy(),
+    ]);
+
+    home.json(["albums", "rename", "crete", "Crete"]);
+    house::settle();
+    assert_eq!(names(out), "Crete");
+    assert_eq!(
+        names(&out.join("Crete")),
+        "a.png a.png.xmp b.png b.png.xmp c.png c.png.xmp"
+    );
+
+    // The files are still Kinfolio's own.
+    home.json(["edit", "a.png", "b.png", "--trash", "on"]);
+    house::settle();
+    assert_eq!(names(&out.join("Crete")), "c.png c.png.xmp");
+}
+
+#[test]
+fn an_album_that_is_renamed_by_case_keeps_its_files() {
+    let home = library();
+    rename_an_album_by_case(&home, &home.folder("out"));
+}
+
+#[test]
+fn system_an_album_that_is_renamed_by_case_keeps_its_files_on_a_disk_that_ignores_case() {
+    let home = library();
+    if let Some(disk) = Disk::exfat(&home.folder("disk")) {
+        rename_an_album_by_case(&home, &disk.at().join("out"));
     }
 }

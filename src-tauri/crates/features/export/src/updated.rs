@@ -2,6 +2,7 @@
 //! trashed photos are not in them, nor the files that may contain a hidden one.
 //! The list is this device's own, because paths mean nothing on others.
 
+mod letter_case;
 mod own_files;
 mod tree;
 

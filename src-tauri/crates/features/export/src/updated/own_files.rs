@@ -20,6 +20,7 @@ use kinfolio_core::folder::files::AppendLog;
 use kinfolio_formats::xmp::checksum::is_unchanged;
 use kinfolio_stores::file_check::hash;
 
+use super::letter_case;
 use crate::ExportError;
 use crate::details::beside;
 use crate::messages;
@@ -199,6 +200,26 @@ impl OwnFiles {
         }
         fs::create_dir_all(whole.parent().unwrap_or(&self.root)).doing("write", &whole)?;
         Ok(true)
+    }
+
+    /// Lists a file under its `new` path, if the disk takes that for the `old` one. Releasing the old path would then
+    /// delete the only file.
+    pub(super) fn follow_case(
+        &mut self,
+        photo: FileHash,
+        old: &Path,
+        new: &Path,
+        content: FileHash,
+    ) -> Result<()> {
+        let whole = self.root.join(old);
+        if !letter_case::are_one_file(&self.root, old, new).doing("read", &whole)? {
+            return Ok(());
+        }
+        self.expect_disk()?;
+        self.expect_no_link(&whole)?;
+        letter_case::respell(&self.root, old, new);
+        self.record((photo, new.to_owned(), Some(content)))?;
+        self.record((photo, old.to_owned(), None))
     }
 
     /// Deletes a file with the folders that become empty, unless somebody has changed it.

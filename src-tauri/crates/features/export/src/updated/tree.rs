@@ -184,6 +184,8 @@ impl Tree {
         hash.update(sidecar.as_bytes());
         let content = hash.id();
         let sidecars = Vec::from_iter(paths.iter().filter(|_| !is_notes).map(|path| beside(path)));
+        self.follow_case(exporter, id, [&paths[..], &sidecars].concat())
+            .await?;
         let is_current = move |path: &Path, old| {
             paths
                 .iter()
@@ -209,6 +211,32 @@ impl Tree {
             }
         }
         Ok(())
+    }
+
+    /// Keeps the files of a photo whose `wanted` paths have changed only in upper and lower case. A file in place keeps
+    /// its path, by which it is protected.
+    async fn follow_case(
+        &self,
+        exporter: &Exporter,
+        photo: FileHash,
+        wanted: Vec<PathBuf>,
+    ) -> Result<()> {
+        let own = self.own.clone();
+        let root = self.root.clone();
+        let in_place = exporter.stores().in_place.clone();
+        let follow = move || {
+            let mut own = own.lock();
+            for (old, content) in own.of(&photo) {
+                if wanted.contains(&old) || in_place.at(&root.join(&old)).is_some() {
+                    continue;
+                }
+                for new in &wanted {
+                    own.follow_case(photo, &old, new, content)?;
+                }
+            }
+            Ok(())
+        };
+        exporter.tasks().blocking(follow).await
     }
 
     /// A file to write, with its whole path. `None` if something is there already.
