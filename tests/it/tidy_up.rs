@@ -206,3 +206,38 @@ fn an_imported_track_gives_a_place_to_a_photo_without_one() {
         ["track", "Chania, Crete, Greece"]
     );
 }
+
+#[test]
+fn a_copy_of_the_same_size_is_trashed_only_if_its_picture_data_is_equal() {
+    for (is_retouched, trashed) in [(false, 1), (true, 0)] {
+        let home = Household::found();
+        for folder in ["2009", "Again"] {
+            let mut picture = image::GrayImage::from_fn(800, 608, |x, y| {
+                let wave = (f64::from(x) / 70.0 + f64::from(x * y) / 30_000.0).sin();
+                image::Luma([(128.0 + 100.0 * wave) as u8])
+            });
+            if is_retouched && folder == "Again" {
+                picture.get_pixel_mut(400, 300).0[0] ^= 0x40;
+            }
+            let path = home.folder(&format!("Photos/{folder}/IMG_0412.jpg"));
+            put(&path, b"");
+            picture.save(&path).unwrap();
+            let software = format!("-Software={folder}");
+            crate::sidecars::exiftool(
+                &[
+                    "-overwrite_original",
+                    "-Make=Canon",
+                    "-Model=EOS",
+                    &software,
+                ],
+                &path,
+            );
+        }
+        import(&home, &[]);
+        assert_eq!(proposals(&home, "copies").len(), 1);
+
+        home.json(["tidy", "copies", "--accept"]);
+        home.finds("is:trashed", trashed);
+        assert_eq!(proposals(&home, "copies").len(), 0);
+    }
+}

@@ -1,5 +1,7 @@
 //! Accepts and dismisses proposals. However many they are, that is one action with one undo.
 
+mod comparison;
+
 use std::collections::{BTreeMap, HashSet};
 
 use kinfolio_catalog::{Answer, FeatureLevel, FileHash, LibraryEdit, PhotoChange, View};
@@ -13,6 +15,7 @@ pub use kinfolio_tidy::{Card, Folder, Proposal, Reason, Step, version};
 use crate::action::Action;
 use crate::link_exposure::Share;
 use crate::{Library, alike};
+use comparison::{Comparison, compare};
 
 /// What people answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,7 +62,7 @@ impl FeatureError for TidyError {
 pub struct Plan {
     /// The edits.
     edits: Vec<LibraryEdit>,
-    /// The names of the copies that stay, because the better photo's original is lost or damaged.
+    /// The names of the copies that stay, because the better photo's original is lost, damaged or another picture.
     pub stayed: Vec<String>,
     photos: HashSet<FileHash>,
 }
@@ -128,7 +131,14 @@ impl Plan {
                 }
                 Step::Ask => continue,
                 Step::MergeInto(kept) => {
-                    copies.entry(kept).or_default().push(id);
+                    match compare(view, &library.core().stores().originals, id, kept)? {
+                        Comparison::Copy => copies.entry(kept).or_default().push(id),
+                        Comparison::Unknown { name } => self.stayed.push(name),
+                        Comparison::Different { name } => {
+                            self.stayed.push(name);
+                            self.push(vec![id], answered(false));
+                        }
+                    }
                     continue;
                 }
                 Step::PutAway if decision.verdict == Verdict::Trash => change.trash = Some(true),

@@ -6,6 +6,8 @@ use std::borrow::Cow;
 const MAX_SEGMENTS: usize = 512;
 const START_OF_SCAN: u8 = 0xDA;
 const END_OF_IMAGE: u8 = 0xD9;
+const ADOBE: u8 = 0xEE;
+const COMMENT: u8 = 0xFE;
 const SEQUENTIAL_FRAMES: [u8; 2] = [0xC0, 0xC1];
 
 /// The marker and content of each segment before the first scan, up to the first damaged one.
@@ -25,6 +27,28 @@ pub fn segments(bytes: &[u8]) -> impl Iterator<Item = (u8, &[u8])> {
         Some((*marker, body))
     };
     std::iter::from_fn(next).take(MAX_SEGMENTS)
+}
+
+/// Whether two JPEGs differ only in their metadata. What follows the picture, such as a depth map, must be equal too.
+pub fn have_same_picture(one: &[u8], other: &[u8]) -> bool {
+    picture_data(one).is_some_and(|one| Some(one) == picture_data(other))
+}
+
+/// The segments that decide about the pixels and their colours, and then everything from the first scan on.
+fn picture_data(bytes: &[u8]) -> Option<Vec<(u8, &[u8])>> {
+    let mut rest = bytes.strip_prefix(b"\xff\xd8")?;
+    let mut data = Vec::new();
+    for (marker, body) in segments(bytes) {
+        let is_metadata = matches!(marker, 0xE0..=0xEF | COMMENT);
+        let is_about_colours = marker == ADOBE || body.starts_with(b"ICC_PROFILE\0");
+        if !is_metadata || is_about_colours {
+            data.push((marker, body));
+        }
+        rest = &at_marker(rest)[4 + body.len()..];
+    }
+    let scans = at_marker(rest).strip_prefix(&[0xFF, START_OF_SCAN])?;
+    data.push((START_OF_SCAN, scans));
+    Some(data)
 }
 
 /// The same JPEG without stray bytes between the segments before the first scan.
@@ -106,6 +130,24 @@ mod tests {
         ] {
             assert_eq!(segments(broken).count(), 0);
         }
+    }
+
+    #[test]
+    fn only_metadata_may_differ_in_the_same_picture() {
+        let jpeg = |head: &[u8], scan: &[u8]| [b"\xff\xd8", head, b"\xff\xda", scan].concat();
+        let is_same =
+            |head, scan| have_same_picture(&jpeg(b"\xff\xdb\0\x03a", b"xy"), &jpeg(head, scan));
+        assert!(is_same(
+            b"\xff\xe1\0\x03e\xff\xdb\0\x03a\xff\xfe\0\x03c",
+            b"xy"
+        ));
+        assert!(!is_same(b"\xff\xdb\0\x03a", b"xz"));
+        assert!(!is_same(b"\xff\xdb\0\x03b", b"xy"));
+        assert!(!is_same(
+            b"\xff\xe2\0\x0eICC_PROFILE\0\xff\xdb\0\x03a",
+            b"xy"
+        ));
+        assert!(!have_same_picture(b"\xff\xd8", b"\xff\xd8"));
     }
 
     #[test]
