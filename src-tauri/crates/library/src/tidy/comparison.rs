@@ -6,7 +6,7 @@ use std::fs;
 use kinfolio_catalog::{FileHash, PhotoFile, View};
 use kinfolio_common::limits::DECODED_FILE_BYTES_MAX;
 use kinfolio_core::error::Result;
-use kinfolio_formats::containers::jpeg::have_same_picture;
+use kinfolio_formats::containers::jpeg::has_picture_of;
 use kinfolio_formats::hash::Hash;
 use kinfolio_stores::OriginalStore;
 
@@ -34,7 +34,7 @@ pub(super) fn compare(
         return Ok(Comparison::Copy);
     }
     Ok(match read(originals, &copy).zip(read(originals, &kept)) {
-        Some((one, other)) if have_same_picture(&one, &other) => Comparison::Copy,
+        Some((copied, original)) if has_picture_of(&original, &copied) => Comparison::Copy,
         Some(_) => Comparison::Different { name: copy.name },
         None => Comparison::Unknown { name: copy.name },
     })

@@ -29,26 +29,31 @@ pub fn segments(bytes: &[u8]) -> impl Iterator<Item = (u8, &[u8])> {
     std::iter::from_fn(next).take(MAX_SEGMENTS)
 }
 
-/// Whether two JPEGs differ only in their metadata. What follows the picture, such as a depth map, must be equal too.
-pub fn have_same_picture(one: &[u8], other: &[u8]) -> bool {
-    picture_data(one).is_some_and(|one| Some(one) == picture_data(other))
+/// Whether `original` has all of `copy` except its metadata. That includes what follows the picture, such as a depth
+/// map. The original may have more of that.
+pub fn has_picture_of(original: &[u8], copy: &[u8]) -> bool {
+    let (Some(all), Some(copied)) = (scans(original), scans(copy)) else {
+        return false;
+    };
+    all.starts_with(copied) && picture_segments(original).eq(picture_segments(copy))
 }
 
-/// The segments that decide about the pixels and their colours, and then everything from the first scan on.
-fn picture_data(bytes: &[u8]) -> Option<Vec<(u8, &[u8])>> {
-    let mut rest = bytes.strip_prefix(b"\xff\xd8")?;
-    let mut data = Vec::new();
-    for (marker, body) in segments(bytes) {
+/// The segments that decide about the pixels and their colours.
+fn picture_segments(bytes: &[u8]) -> impl Iterator<Item = (u8, &[u8])> {
+    segments(bytes).filter(|&(marker, body)| {
         let is_metadata = matches!(marker, 0xE0..=0xEF | COMMENT);
         let is_about_colours = marker == ADOBE || body.starts_with(b"ICC_PROFILE\0");
-        if !is_metadata || is_about_colours {
-            data.push((marker, body));
-        }
+        !is_metadata || is_about_colours
+    })
+}
+
+/// Everything after the marker of the first scan.
+fn scans(bytes: &[u8]) -> Option<&[u8]> {
+    let mut rest = bytes.strip_prefix(b"\xff\xd8")?;
+    for (_, body) in segments(bytes) {
         rest = &at_marker(rest)[4 + body.len()..];
     }
-    let scans = at_marker(rest).strip_prefix(&[0xFF, START_OF_SCAN])?;
-    data.push((START_OF_SCAN, scans));
-    Some(data)
+    at_marker(rest).strip_prefix(&[0xFF, START_OF_SCAN])
 }
 
 /// The same JPEG without stray bytes between the segments before the first scan.
@@ -136,18 +141,19 @@ mod tests {
     fn only_metadata_may_differ_in_the_same_picture() {
         let jpeg = |head: &[u8], scan: &[u8]| [b"\xff\xd8", head, b"\xff\xda", scan].concat();
         let is_same =
-            |head, scan| have_same_picture(&jpeg(b"\xff\xdb\0\x03a", b"xy"), &jpeg(head, scan));
+            |head, scan| has_picture_of(&jpeg(b"\xff\xdb\0\x03a", b"xy"), &jpeg(head, scan));
         assert!(is_same(
             b"\xff\xe1\0\x03e\xff\xdb\0\x03a\xff\xfe\0\x03c",
             b"xy"
         ));
         assert!(!is_same(b"\xff\xdb\0\x03a", b"xz"));
+        assert!(!is_same(b"\xff\xdb\0\x03a", b"xy and a depth map"));
         assert!(!is_same(b"\xff\xdb\0\x03b", b"xy"));
         assert!(!is_same(
             b"\xff\xe2\0\x0eICC_PROFILE\0\xff\xdb\0\x03a",
             b"xy"
         ));
-        assert!(!have_same_picture(b"\xff\xd8", b"\xff\xd8"));
+        assert!(!has_picture_of(b"\xff\xd8", b"\xff\xd8"));
     }
 
     #[test]
