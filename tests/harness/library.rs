@@ -602,7 +602,7 @@ pub fn eventually<T>(what: &str, look: impl FnMut() -> Option<T>) -> T {
 /// # Panics
 /// It sees nothing.
 #[track_caller]
-pub(crate) fn once_settled<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
+pub fn once_settled<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
     if !house::is_story() {
         return eventually(what, look);
     }

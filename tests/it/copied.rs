@@ -6,7 +6,7 @@ use std::process::Command;
 
 use harness::house;
 use harness::http::Client;
-use harness::library::{Household, Node, eventually, ran};
+use harness::library::{Household, Node, eventually, once_settled, ran};
 use harness::three::Three;
 use serde_json::{Value, json};
 
@@ -49,12 +49,15 @@ fn log_of(home: &Household) -> String {
 /// Settles, and expects that all devices that run agree, vote, and have nothing pending.
 fn well(three: &Three) {
     house::settle();
-    let all = (0..3).filter(|&n| three.nodes[n].is_some());
-    let all: Vec<_> = all.map(|n| three.ledger(n)).collect();
-    let good = |one: &Value| {
-        one["standing"] == "good" && one["pending"] == 0 && one["tip"] == all[0]["tip"]
-    };
-    assert!(all.iter().all(good), "{all:?}");
+    // The first scrub of a real program writes a block after some seconds, which can come between two of these answers.
+    once_settled("all devices vote and agree", || {
+        let all = (0..3).filter(|&n| three.nodes[n].is_some());
+        let all: Vec<_> = all.map(|n| three.ledger(n)).collect();
+        let good = |one: &Value| {
+            one["standing"] == "good" && one["pending"] == 0 && one["tip"] == all[0]["tip"]
+        };
+        all.iter().all(good).then_some(())
+    });
 }
 
 #[test]
