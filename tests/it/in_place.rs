@@ -230,7 +230,7 @@ fn changed_and_deleted_files_come_back_and_a_new_version_stays_hidden() {
     let version = picture(changed.path.clone(), 4);
     fs::remove_file(&deleted.path).unwrap();
     let node = home.serve();
-    house::settle();
+    house::advance(seconds(10));
     for one in [&changed, &deleted] {
         assert_eq!(fs::read(home.blob(&one.id)).unwrap(), one.bytes);
     }
@@ -260,8 +260,10 @@ fn without_a_copy_a_changed_file_is_never_served_and_its_photo_is_lost_until_it_
         .unwrap();
     let node = home.serve();
     original(&node, &one).is_problem(404, "in_place_gone");
+    house::advance(seconds(10));
     home.finds("is:lost", 1);
     put(&home.folder("own/Photos/found.png"), &one.bytes);
+    house::advance(seconds(15));
     home.finds("is:lost", 0);
     assert_eq!(original(&node, &one).is(200).body, one.bytes);
 }

@@ -95,6 +95,7 @@ mod unattended;
 mod unplugged;
 mod updated_folder;
 mod uploads;
+mod versions;
 mod videos;
 mod voter;
 mod watched;

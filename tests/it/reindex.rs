@@ -139,8 +139,13 @@ fn an_index_from_another_history_is_built_again() {
     assert_eq!(total(&home, "tag:there"), 0);
     assert_eq!(total(&home, "tag:here"), 3);
 
-    // Its own index is kept.
-    let commit = || fs::read_to_string(index.join("meta.json")).unwrap();
+    // Its own index is kept. A merge may rewrite this file at any time, but it is no operation on documents.
+    let commit = || {
+        let meta = fs::read(index.join("meta.json")).unwrap();
+        serde_json::from_slice::<Value>(&meta).unwrap()["opstamp"]
+            .as_u64()
+            .unwrap()
+    };
     let before = commit();
     assert_eq!(total(&home, "tag:here"), 3);
     assert_eq!(commit(), before);

@@ -41,7 +41,7 @@ const DEPENDENCIES: [(&str, &str); 43] = [
     ("access", "catalog common core environment node"),
     ("recognition", "catalog common core environment formats node pixels search stores vision"),
     ("export", "catalog common core environment formats messages pixels stores vision"),
-    ("tidy", "catalog common core environment formats pixels places search"),
+    ("tidy", "catalog common core environment formats pixels places search stores"),
     ("library", "access backup catalog common core environment export formats ingest ingest-pipeline messages node pixels places recognition replication samples search stores tidy vision"),
     ("immich", "common environment http-server library"),
     ("api-types", "common environment library"),

@@ -234,9 +234,9 @@ fn a_copy_of_the_same_size_is_trashed_only_if_its_picture_data_is_equal() {
             );
         }
         import(&home, &[]);
-        assert_eq!(proposals(&home, "copies").len(), 1);
+        assert_eq!(proposals(&home, "copies").len() as u64, trashed);
 
-        home.json(["tidy", "copies", "--accept"]);
+        home.run(["tidy", "copies", "--accept"]);
         home.finds("is:trashed", trashed);
         assert_eq!(proposals(&home, "copies").len(), 0);
     }

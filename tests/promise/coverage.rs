@@ -27,6 +27,8 @@ const COVERED: &[(Kind, &str)] = &[
         Kind::InPlace(Fate::Changed),
         "originals_in_place src/in_place.rs",
     ),
+    (Kind::InPlace(Fate::Moved), "files_moved"),
+    (Kind::ChangedElsewhere, "file_changed contents_read"),
     (Kind::Trash, "trash"),
     (Kind::Purge, "photos_purged originals_deleted"),
     (Kind::Undo, "action_undone"),

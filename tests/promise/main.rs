@@ -28,6 +28,7 @@ mod searches;
 mod step;
 mod tidy_up;
 mod upkeep;
+mod versions;
 mod ways;
 mod world;
 
@@ -150,6 +151,12 @@ fn accepted_proposals_outlast_the_loss_of_all_devices() {
 fn files_in_place_are_moved_changed_deleted_and_unplugged_without_a_loss() {
     let fates = Fate::ALL.iter().copied().map(Kind::InPlace);
     plays(1, fates.chain([Kind::Settle, Kind::Burn]));
+}
+
+#[test]
+fn files_that_two_devices_change_apart_stay_one_photo() {
+    use Kind::{Backup, Burn, ChangedElsewhere, Settle};
+    plays(1, [ChangedElsewhere, Backup, Settle, Burn]);
 }
 
 #[test]

@@ -103,7 +103,11 @@ fn difference(client: &Client, records: &Records) -> Option<String> {
         let hits = results["photos"].as_array().expect("a list of photos");
         let mut found: Vec<_> = hits.iter().map(|hit| text(&hit["id"])).collect();
         found.sort();
-        let is_listed = |record: &Value| record["purged"] != true && record["hidden"] != true;
+        let is_listed = |record: &Value| {
+            record["purged"] != true
+                && record["hidden"] != true
+                && record["current_version"].is_null()
+        };
         let fitting = records
             .iter()
             .filter(|(_, record)| is_listed(record) && fits(record));

@@ -86,6 +86,8 @@ pub enum Kind {
     TidyUp,
     /// A picture is left in place, and this happens to its file.
     InPlace(Fate),
+    /// Another program writes into the file of a photo, on two devices that are apart.
+    ChangedElsewhere,
     /// A tag is made and renamed, and a place is named.
     Rename,
     /// A device repeats what it has taken back.
@@ -167,6 +169,7 @@ pub fn all_kinds() -> Vec<(Kind, u64)> {
     let others = [
         Kind::KeepBest,
         Kind::TidyUp,
+        Kind::ChangedElsewhere,
         Kind::Rename,
         Kind::Redo,
         Kind::Observe,

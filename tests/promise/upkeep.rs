@@ -146,6 +146,17 @@ impl World {
             .succeeded();
         let node = home.serve();
 
+        // To the older device each version is a photo, and the new one must be hidden like the first.
+        let version = self.change_hidden_file(step)?;
+        let path = format!("/api/v1/photos/{}", self.photos[version].id);
+        let client = node.client().with_hidden();
+        until("the older device has the new version", || {
+            (client.get(&path).status != 200).then(String::new)
+        });
+        if commit == "bbfd3aa" {
+            assert_eq!(client.get(&path).json()["hidden"], true);
+        }
+
         // Its sidecar corrects the clock by six hours.
         let date = |time| sidecar("exif:DateTimeOriginal", time);
         let bytes = with_xmp(

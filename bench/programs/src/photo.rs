@@ -59,6 +59,7 @@ pub fn photo(n: u64) -> PhotoAdded {
         archived: false,
         fields: BTreeMap::new(),
         sidecar: Vec::new(),
+        change: None,
         metadata: Metadata {
             mime: "image/jpeg".to_owned(),
             kind: Kind::Photo,

@@ -131,7 +131,7 @@ async fn counts(library: &Library, of_whole_photos: bool) -> Result<Vec<LabelCou
 /// Whether the links of an album show a photo that is in it. Documents and other files are not shared.
 pub(crate) fn is_shown(photo: &PhotoFile) -> bool {
     !photo.trashed
-        && !photo.purged
+        && photo.is_current()
         && !photo.hidden
         && photo.metadata.kind != kinfolio_catalog::Kind::File
 }

@@ -72,7 +72,7 @@ pub async fn groups(
             for ids in some {
                 let mut photos = view.photos(ids)?;
                 // The index may not include the latest changes yet.
-                photos.retain(|photo| !photo.trashed && !photo.purged);
+                photos.retain(|photo| !photo.trashed && photo.is_current());
                 let mut ranks = HashMap::new();
                 for photo in &photos {
                     let worth = worth(photo, view.parts(&photo.id)?.len());
@@ -97,14 +97,18 @@ pub async fn groups(
 }
 
 /// The order of photos that look alike, the best highest: by pixels, then by the number of other files and
-/// motion, then bytes, then rating and favourites, then the earlier date.
+/// motion, then a camera's own format, then bytes, then rating and favourites, then the earlier date.
 fn worth(photo: &PhotoFile, parts: usize) -> impl Ord + use<> {
     let pixels = u64::from(photo.metadata.width) * u64::from(photo.metadata.height);
+    // A JPEG that was made from one of these is often larger, but never better.
+    let is_heif = matches!(&*photo.metadata.mime, "image/heic" | "image/heif");
+    let is_cameras_format = is_heif || photo.metadata.kind == Kind::Raw;
     let liked = (photo.rating, photo.favorite);
     let first = (Reverse(photo.taken_at.wall_ms), photo.id);
     (
         pixels,
         parts + usize::from(photo.metadata.motion.is_some()),
+        is_cameras_format,
         photo.size,
         liked,
         first,
@@ -173,10 +177,15 @@ pub(crate) fn merge(
         }
     };
     known(view, [&[kept], &others[..]].concat())?;
+    let kept = view.current(&kept)?;
     let own = files(kept)?;
     let mut theirs = BTreeSet::new();
     for id in others {
-        theirs.extend(files(id)?.into_iter().filter(|file| !own.contains(file)));
+        theirs.extend(
+            files(view.current(&id)?)?
+                .into_iter()
+                .filter(|file| !own.contains(file)),
+        );
     }
     let mut remaining = Vec::new();
     for file in view.photos(&view.files_of_photo(&kept)?)? {

@@ -20,6 +20,16 @@ pub use kinfolio_core::reading::photo::{WithDeviceNames, photo, place};
 pub use kinfolio_replication::reading::preview;
 pub use kinfolio_stores::{PREVIEW_REVISION, PreviewSize};
 
+/// The file itself, or another version of its photo if no device has this one.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn available_version(core: &Core, id: FileHash) -> Result<FileHash> {
+    let here = core.clone();
+    core.read(move |view| kinfolio_core::copies::substitutes::available_version(&here, view, id))
+        .await
+}
+
 /// Streams an original, or the part in `range`, from wherever it is.
 ///
 /// # Errors

@@ -65,6 +65,8 @@ pub struct Status {
     /// Originals that neither a device nor the bucket is known to hold. `None` until they are
     /// counted.
     pub lost: Option<u64>,
+    /// Photos whose files in place were deleted, and that people have to be asked about.
+    pub deleted_files: u64,
     /// How many photos are safe. `None` until they are counted.
     pub safety: Option<SafetyCounts>,
     /// The devices and backup disks whose copies no longer count, because they were not seen for too long.
@@ -95,6 +97,7 @@ pub async fn status(library: &Library) -> Result<Status> {
         is_read_only: kinfolio_backup::restore::is_read_only(library.backup()),
         is_access_paused: kinfolio_backup::restore::is_access_paused(library.backup()),
         lost_files: lost_files(library).await?,
+        deleted_files: deleted_files(library).await?,
         photos,
         scrub: scrub::status(library.replication()),
         bucket: kinfolio_backup::status(library.backup()),
@@ -117,6 +120,14 @@ pub async fn status(library: &Library) -> Result<Status> {
 }
 
 /// The loss of the secrets is reported for as long as it keeps access closed, and no longer.
+async fn deleted_files(library: &Library) -> Result<u64> {
+    let ingest = library.ingest().clone();
+    let ids = library
+        .core()
+        .read(move |view| crate::deleted_files::unanswered(&ingest, view));
+    Ok(ids.await?.len() as u64)
+}
+
 async fn lost_files(library: &Library) -> Result<Vec<LostFile>> {
     let root = library.core().layout().root().to_owned();
     let mut lost = library

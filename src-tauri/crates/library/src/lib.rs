@@ -72,7 +72,9 @@ pub use kinfolio_core::writing::feature_level::Features;
 pub use kinfolio_core::writing::wrong_clock;
 pub use kinfolio_export as export;
 pub use kinfolio_formats::details::LibraryEntry;
-pub use kinfolio_ingest::{Origin, check, delivered, file_list, import, upload, watched};
+pub use kinfolio_ingest::{
+    Origin, check, deleted_files, delivered, file_list, import, upload, watched,
+};
 pub use kinfolio_node as node;
 pub use kinfolio_recognition as recognition;
 pub use kinfolio_replication::scrub;

@@ -5,8 +5,8 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use kinfolio_catalog::{
-    FileHash, LabelKind, LabelRename, LibraryEdit, Naming, OwnPlace, PhotoChange, PhotoFile,
-    Regrouped, SettingsChange, View,
+    FileHash, LabelKind, LabelRename, LibraryEdit, Naming, OwnPlace, PhotoFile, Regrouped,
+    SettingsChange, View,
 };
 use kinfolio_core::error::{Code, FeatureError, Result};
 use kinfolio_core::reading::{labels, query};
@@ -142,7 +142,7 @@ async fn of_edits(
     let change = |photo: &mut PhotoFile| {
         for edit in &by_file[&photo.id] {
             match edit {
-                LibraryEdit::Change { change, .. } => apply(change, photo),
+                LibraryEdit::Change { change, .. } => photo.apply(change),
                 LibraryEdit::FoundIn { folder, .. } => photo.other_folders.push(folder.clone()),
                 _ => {}
             }
@@ -182,7 +182,7 @@ async fn of_rename(
             .await?,
     );
     let relabel = |photo: &mut PhotoFile| {
-        let labels = labels_of(photo, rename.list);
+        let labels = photo.labels_mut(rename.list);
         let old: Vec<_> = labels
             .extract_if(.., |label| rename.affects(label))
             .collect();
@@ -266,47 +266,4 @@ async fn of_files(
         1 => Some(LINK_SHOWS_ONE_MORE.with("albums", names)),
         count => Some(LINK_SHOWS_MORE.with("albums", names).with("count", count)),
     })
-}
-
-fn labels_of(photo: &mut PhotoFile, list: LabelKind) -> &mut Vec<String> {
-    match list {
-        LabelKind::Tags => &mut photo.tags,
-        LabelKind::Albums => &mut photo.albums,
-        LabelKind::People => &mut photo.people,
-    }
-}
-
-/// Makes a record what it would be after a change, as far as searches look at it.
-fn apply(change: &PhotoChange, photo: &mut PhotoFile) {
-    for list in LabelKind::ALL {
-        let labels = labels_of(photo, list);
-        labels.retain(|label| !change.removes(list).contains(label));
-        labels.extend_from_slice(change.adds(list));
-    }
-    for (name, value) in &change.fields {
-        photo.fields.retain(|(other, _)| other != name);
-        photo
-            .fields
-            .extend(value.clone().map(|value| (name.clone(), value)));
-    }
-    if let Some(caption) = &change.caption {
-        photo.caption.clone_from(caption);
-    }
-    if let Some(title) = &change.title {
-        photo.title.clone_from(title);
-    }
-    photo.rating = change.rating.unwrap_or(photo.rating);
-    photo.favorite = change.favorite.unwrap_or(photo.favorite);
-    if let Some(taken_at) = change
-        .taken_at
-        .or(change.guessed_time.map(|guess| guess.value))
-    {
-        (photo.taken_at, photo.has_date) = (taken_at, true);
-    }
-    let guessed = change.guessed_position.map(|guess| guess.value);
-    photo.position = change.position.unwrap_or(photo.position.or(guessed));
-    photo.adjustments = change.adjustments.unwrap_or(photo.adjustments);
-    photo.trashed = change.trash.unwrap_or(photo.trashed);
-    photo.hidden = change.hidden.unwrap_or(photo.hidden);
-    photo.archived = change.archived.unwrap_or(photo.archived);
 }

@@ -16,6 +16,7 @@ use kinfolio_core::household::peers::FileKind;
 use kinfolio_core::lifecycle::opening::{Locked, Parts};
 use kinfolio_core::projection::rebuilding::Reporter;
 use kinfolio_core::reading::query::Searcher;
+use kinfolio_core::services::Findings;
 use kinfolio_core::tasks::worker;
 use kinfolio_export::Exporter;
 use kinfolio_ingest::Ingest;
@@ -163,7 +164,9 @@ impl Opened {
         if is_node {
             recognizer.start();
         }
-        let searcher = Searcher::new(core.clone(), Arc::new(recognizer.clone()));
+        let findings: Arc<dyn Findings> = Arc::new(recognizer.clone());
+        ingest.search_with(&findings);
+        let searcher = Searcher::new(core.clone(), findings);
         let exporter = Exporter::new(
             searcher.clone(),
             files,

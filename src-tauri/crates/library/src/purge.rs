@@ -60,7 +60,17 @@ pub async fn purge(
 
 async fn record(library: &Library, files: &[FileHash]) -> Result<Done> {
     let context = edit_context();
-    let payloads = files.chunks(PHOTOS_PER_PAYLOAD).map(|photos| {
+    // Restoring and verifying read these edits without the catalogue.
+    let named = files.to_vec();
+    let versions = library.core().read(move |view| {
+        let mut all = Vec::new();
+        for id in named {
+            all.extend(view.versions(&id)?);
+        }
+        Ok(all)
+    });
+    let versions = versions.await?;
+    let payloads = versions.chunks(PHOTOS_PER_PAYLOAD).map(|photos| {
         LibraryEdit::Purged {
             photos: photos.to_vec(),
         }

@@ -1,7 +1,5 @@
 //! Accepts and dismisses proposals. However many they are, that is one action with one undo.
 
-mod comparison;
-
 use std::collections::{BTreeMap, HashSet};
 
 use kinfolio_catalog::{Answer, FeatureLevel, FileHash, LibraryEdit, PhotoChange, View};
@@ -15,7 +13,6 @@ pub use kinfolio_tidy::{Card, Folder, Proposal, Reason, Step, version};
 use crate::action::Action;
 use crate::link_exposure::Share;
 use crate::{Library, alike};
-use comparison::{Comparison, compare};
 
 /// What people answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -62,7 +59,7 @@ impl FeatureError for TidyError {
 pub struct Plan {
     /// The edits.
     edits: Vec<LibraryEdit>,
-    /// The names of the copies that stay, because the better photo's original is lost, damaged or another picture.
+    /// The names of the copies that stay, because the better photo's original is lost or damaged.
     pub stayed: Vec<String>,
     photos: HashSet<FileHash>,
 }
@@ -131,14 +128,7 @@ impl Plan {
                 }
                 Step::Ask => continue,
                 Step::MergeInto(kept) => {
-                    match compare(view, &library.core().stores().originals, id, kept)? {
-                        Comparison::Copy => copies.entry(kept).or_default().push(id),
-                        Comparison::Unknown { name } => self.stayed.push(name),
-                        Comparison::Different { name } => {
-                            self.stayed.push(name);
-                            self.push(vec![id], answered(false));
-                        }
-                    }
+                    copies.entry(kept).or_default().push(id);
                     continue;
                 }
                 Step::PutAway if decision.verdict == Verdict::Trash => change.trash = Some(true),

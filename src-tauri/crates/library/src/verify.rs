@@ -164,6 +164,10 @@ struct SpokenOf {
     expected: BTreeMap<FileHash, u64>,
     /// Purged, left in place or not kept here, as far as the edits alone show.
     excused: BTreeSet<FileHash>,
+    /// Left in place on any device.
+    in_place: BTreeSet<FileHash>,
+    /// Files that have become new versions. One in place was overwritten by that.
+    changed: BTreeSet<FileHash>,
     placement: Placement,
 }
 
@@ -174,6 +178,8 @@ impl SpokenOf {
             here,
             expected: BTreeMap::new(),
             excused: BTreeSet::new(),
+            in_place: BTreeSet::new(),
+            changed: BTreeSet::new(),
             placement: Placement::All,
         }
     }
@@ -190,6 +196,12 @@ impl SpokenOf {
                     let id = photo.id;
                     self.expected.insert(id, photo.size);
                     self.excused.remove(&id);
+                    self.changed
+                        .extend(photo.change.map(|change| change.earlier));
+                }
+                Ok(LibraryEdit::FileChanged(change)) if change.file != change.earlier => {
+                    self.changed.remove(&change.file);
+                    self.changed.insert(change.earlier);
                 }
                 Ok(LibraryEdit::Kept { held, dropped, .. }) if mine => {
                     for id in held {
@@ -198,7 +210,10 @@ impl SpokenOf {
                     let dropped = dropped.into_iter();
                     self.excused.extend(dropped);
                 }
-                Ok(LibraryEdit::InPlace { originals }) if mine => self.excused.extend(originals),
+                Ok(LibraryEdit::InPlace { originals }) => {
+                    self.excused.extend(originals.iter().filter(|_| mine));
+                    self.in_place.extend(originals);
+                }
                 Ok(LibraryEdit::Purged { photos }) => {
                     let purged = photos.into_iter();
                     self.excused.extend(purged);
@@ -213,7 +228,8 @@ impl SpokenOf {
     }
 
     fn may_be_missing(&self, id: &FileHash) -> bool {
-        self.placement != Placement::All || self.excused.contains(id)
+        let is_overwritten = self.in_place.contains(id) && self.changed.contains(id);
+        self.placement != Placement::All || self.excused.contains(id) || is_overwritten
     }
 }
 

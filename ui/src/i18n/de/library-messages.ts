@@ -10,6 +10,8 @@ export const libraryMessages: Record<MessageText, string> = {
     'wer einen Link zu „{albums}“ hat, sieht dann ein weiteres Foto',
   'everybody with a link to “{albums}” will see {count} more photos':
     'wer einen Link zu „{albums}“ hat, sieht dann {count} weitere Fotos',
+  'its details stay as they are here, because a link would show the photo with the new ones: set them in Kinfolio if you want that':
+    'seine Angaben bleiben hier unverändert, weil ein Link das Foto mit den neuen zeigen würde: Setzen Sie sie in Kinfolio, wenn Sie das möchten',
   'the query is nested more than {max} deep':
     'die Suche hat mehr als {max} Ebenen von Klammern; verwenden Sie weniger',
   'the query has more than {max} words and fields':

@@ -277,6 +277,7 @@ impl World {
             archived: false,
             fields: BTreeMap::new(),
             sidecar: Vec::new(),
+            change: None,
             metadata: Metadata {
                 mime: if kind == Kind::Video {
                     "video/mp4"

@@ -29,6 +29,7 @@ mod marker;
 pub mod messages;
 mod moving;
 mod new_blocks;
+mod new_versions;
 mod numbered;
 mod origin;
 mod original_check;
@@ -64,6 +65,7 @@ pub use kinfolio_backup_store::{Remark, RemarkKind};
 pub use link::{Disk, LateChanges, Link, Status};
 pub use marker::{DiskError, Refused};
 pub use new_blocks::fetch as fetch_new_blocks;
+pub use new_versions::allow_new_versions;
 pub use pace::note_use;
 pub use status::status;
 pub use voting::prepare as prepare_to_vote;
@@ -94,6 +96,8 @@ struct State {
     pace: parking_lot::Mutex<pace::Pace>,
     /// Held while the setting is written, so that a restore does not overwrite what a person has just chosen.
     choosing: Mutex<()>,
+    /// Changes when people allow more new versions.
+    versions_allowed: tokio::sync::watch::Sender<()>,
 }
 
 impl Backup {

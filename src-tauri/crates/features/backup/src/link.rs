@@ -396,6 +396,11 @@ impl BackupPlace for Link {
         self.lock().status.bucket.clone()
     }
 
+    fn folder(&self) -> Option<std::path::PathBuf> {
+        let address: kinfolio_backup_store::Address = self.address()?.parse().ok()?;
+        address.folder().map(Into::into)
+    }
+
     fn connected_name(&self) -> Option<String> {
         let opened = self.lock().opened.clone();
         let opened = opened.filter(|bucket| bucket.is_marked() && bucket.is_in_place());

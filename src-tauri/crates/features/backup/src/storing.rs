@@ -33,7 +33,7 @@ use crate::disks::{Marked, marked};
 use crate::original_check::original_id;
 use crate::upload_queue::UploadQueue;
 use crate::work::Work;
-use crate::{Backup, bundles, previews};
+use crate::{Backup, bundles, new_versions, previews};
 pub(crate) use claims::task;
 use claims::{Claimed, claim, free, renew};
 
@@ -81,6 +81,10 @@ impl Worker<Backup> for Storing {
         Trigger::InPlace,
         Trigger::Repair,
     ];
+
+    fn own_changes(backup: &Backup) -> Option<tokio::sync::watch::Receiver<()>> {
+        Some(backup.state.versions_allowed.subscribe())
+    }
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let link = backup.link();
@@ -165,16 +169,18 @@ async fn round(
 }
 
 async fn look(backup: &Backup, waiting: &mut UploadQueue, address: &str) -> Result<()> {
-    let originals = backup.stores().originals.clone();
+    let here = backup.clone();
     let address = address.to_owned();
     let mut looking = std::mem::take(waiting);
     let looked = backup.read(move |catalog| {
-        looking.look(catalog, &originals, &address)?;
+        let need_answer = new_versions::need_answer(&here, catalog)?;
+        looking.look(catalog, &here.stores().originals, &address, need_answer)?;
         Ok(looking)
     });
     *waiting = looked.await?;
     backup.link().note(|status| {
         (status.waiting, status.mean_bytes) = (Some(waiting.len()), waiting.mean_bytes());
+        (status.new_versions, status.new_version_bytes) = waiting.unasked();
     });
     Ok(())
 }

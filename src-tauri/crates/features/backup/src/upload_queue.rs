@@ -8,6 +8,8 @@ use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_stores::OriginalStore;
 use tokio::time::Instant;
 
+use crate::new_versions::has_picture;
+
 /// Most originals kept in memory. The others are looked up after these are stored.
 const WAITING_MAX: usize = 4096;
 
@@ -26,6 +28,8 @@ pub(crate) struct UploadQueue {
     originals: BTreeMap<FileHash, Original>,
     /// Those that could not be stored. They do not count as waiting.
     failed: BTreeMap<FileHash, Original>,
+    /// New versions that wait for people to agree. They do not count as waiting either.
+    unasked: BTreeMap<FileHash, Original>,
     /// Whether the last uploads have ended with a problem of the bucket.
     pub(crate) is_failing: bool,
 }
@@ -60,14 +64,21 @@ impl UploadQueue {
         catalog: &View,
         originals: &OriginalStore,
         bucket: &str,
+        need_answer: bool,
     ) -> Result<()> {
         self.switch_to(Some(bucket));
+        if !need_answer {
+            self.originals.append(&mut self.unasked);
+        }
         let known: Vec<_> = self.originals.keys().copied().collect();
         let missing = BTreeSet::from_iter(catalog.not_stored(bucket, &known)?);
         let is_missing = |id: &FileHash, one: &Original| missing.contains(&(*id, one.generation));
         self.originals.retain(|id, one| is_missing(id, one));
         while self.originals.len() < WAITING_MAX && self.seen != catalog.cursor() {
             let (ids, seen) = catalog.changes(self.seen, LOOK_MAX)?;
+            for id in &ids {
+                self.unasked.remove(id);
+            }
             for (id, generation) in catalog.not_stored(bucket, &ids)? {
                 let here = originals.len(&id).map_err(LibraryError::Blob)?;
                 // An original that is not here may be on the device that added it.
@@ -77,7 +88,11 @@ impl UploadQueue {
                         generation,
                         not_before: None,
                     };
-                    self.originals.entry(id).or_insert(original);
+                    if need_answer && has_picture(catalog, bucket, &id)? {
+                        self.unasked.insert(id, original);
+                    } else {
+                        self.originals.entry(id).or_insert(original);
+                    }
                 } else {
                     self.skipped.get_or_insert(self.seen);
                 }
@@ -104,7 +119,13 @@ impl UploadQueue {
         self.originals.len() as u64
     }
 
-    /// Their mean length, or 0.
+    /// The number and the length in bytes of the new versions that wait for people to agree.
+    pub(crate) fn unasked(&self) -> (u64, u64) {
+        let bytes = self.unasked.values().map(|one| one.size).sum();
+        (self.unasked.len() as u64, bytes)
+    }
+
+    /// The mean length of the waiting originals, or 0.
     pub(crate) fn mean_bytes(&self) -> u64 {
         self.originals.values().map(|one| one.size).sum::<u64>() / self.len().max(1)
     }

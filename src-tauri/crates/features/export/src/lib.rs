@@ -29,6 +29,7 @@ use std::sync::Arc;
 
 use kinfolio_catalog::{FileHash, PhotoFile};
 use kinfolio_common::hex_id;
+use kinfolio_core::copies::substitutes::available_version;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::event::Listener;
 use kinfolio_core::reading::query::{self, Searcher};
@@ -233,7 +234,14 @@ impl Exporter {
     }
 
     async fn record(&self, id: FileHash) -> Result<PhotoFile> {
-        self.read(move |view| view.photo(&id)?.ok_or(LibraryError::PhotoUnknown { id }))
+        let found = self.available(id).await?;
+        found.ok_or(LibraryError::PhotoUnknown { id })
+    }
+
+    /// The record of a file, or of the version that takes its place.
+    async fn available(&self, id: FileHash) -> Result<Option<PhotoFile>> {
+        let here = self.clone();
+        self.read(move |view| Ok(view.photo(&available_version(&here, view, id)?)?))
             .await
     }
 }

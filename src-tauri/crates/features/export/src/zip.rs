@@ -124,7 +124,7 @@ impl<P: Permit> Zip<P> {
     }
 
     async fn copy(&mut self, id: FileHash) -> Result<Option<PhotoCopy>> {
-        let photo = self.exporter.read(move |view| Ok(view.photo(&id)?)).await?;
+        let photo = self.exporter.available(id).await?;
         let (Some(photo), true) = (photo, self.permit.includes(id).await?) else {
             return Ok(None);
         };

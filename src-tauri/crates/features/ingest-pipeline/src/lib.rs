@@ -16,5 +16,6 @@ mod sidecar_finder;
 
 pub use pipeline::{
     Candidate, Duplicates, ImportError, KnownFile, Outcome, Pipeline, PipelineOptions, Prepared,
-    Presence, Progress, Summary,
+    Presence, Progress, SourceFile, Summary,
 };
+pub use sidecar_finder::xmp_sidecars;

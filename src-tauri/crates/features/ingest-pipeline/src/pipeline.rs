@@ -37,7 +37,7 @@ use kinfolio_formats::details::{Described, LibraryEntry};
 use kinfolio_formats::sidecars::SidecarDetails;
 use kinfolio_formats::taken::FileDates;
 use kinfolio_messages::Message;
-use kinfolio_metadata::{FileHash, Kind, Metadata};
+use kinfolio_metadata::{FileHash, Kind, Metadata, Picture};
 use kinfolio_pixels::source::Source;
 use kinfolio_stores::Cancel;
 use kinfolio_stores::metadata;
@@ -48,7 +48,7 @@ use tokio::sync::mpsc;
 
 pub use duplicates::{Duplicates, Presence};
 pub use earlier::{EarlierJson, EarlierParts};
-pub use outcome::{Candidate, KnownFile, Outcome, Prepared, Progress, Summary};
+pub use outcome::{Candidate, KnownFile, Outcome, Prepared, Progress, SourceFile, Summary};
 pub use walk::reason;
 
 /// Options of an import.
@@ -259,8 +259,12 @@ impl Pipeline {
         beside: SidecarDetails,
     ) -> Result<(Metadata, Described), PreviewError> {
         let file = self.dates(name, modified);
-        let inspected =
-            metadata::inspect(source, &file, beside, self.previews.renderer(), self.defers);
+        let reuse = |picture: &Picture| {
+            let (other, drawing) = self.duplicates.drawn_like(picture)?;
+            self.previews.share(&other, id).then_some(drawing)
+        };
+        let renderer = self.previews.renderer();
+        let inspected = metadata::inspect(source, &file, beside, renderer, self.defers, &reuse);
         if let Some(previews) = inspected.previews {
             self.previews.put(id, &previews)?;
         }

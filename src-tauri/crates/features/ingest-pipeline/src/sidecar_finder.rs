@@ -96,6 +96,28 @@ pub(crate) fn read_bounded(path: &Path, limit: u64) -> Result<Vec<u8>, String> {
     }
 }
 
+/// The photos and videos in a folder that have an XMP sidecar, each with that.
+pub fn xmp_sidecars(dir: &Path) -> Vec<(PathBuf, PathBuf)> {
+    let is_xmp = |entry: fs::DirEntry| {
+        let ending = Path::new(&entry.file_name())
+            .extension()
+            .map(OsStr::to_owned);
+        ending.is_some_and(|ending| ending.eq_ignore_ascii_case("xmp"))
+    };
+    // Most folders have none, and comparing names takes longer than listing them.
+    if !fs::read_dir(dir)
+        .into_iter()
+        .flatten()
+        .flatten()
+        .any(is_xmp)
+    {
+        return Vec::new();
+    }
+    let files = Files::in_folder(dir);
+    let pair = |photo: &Photo| Some((photo.path.clone(), files.sidecar_of(photo)?));
+    files.photos.iter().filter_map(pair).collect()
+}
+
 /// The files of one folder that describe photos.
 #[derive(Debug, Default)]
 pub(crate) struct Listing {

@@ -1,20 +1,25 @@
 //! The one way into a library. Imports and uploads only get a file stored and read. Everything that the ledger then
 //! records about it is decided here, by the rights of its [`Origin`].
 
+mod changed_files;
 mod duplicates;
 mod writing;
 
 use std::collections::BTreeSet;
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use jiff::tz::TimeZone;
-use kinfolio_catalog::{ActionId, EditContext, FileHash, ImportId, LabelKind, PhotoChange};
+use kinfolio_catalog::{
+    ActionId, EditContext, FileHash, ImportId, LabelKind, LibraryEdit, PhotoChange,
+};
 use kinfolio_core::error::Result;
 use kinfolio_core::household::settings::{self, settings};
 use kinfolio_core::reading::photo::GUEST_FOLDER;
 use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::{Sent, edit_context};
 use kinfolio_formats::Described;
+use kinfolio_formats::names::escaped;
 use kinfolio_ingest_pipeline::{Candidate, Pipeline, PipelineOptions};
 use kinfolio_messages::Message;
 use kinfolio_stores::FileInPlace;
@@ -27,6 +32,7 @@ use crate::filling_gaps::MetadataMerger;
 use crate::folders::Folders;
 use crate::origin::{Origin, Rights};
 use crate::record::{self, ImportSource};
+use crate::sources::Source;
 use crate::takeout_parts::TakeoutParts;
 use duplicates::Duplicate;
 
@@ -71,6 +77,12 @@ pub(crate) struct Admission {
     in_place: Vec<(FileHash, FileInPlace)>,
     /// The same for files whose original this device has already.
     duplicates_in_place: Vec<(FileHash, FileInPlace)>,
+    /// New versions in place whose earlier files were at these other paths.
+    moved: Vec<(FileHash, PathBuf)>,
+    /// What is at the paths of the files, until that is written after their edits.
+    sources: Vec<(PathBuf, Source)>,
+    /// Whether this device has announced its feature level.
+    has_announced: bool,
     merger: MetadataMerger,
     arrangements: Arrangements,
     folders: Folders,
@@ -105,6 +117,9 @@ impl Admission {
             batch: Batch::default(),
             in_place: Vec::new(),
             duplicates_in_place: Vec::new(),
+            moved: Vec::new(),
+            sources: Vec::new(),
+            has_announced: false,
             merger: MetadataMerger::default(),
             arrangements: Arrangements::default(),
             folders: Folders::default(),
@@ -142,42 +157,28 @@ impl Admission {
         };
         let ingest = self.ingest.clone();
         let id = prepared.id;
-        record::announce_level(&ingest, &prepared).await?;
+        let is_first = !std::mem::replace(&mut self.has_announced, true);
+        record::announce_level(&ingest, &prepared, is_first).await?;
         let Some(claim) = self.claim(&ingest, id).await? else {
             return self.admit_duplicate(prepared.into_known()).await;
         };
-        if let Some(file) = prepared.in_place {
+        if let Some(file) = prepared.in_place.take() {
+            prepared.folder = self.folder_in_place(&file).unwrap_or(prepared.folder);
             self.in_place.push((id, file));
         } else if !ingest.stores().originals.holds(&id) {
             // Previews that were drawn meanwhile must go too. The next start would also delete them.
             let _ = ingest.stores().previews.remove(&id);
             return Ok(Verdict::Vanished);
         }
+        let earlier = self.find_earlier(&mut prepared).await?;
         let mut described = if self.rights.has_labels {
             self.allowed(prepared.described)?
         } else {
             Described::default()
         };
-        // A new version of a file in place must not show what the earlier one hides. It gets no labels, because it
-        // may be another photo altogether.
-        if let Some(earlier) = ingest.stores().in_place.at(&prepared.path)
-            && let Some(earlier) = ingest.projection().view().photo(&earlier)?
-        {
-            described.hidden |= earlier.hidden;
-            described.archived |= earlier.archived;
-            // The first folder of a duplicate is that of another file.
-            if !earlier.other_folders.contains(&prepared.folder) {
-                prepared.folder = earlier.folder;
-            }
-        }
         self.note_undefined(&described);
-        self.arrangements.note(id, true, &described.album_places);
-        // The record of a new photo has no adjustments.
-        let adjusted = PhotoChange {
-            adjustments: described.adjustments,
-            ..PhotoChange::default()
-        };
-        self.merger.note(id, String::new(), adjusted, &[]);
+        let album_places = std::mem::take(&mut described.album_places);
+        let adjustments = described.adjustments;
         let source = ImportSource {
             import: self.import,
             uploader: self.origin.uploader(),
@@ -190,12 +191,51 @@ impl Admission {
         };
         let mut warnings = prepared.metadata.warnings.clone();
         warnings.extend(prepared.advice);
-        let edit = record::added(id, prepared.size, prepared.metadata, described, source);
+        let mut record = record::added(id, prepared.size, prepared.metadata, described, source);
+        let is_hidden_by_file = record.hidden;
+        let next = match earlier.zip(prepared.source) {
+            Some((earlier, source)) => self.succeed(&mut record, earlier, &source).await?,
+            None => None,
+        };
+        if record.change.is_some() {
+            let hiding = PhotoChange {
+                hidden: is_hidden_by_file.then_some(true),
+                ..PhotoChange::default()
+            };
+            // A file in a watched folder does not return to an album that somebody has taken it out of.
+            let asked = self.rights.is_undoable.then_some(&self.albums[..]);
+            self.merger
+                .note(id, String::new(), hiding, asked.unwrap_or_default());
+        } else {
+            self.arrangements.note(id, true, &album_places);
+            // The record of a new photo has no adjustments.
+            let adjusted = PhotoChange {
+                adjustments,
+                ..PhotoChange::default()
+            };
+            self.merger.note(id, String::new(), adjusted, &[]);
+        }
+        let edit = LibraryEdit::PhotoAdded(Box::new(record));
         self.batch
             .push(id, edit.encode_on(self.context()), Instant::now());
+        if let Some(next) = next {
+            self.batch
+                .attach(next.encode_on(edit_context()), Instant::now());
+        }
         // The batch has the claim now.
         std::mem::forget(claim);
         Ok(Verdict::New(warnings))
+    }
+
+    /// The folder of a file that a worker has found in place, as an import of the whole folder would record it.
+    fn folder_in_place(&self, file: &FileInPlace) -> Option<String> {
+        if self.origin != Origin::WatchedFolder {
+            return None;
+        }
+        let top = self.ingest.stores().in_place.folder_around(&file.path)?;
+        let above = top.parent().unwrap_or(&top);
+        let parts = file.path.parent()?.strip_prefix(above).ok()?.iter();
+        Some(Vec::from_iter(parts.map(escaped)).join("/"))
     }
 
     /// All edits of an import are undone together.

@@ -34,16 +34,14 @@ pub(crate) struct Batch {
 impl Batch {
     /// Adds a record.
     pub(crate) fn push(&mut self, id: FileHash, payload: Bytes, now: Instant) {
-        self.begun.get_or_insert(now);
-        self.bytes += payload.len();
         self.ids.push(id);
-        self.payloads.push(payload);
+        self.attach(payload, now);
     }
 
     /// Whether the batch must be sent now. `idle`: no further record is waiting to be added.
     pub(crate) fn is_due(&self, now: Instant, idle: bool) -> bool {
-        !self.ids.is_empty()
-            && (self.ids.len() >= RECORDS_MAX
+        !self.payloads.is_empty()
+            && (self.payloads.len() >= RECORDS_MAX
                 || self.bytes >= BYTES_MAX
                 || (idle && self.sent < EAGER)
                 || self.deadline().is_some_and(|deadline| now >= deadline))
@@ -56,7 +54,7 @@ impl Batch {
 
     /// Empties it, and returns the photos.
     pub(crate) fn take(&mut self) -> Vec<FileHash> {
-        let sent = self.sent + self.ids.len() as u64;
+        let sent = self.sent + self.payloads.len() as u64;
         std::mem::replace(
             self,
             Self {
@@ -68,7 +66,9 @@ impl Batch {
     }
 
     /// Adds an edit that is sent with the records.
-    pub(crate) fn attach(&mut self, payload: Bytes) {
+    pub(crate) fn attach(&mut self, payload: Bytes, now: Instant) {
+        self.begun.get_or_insert(now);
+        self.bytes += payload.len();
         self.payloads.push(payload);
     }
 

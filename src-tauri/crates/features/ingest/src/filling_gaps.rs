@@ -26,9 +26,6 @@ use crate::{Ingest, messages};
 /// Photos that may wait until their metadata is written.
 const WAITING_MAX: usize = 1_000;
 
-/// Positions closer than this count as the same, in degrees: about one metre.
-const SAME_PLACE: f64 = 0.000_01;
-
 /// Bytes of edits that are sent together: well within a block. Sidecars can be large.
 const BYTES_MAX: usize = 2 << 20;
 
@@ -383,7 +380,7 @@ fn news(view: &View, photo: &PhotoFile, told: PhotoChange) -> Result<News> {
         }
         all.taken_at = Some(at);
     }
-    let is_same = |by: &PhotoChange, at| by.position.flatten().is_some_and(|one| is_near(one, at));
+    let is_same = |by: &PhotoChange, at| by.position.flatten().is_some_and(|one| one.is_near(at));
     if let Some(at) = told
         .position
         .flatten()
@@ -429,7 +426,7 @@ fn without(mut told: PhotoChange, photo: &PhotoFile) -> PhotoChange {
     let shown = photo.taken_at.wall_ms;
     told.taken_at = told.taken_at.filter(|one| one.wall_ms != shown);
     let shows = |at: &Option<Position>| match (at, photo.position) {
-        (Some(at), Some(shown)) => is_near(*at, shown),
+        (Some(at), Some(shown)) => at.is_near(shown),
         _ => false,
     };
     told.position = told.position.filter(|at| !shows(at));
@@ -442,10 +439,6 @@ fn without(mut told: PhotoChange, photo: &PhotoFile) -> PhotoChange {
     told.fields
         .retain(|name, value| !value.as_deref().is_some_and(|value| shows(name, value)));
     told
-}
-
-fn is_near(one: Position, other: Position) -> bool {
-    (one.lat - other.lat).abs() < SAME_PLACE && (one.lon - other.lon).abs() < SAME_PLACE
 }
 
 #[cfg(test)]

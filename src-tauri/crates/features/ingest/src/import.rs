@@ -72,7 +72,9 @@ pub struct Job {
     pub found: u64,
     /// Photos added.
     pub added: u64,
-    /// Once it is over: how many of those belong to another file, such as the video of a Live Photo.
+    /// Once it is over: how many of those are new versions of photos that were there.
+    pub versions: u64,
+    /// Once it is over: how many of the others belong to another file, such as the video of a Live Photo.
     pub parts: u64,
     /// How many of the rest are no photos or videos.
     pub other_files: u64,
@@ -179,6 +181,7 @@ impl Job {
             state: JobState::Scanning,
             found: 0,
             added: 0,
+            versions: 0,
             parts: 0,
             other_files: 0,
             previews: None,

@@ -1,8 +1,11 @@
 //! Follows the files that were left in place, and keeps the ledger true about them.
 //!
-//! A file that has moved is found again. One that is gone is recorded as lost, and its original is downloaded if the
-//! household has a copy. One that has changed is imported as a new version, too. A disk that is not connected changes
-//! nothing.
+//! A file that has moved is found again. One that has changed is imported, usually as a new version of its photo. One
+//! that is gone is recorded as lost, and its original is downloaded if the household has a copy and no version has
+//! taken its place. A disk that is not connected changes nothing.
+
+mod moves;
+mod successors;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -11,27 +14,36 @@ use std::time::Duration;
 use kinfolio_catalog::{FileHash, LibraryEdit, View};
 use kinfolio_core::error::Result;
 use kinfolio_core::stores::in_place::Presence;
-use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
+use kinfolio_core::tasks::worker::{Errors, Next, Worker};
 use kinfolio_core::writing::submit::send;
+use kinfolio_ingest_pipeline::arriving::{self, Arrival};
+use tokio::sync::watch;
 use tokio::time::Instant;
 
-use crate::Ingest;
 use crate::import::{self, Request};
+use crate::{Ingest, deleted_files};
 
 /// Files that are looked at and recorded together.
 const STEP: usize = 1024;
 
-/// The pause after a round is this many times as long as the round took, within these limits.
-const REST_PER_ROUND: u32 = 200;
+/// The pause after a round is this many times as long as looking at the files took, within these limits.
+const REST_PER_ROUND: u32 = 600;
 const REST: (Duration, Duration) = (Duration::from_secs(10), Duration::from_secs(3600));
 
-/// How long a changed file must stay the same before it is imported.
+/// How long a file must stay changed or missing before that counts. Programs save in several steps.
 const SETTLE_TIME: Duration = Duration::from_secs(3);
+
+/// The same for a file whose end is missing.
+const WRITING_TIME_MAX: Duration = Duration::from_secs(60);
 
 #[derive(Default)]
 pub(crate) struct FollowingFiles {
-    /// The hashes of the changed files that the last round has seen.
-    changed: BTreeSet<FileHash>,
+    /// What the last round has found instead of the missing originals, and since when.
+    missing: BTreeMap<FileHash, (Presence, Instant)>,
+    /// The missing originals for which no moved and changed file was found.
+    untraced: BTreeSet<FileHash>,
+    /// How long the last round without any change took.
+    quiet_round: Duration,
 }
 
 /// What to do about some of the originals.
@@ -41,15 +53,19 @@ struct Findings {
     present: Vec<FileHash>,
     /// The ledger still says so.
     gone: Vec<FileHash>,
-    /// This device has a recorded copy now.
-    stored: Vec<FileHash>,
-    /// The changed files by their hashes.
-    new_versions: BTreeMap<FileHash, PathBuf>,
+    /// Somebody has deleted their files.
+    deleted: Vec<FileHash>,
+    /// This device has a recorded copy now, or another version has taken their place.
+    done: Vec<FileHash>,
 }
 
 impl Worker<Ingest> for FollowingFiles {
     const ERRORS: Errors<Ingest> = Errors::Log("cannot check the files that were left in place");
-    const TRIGGERS: &'static [Trigger] = &[Trigger::InPlace];
+    const COLLECT: Duration = Duration::from_secs(1);
+
+    fn own_changes(ingest: &Ingest) -> Option<watch::Receiver<()>> {
+        Some(ingest.stores().in_place.news())
+    }
 
     async fn round(&mut self, ingest: &Ingest) -> Result<Next> {
         ingest.tasks().after_first_photos().await;
@@ -59,30 +75,104 @@ impl Worker<Ingest> for FollowingFiles {
         if ids.is_empty() {
             return Ok(Next::Change);
         }
-        let mut new_versions = BTreeMap::new();
+        let mut missing = BTreeMap::new();
         for step in ids.chunks(STEP) {
             let here = ingest.clone();
             let step = step.to_vec();
-            let mut findings = ingest.tasks().blocking(move || look(&here, &step)).await?;
-            new_versions.append(&mut findings.new_versions);
+            let (findings, absent) = ingest.tasks().blocking(move || look(&here, &step)).await?;
+            missing.extend(absent);
             record(ingest, findings).await?;
         }
-        let rest = (began.elapsed() * REST_PER_ROUND).clamp(REST.0, REST.1);
-        let seen = new_versions.keys().copied().collect();
-        let before = std::mem::replace(&mut self.changed, seen);
-        new_versions.retain(|id, _| before.contains(id));
-        let is_settled = new_versions.len() >= self.changed.len();
+        let has_news = missing.keys().ne(self.missing.keys());
+        let settled = self.settle(ingest, missing).await?;
+        let is_settled = settled.len() == self.missing.len();
+        let mut paths = moves::record(ingest).await?;
+        paths.extend(self.changed_files(ingest, &settled).await?);
+        // Hashing changed files takes far longer than the usual round.
+        if !has_news && paths.is_empty() {
+            self.quiet_round = began.elapsed();
+        }
         // The first change of a restored device is for a person to make.
-        if !new_versions.is_empty() && ingest.may_record() {
+        if !paths.is_empty() && ingest.may_record() {
             let request = Request {
-                paths: new_versions.into_values().collect(),
+                paths: paths.into_iter().collect(),
                 in_place: true,
                 ..Request::default()
             };
             // What fails here is tried again in the next round.
             import::automatically(ingest, request).await;
         }
-        Ok(Next::After(if is_settled { rest } else { SETTLE_TIME }))
+        for step in settled.chunks(STEP) {
+            let here = ingest.clone();
+            let step = step.to_vec();
+            let findings = ingest.read(move |view| judge(&here, view, step)).await?;
+            record(ingest, findings).await?;
+        }
+        Ok(if is_settled {
+            Next::Within((self.quiet_round * REST_PER_ROUND).clamp(REST.0, REST.1))
+        } else {
+            Next::After(SETTLE_TIME)
+        })
+    }
+}
+
+impl FollowingFiles {
+    /// Notes what was found instead of originals. Returns what has stayed the same for long enough.
+    async fn settle(
+        &mut self,
+        ingest: &Ingest,
+        missing: BTreeMap<FileHash, Presence>,
+    ) -> Result<Vec<(FileHash, Presence)>> {
+        let before = std::mem::take(&mut self.missing);
+        for (id, presence) in missing {
+            let known = before.get(&id).filter(|(was, _)| *was == presence);
+            let since = known.map_or_else(Instant::now, |(_, since)| *since);
+            self.missing.insert(id, (presence, since));
+        }
+        self.untraced.retain(|id| self.missing.contains_key(id));
+        let missing = self.missing.iter();
+        let missing =
+            missing.map(|(id, (presence, since))| (*id, presence.clone(), since.elapsed()));
+        let mut missing = Vec::from_iter(missing);
+        let settled = move || {
+            missing.retain(|(_, presence, age)| match presence {
+                _ if *age < SETTLE_TIME => false,
+                Presence::Changed(path, _) if *age < WRITING_TIME_MAX => {
+                    arriving::look_at(path, path).is_ok_and(|file| file != Arrival::Incomplete)
+                }
+                _ => true,
+            });
+            let settled = missing.into_iter().map(|(id, presence, _)| (id, presence));
+            Ok(settled.collect())
+        };
+        ingest.tasks().blocking(settled).await
+    }
+
+    /// The files to import: those that missing originals have become, and those whose sidecars have changed.
+    async fn changed_files(
+        &mut self,
+        ingest: &Ingest,
+        missing: &[(FileHash, Presence)],
+    ) -> Result<BTreeSet<PathBuf>> {
+        let here = ingest.clone();
+        let missing = missing.to_vec();
+        let mut untraced = std::mem::take(&mut self.untraced);
+        let find = ingest.read(move |view| {
+            let mut paths = successors::with_changed_sidecars(&here, view)?;
+            for (id, presence) in missing {
+                if let Presence::Changed(path, now) = &presence
+                    && successors::is_wanted(&here, view, id, path, *now)?
+                {
+                    paths.insert(path.clone());
+                } else if presence == Presence::Gone && untraced.insert(id) {
+                    paths.extend(successors::moved_and_changed(&here, view, id)?);
+                }
+            }
+            Ok((paths, untraced))
+        });
+        let paths;
+        (paths, self.untraced) = find.await?;
+        Ok(paths)
     }
 }
 
@@ -100,56 +190,76 @@ fn followed(ingest: &Ingest, view: &View) -> Result<Vec<FileHash>> {
     Ok(Vec::from_iter(in_place.ids()))
 }
 
-fn look(ingest: &Ingest, ids: &[FileHash]) -> Result<Findings> {
-    let mut presences = BTreeMap::new();
+/// Looks for the files of some originals. Returns what to do about those that are there, and the missing ones.
+fn look(ingest: &Ingest, ids: &[FileHash]) -> Result<(Findings, Vec<(FileHash, Presence)>)> {
+    let mut presences = Vec::new();
     for &id in ids {
-        presences.extend(
-            ingest
-                .stores()
-                .in_place
-                .find(id)?
-                .map(|presence| (id, presence)),
-        );
+        let presence = ingest.stores().in_place.find(id)?;
+        presences.extend(presence.map(|presence| (id, presence)));
     }
     // Finding may have taken long, so the catalogue is read afterwards.
     let view = ingest.projection().view();
     let mut findings = Findings::default();
-    for (id, copies) in view.copy_locations(ids, ingest.device())? {
-        let Some(presence) = presences.remove(&id).filter(|_| !copies.purged) else {
+    let mut missing = Vec::new();
+    for (id, presence) in presences {
+        let is_recorded = view.is_in_place(ingest.device(), &id)?;
+        let is_held = ingest.stores().originals.holds(&id);
+        let is_there = matches!(presence, Presence::Here | Presence::Away);
+        if is_there && is_recorded && !is_held || !view.contains_unpurged(&id)? {
             continue;
-        };
-        let new_version = new_version(&view, id, &presence)?;
-        let may_return = matches!(presence, Presence::Here | Presence::Away);
-        if ingest.stores().originals.holds(&id) {
-            if !copies.held {
-                ingest.copies().suspects.here(id);
-            } else if new_version.is_none() && presence != Presence::Away {
-                findings.stored.push(id);
-            }
-        } else if may_return {
-            findings.present.extend((!copies.in_place).then_some(id));
-        } else {
-            findings.gone.extend(copies.in_place.then_some(id));
-            if copies.held_elsewhere {
-                ingest.copies().suspects.here(id);
-            }
         }
-        findings.new_versions.extend(new_version);
+        if !is_there {
+            missing.push((id, presence));
+        } else if !is_held {
+            findings.present.push(id);
+        } else if view.holders(&id, &[ingest.device()])?.is_empty() {
+            ingest.copies().suspects.here(id);
+        } else if presence == Presence::Here {
+            findings.done.push(id);
+        }
     }
-    Ok(findings)
+    Ok((findings, missing))
 }
 
-/// The file that has taken the place of an original, unless the library knows it or nobody wants the photo.
-fn new_version(
-    view: &View,
-    earlier: FileHash,
-    presence: &Presence,
-) -> Result<Option<(FileHash, PathBuf)>> {
-    let Presence::Changed(path, id) = presence else {
-        return Ok(None);
-    };
-    let is_wanted = view.photo(&earlier)?.is_some_and(|photo| !photo.trashed);
-    Ok((is_wanted && !view.contains(id)?).then(|| (*id, path.clone())))
+/// What to do about missing originals, after their changed files were imported.
+fn judge(ingest: &Ingest, view: &View, missing: Vec<(FileHash, Presence)>) -> Result<Findings> {
+    let mut findings = Findings::default();
+    for (id, presence) in missing {
+        let copies = view.copy_locations(&[id], ingest.device())?.pop();
+        // The import may have brought the file back.
+        let is_back = ingest.stores().in_place.find(id)? == Some(Presence::Here);
+        let Some((_, copies)) = copies.filter(|(_, copies)| !copies.purged && !is_back) else {
+            continue;
+        };
+        if ingest.stores().originals.holds(&id) {
+            let is_awaited = matches!(&presence, Presence::Changed(path, now)
+                if successors::is_wanted(ingest, view, id, path, *now)?);
+            if !copies.held {
+                ingest.copies().suspects.here(id);
+            } else if !is_awaited {
+                findings.done.push(id);
+            }
+            continue;
+        }
+        findings.gone.extend(copies.in_place.then_some(id));
+        if let Some(substitute) = view.copies_in_household(&id)?.substitute {
+            if view.current(&id)? != id {
+                findings.done.push(id);
+                continue;
+            }
+            // The photo depends on an earlier version now.
+            if !ingest.stores().originals.can_read(&substitute) {
+                ingest.copies().suspects.here(substitute);
+            }
+        }
+        if presence == Presence::Gone {
+            findings.deleted.push(id);
+        }
+        if copies.held_elsewhere {
+            ingest.copies().suspects.here(id);
+        }
+    }
+    Ok(findings)
 }
 
 async fn record(ingest: &Ingest, findings: Findings) -> Result<()> {
@@ -168,12 +278,18 @@ async fn record(ingest: &Ingest, findings: Findings) -> Result<()> {
         };
         edits.push(lost.encode());
     }
-    if !edits.is_empty() && ingest.may_record() {
+    if !edits.is_empty() {
+        if !ingest.may_record() {
+            return Ok(());
+        }
         send(ingest, edits).await?;
+    } else if findings.deleted.is_empty() && findings.done.is_empty() {
+        return Ok(());
     }
     let here = ingest.clone();
-    ingest
-        .tasks()
-        .blocking(move || here.stores().in_place.forget(findings.stored))
-        .await
+    let note = move || {
+        deleted_files::note(&here, &findings.deleted, &findings.present)?;
+        here.stores().in_place.forget(findings.done)
+    };
+    ingest.tasks().blocking(note).await
 }

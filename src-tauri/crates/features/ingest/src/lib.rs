@@ -6,6 +6,8 @@ mod admission;
 mod arrangements;
 mod batch;
 pub mod check;
+mod contents;
+pub mod deleted_files;
 pub mod delivered;
 pub mod drawing;
 mod error;
@@ -15,20 +17,24 @@ mod folders;
 mod hashing;
 pub mod import;
 mod in_place;
+mod link_guard;
 pub mod messages;
 mod origin;
 mod record;
 mod reread;
 mod shared_labels;
+mod sources;
 mod takeout_parts;
 pub mod unfinished;
 pub mod upload;
+mod versions;
 pub mod watched;
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock, Weak};
 
 use kinfolio_core::Core;
 use kinfolio_core::event::Listener;
+use kinfolio_core::services::Findings;
 use kinfolio_core::tasks::worker;
 
 pub use error::IngestError;
@@ -52,6 +58,10 @@ struct State {
     uploads: upload::resumable::Active,
     reservations: upload::space::Reservations,
     watched: watched::State,
+    sources: sources::Sources,
+    deleted_files: deleted_files::State,
+    /// Weak, because recognition holds on to the imports.
+    findings: OnceLock<Weak<dyn Findings>>,
 }
 
 impl Ingest {
@@ -66,10 +76,16 @@ impl Ingest {
             worker::start(&ingest, upload::resumable::Expiring);
             worker::start(&ingest, in_place::FollowingFiles::default());
             worker::start(&ingest, hashing::Hashing::default());
+            worker::start(&ingest, contents::ReadingContents::default());
             worker::start(&ingest, drawing::DrawingLeftovers::default());
         }
         worker::start(&ingest, reread::Rereading::default());
         ingest
+    }
+
+    /// Lets it find out what the searches of albums would show.
+    pub fn search_with(&self, findings: &Arc<dyn Findings>) {
+        self.state.findings.get_or_init(|| Arc::downgrade(findings));
     }
 
     /// Whether an import is running, and does not wait for its source.

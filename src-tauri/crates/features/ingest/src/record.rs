@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use kinfolio_catalog::{
-    FeatureLevel, FieldType, FileHash, ImportId, Kind, LabelKind, LibraryEdit, Metadata,
-    PhotoAdded, PhotoChange, Position, Taken, TakenSource, WallTime,
+    Contents, FeatureLevel, FieldType, FileHash, ImportId, Kind, LabelKind, Metadata, PhotoAdded,
+    PhotoChange, Position, Taken, TakenSource, WallTime, version,
 };
 use kinfolio_core::Core;
 use kinfolio_core::error::Result;
@@ -34,11 +34,11 @@ pub(crate) struct ImportSource<'a> {
 }
 
 /// Announces this device's feature level if the record of a file depends on it. A new library has not done so yet.
-pub(crate) async fn announce_level(core: &Core, file: &Prepared) -> Result<()> {
+pub(crate) async fn announce_level(core: &Core, file: &Prepared, is_first: bool) -> Result<()> {
     // Without a quorum this waits. A date is worth that, but everything else is read again later.
     let needed = match folder_date(&file.metadata, &file.folder) {
         Some(_) => FeatureLevel::FOLDERS,
-        None if core.node().status().quorum => FeatureLevel::READ_AGAIN,
+        None if is_first && core.node().status().quorum => FeatureLevel::NEWEST,
         None => return Ok(()),
     };
     if feature_level::level(core)? < needed {
@@ -48,16 +48,18 @@ pub(crate) async fn announce_level(core: &Core, file: &Prepared) -> Result<()> {
     Ok(())
 }
 
-/// The edit that adds an original to the library.
+/// The record that adds an original to the library.
 pub(crate) fn added(
     id: FileHash,
     size: u64,
     metadata: Metadata,
     described: Described,
     origin: ImportSource<'_>,
-) -> LibraryEdit {
+) -> PhotoAdded {
     let taken = taken(&metadata, &origin);
-    LibraryEdit::PhotoAdded(Box::new(PhotoAdded {
+    let has_versions = origin.level >= FeatureLevel::VERSIONS;
+    let contents = metadata.contents.clone().filter(|_| has_versions);
+    PhotoAdded {
         id,
         import: origin.import,
         uploader: origin.uploader,
@@ -66,6 +68,10 @@ pub(crate) fn added(
         size,
         metadata: Metadata {
             taken,
+            contents: contents.map(|contents| Contents {
+                values: version::checked(contents.values),
+                ..contents
+            }),
             title: described.title.unwrap_or_default(),
             typed_place: described.typed_place.unwrap_or_default(),
             // Ignore positions that do not exist on Earth.
@@ -89,7 +95,8 @@ pub(crate) fn added(
         archived: described.archived,
         fields: own_fields(origin.fields, &described.fields),
         sidecar: described.sidecar.map(Vec::from).unwrap_or_default(),
-    }))
+        change: None,
+    }
 }
 
 /// The capture time. The name of the folder counts for more than the time of the file.

@@ -179,7 +179,7 @@ async fn read(ingest: &Ingest, id: FileHash) -> Result<Option<LibraryEdit>> {
 }
 
 /// The time zone for dates in UTC. Which device imported them is not decisive any more.
-fn zone(ingest: &Ingest) -> TimeZone {
+pub(crate) fn zone(ingest: &Ingest) -> TimeZone {
     settings::household_zone(ingest).unwrap_or_else(TimeZone::system)
 }
 

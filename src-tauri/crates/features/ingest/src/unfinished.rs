@@ -60,8 +60,10 @@ async fn trash(
                 let is_recent = part
                     .added_ms
                     .is_some_and(|added| now_ms() - added <= AGE_MAX_MS);
-                let may_be =
-                    part.id != whole.id && part.size <= whole.size && !part.trashed && is_recent;
+                let may_be = part.current() != whole.current()
+                    && part.size <= whole.size
+                    && !part.trashed
+                    && is_recent;
                 // An original that is not on this device cannot be compared, and stays.
                 if may_be
                     && says_no_more(&part, whole)
@@ -122,6 +124,7 @@ fn is_untouched(view: &View, photo: &PhotoFile) -> Result<bool> {
                 | HistoryEvent::AddedAgain
                 | HistoryEvent::Found(_)
                 | HistoryEvent::Reread(_)
+                | HistoryEvent::FileChanged(_)
         )
     }))
 }

@@ -5,7 +5,7 @@ mod left_out;
 mod scanner;
 mod seen;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
@@ -46,6 +46,9 @@ pub struct Folder {
     pub tags: Vec<String>,
     /// Albums for its photos.
     pub albums: Vec<String>,
+    /// Whether its files stay in place instead of being copied.
+    #[serde(default)]
+    pub in_place: bool,
 }
 
 /// How watching a folder goes.
@@ -152,6 +155,27 @@ pub async fn add(ingest: &Ingest, mut folder: Folder) -> Result<(), WatchError> 
     Ok(replace(ingest, folder.path.clone(), Some(folder)).await?)
 }
 
+/// Watches folders in place at their new paths, if they have moved with these files.
+pub(crate) async fn follow_moves(ingest: &Ingest, moves: Vec<(PathBuf, PathBuf)>) -> Result<()> {
+    for folder in folders(ingest)?.into_iter().filter(|one| one.in_place) {
+        let new_path = |(from, to): &(PathBuf, PathBuf)| {
+            let inside = from.strip_prefix(&folder.path).ok()?;
+            let path = to.ancestors().nth(inside.iter().count())?;
+            (to.ends_with(inside) && path.to_str().is_some()).then(|| path.to_owned())
+        };
+        // Files that were sorted into several other folders do not say where it is.
+        let paths = BTreeSet::from_iter(moves.iter().filter_map(new_path));
+        if let (1, Some(path)) = (paths.len(), paths.first().cloned())
+            && !folder.path.starts_with(&path)
+            && tokio::fs::metadata(&folder.path).await.is_err()
+        {
+            replace(ingest, folder.path.clone(), None).await?;
+            replace(ingest, path.clone(), Some(Folder { path, ..folder })).await?;
+        }
+    }
+    Ok(())
+}
+
 /// Stops watching a folder. Its photos stay.
 ///
 /// # Errors
@@ -183,6 +207,9 @@ async fn replace(ingest: &Ingest, path: PathBuf, with: Option<Folder>) -> Result
             });
         }
         list_file(here.layout()).write(&all)?;
+        if with.as_ref().is_some_and(|folder| folder.in_place) {
+            here.stores().in_place.add_folders([path.clone()])?;
+        }
         if let Some((stop, _)) = here.state.watched.running.lock().remove(&path) {
             stop.cancel();
         }
@@ -237,7 +264,13 @@ async fn watch(ingest: &Ingest, folder: &Folder) -> Option<()> {
         let began = Instant::now();
         let before = status.clone();
         // A share that hangs must not keep the library from closing, so the library does not wait for this.
-        let look = tokio::task::spawn_blocking(move || (scanner.look(Instant::now()), scanner));
+        // Files in place were read by their import. Only albums would be new to their photos.
+        let has_albums = !folder.albums.is_empty() && !folder.in_place;
+        let in_place = ingest.stores().in_place.clone();
+        let look = tokio::task::spawn_blocking(move || {
+            let is_read = |path: &Path| !has_albums && in_place.is_unchanged_at(path);
+            (scanner.look(Instant::now(), &is_read), scanner)
+        });
         let ready;
         (ready, scanner) = look.await.ok()?;
         let rest = if scanner.waiting() == 0 { REST } else { 1 };
@@ -248,14 +281,15 @@ async fn watch(ingest: &Ingest, folder: &Folder) -> Option<()> {
                 paths: ready,
                 tags: folder.tags.clone(),
                 albums: folder.albums.clone(),
+                in_place: folder.in_place,
                 ..Request::default()
             };
             let job = import::automatically(ingest, request).await;
             if let Err(error) = unfinished::trash_by_name(ingest, job.ids.clone()).await {
                 tracing::warn!(%error, "unfinished copies of new photos may remain");
             }
-            status.added += job.added;
-            status.added_ms = if job.added > 0 {
+            status.added += job.added - job.versions;
+            status.added_ms = if job.added > job.versions {
                 Some(now_ms())
             } else {
                 status.added_ms

@@ -6,23 +6,23 @@
 
 mod mark;
 mod pending;
+mod seen;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::StreamExt;
-use kinfolio_catalog::{
-    Cursor, DeviceId, FileHash, Height, LibraryEdit, Placement, View, edits_by_device,
-};
+use kinfolio_catalog::{Cursor, DeviceId, FileHash, Height, Placement, View};
 use kinfolio_core::copies::download_progress::DownloadProgress;
+use kinfolio_core::copies::substitutes::is_skipped;
 use kinfolio_core::error::Result;
 use kinfolio_core::household::peers::within_reach;
 use kinfolio_core::household::settings::placement;
 use kinfolio_core::projection::replay::next_blocks;
 use kinfolio_core::tasks::worker::{self, Errors, Next, Trigger, Worker};
+use kinfolio_node::BlockHash;
 use kinfolio_node::engine::VotingStatus;
-use kinfolio_node::{Block, BlockHash};
 use kinfolio_stores::PreviewSize;
 use tokio::time::Instant;
 
@@ -31,6 +31,7 @@ use crate::placement::KeptOriginals;
 use crate::recheck::is_whole;
 use crate::{Replication, records, scrub};
 use mark::{hash_at, read_mark, write_mark};
+use seen::Seen;
 
 /// Limit of missing photos. Above it, no further blocks are checked.
 const MISSING_MAX: usize = 20_000;
@@ -97,6 +98,8 @@ pub(crate) struct Downloads {
     pending_seen: Cursor,
     /// The originals of pending photos that are here, of which the household was not told yet.
     pending_here: Vec<FileHash>,
+    /// The overwritten versions that are not downloaded. A report about their blocks has to leave them out.
+    needless: Vec<FileHash>,
     missing: BTreeMap<FileHash, Missing>,
     /// How many files of the checked blocks are here.
     here: u64,
@@ -183,6 +186,7 @@ impl Downloads {
             looked_at_hash,
             pending_seen: Cursor::default(),
             pending_here: Vec::new(),
+            needless: Vec::new(),
             missing: BTreeMap::new(),
             here: 0,
             has_unreported: false,
@@ -273,24 +277,32 @@ impl Downloads {
         }
     }
 
-    /// Purged photos are not downloaded, and neither are originals in place.
+    /// Purged photos are not downloaded, and neither are originals in place and versions that nobody needs.
     async fn forget_unwanted(&mut self, replication: &Replication) -> Result<()> {
         let ids: Vec<_> = self.missing.keys().copied().collect();
         let what = self.what;
         let here = replication.device();
+        let core = replication.core.clone();
         let unwanted = replication.read(move |view| {
             let mut unwanted = Vec::new();
+            let mut needless = Vec::new();
             for id in ids {
                 if view.contains(&id)? && !view.contains_unpurged(&id)?
                     || what.is_in_place(view, here, &id)?
                 {
                     unwanted.push(id);
+                } else if is_skipped(&core, view, &id)? {
+                    needless.push(id);
                 }
             }
-            Ok(unwanted)
+            Ok((unwanted, needless))
         });
-        for id in unwanted.await? {
-            self.missing.remove(&id);
+        let (unwanted, needless) = unwanted.await?;
+        for id in unwanted.iter().chain(&needless) {
+            self.missing.remove(id);
+        }
+        if what == DownloadKind::Originals {
+            self.needless.extend(needless);
         }
         Ok(())
     }
@@ -302,8 +314,9 @@ impl Downloads {
         }
         let from = self.mark + 1;
         let to = self.looked_at;
-        match record_all(replication, from, to).await {
+        match record_all(replication, from, to, &self.needless).await {
             Ok(()) => {
+                self.needless.clear();
                 self.has_unreported = false;
                 self.advance(replication);
             }
@@ -412,15 +425,21 @@ fn is_cut_off(replication: &Replication) -> bool {
         && replication.copies().backup_place.origin_address().is_none()
 }
 
-/// Records that this device holds the originals that the blocks from `from` to `to` added, and
-/// those that it had reported as dropped.
-async fn record_all(replication: &Replication, from: Height, to: Height) -> Result<()> {
+/// Records that this device holds the originals that the blocks from `from` to `to` added, except the `needless` ones,
+/// and those that it had reported as dropped.
+async fn record_all(
+    replication: &Replication,
+    from: Height,
+    to: Height,
+    needless: &[FileHash],
+) -> Result<()> {
     let here = replication.device();
     let absent = replication.read(move |catalog| Ok(catalog.absent(here)?));
     let mut back = Vec::new();
     for id in absent.await? {
         // A damaged file may be there as well.
-        if let Some(photo) = replication.find_photo(id).await?
+        if replication.stores().originals.holds(&id)
+            && let Some(photo) = replication.find_photo(id).await?
             && is_whole(replication, &photo).await?
         {
             back.push(id);
@@ -428,50 +447,6 @@ async fn record_all(replication: &Replication, from: Height, to: Height) -> Resu
     }
     let _held = replication.state.copies_lock.lock().await;
     back.retain(|id| replication.stores().originals.holds(id));
-    scrub::record(replication, from, to, &[]).await?;
+    scrub::record(replication, from, to, needless).await?;
     records::record(replication, &back, &[]).await.map(drop)
-}
-
-/// The photos in a range of blocks, and which of their files are here.
-#[derive(Default)]
-struct Seen {
-    missing: Vec<(FileHash, Missing)>,
-    here: u64,
-    /// Whether other devices have added any.
-    others: bool,
-}
-
-impl Seen {
-    fn look_at(
-        &mut self,
-        replication: &Replication,
-        what: DownloadKind,
-        block: &Block,
-    ) -> Result<()> {
-        let here = replication.device();
-        let view = replication.projection().view();
-        for (added_by, edit) in edits_by_device(block) {
-            let (id, thumbhash) = match edit {
-                LibraryEdit::PhotoAdded(photo) => (photo.id, photo.metadata.thumbhash),
-                LibraryEdit::Drawn(id, drawing)
-                    if what == DownloadKind::Previews && view.contains(&id)? =>
-                {
-                    (id, drawing.thumbhash)
-                }
-                _ => continue,
-            };
-            self.others |= added_by != here;
-            if what.is_here(replication, &id, &thumbhash) || what.is_in_place(&view, here, &id)? {
-                self.here += 1;
-                continue;
-            }
-            let one = Missing {
-                height: block.height(),
-                added_by,
-                why: None,
-            };
-            self.missing.push((id, one));
-        }
-        Ok(())
-    }
 }

@@ -136,7 +136,8 @@ impl KeptOriginals {
                 self.surplus.remove(&id);
                 self.confirmed.forget(&id);
                 let here = is_here(replication.stores(), &id);
-                if copy_locations.purged || copy_locations.in_place && !here {
+                let is_elsewhere = copy_locations.in_place || copy_locations.is_needless;
+                if copy_locations.purged || is_elsewhere && !here {
                     continue;
                 }
                 let wanted = wants(placement, &copy_locations, now_ms());
@@ -354,6 +355,7 @@ mod tests {
                 held: true,
                 held_elsewhere: true,
                 in_place: false,
+                is_needless: false,
             };
             let recent = wants(Placement::Recent { days: 90 }, &photo, now_ms);
             let on_demand = wants(Placement::OnDemand, &photo, now_ms);

@@ -8,6 +8,7 @@ use bytes::Bytes;
 use futures_util::stream::BoxStream;
 use futures_util::{StreamExt, TryStreamExt};
 use kinfolio_catalog::{FileHash, PhotoFile};
+use kinfolio_core::copies::substitutes::available_version;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::services::{ByteStream, PhotoFiles};
 use kinfolio_node::Priority;
@@ -88,13 +89,15 @@ pub async fn preview(replication: &Replication, id: FileHash, size: PreviewSize)
     if !is_sought || replication.stores().originals.can_read(&id) {
         return Err(missing);
     }
+    let core = replication.core.clone();
+    let available = replication.read(move |view| available_version(&core, view, id));
+    let id = available.await?;
     let photo = replication.find_photo(id).await?;
     let shows = |photo: &PhotoFile| !photo.purged && photo.metadata.has_picture();
     let Some(photo) = photo.filter(shows) else {
         return Err(missing);
     };
-    replication.state.recently_used.note(id);
-    original::fetch(replication, &photo, Priority::Urgent).await?;
+    fetch_original(replication, &photo).await?;
     crate::preview::fetch(replication, id, size, None, Priority::Urgent).await
 }
 

@@ -97,8 +97,16 @@ async fn lost_before(replication: &Replication) -> Result<BTreeSet<FileHash>> {
         return Ok(BTreeSet::new());
     }
     let here = replication.device();
-    let absent = replication.read(move |catalog| Ok(catalog.absent(here)?));
-    Ok(absent.await?.into_iter().take(DOUBTS_MAX).collect())
+    let absent = replication.read(move |view| {
+        let mut lost = BTreeSet::new();
+        for id in view.absent(here)? {
+            if lost.len() < DOUBTS_MAX && !view.is_needless(&id)? {
+                lost.insert(id);
+            }
+        }
+        Ok(lost)
+    });
+    absent.await
 }
 
 impl Named {
@@ -228,11 +236,15 @@ impl Named {
     }
 }
 
-/// A photo that was not purged, and whether this device is known to hold its original.
+/// A photo that was neither purged nor overwritten without loss, and whether this device is known to hold its original.
 async fn look_up(replication: &Replication, id: FileHash) -> Result<Option<(PhotoFile, bool)>> {
     let here = replication.device();
+    let originals = replication.stores().originals.clone();
     let found = replication.read(move |catalog| {
-        let photo = catalog.photo(&id)?.filter(|photo| !photo.purged);
+        let is_wanted = !catalog.is_needless(&id)? || originals.holds(&id);
+        let photo = catalog
+            .photo(&id)?
+            .filter(|photo| !photo.purged && is_wanted);
         let holders = catalog.holders(&id, &[here])?;
         Ok(photo.map(|photo| (photo, !holders.is_empty())))
     });

@@ -134,7 +134,8 @@ async fn look_at(
         return Ok(());
     };
     let partial = settings::placement(replication) != Placement::All;
-    if (partial || replication.stores().in_place.contains(&id))
+    let is_needless = replication.projection().view().is_needless(&id)?;
+    if (partial || is_needless || replication.stores().in_place.contains(&id))
         && !replication.stores().originals.can_read(&id)
     {
         // Originals that this device should hold but does not are found at the end of the pass. Files in place have a

@@ -1,10 +1,12 @@
-//! Certain copies. Looking alike is not enough, because two shots from a tripod do. The name, or the camera's time to
-//! the millisecond, must also say that one file was made from the other.
+//! Certain copies. Looking alike is not enough, because two shots from a tripod do, and so does a retouched photo.
+//!
+//! At the same size, only equal picture data is a copy. A smaller file must match its original scaled down, and its
+//! name, or the camera's time to the millisecond, must say that it was made from that.
 
 use std::cmp::Reverse;
 use std::collections::HashMap;
 
-use kinfolio_catalog::Kind;
+use kinfolio_catalog::{FileHash, Kind, PictureHash};
 use kinfolio_pixels::alike::distance;
 
 use crate::proposal::{Card, Proposal, Reason, Step};
@@ -23,14 +25,19 @@ const SUFFIXES: [&str; 7] = ["copy", "kopie", "small", "klein", "resized", "web"
 enum Clue<'s> {
     Name(&'s str),
     Moment(i64),
+    Picture(PictureHash),
 }
 
-pub(crate) fn propose(shots: &[&Shot]) -> Vec<Proposal> {
+/// Says whether the first photo shows the same as the second one scaled down, also in small areas.
+pub(crate) type Compare<'a> = &'a mut dyn FnMut(FileHash, FileHash) -> bool;
+
+pub(crate) fn propose(shots: &[&Shot], compare: Compare<'_>) -> Vec<Proposal> {
     let topic = Card::Copies.topic("");
     let mut pictures: Vec<_> = shots
         .iter()
         .copied()
-        .filter(|shot| shot.kind == Kind::Photo && shot.likeness.is_some() && !shot.is_damaged)
+        // Pictures of one colour have no likeness, and different ones can have equal data.
+        .filter(|shot| shot.likeness.is_some() && !shot.is_damaged)
         .collect();
     pictures.sort_by_cached_key(|shot| {
         (
@@ -38,6 +45,8 @@ pub(crate) fn propose(shots: &[&Shot]) -> Vec<Proposal> {
                 pixels(shot),
                 !shot.camera.is_empty(),
                 shot.has_parts,
+                shot.recorded_ms.is_some(),
+                shot.picture.as_ref().map(|picture| picture.extras.len()),
                 shot.bytes,
             )),
             shot.id,
@@ -47,22 +56,31 @@ pub(crate) fn propose(shots: &[&Shot]) -> Vec<Proposal> {
     let mut found = Vec::new();
     for shot in pictures {
         let exact = shot.recorded_ms.filter(|ms| ms % 1000 != 0);
-        let clues = [Clue::Name(plain_name(shot))]
+        let picture = shot.picture.as_ref().map(|one| Clue::Picture(one.hash));
+        let origin = [Clue::Name(plain_name(shot))]
             .into_iter()
             .chain(exact.map(Clue::Moment));
-        let mut candidates = clues
-            .clone()
+        let mut candidates = picture
+            .into_iter()
+            .chain(origin.clone())
             .filter_map(|clue| originals.get(&clue))
             .flat_map(|all| all.iter().take(CANDIDATES_MAX));
-        match candidates.find(|original| is_copy(shot, original)) {
+        let is_copy = |original: &&&Shot| {
+            is_equal(shot, original) || is_smaller(shot, original) && compare(shot.id, original.id)
+        };
+        match candidates.find(is_copy) {
             Some(original) if shot.answer(topic).is_none() => {
                 found.push(((original.ms(), original.id), shot));
             }
-            // Scans and screenshots of different pages have the same names and look alike.
-            None if !shot.camera.is_empty() && !shot.is_enlarged => {
-                clues.for_each(|clue| originals.entry(clue).or_default().push(shot));
+            None => {
+                // Scans and screenshots of different pages have the same names and look alike.
+                let is_from_camera =
+                    shot.kind == Kind::Photo && !shot.camera.is_empty() && !shot.is_enlarged;
+                for clue in picture.into_iter().chain(origin.filter(|_| is_from_camera)) {
+                    originals.entry(clue).or_default().push(shot);
+                }
             }
-            _ => {}
+            Some(_) => {}
         }
     }
     let proposals = grouped(found).into_iter().map(|((_, kept), copies)| {
@@ -89,32 +107,40 @@ fn plain_name(shot: &Shot) -> &str {
     shorter.map_or(stem, |stem| stem.trim_end_matches([' ', '-', '_']))
 }
 
-fn is_copy(copy: &Shot, original: &Shot) -> bool {
-    let apart = copy
-        .likeness
-        .zip(original.likeness)
-        .map_or(u32::MAX, |(one, other)| distance(one, other));
-    if apart > DISTANCE_MAX {
-        return false;
-    }
+/// Whether nothing in the file of a copy says that it is another shot.
+fn is_same_shot(copy: &Shot, original: &Shot) -> bool {
     let is_same_time = copy.recorded_ms.is_none_or(|ms| {
         // Some programs drop the fraction of the second.
         original
             .recorded_ms
             .is_some_and(|exact| ms == exact || ms == exact - exact.rem_euclid(1000))
     });
-    let is_same_shot = is_same_time && (copy.camera.is_empty() || copy.camera == original.camera);
-    // Other formats can have several frames or pages.
-    let is_plain = !copy.has_parts && matches!(copy.split_name().1, "jpg" | "jpeg");
-    if !is_same_shot || !is_plain {
+    is_same_time && (copy.camera.is_empty() || copy.camera == original.camera)
+}
+
+/// Whether the original has all the picture data of the copy, however that is rotated.
+fn is_equal(copy: &Shot, original: &Shot) -> bool {
+    let Some((own, other)) = copy.picture.as_ref().zip(original.picture.as_ref()) else {
         return false;
-    }
-    if copy.size == original.size {
-        // A picture of the same size that was compressed again has usually been retouched.
-        return apart == 0
-            && copy.thumbhash == original.thumbhash
-            && plain_name(copy) == plain_name(original)
-            && copy.bytes.abs_diff(original.bytes) <= original.bytes / 100;
+    };
+    other.has_all_of(own)
+        && (own.profile == 0 || own.profile == other.profile)
+        && (original.has_parts || !copy.has_parts)
+        && is_same_shot(copy, original)
+}
+
+/// Whether the records say that a file may be the original scaled down.
+fn is_smaller(copy: &Shot, original: &Shot) -> bool {
+    let apart = copy
+        .likeness
+        .zip(original.likeness)
+        .map_or(u32::MAX, |(one, other)| distance(one, other));
+    // Other formats can have several frames or pages.
+    let is_plain = copy.kind == Kind::Photo
+        && !copy.has_parts
+        && matches!(copy.split_name().1, "jpg" | "jpeg");
+    if apart > DISTANCE_MAX || !is_plain || !is_same_shot(copy, original) {
+        return false;
     }
     let ratio = |shot: &Shot| f64::from(shot.size.0) / f64::from(shot.size.1);
     // One that is only a little smaller was cropped or straightened.

@@ -27,6 +27,8 @@ use kinfolio_core::Core;
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::cache_invalidation::Position;
 use kinfolio_core::services::{Findings, Look};
+use kinfolio_pixels::preview::is_scaled_copy;
+use kinfolio_stores::PreviewSize;
 use parking_lot::Mutex;
 
 pub use folders::Folder;
@@ -54,6 +56,8 @@ struct State {
     tracks: BTreeMap<FileHash, Option<Vec<Point>>>,
     birthdays: Vec<(String, Date)>,
     looks: BTreeMap<FileHash, Look>,
+    /// Whether a smaller photo matches a larger one. Comparing takes long, and the result never changes.
+    compared: HashMap<(FileHash, FileHash), bool>,
     /// `None` after any of the above has changed.
     proposals: Option<Arc<Vec<Proposal>>>,
 }
@@ -73,13 +77,23 @@ impl Tidy {
     /// # Errors
     /// The catalogue cannot be read.
     pub async fn proposals(&self) -> Result<Arc<Vec<Proposal>>> {
-        self.with_state(|state| {
+        let core = self.core.clone();
+        self.with_state(move |state| {
+            let mut compare = |copy, original| {
+                let known = state.compared.get(&(copy, original)).copied();
+                let result = known.or_else(|| compare_previews(&core, &copy, &original));
+                state
+                    .compared
+                    .extend(result.map(|is_copy| ((copy, original), is_copy)));
+                result == Some(true)
+            };
             let compute = || {
                 let points = state.tracks.values().flatten().flatten().copied();
                 Arc::new(propose(
                     state.shots.values().collect(),
                     points.collect(),
                     &state.birthdays,
+                    &mut compare,
                 ))
             };
             state.proposals.get_or_insert_with(compute).clone()
@@ -126,7 +140,10 @@ impl State {
     fn follow(&mut self, core: &Core, view: &View) -> Result<()> {
         let changed = self.position.changes(core, view)?;
         if changed.is_all {
-            *self = Self::default();
+            *self = Self {
+                compared: std::mem::take(&mut self.compared),
+                ..Self::default()
+            };
         }
         for ids in changed.files.chunks(PHOTOS_PER_STEP) {
             self.proposals = None;
@@ -137,7 +154,7 @@ impl State {
             for photo in view
                 .photos(ids)?
                 .into_iter()
-                .filter(|photo| !photo.trashed && !photo.purged)
+                .filter(|photo| !photo.trashed && photo.is_current())
             {
                 if track::is_track(&photo) {
                     self.tracks.insert(photo.id, None);
@@ -170,11 +187,18 @@ impl State {
     }
 }
 
+/// `None` while a preview is missing on this device.
+fn compare_previews(core: &Core, copy: &FileHash, original: &FileHash) -> Option<bool> {
+    let preview = |id| core.stores().previews.get(id, PreviewSize::Large).ok()?;
+    is_scaled_copy(&preview(copy)?, &preview(original)?)
+}
+
 /// Each card leaves out the photos that an earlier one would put away, or whose time it doubts.
 fn propose(
     mut shots: Vec<&Shot>,
     track: Vec<Point>,
     birthdays: &[(String, Date)],
+    compare: copies::Compare<'_>,
 ) -> Vec<Proposal> {
     shots.sort_by_cached_key(|shot| (shot.taken.wall_ms, shot.id));
     let albums = albums::Albums::of(&shots);
@@ -185,10 +209,10 @@ fn propose(
         shots.retain(|shot| !taken.contains(&shot.id));
         all.extend(proposals);
     };
-    for card in [copies::propose, clutter::propose] {
-        let proposals = card(&shots);
-        take(&mut shots, proposals);
-    }
+    let copies = copies::propose(&shots, compare);
+    take(&mut shots, copies);
+    let clutter = clutter::propose(&shots);
+    take(&mut shots, clutter);
     shots.retain(|shot| shot.is_media());
     let homes = homes::Homes::learn(&shots);
     let trips = trips::find(&shots, &homes);

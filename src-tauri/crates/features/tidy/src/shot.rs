@@ -5,7 +5,8 @@ use std::ops::Range;
 
 use kinfolio_catalog::own_place::distance_m;
 use kinfolio_catalog::{
-    Answer, FileHash, GuessSource, Kind, PhotoFile, Position, Precision, TakenSource, WallTime,
+    Answer, FileHash, GuessSource, Kind, PhotoFile, Picture, Position, Precision, TakenSource,
+    WallTime,
 };
 use kinfolio_core::services::Look;
 
@@ -48,6 +49,7 @@ pub(crate) struct Shot {
     /// Whether it has no position, and nobody has removed one.
     pub(crate) lacks_position: bool,
     pub(crate) likeness: Option<u64>,
+    pub(crate) picture: Option<Picture>,
     pub(crate) thumbhash: Vec<u8>,
     pub(crate) albums: Vec<String>,
     pub(crate) people: Vec<String>,
@@ -101,6 +103,7 @@ impl Shot {
                 .filter(|_| photo.position_guess != Some(GuessSource::Neighbours)),
             lacks_position: photo.position.is_none() && !photo.position_by_hand,
             likeness: metadata.likeness,
+            picture: metadata.picture().cloned(),
             is_valued: photo.favorite
                 || photo.rating > 0
                 || has_labels

@@ -1,6 +1,6 @@
 //! The rules of each card, on photos that exist only as facts. `tests/it/tidy_up.rs` has real files.
 
-use kinfolio_catalog::{Answer, Kind, Position, Precision, WallTime};
+use kinfolio_catalog::{Answer, Kind, Picture, PictureHash, Position, Precision, WallTime};
 use sha2::{Digest, Sha256};
 
 use super::*;
@@ -52,6 +52,7 @@ fn shot(path: &str, camera: &str, ms: i64, position: Option<Position>) -> Shot {
         position,
         lacks_position: position.is_none(),
         likeness: None,
+        picture: None,
         thumbhash: vec![0; 20],
         albums: Vec::new(),
         people: Vec::new(),
@@ -82,10 +83,20 @@ fn series(from: &str, count: i64, every_ms: i64, position: Position) -> Vec<Shot
 
 fn on(card: Card, shots: &[Shot]) -> Vec<Proposal> {
     let birthdays = [("Anna".to_owned(), jiff::civil::date(2014, 5, 3))];
-    let mut all = propose(shots.iter().collect(), Vec::new(), &birthdays);
+    let mut all = propose(
+        shots.iter().collect(),
+        Vec::new(),
+        &birthdays,
+        &mut |_, _| true,
+    );
     assert_eq!(
         all,
-        propose(shots.iter().rev().collect(), Vec::new(), &birthdays)
+        propose(
+            shots.iter().rev().collect(),
+            Vec::new(),
+            &birthdays,
+            &mut |_, _| true
+        )
     );
     all.retain(|proposal| proposal.card == card);
     all
@@ -148,7 +159,10 @@ fn nothing_is_proposed_without_positions_or_for_a_single_day() {
         series("2019-06-01", 5_000, 1000, BERLIN),
         Vec::new(),
     ] {
-        assert_eq!(propose(shots.iter().collect(), Vec::new(), &[]), []);
+        assert_eq!(
+            propose(shots.iter().collect(), Vec::new(), &[], &mut |_, _| true),
+            []
+        );
     }
 }
 
@@ -195,7 +209,7 @@ fn twenty_thousand_folders_are_listed_and_proposed() {
     assert_eq!(folders::within(shots.iter(), "")[0].count, 20_000);
     assert_eq!(folders::within(shots.iter(), "Photos").len(), 20_000);
     assert_eq!(
-        propose(shots.iter().collect(), Vec::new(), &[]).len(),
+        propose(shots.iter().collect(), Vec::new(), &[], &mut |_, _| true).len(),
         20_000
     );
 }
@@ -222,6 +236,15 @@ fn a_copy_needs_more_evidence_than_looking_alike() {
         size,
         ..shot(path, camera, ms, None)
     };
+    let with_data = |data, shot| Shot {
+        picture: Some(Picture {
+            hash: PictureHash([data; 16]),
+            extras: Vec::new(),
+            profile: 0,
+            orientation: 1,
+        }),
+        ..shot
+    };
     let full = (4000, 3000);
     let half = (2000, 1500);
     let small = alike("Mail/IMG_1.jpg", "", ms, half);
@@ -245,8 +268,23 @@ fn a_copy_needs_more_evidence_than_looking_alike() {
         ("a smaller one", small.clone(), 1),
         (
             "one with other metadata",
-            alike("A/IMG_1 - Copy.jpg", "Canon", ms, full),
+            with_data(1, alike("A/Grandma.jpg", "Canon", ms, full)),
             1,
+        ),
+        (
+            "a rotated one",
+            with_data(1, alike("B/IMG_1.jpg", "Canon", ms, (3000, 4000))),
+            1,
+        ),
+        (
+            "one of another day with equal data",
+            with_data(1, alike("B/IMG_1.jpg", "Canon", ms + DAY_MS, full)),
+            0,
+        ),
+        (
+            "one whose data is unknown",
+            alike("A/IMG_1 - Copy.jpg", "Canon", ms, full),
+            0,
         ),
         (
             "the next of a burst",
@@ -275,10 +313,7 @@ fn a_copy_needs_more_evidence_than_looking_alike() {
         ),
         (
             "a retouched one",
-            Shot {
-                bytes: 3_000_000,
-                ..alike("B/IMG_1.jpg", "Canon", ms, full)
-            },
+            with_data(2, alike("B/IMG_1.jpg", "Canon", ms, full)),
             0,
         ),
         (
@@ -301,7 +336,7 @@ fn a_copy_needs_more_evidence_than_looking_alike() {
         assert_eq!(
             on(
                 Card::Copies,
-                &[alike("A/IMG_1.jpg", "Canon", ms, full), other]
+                &[with_data(1, alike("A/IMG_1.jpg", "Canon", ms, full)), other]
             )
             .len(),
             count,

@@ -39,11 +39,12 @@ pub struct HistoryItem {
     pub device: String,
     /// That device's name; `null` if the chain does not contain it.
     pub device_name: Option<String>,
-    /// `added`, `added_again`, `changed`, `relabelled`, `reread`, `undone` or `purged`.
+    /// `added`, `added_again`, `changed`, `file_changed`, `relabelled`, `reread`, `undone` or `purged`.
     pub what: String,
     /// With `undone`: the edit that was undone, except for parts that had changed since.
     pub undone: Option<String>,
-    /// The change; with `added_again` and `reread`: the details from the file.
+    /// The change; with `added_again` and `reread`: the details from the file; with `file_changed`: what another
+    /// program has changed in it. Values that people have set stay as they are.
     pub change: Option<ChangeBody>,
     /// With `relabelled`: the label that was renamed or removed.
     pub label: Option<MovedBody>,
@@ -143,6 +144,10 @@ impl HistoryItem {
                 "reread"
             }
             HistoryEvent::Purged => "purged",
+            HistoryEvent::FileChanged(changed) => {
+                change = Some(ChangeBody::from(&changed.difference()));
+                "file_changed"
+            }
         };
         Self {
             edit: entry.edit.to_string(),

@@ -88,7 +88,10 @@ pub struct ImportJob {
     pub processed: u64,
     /// Photos added.
     pub added: u64,
-    /// Once it is over: how many of those belong to another file, such as the video of a Live Photo.
+    /// Once it is over: how many of those are new versions of photos that were there.
+    #[serde(default)]
+    pub versions: u64,
+    /// Once it is over: how many of the others belong to another file, such as the video of a Live Photo.
     #[serde(default)]
     pub parts: u64,
     /// How many of the rest are no photos or videos.
@@ -247,6 +250,7 @@ impl ImportJob {
             found: job.found,
             processed: job.processed(),
             added: job.added,
+            versions: job.versions,
             parts: job.parts,
             other_files: job.other_files,
             previews: job.previews.map(|progress| progress.of),

@@ -73,6 +73,12 @@ pub struct LedgerStatus {
     /// How many of the photos in `safety.one_copy` were left in place on some device. Those files are no copies.
     #[serde(default)]
     pub in_place: Option<u64>,
+    /// How many of `in_place` are also in a backup on another disk.
+    #[serde(default)]
+    pub in_place_backed_up: Option<u64>,
+    /// How many photos `GET /api/v1/deleted-files` lists.
+    #[serde(default)]
+    pub deleted_files: u64,
     /// How many of the other photos in `safety.one_copy` are on this device.
     #[serde(default)]
     pub only_here: Option<u64>,
@@ -288,6 +294,8 @@ impl LedgerStatus {
             safety: status.safety.map(SafetyBody::from),
             overdue: super::bodies(status.overdue.clone()),
             in_place: status.safety.map(|safety| safety.in_place),
+            in_place_backed_up: status.safety.map(|safety| safety.in_place_backed_up),
+            deleted_files: status.deleted_files,
             only_here: status.safety.map(|safety| safety.only_here),
             other_files: status.safety.map(|safety| safety.other_files),
             other_files_in_place: status.safety.map(|safety| safety.other_files_in_place),

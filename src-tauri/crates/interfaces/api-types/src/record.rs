@@ -77,6 +77,12 @@ pub struct PhotoRecord {
     pub archived: bool,
     /// Whether its original was deleted on all devices. Lists and searches no longer include it.
     pub purged: bool,
+    /// The ids of all versions of its file, the latest one last. Empty unless another program has written into it.
+    #[serde(default)]
+    pub versions: Vec<String>,
+    /// The version that lists and searches show instead of this one. Changes by this id apply to that one.
+    #[serde(default)]
+    pub current_version: Option<String>,
     /// Whether everything shown here is in the chain.
     pub state: State,
     /// The kind of file.
@@ -242,6 +248,8 @@ impl PhotoRecord {
             hidden: photo.hidden,
             archived: photo.archived,
             purged: photo.purged,
+            versions: photo.versions.iter().map(ToString::to_string).collect(),
+            current_version: photo.current_version.map(|id| id.to_string()),
             state: card.state,
             kind: card.kind,
             mime: metadata.mime.clone(),

@@ -60,6 +60,13 @@ pub struct BucketBody {
     /// Number of the household's originals that are not known to be there, whether or not the bucket responds; `null`
     /// until they are counted.
     pub waiting: Option<u64>,
+    /// Those of `waiting` that are new versions of photos which the bucket has. There are so many that this device
+    /// stores them only after `back_up_versions` in `PATCH /api/v1/household`.
+    #[serde(default)]
+    pub new_versions: u64,
+    /// Their length in bytes.
+    #[serde(default)]
+    pub new_version_bytes: u64,
     /// Number of originals that this device has stored there since it started.
     pub stored: u64,
     /// Number of originals that this device could not store because of a problem with the original itself.
@@ -157,6 +164,8 @@ impl From<Status> for BucketBody {
             lacks_credentials: None,
             originals: status.originals,
             waiting: status.waiting,
+            new_versions: status.new_versions,
+            new_version_bytes: status.new_version_bytes,
             stored: status.stored,
             failed: status.failed,
             blocks: status.blocks,

@@ -1,4 +1,4 @@
-//! Watched folders, and cards that are plugged in.
+//! Watched folders, files that were deleted from folders in place, and cards that are plugged in.
 
 use kinfolio_library::watched::{Folder, Status};
 use serde::{Deserialize, Serialize};
@@ -25,6 +25,9 @@ pub struct WatchedFolder {
     pub tags: Vec<String>,
     /// Albums for its photos.
     pub albums: Vec<String>,
+    /// Whether its files stay in place instead of being copied.
+    #[serde(default)]
+    pub in_place: bool,
     /// Whether a running program watches it now.
     pub active: bool,
     /// Whether it is not there. Watching continues when it is back.
@@ -67,6 +70,28 @@ pub struct NewWatched {
     /// Albums for its photos.
     #[serde(default)]
     pub albums: Vec<String>,
+    /// Whether its files stay in place instead of being copied.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub in_place: bool,
+}
+
+/// The photos whose files in place somebody has deleted, and that nobody was asked about yet.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct DeletedFiles {
+    /// Their ids.
+    pub ids: Vec<String>,
+}
+
+/// What becomes of photos whose files in place were deleted.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+#[serde(deny_unknown_fields)]
+pub struct DeletedFilesAnswer {
+    /// The photos that the answer is about. Those that are not in the list any more are passed over.
+    pub ids: Vec<String>,
+    /// Whether they go to the trash. Otherwise they stay.
+    pub trash: bool,
 }
 
 /// The cards and cameras that are plugged in.
@@ -78,13 +103,24 @@ pub struct Cards {
 }
 
 impl From<(Folder, Option<Status>)> for WatchedFolder {
-    fn from((Folder { path, tags, albums }, status): (Folder, Option<Status>)) -> Self {
+    fn from(
+        (
+            Folder {
+                path,
+                tags,
+                albums,
+                in_place,
+            },
+            status,
+        ): (Folder, Option<Status>),
+    ) -> Self {
         let active = status.is_some();
         let status = status.unwrap_or_default();
         Self {
             path: path.display().to_string(),
             tags,
             albums,
+            in_place,
             active,
             missing: status.is_missing,
             waiting: status.waiting as u64,

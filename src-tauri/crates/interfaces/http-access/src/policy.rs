@@ -50,6 +50,7 @@ const WRITES: [(Scope, &[&str]); 3] = [
             "hidden/lock",
             "alike/keep",
             "tidy",
+            "deleted-files",
             "tags",
             "tags/{name}",
             "albums",

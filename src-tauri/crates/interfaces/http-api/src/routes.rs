@@ -277,6 +277,8 @@ api! {
         POST "/api/v1/watched" => watched::watch,
         DELETE "/api/v1/watched" => watched::unwatch,
         GET "/api/v1/cards" => watched::cards,
+        GET "/api/v1/deleted-files" => watched::list_deleted_files,
+        POST "/api/v1/deleted-files" => watched::answer_deleted_files,
 
         GET "/api/v1/phones" => phones::list_phones,
         PATCH "/api/v1/phones" => phones::allow_phones,

@@ -4,8 +4,8 @@ use std::cmp::Reverse;
 
 use kinfolio_catalog::payload::CAPTION_CHARS_MAX;
 use kinfolio_catalog::{
-    Adjustments, FeatureLevel, FileHash, LibraryEdit, PhotoChange, PhotoFile, Position,
-    TakenSource, View, WallTime,
+    Adjustments, FaceMark, FeatureLevel, FileHash, LibraryEdit, PhotoChange, PhotoFile, Position,
+    Rotation, TakenSource, View, WallTime,
 };
 use kinfolio_core::error::{LibraryError, Result};
 
@@ -43,7 +43,10 @@ pub(crate) fn edits(
             .people_in(&other.id)?
             .marks
             .into_iter()
-            .map(|(mark, _)| mark);
+            .map(|(mark, _)| FaceMark {
+                area: rotation(&photo, other).map_or(mark.area, |by| by.of_area(mark.area)),
+                ..mark
+            });
         picture
             .faces
             .extend(marks.filter(|mark| mark.area.same_face(marked.iter().copied()).is_none()));
@@ -175,12 +178,20 @@ fn better_date(photo: &PhotoFile, others: &[PhotoFile]) -> Option<WallTime> {
         .then_some(best.taken_at)
 }
 
+/// How a photo is turned against a copy with the same picture data.
+fn rotation(photo: &PhotoFile, copy: &PhotoFile) -> Option<Rotation> {
+    Rotation::between(copy.metadata.picture(), photo.metadata.picture())
+}
+
 /// Photos look alike as they are stored, so the edits of one fit the other.
 fn adjustments(photo: &PhotoFile, others: &[PhotoFile]) -> Option<Adjustments> {
     let own = photo.adjustments;
     let edited = others
         .iter()
-        .map(|other| other.adjustments)
+        .map(|other| {
+            rotation(photo, other)
+                .map_or(other.adjustments, |by| by.of_adjustments(other.adjustments))
+        })
         .filter(|theirs| !theirs.is_none());
     let theirs = edited.max_by_key(|theirs| theirs.turns != 0)?;
     if own.is_none() {

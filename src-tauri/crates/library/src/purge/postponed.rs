@@ -77,7 +77,10 @@ fn edits(view: &View, id: FileHash) -> Result<BTreeSet<String>> {
         history.retain(|entry| {
             !matches!(
                 entry.what,
-                HistoryEvent::Purged | HistoryEvent::Reread(_) | HistoryEvent::Relabelled(_)
+                HistoryEvent::Purged
+                    | HistoryEvent::FileChanged(_)
+                    | HistoryEvent::Reread(_)
+                    | HistoryEvent::Relabelled(_)
             )
         });
         edits.extend(history.iter().map(|entry| entry.edit.to_string()));

@@ -104,7 +104,7 @@ async fn is_wanted(library: &Library, photo: &PhotoFile) -> Result<bool> {
     let id = photo.id;
     let mime = photo.metadata.mime.clone();
     if photo.added_by != library.core().device()
-        || photo.purged
+        || !photo.is_current()
         || !library.core().stores().originals.can_read(&id)
     {
         return Ok(false);

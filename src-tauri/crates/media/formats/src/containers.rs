@@ -14,3 +14,4 @@ pub mod other_video;
 pub mod photoshop;
 pub(crate) mod png_profiles;
 pub mod tiff;
+pub(crate) mod tiff_directories;

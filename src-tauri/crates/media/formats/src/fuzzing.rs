@@ -9,6 +9,7 @@ use crate::containers::{isobmff, jpeg, length, motion, movie, old_raw, other_vid
 use crate::details::Described;
 use crate::embedded::{self, embed};
 use crate::exif;
+use crate::picture;
 use crate::sniff::{Format, sniff};
 use crate::takeout;
 use crate::xmp::writer::{CurrentDetails, merged_sidecar};
@@ -22,6 +23,7 @@ pub fn containers(bytes: &[u8]) {
     let _ = black_box((
         length::is_cut(&mut Cursor::new(bytes), bytes.len() as u64),
         movie::read(&mut Cursor::new(bytes)),
+        picture::of_movie(&mut Cursor::new(bytes)),
         motion::find(bytes),
         other_video::created(bytes),
         old_raw::is_cut(bytes),
@@ -70,6 +72,7 @@ fn metadata(bytes: &[u8], format: Format) {
     black_box((
         embedded::read(bytes, format, words),
         embedded::faces(bytes, format),
+        picture::of_photo(bytes, format, 1),
     ));
 }
 

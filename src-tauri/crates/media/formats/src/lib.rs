@@ -18,6 +18,7 @@ mod iptc;
 pub mod messages;
 pub mod names;
 pub mod picasa;
+pub mod picture;
 pub mod position;
 pub mod sidecars;
 pub mod sniff;

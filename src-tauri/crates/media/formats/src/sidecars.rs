@@ -10,10 +10,12 @@ use crate::takeout::{self, JsonKind};
 use crate::xmp::{self, packed};
 
 /// The content of the files that describe one photo.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct SidecarDetails {
     /// The details from them, without those from the photo's own file.
     pub details: DetailSources,
+    /// Those of the XMP sidecar alone, if there is one that can be read.
+    pub xmp: Option<Account>,
     /// Warnings about files that could not be read, for the user.
     pub warnings: Vec<kinfolio_messages::Message>,
     /// The whole XMP sidecar, packed.
@@ -77,7 +79,10 @@ impl SidecarDetails {
         }
         let may_hide = mentions(&bytes, "kinfolio:Hidden");
         match bytes.and_then(|bytes| xmp::read(&bytes)) {
-            Ok(account) => self.details.sidecar = self.checked(name, account),
+            Ok(account) => {
+                self.details.sidecar = self.checked(name, account);
+                self.xmp = Some(self.details.sidecar.clone());
+            }
             Err(error) => self.miss(messages::SIDECAR_UNUSED, name, error, may_hide),
         }
     }

@@ -3,9 +3,11 @@
 
 mod adjustments;
 mod area;
+mod contents;
 mod face_mark;
 mod file_hash;
 mod grouping;
+mod rotation;
 mod wall_time;
 
 use kinfolio_messages::Message;
@@ -13,9 +15,11 @@ use serde::{Deserialize, Serialize};
 
 pub use adjustments::{Adjustments, AdjustmentsError, Colours, Crop, Tone};
 pub use area::{Area, AreaError};
+pub use contents::{Contents, FileValues, Picture, PictureHash};
 pub use face_mark::{FaceMark, PeopleInPhoto, Verdict};
 pub use file_hash::FileHash;
 pub use grouping::{Grouping, Variant};
+pub use rotation::Rotation;
 pub use wall_time::{ParseMonthError, ParseTimeError, Precision, WallTime, YearMonth};
 
 /// The revision of the rules by which this version reads dates, places and sizes from files. Increase it if they give
@@ -97,6 +101,8 @@ pub struct Metadata {
     pub warnings: Vec<Message>,
     /// The [`READING_REVISION`] that read the file; 0 for the first released version.
     pub revision: u32,
+    /// `None` until the file is read, if a released version or a household with one has added it.
+    pub contents: Option<Contents>,
 }
 
 /// What is known only once a file's picture is decoded. The fields are those of [`Metadata`].
@@ -124,6 +130,11 @@ pub struct EmbeddedVideo {
 }
 
 impl Metadata {
+    /// The picture in the file, if it is known.
+    pub fn picture(&self) -> Option<&Picture> {
+        self.contents.as_ref()?.picture.as_ref()
+    }
+
     /// Whether it has previews, or is expected to get them.
     pub fn has_picture(&self) -> bool {
         self.is_undrawn || !self.thumbhash.is_empty()

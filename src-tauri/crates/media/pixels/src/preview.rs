@@ -5,6 +5,7 @@
 
 mod adjust;
 mod canvas;
+mod comparison;
 mod ffmpeg;
 mod heif;
 mod jpeg;
@@ -21,6 +22,7 @@ mod video;
 use std::fmt::Display;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
+pub use comparison::is_scaled_copy;
 pub use heif::hevc_size;
 pub use jpeg::scalable_size as jpeg_size;
 pub use jpeg::{encode_rgb, is_adobe_rgb};

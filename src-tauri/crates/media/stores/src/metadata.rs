@@ -4,12 +4,16 @@
 //! it there), EXIF, XMP inside the file, a video's own metadata, and Google Takeout's JSON. [`kinfolio_formats::taken`]
 //! has the order for dates.
 
+mod contents;
+
 use std::fs::File;
 use std::io::BufReader;
 
 use bytes::Bytes;
 use kinfolio_messages::Message;
-use kinfolio_metadata::{Drawing, Kind, Metadata, Position, READING_REVISION, TakenSource};
+use kinfolio_metadata::{
+    Contents, Drawing, Kind, Metadata, Picture, Position, READING_REVISION, TakenSource,
+};
 
 use kinfolio_formats::containers::movie::{self, Movie};
 use kinfolio_formats::containers::{chunks, length, motion, other_video};
@@ -24,6 +28,8 @@ use kinfolio_formats::xmp::packed;
 use kinfolio_pixels::preview::{self, Previews, Rendered};
 use kinfolio_pixels::source::Source;
 
+pub use contents::{contents_of, picture_at, values_of};
+
 /// Result of [`inspect`].
 pub struct Inspected {
     /// What the file says about itself.
@@ -35,15 +41,22 @@ pub struct Inspected {
 }
 
 /// Reads a file's metadata, combines it with the details from sidecars, and makes previews. Never fails: parts that
-/// cannot be read cause a warning. If it `may_defer`, a HEIC photo without any warning stays undrawn.
+/// cannot be read cause a warning. If it `may_defer`, a HEIC photo without any warning stays undrawn. Nothing is
+/// drawn either if `reuse` finds previews of the same picture.
 pub fn inspect(
     mut source: Source,
     file: &FileDates<'_>,
     beside: SidecarDetails,
     renderer: &preview::Renderer,
     may_defer: bool,
+    reuse: &dyn Fn(&Picture) -> Option<Drawing>,
 ) -> Inspected {
     let listed = beside.grouping.clone();
+    let read = read(&mut source, file.name, beside);
+    let contents = Contents {
+        picture: contents::picture(&mut source, &read),
+        values: contents::values(&read, file),
+    };
     let Read {
         sniffed,
         mut facts,
@@ -51,7 +64,8 @@ pub fn inspect(
         details,
         kept,
         mut warnings,
-    } = read(&mut source, file.name, beside);
+        ..
+    } = read;
     // Some programs turn a photo without changing its file.
     if let Some(turned) = details.sidecar.orientation {
         facts.metadata.orientation = turned;
@@ -60,17 +74,19 @@ pub fn inspect(
     let is_cut = says_length
         && File::open(source.path()).is_ok_and(|mut file| length::is_cut(&mut file, source.size()));
     let is_slow = may_defer && sniffed.format == Format::Heic && !is_cut && warnings.is_empty();
-    let undrawn_size = is_slow
+    let reused = contents.picture.as_ref().and_then(reuse);
+    let undrawn_size = (is_slow && reused.is_none())
         .then(|| preview::hevc_size(&source.load().ok()??))
         .flatten();
-    let Rendered { previews, drawing } = match undrawn_size {
-        Some((width, height)) => Rendered {
+    let undrawn = undrawn_size.map(|(width, height)| Drawing {
+        width,
+        height,
+        ..Drawing::default()
+    });
+    let Rendered { previews, drawing } = match reused.or(undrawn) {
+        Some(drawing) => Rendered {
             previews: None,
-            drawing: Drawing {
-                width,
-                height,
-                ..Drawing::default()
-            },
+            drawing,
         },
         None => renderer.render(
             &mut source,
@@ -107,6 +123,7 @@ pub fn inspect(
         duration_ms: movie.duration_ms.filter(|_| sniffed.kind == Kind::Video),
         warnings,
         revision: READING_REVISION,
+        contents: Some(contents),
         ..facts.metadata
     };
     metadata.grouping = kinfolio_formats::variants::grouping(file.name, &metadata, listed);
@@ -155,6 +172,8 @@ pub(crate) struct Read {
     pub(crate) facts: exif::Facts,
     pub(crate) movie: Movie,
     pub(crate) details: DetailSources,
+    /// Those of the XMP sidecar alone.
+    pub(crate) sidecar: Option<Account>,
     /// The whole sidecar, packed.
     pub(crate) kept: Option<Bytes>,
     pub(crate) warnings: Vec<Message>,
@@ -167,6 +186,7 @@ pub(crate) fn read(source: &mut Source, name: &str, beside: SidecarDetails) -> R
         mut kept,
         recorded,
         grouping: _,
+        xmp: sidecar,
     } = beside;
     let sniffed = classify(source, &mut warnings);
     let is_sound = sniffed.mime.starts_with("audio/");
@@ -222,6 +242,7 @@ pub(crate) fn read(source: &mut Source, name: &str, beside: SidecarDetails) -> R
         facts,
         movie,
         details,
+        sidecar,
         kept,
         warnings,
     }

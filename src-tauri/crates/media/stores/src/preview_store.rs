@@ -218,6 +218,23 @@ impl PreviewStore {
         Ok(())
     }
 
+    /// Gives an original the previews of another one that looks the same. Returns whether that had them.
+    pub fn share(&self, from: &FileHash, to: &FileHash) -> bool {
+        let share = |size| {
+            let jpeg = self.get(from, size).ok()??;
+            let path = self.path(to, size);
+            fs::create_dir_all(path.parent()?).ok()?;
+            // Previews are replaced and never changed, so two can be one file.
+            fs::hard_link(self.path(from, size), &path)
+                .or_else(|_| self.write(&path, &jpeg))
+                .ok()
+        };
+        self.is_current()
+            && share(PreviewSize::Small)
+                .and(share(PreviewSize::Large))
+                .is_some()
+    }
+
     /// Stores a preview that another device made, if it is valid. Returns whether it was.
     pub fn keep(
         &self,

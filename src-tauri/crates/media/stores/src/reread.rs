@@ -13,12 +13,12 @@ use kinfolio_formats::sniff::Format;
 use kinfolio_formats::taken::{DateSources, Evidence, FileDates};
 use kinfolio_formats::xmp::packed;
 use kinfolio_metadata::{
-    Exposure, FileHash, Kind, Metadata, Position, Precision, READING_REVISION, Taken, TakenSource,
-    WallTime,
+    Contents, Exposure, FileHash, Kind, Metadata, Position, Precision, READING_REVISION, Taken,
+    TakenSource, WallTime,
 };
 use kinfolio_pixels::source::Source;
 
-use crate::metadata::{Read, inspect, or, place, read};
+use crate::metadata::{Read, contents_of, inspect, or, place, read};
 use crate::original_check;
 use crate::original_store::{OriginalError, OriginalStore};
 use crate::preview_store::{PreviewError, PreviewStore};
@@ -92,6 +92,29 @@ pub fn read_again(
     Ok(is_better.then_some(now))
 }
 
+/// The contents of an original with its packed `sidecar`. `None` if it is missing or damaged.
+pub fn read_contents(
+    originals: &OriginalStore,
+    id: FileHash,
+    name: &str,
+    sidecar: Option<&[u8]>,
+    zone: &TimeZone,
+) -> Option<Contents> {
+    let size = originals.len(&id).ok()??;
+    let file = FileDates {
+        name,
+        modified: None,
+        zone,
+    };
+    let sidecar = sidecar.and_then(packed::unpack).map(Into::into);
+    let beside = SidecarDetails::sent(name, sidecar.as_slice());
+    let contents = contents_of(Source::new(&originals.path(&id), size, None), &file, beside);
+    // This comes last, because a file in place can change while it is read.
+    original_check::inspect(originals, id, size)
+        .is_none()
+        .then_some(contents)
+}
+
 /// Reads a stored original of which there is no record, and makes its previews. `zone` is for dates in UTC.
 ///
 /// # Errors
@@ -110,7 +133,9 @@ pub fn read_unrecorded(
         zone,
     };
     let beside = SidecarDetails::default();
-    let read = inspect(source, &file, beside, previews.renderer(), false);
+    let mut read = inspect(source, &file, beside, previews.renderer(), false, &|_| None);
+    // The household may have devices that do not know them. They are read later.
+    read.metadata.contents = None;
     if let Some(made) = &read.previews {
         previews.put(&id, made)?;
     }
@@ -143,6 +168,7 @@ fn combined(read: Read, recorded: &Recorded<'_>, zone: &TimeZone) -> Metadata {
         details,
         warnings,
         kept: _,
+        sidecar: _,
     } = read;
     let known = recorded.metadata;
     let (position, altitude_m) = position(known, place(&facts, &movie, &details));

@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 
 use kinfolio_chain::{DeviceId, Height};
 use kinfolio_edits::ids::FileHash;
-use kinfolio_edits::photo::HistoryEvent;
 use kinfolio_metadata::{Kind, WallTime};
 
 use crate::row::PhotoRow;
@@ -23,7 +22,7 @@ pub struct ListedOriginal {
     pub is_trashed: bool,
     /// Whether it is a photo or a video.
     pub is_media: bool,
-    /// The file that is shown for it, if it is one of several that belong together.
+    /// The file that is shown for it, if it is one of several files or versions that belong together.
     pub whole_photo: Option<FileHash>,
 }
 
@@ -36,6 +35,21 @@ pub struct RecordedCopies {
     pub buckets: Vec<(String, i64)>,
     /// The devices that read it from a person's own folder. Those files are no copies.
     pub in_place: Vec<DeviceId>,
+    /// Another version that has its picture and all its parts, is kept somewhere, and is preferred to this one. That is
+    /// the current version if possible, and otherwise the latest.
+    pub substitute: Option<FileHash>,
+}
+
+impl RecordedCopies {
+    /// Whether no device has it and none has to get it, because another version takes its place. Usually it was a file
+    /// in place that another program has overwritten.
+    pub fn is_needless(&self) -> bool {
+        self.substitute.is_some() && self.devices.is_empty() && self.in_place.is_empty()
+    }
+
+    fn is_anywhere(&self) -> bool {
+        !(self.devices.is_empty() && self.in_place.is_empty() && self.buckets.is_empty())
+    }
 }
 
 /// How well an original is protected.
@@ -66,6 +80,8 @@ pub struct CopyLocations {
     pub held_elsewhere: bool,
     /// Whether the requested device reads it from a person's own folder.
     pub in_place: bool,
+    /// [`RecordedCopies::is_needless`]
+    pub is_needless: bool,
 }
 
 /// Originals that were purged at one height and may still be in a bucket.
@@ -141,6 +157,7 @@ where
             devices: Vec::new(),
             buckets: stored_in(&self.stored, id)?,
             in_place: Vec::new(),
+            substitute: None,
         };
         for &device in devices {
             match self.on(device, id, photo)? {
@@ -247,12 +264,48 @@ impl Snapshot {
         devices: &[DeviceId],
     ) -> Result<RecordedCopies, CatalogError> {
         match self.row(id)? {
-            Some(photo) => self.copies()?.of(id, &photo, devices),
+            Some(photo) => self.copies_of(&self.copies()?, id, &photo, devices),
             None => Ok(RecordedCopies::default()),
         }
     }
 
-    /// Visits every original that is not purged, with its [`recorded_copies`](Self::recorded_copies).
+    fn copies_of(
+        &self,
+        copies: &Read,
+        id: &FileHash,
+        photo: &PhotoRow,
+        devices: &[DeviceId],
+    ) -> Result<RecordedCopies, CatalogError> {
+        let mut found = copies.of(id, photo, devices)?;
+        if photo.version.current.is_none() && photo.lineage.versions.is_empty() {
+            return Ok(found);
+        }
+        let latest_first = self.versions(id)?.into_iter().rev();
+        for other in [self.current(id)?].into_iter().chain(latest_first) {
+            let row = self.row(&other)?.ok_or(CatalogError::Row("versions"))?;
+            if row.purged.is_none()
+                && row.version.has_all_of(&photo.version)
+                && copies.of(&other, &row, devices)?.is_anywhere()
+            {
+                found.substitute = Some(other).filter(|other| other != id);
+                break;
+            }
+        }
+        Ok(found)
+    }
+
+    /// The [`recorded_copies`](Self::recorded_copies) on all members.
+    pub fn copies_in_household(&self, id: &FileHash) -> Result<RecordedCopies, CatalogError> {
+        let members = read_members(&self.transaction.open_table(tables::MEMBERS)?)?;
+        self.recorded_copies(id, &members)
+    }
+
+    /// [`RecordedCopies::is_needless`]
+    pub fn is_needless(&self, id: &FileHash) -> Result<bool, CatalogError> {
+        Ok(self.count_other_versions()? > 0 && self.copies_in_household(id)?.is_needless())
+    }
+
+    /// Visits every original that is neither purged nor needless, with its [`recorded_copies`](Self::recorded_copies).
     pub fn visit_copies(
         &self,
         devices: &[DeviceId],
@@ -264,33 +317,39 @@ impl Snapshot {
         for row in self.transaction.open_table(tables::PHOTOS)?.iter()? {
             let (id, photo) = row?;
             let id = FileHash(*id.value().1);
-            let photo = row::decode::<PhotoRow>(photo.value(), "photos")?;
-            if photo.purged.is_none() {
-                let is_alone = heads.get(&id.0)?.is_none() && parts(&all_parts, &id)?.is_empty();
-                let original = ListedOriginal {
-                    id,
-                    is_trashed: photo.annotations.trashed(),
-                    is_media: photo.kind() != Kind::File,
-                    whole_photo: if is_alone {
-                        None
-                    } else {
-                        Some(self.files_of_photo(&id)?[0])
-                    },
-                };
-                visit(original, copies.of(&id, &photo, devices)?);
+            let mut photo = row::decode::<PhotoRow>(photo.value(), "photos")?;
+            if photo.purged.is_some() {
+                continue;
             }
+            let found = self.copies_of(&copies, &id, &photo, devices)?;
+            if found.is_needless() {
+                continue;
+            }
+            let current = photo.version.current.unwrap_or(id);
+            if current != id {
+                photo = self.row(&current)?.ok_or(CatalogError::Row("versions"))?;
+            }
+            let is_alone = photo.lineage.versions.is_empty()
+                && heads.get(&id.0)?.is_none()
+                && parts(&all_parts, &id)?.is_empty();
+            let original = ListedOriginal {
+                id,
+                is_trashed: photo.annotations.trashed(),
+                is_media: photo.kind() != Kind::File,
+                whole_photo: if is_alone {
+                    None
+                } else {
+                    Some(self.files_of_photo(&current)?[0])
+                },
+            };
+            visit(original, found);
         }
         Ok(())
     }
 
     /// The earlier generations of an original that a bucket may still hold.
     pub fn earlier_generations(&self, id: &FileHash) -> Result<Vec<Height>, CatalogError> {
-        let mut purges: Vec<_> = self
-            .history(id)?
-            .into_iter()
-            .filter(|entry| entry.what == HistoryEvent::Purged)
-            .filter_map(|entry| entry.height)
-            .collect();
+        let mut purges = self.purges(id)?;
         purges.insert(0, 0);
         purges.pop();
         Ok(purges)
@@ -309,7 +368,7 @@ impl Snapshot {
         let copies = self.copies()?;
         let mut found = Vec::with_capacity(ids.len());
         for id in ids {
-            let Some(photo) = self.row(id)? else {
+            let Some(photo) = self.row_as_shown(id)? else {
                 continue;
             };
             let copy_locations = CopyLocations {
@@ -320,6 +379,7 @@ impl Snapshot {
                 held: copies.on(device, id, &photo)?.is_some(),
                 held_elsewhere: copies.elsewhere(device, id, &photo, &members, bucket)?,
                 in_place: copies.is_in_place(device, id)?,
+                is_needless: self.is_needless(id)?,
             };
             found.push((*id, copy_locations));
         }
@@ -366,8 +426,8 @@ impl Snapshot {
         Ok(ids)
     }
 
-    /// Those of `ids` whose originals are not known to be in the bucket, without purged ones. Each has its
-    /// generation, see [`Snapshot::generation`].
+    /// Those of `ids` whose originals are not known to be in the bucket, without purged and needless ones. Each
+    /// has its generation, see [`Snapshot::generation`].
     pub fn not_stored(
         &self,
         bucket: &str,
@@ -376,7 +436,7 @@ impl Snapshot {
         let stored = self.transaction.open_table(tables::STORED)?;
         let mut missing = Vec::new();
         for id in ids {
-            if stored.get((&id.0, bucket))?.is_some() {
+            if stored.get((&id.0, bucket))?.is_some() || self.is_needless(id)? {
                 continue;
             }
             let row = self.row(id)?.filter(|row| row.purged.is_none());

@@ -29,6 +29,7 @@ mod tables;
 mod unlisted;
 mod update;
 mod upload_notes;
+mod versions;
 mod view;
 mod whole_photos;
 mod working;

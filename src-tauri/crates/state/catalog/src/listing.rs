@@ -21,9 +21,9 @@ pub(super) struct Listing<'a> {
 }
 
 impl Listing<'_> {
-    /// `None` for a photo that is in the trash or was purged.
+    /// `None` for a photo that is in the trash or was purged, and for a version that is not shown.
     pub(super) fn of(photo: &PhotoRow) -> Option<Listing<'_>> {
-        let listed = !photo.annotations.trashed() && photo.purged.is_none();
+        let listed = !photo.annotations.trashed() && photo.is_current();
         listed.then(|| Listing {
             taken_at: photo.taken_at(),
             timeline: photo.timeline(),

@@ -1,4 +1,4 @@
-//! Converts a file of format 32, whose keys have redb's own types, to keys of bytes.
+//! Converts a file of format 32, whose keys have redb's own types, and whose rows know nothing of versions.
 //!
 //! A rebuild would not always give the same: the catalogue is ahead of the chain while the ledger is repaired or still
 //! downloaded. The pending layer is left out, as after a crash, and comes back from the ledger's pending edits.
@@ -8,9 +8,11 @@ use std::panic::{self, AssertUnwindSafe};
 use std::path::Path;
 
 use kinfolio_common::files;
-use redb::{Database, ReadableDatabase};
+use redb::{Database, ReadTransaction, ReadableDatabase, WriteTransaction};
 
-use crate::{CatalogError, open_sound, storage, tables};
+use crate::tables::Id;
+use crate::versions::{Lineage, Version};
+use crate::{CatalogError, open_sound, row, storage, tables};
 
 const TYPED_KEYS_FORMAT: u64 = 32;
 
@@ -57,7 +59,28 @@ fn copy(from: &Database, to: &Path) -> Result<(), CatalogError> {
     new.set_quick_repair(true);
     storage::write_header(&new)?;
     for table in tables::ALL {
-        table.copy_from_typed(&old, &new)?;
+        match table.name {
+            "photos" => copy_photos(&old, &new)?,
+            "pictures" | "versions" => drop(table.create(&new)?),
+            _ => table.copy_from_typed(&old, &new)?,
+        }
     }
+    tables::META
+        .write(&new)?
+        .insert(tables::META_FORMAT, tables::FORMAT)?;
     Ok(new.commit()?)
+}
+
+/// A row is the encoding of its fields one after the other, so the new fields can be appended.
+fn copy_photos(old: &ReadTransaction, new: &WriteTransaction) -> Result<(), CatalogError> {
+    let typed = redb::TableDefinition::<(u64, Id), &[u8]>::new("photos");
+    let new_fields = row::encode(&(Version::default(), Lineage::default()), "photos")?;
+    let rows = old.open_table(typed)?;
+    let mut photos = tables::PHOTOS.write(new)?;
+    for row in redb::ReadableTable::iter(&rows)? {
+        let (key, value) = row?;
+        let extended = [value.value(), &new_fields].concat();
+        photos.insert(key.value(), extended.as_slice())?;
+    }
+    Ok(())
 }

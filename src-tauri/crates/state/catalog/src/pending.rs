@@ -94,8 +94,12 @@ pub(super) fn push(
 /// The photos on which the order of an edit and another device's edits matters. `None` if the edit is wide.
 pub(super) fn reach(edit: &LibraryEdit) -> Option<&[FileHash]> {
     match edit {
-        LibraryEdit::PhotoAdded(photo) => Some(std::slice::from_ref(&photo.id)),
-        LibraryEdit::Drawn(id, _) => Some(std::slice::from_ref(id)),
+        LibraryEdit::PhotoAdded(photo) if photo.change.is_none() => {
+            Some(std::slice::from_ref(&photo.id))
+        }
+        LibraryEdit::Drawn(id, _) | LibraryEdit::ContentsRead(id, _) => {
+            Some(std::slice::from_ref(id))
+        }
         // It depends on the work on the other files of its photos.
         LibraryEdit::Change { change, .. }
             if change.trash == Some(true) || change.separate == Some(true) =>

@@ -36,6 +36,19 @@ impl<H: ReadableTable<Id, Height>, R: ReadableTable<(Height, Id), Encoded>> Phot
             .transpose()
     }
 
+    /// The same, with all that belongs to its photo even if another version is the current one.
+    pub(super) fn get_as_shown(&self, id: &FileHash) -> Result<Option<PhotoRow>, CatalogError> {
+        let Some(mut row) = self.get(id)? else {
+            return Ok(None);
+        };
+        if let Some(current) = row.version.current {
+            let mut current = self.get(&current)?.ok_or(CatalogError::Row("versions"))?;
+            row.take_photo(&mut current);
+            row.changed = row.changed.max(current.changed);
+        }
+        Ok(Some(row))
+    }
+
     /// Sorts photos by the block that first added them, unless they are few enough for the cache.
     pub(super) fn in_import_order(
         &self,
@@ -96,5 +109,10 @@ impl Snapshot {
     /// A photo's row.
     pub(super) fn row(&self, id: &FileHash) -> Result<Option<PhotoRow>, CatalogError> {
         self.rows()?.get(id)
+    }
+
+    /// [`PhotoRows::get_as_shown`]
+    pub(super) fn row_as_shown(&self, id: &FileHash) -> Result<Option<PhotoRow>, CatalogError> {
+        self.rows()?.get_as_shown(id)
     }
 }

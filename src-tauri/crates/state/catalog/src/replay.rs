@@ -3,21 +3,21 @@
 //! Changed photos are kept in a working set, which goes to the state when it is full and at the end. Only [`blocks`]
 //! knows of blocks, and nothing here depends on counts.
 
+mod adding;
 mod blocks;
 mod labels;
 mod originals;
 mod removal;
 mod reread;
 mod undo;
+mod versions;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::level::FeatureLevel;
-use kinfolio_edits::merge::{Author, Names, PENDING};
-use kinfolio_edits::payload::{
-    DecodeError, DecodedEdit, EditContext, LibraryEdit, PhotoAdded, PhotoChange,
-};
+use kinfolio_edits::merge::{Author, Names, PreviousValues};
+use kinfolio_edits::payload::{DecodeError, DecodedEdit, EditContext, LibraryEdit, PhotoChange};
 use kinfolio_edits::upload_note::UploadNote;
 
 use crate::CatalogError;
@@ -116,7 +116,19 @@ impl<'t> Replay<'t> {
         payload: &[u8],
     ) -> Result<(), CatalogError> {
         match edit {
-            LibraryEdit::PhotoAdded(photo) => self.add(place, &photo, payload),
+            LibraryEdit::PhotoAdded(photo) => self.add_file(place, &photo, payload),
+            LibraryEdit::FileChanged(_)
+            | LibraryEdit::ContentsRead(..)
+            | LibraryEdit::FilesMoved(_)
+                if place.author.level < FeatureLevel::VERSIONS =>
+            {
+                Ok(())
+            }
+            LibraryEdit::FileChanged(change) => self.file_changed(place, &change, payload),
+            LibraryEdit::ContentsRead(id, contents) => {
+                self.take_contents(place, &id, &contents, payload)
+            }
+            LibraryEdit::FilesMoved(moved) => self.files_moved(place, &moved),
             // Devices with older versions do not know these edits either.
             LibraryEdit::Change { change, .. } if place.author.level < change.level() => Ok(()),
             LibraryEdit::Change { photos, change } => self.change(place, &photos, &change, payload),
@@ -227,79 +239,6 @@ impl<'t> Replay<'t> {
         self.state.put_photos(&changed)
     }
 
-    /// Adds a photo. If the same file was added before, takes over the details of this import.
-    fn add(
-        &mut self,
-        place: &EditOrigin,
-        photo: &PhotoAdded,
-        raw: &[u8],
-    ) -> Result<(), CatalogError> {
-        let stamp = place.author.stamp;
-        let fields = photo.fields.iter();
-        let mut brought = PhotoChange {
-            add_tags: photo.tags.clone(),
-            add_albums: photo.albums.clone(),
-            add_people: photo.people.clone(),
-            caption: Some(photo.caption.clone()).filter(|caption| !caption.is_empty()),
-            rating: (photo.rating > 0).then_some(photo.rating),
-            favorite: photo.favorite.then_some(true),
-            hidden: photo.hidden.then_some(true),
-            archived: photo.archived.then_some(true),
-            fields: fields
-                .map(|(name, value)| (name.clone(), Some(value.clone())))
-                .collect(),
-            ..PhotoChange::default()
-        };
-        let names = self.with_current_names(place, &mut brought)?;
-        let purged = self.working(&photo.id)?.and_then(|one| one.now.purged);
-        if let Some(purged) = purged {
-            self.state.take_purged(purged, &photo.id)?;
-        }
-        let what = match self.working.get_mut(&photo.id) {
-            // The household has a purged original again.
-            Some(working) if purged.is_some() => {
-                working.now.added = stamp;
-                working.now.facts = place.at();
-                working.now.revision = photo.metadata.revision;
-                working.now.take_facts(&photo.metadata, None);
-                working.now.added_ms = place.block_time_ms;
-                working.now.import = photo.import;
-                working.now.purged = None;
-                working.now.removal.purge = None;
-                working.now.removal.is_delivered_again = false;
-                // A pending purge has no height yet, and has deleted nothing.
-                let decided = purged.filter(|&height| height < PENDING);
-                working.now.generation = decided.unwrap_or(working.now.generation);
-                working.now.annotations.restore_purged(&place.author);
-                let annotations = &mut working.now.annotations;
-                annotations.import_again(&place.author, &brought, &names);
-                working.now.changed = stamp.height;
-                self.state.put_payload(place.at(), raw)?;
-                HistoryKind::Added
-            }
-            Some(working) => {
-                let annotations = &mut working.now.annotations;
-                if place.rights == Rights::Adopted {
-                    annotations.restore_if_seen_in_trash(&place.author);
-                }
-                let before = annotations.import_again(&place.author, &brought, &names);
-                working.now.changed = stamp.height;
-                working.now.add_folder(&photo.folder);
-                HistoryKind::AddedAgain(before)
-            }
-            None => {
-                let mut now = PhotoRow::new(photo, place.at(), stamp, place.block_time_ms);
-                now.annotations.apply(&place.author, &brought, &names);
-                let working = Working { before: None, now };
-                self.working.insert(photo.id, Box::new(working));
-                self.state.put_payload(place.at(), raw)?;
-                HistoryKind::Added
-            }
-        };
-        self.remember(place, &photo.id, what)?;
-        self.step(place, Some(photo.id))
-    }
-
     fn change(
         &mut self,
         place: &EditOrigin,
@@ -307,12 +246,22 @@ impl<'t> Replay<'t> {
         change: &PhotoChange,
         raw: &[u8],
     ) -> Result<(), CatalogError> {
+        let photos = if change.trash == Some(true) {
+            &self.removable(place, photos)?
+        } else {
+            photos
+        };
         // Somebody who has not seen a file being separated still takes it for a part of its photo.
         if change.trash == Some(true) || change.separate == Some(true) {
             self.prepare_removal(place, photos.iter().copied())?;
         }
+        let is_tidying = self.prepare_tidying(place, photos, change)?;
         self.merge(place, photos, change, raw, |author, row, change, names| {
-            let effect = row.annotations.change(author, change, names, row.added);
+            let added = (!is_tidying).then(|| row.arrival().by);
+            let effect = row.annotations.change(author, change, names, added);
+            if is_tidying {
+                row.lineage.tidied_by = Some(author.stamp);
+            }
             let unseen = effect.unseen.into_iter().map(UnseenRow::new).collect();
             let before = effect.before;
             HistoryKind::Changed { unseen, before }
@@ -327,7 +276,7 @@ impl<'t> Replay<'t> {
         raw: &[u8],
     ) -> Result<(), CatalogError> {
         self.merge(place, photos, change, raw, |author, row, change, names| {
-            HistoryKind::Found(row.annotations.import_again(author, change, names))
+            HistoryKind::Found(import_again(author, row, change, names))
         })
     }
 
@@ -339,7 +288,7 @@ impl<'t> Replay<'t> {
         folder: &str,
     ) -> Result<(), CatalogError> {
         for id in photos {
-            let Some(photo) = self.working(id)? else {
+            let Some(photo) = self.photo(id)? else {
                 // The edit that adds the photo may still turn up.
                 self.was_wide = true;
                 continue;
@@ -363,12 +312,15 @@ impl<'t> Replay<'t> {
         let mut orphaned = false;
         let mut change = change.clone();
         let names = self.with_current_names(place, &mut change)?;
-        for id in &self.in_import_order(photos.iter().copied().collect())? {
+        let current = self.current_versions(photos)?;
+        for id in &self.in_import_order(current.keys().copied().collect())? {
             let Some(working) = self.working(id)? else {
                 orphaned = true;
                 continue;
             };
-            let what = into(&place.author, &mut working.now, &change, &names);
+            let rotated = current[id].map(|rotation| change.rotated(rotation));
+            let change = rotated.as_ref().unwrap_or(&change);
+            let what = into(&place.author, &mut working.now, change, &names);
             working.now.changed = place.author.stamp.height;
             self.remember(place, id, what)?;
         }
@@ -427,5 +379,31 @@ impl<'t> Replay<'t> {
             self.working.insert(*id, Box::new(Working { before, now }));
         }
         Ok(self.working.get_mut(id).map(Box::as_mut))
+    }
+
+    /// The same for the current version of a file.
+    fn photo(&mut self, id: &FileHash) -> Result<Option<&mut Working>, CatalogError> {
+        let current = self.state.current(id)?;
+        self.working(&current)
+    }
+
+    /// The row of a file that is known to have one.
+    fn row_mut(&mut self, id: &FileHash) -> Result<&mut PhotoRow, CatalogError> {
+        let working = self.working(id)?.ok_or(CatalogError::Row("photos"))?;
+        Ok(&mut working.now)
+    }
+}
+
+/// Applies what a repeated import has brought. That keeps the photo, unless Tidy up has found it to be a copy.
+fn import_again(
+    author: &Author,
+    row: &mut PhotoRow,
+    change: &PhotoChange,
+    names: &Names,
+) -> PreviousValues {
+    if row.is_tidied_away() {
+        row.annotations.offer(author, change, names)
+    } else {
+        row.annotations.import_again(author, change, names)
     }
 }

@@ -11,13 +11,15 @@ use kinfolio_edits::payload::PhotoAdded;
 use kinfolio_edits::photo::{Field, FieldValue, PhotoFile, TimelineRow, Written};
 use kinfolio_edits::whole_photo::Clues;
 use kinfolio_metadata::{
-    Adjustments, Drawing, Kind, Metadata, Precision, READING_REVISION, TakenSource, WallTime,
+    Adjustments, Drawing, Kind, Metadata, Precision, READING_REVISION, Rotation, TakenSource,
+    WallTime,
 };
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::CatalogError;
 use crate::state::EditPosition;
+use crate::versions::{Arrival, Lineage, Version};
 
 /// A photo without the facts from its file. It is small, because every change rewrites it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -47,6 +49,8 @@ pub(super) struct PhotoRow {
     sketch: TimelineFacts,
     clues: Clues,
     pub(super) annotations: Annotations,
+    pub(super) version: Version,
+    pub(super) lineage: Lineage,
 }
 
 /// What decides whether a file may go, besides its annotations.
@@ -146,7 +150,57 @@ impl PhotoRow {
             sketch: TimelineFacts::of(&photo.metadata),
             clues: Clues::of(photo),
             annotations: Annotations::default(),
+            version: Version::default(),
+            lineage: Lineage::default(),
         }
+    }
+
+    /// Takes all that belongs to the photo, and not to one file, from the row of another version.
+    pub(super) fn take_photo(&mut self, from: &mut PhotoRow) {
+        let first = from.arrival();
+        self.lineage = std::mem::take(&mut from.lineage);
+        self.lineage.first = Some(first);
+        self.annotations = std::mem::take(&mut from.annotations);
+        if let Some(rotation) = self.rotation_from(from) {
+            self.annotations.rotate(rotation);
+        }
+        self.folders = std::mem::take(&mut from.folders);
+        self.clues = from.clues.clone();
+        self.removal.siblings = std::mem::take(&mut from.removal.siblings);
+        self.removal.is_delivered_again = from.removal.is_delivered_again;
+        self.removal.work_in_trash = from.removal.work_in_trash;
+    }
+
+    /// How its picture is turned against that of another version.
+    pub(super) fn rotation_from(&self, other: &PhotoRow) -> Option<Rotation> {
+        Rotation::between(
+            other.version.picture.as_ref(),
+            self.version.picture.as_ref(),
+        )
+    }
+
+    /// How the first version of its photo came into the library.
+    pub(super) fn arrival(&self) -> Arrival {
+        self.lineage.first.unwrap_or(Arrival {
+            by: self.added,
+            block_time_ms: self.added_ms,
+            import: self.import,
+        })
+    }
+
+    /// Whether it is the current version of a photo that is not purged.
+    pub(super) fn is_current(&self) -> bool {
+        self.purged.is_none() && self.version.current.is_none()
+    }
+
+    /// Whether it is in the trash as the copy of another photo.
+    pub(super) fn is_tidied_away(&self) -> bool {
+        let by = self.lineage.tidied_by;
+        self.annotations.trashed() && by.is_some_and(|by| self.annotations.is_unwanted_by(&by))
+    }
+
+    fn has_only_file_time(&self) -> bool {
+        self.sketch.is_file_time && self.lineage.taken_at.is_none()
     }
 
     /// Takes the facts from this edit. `reread` is its position if it has read the file again.
@@ -180,9 +234,9 @@ impl PhotoRow {
         &self.clues
     }
 
-    /// `None` for a purged photo.
+    /// `None` for a purged photo, and for a version that is not shown.
     pub(super) fn standing(&self) -> Option<Standing<'_>> {
-        self.purged.is_none().then_some(Standing {
+        self.is_current().then_some(Standing {
             clues: &self.clues,
             is_trashed: self.annotations.trashed(),
             is_separate: self.annotations.is_separate(),
@@ -193,7 +247,7 @@ impl PhotoRow {
     pub(super) fn is_shown_picture(&self) -> bool {
         let is_picture = matches!(self.sketch.kind, Kind::Photo | Kind::Raw | Kind::Video)
             && !self.sketch.thumbhash.is_empty();
-        is_picture && self.purged.is_none() && !self.annotations.trashed()
+        is_picture && self.is_current() && !self.annotations.trashed()
     }
 
     pub(super) fn is_video(&self) -> bool {
@@ -205,19 +259,20 @@ impl PhotoRow {
         self.annotations
             .taken_at()
             .or(guessed)
+            .or(self.lineage.taken_at)
             .unwrap_or(self.sketch.taken_at)
     }
 
     /// The guessed capture time, if that is the one that counts.
     pub(super) fn guessed_time(&self) -> Option<Guess<WallTime>> {
         let guess = *self.annotations.guessed_time.value()?;
-        let beats_file = self.sketch.is_file_time || guess.source == GuessSource::Clock;
+        let beats_file = self.has_only_file_time() || guess.source == GuessSource::Clock;
         (beats_file && self.annotations.taken_at().is_none()).then_some(guess)
     }
 
     /// Whether more is known than the time of its file.
     pub(super) fn has_date(&self) -> bool {
-        !self.sketch.is_file_time
+        !self.has_only_file_time()
             || self.annotations.taken_at().is_some()
             || self.guessed_time().is_some()
     }
@@ -340,6 +395,8 @@ pub(super) enum HistoryKind {
     Undone(Stamp),
     /// The original was deleted on all devices.
     Purged,
+    /// Another program has written into the file; the details are in the table of edits.
+    FileChanged,
 }
 
 /// An edit of a list of labels.

@@ -6,6 +6,7 @@ mod previews;
 mod records;
 mod removal;
 mod unlisted;
+mod versions;
 
 use std::collections::BTreeSet;
 use std::ops::Bound;
@@ -15,13 +16,14 @@ use kinfolio_edits::ids::{ActionId, FileHash, ImportId};
 use kinfolio_edits::label::LabelKind;
 use kinfolio_edits::payload::{ActionName, LibraryEdit, PhotoAdded};
 use kinfolio_edits::photo::{HistoryEntry, LabelCount, MonthCount, PhotoFile, TimelineRow, Undone};
-use kinfolio_metadata::YearMonth;
+use kinfolio_metadata::{Contents, YearMonth};
 use redb::ReadTransaction;
 
 use crate::row;
 use crate::state::{EditPosition, Step};
 use crate::storage::{ReadableTable, Reader, StoredValue};
 use crate::unlisted::{ALL_DAYS, Apart, visibility};
+use crate::versions::values_in;
 use crate::{Catalog, CatalogError, hash, tables};
 use records::record;
 
@@ -97,7 +99,7 @@ impl Snapshot {
         for id in ids {
             let visibility = visibility(&unlisted, id)?;
             let is_shown = self.shows_hidden || !visibility.hidden;
-            let Some(row) = rows.get(id)?.filter(|_| is_shown) else {
+            let Some(row) = rows.get_as_shown(id)?.filter(|_| is_shown) else {
                 continue;
             };
             let words = |at| edits.get(at)?.ok_or(CatalogError::Row("edits"));
@@ -110,6 +112,16 @@ impl Snapshot {
                     return Err(CatalogError::Row("edits"));
                 };
                 photo.metadata.complete(drawing);
+            }
+            if let Some(by) = row
+                .version
+                .values_by
+                .filter(|by| by.position() != row.facts)
+            {
+                photo.metadata.contents = Some(Contents {
+                    picture: row.version.picture.clone(),
+                    values: values_in(words(by.position())?.value())?,
+                });
             }
             photos.push(photo);
         }
@@ -193,7 +205,7 @@ impl Snapshot {
         let all = self.transaction.open_table(tables::PHOTOS)?.len()?;
         let purged = self.transaction.open_table(tables::PURGED)?.len()?;
         let kept = self.transaction.open_table(tables::BY_TIME)?.len()?;
-        Ok(all.saturating_sub(kept).saturating_sub(purged))
+        Ok(all.saturating_sub(kept + purged + self.count_other_versions()?))
     }
 
     /// Number of edits that this version could not read or apply.
@@ -213,14 +225,17 @@ impl Snapshot {
             .map_or(0, |guard| guard.value()))
     }
 
-    /// The record written when a photo was added; `None` if the photo is unknown.
+    /// The record written when a photo was added, without the change that has led to it; `None` if it is unknown.
     pub fn added(&self, id: &FileHash) -> Result<Option<PhotoAdded>, CatalogError> {
         let Some(row) = self.row(id)? else {
             return Ok(None);
         };
         let words = self.payload(row.facts)?.ok_or(CatalogError::Row("edits"))?;
         match LibraryEdit::decode(&words) {
-            Ok(LibraryEdit::PhotoAdded(photo)) => Ok(Some(*photo)),
+            Ok(LibraryEdit::PhotoAdded(photo)) => Ok(Some(PhotoAdded {
+                change: None,
+                ..*photo
+            })),
             _ => Err(CatalogError::Row("edits")),
         }
     }

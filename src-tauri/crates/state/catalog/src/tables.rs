@@ -1,7 +1,8 @@
 //! The tables with their keys and values. This module only creates and clears them.
 //!
 //! A new row changes a whole page. So the rows of photos that arrive together should be neighbours, which they are not
-//! if a key starts with a hash. Only [`FIRST_HEIGHTS`] needs such a key for every photo, and its rows never change.
+//! if a key starts with a hash. Only [`FIRST_HEIGHTS`] and [`PICTURES`] need such a key for every photo, and their
+//! rows never change.
 
 use kinfolio_chain::{BlockHash, EditId, Height};
 use kinfolio_edits::ids::FileHash;
@@ -14,7 +15,7 @@ use crate::storage::{self, AnyTable, Key, ReadableTable as _, Table, TableDefini
 
 /// The version of the tables and rows. Catalogues with another version are rebuilt. Unlike
 /// [`storage::FILE_FORMAT`], it is a part of checkpoints and of the state hash.
-pub(super) const FORMAT: u64 = 32;
+pub(super) const FORMAT: u64 = 33;
 
 pub(super) type Id = &'static [u8; 32];
 pub(super) type Device = &'static [u8; 16];
@@ -104,6 +105,10 @@ pub(super) const HIDDEN_LABELS: TableDefinition<(u8, &str, bool), u64> = table!(
 pub(super) const UPLOAD_NOTES: TableDefinition<&[u8], &[u8]> = table!("upload_notes");
 /// The first edit of each batch that was applied as an adopted copy.
 pub(super) const ADOPTED: TableDefinition<(Device, u64, u64, u64), ()> = table!("adopted");
+/// (Hash of a picture, file that has it), including purged files.
+pub(super) const PICTURES: TableDefinition<(&[u8; 16], Id), ()> = table!("pictures");
+/// A version that is not shown → the one that is.
+pub(super) const VERSIONS: TableDefinition<Id, Id> = table!("versions");
 /// The numbers listed below.
 pub(super) const META: TableDefinition<&str, u64> = table!("meta");
 
@@ -131,6 +136,8 @@ pub(super) const META_TIP: &str = "tip";
 pub(super) const META_UNKNOWN: &str = "unknown";
 /// Number of edits that only a newer version can read completely.
 pub(super) const META_NEWER: &str = "newer";
+/// Number of files in [`VERSIONS`] that are not purged; never 0.
+pub(super) const META_VERSIONS: &str = "versions";
 /// The highest feature level supported by the version that wrote the rows.
 pub(super) const META_SUPPORTS: &str = "supports";
 
@@ -176,6 +183,8 @@ pub(super) static ALL: &[AnyTable] = &[
     FIRST_HEIGHTS.untyped(),
     UNDRAWN.untyped(),
     META.untyped(),
+    PICTURES.untyped(),
+    VERSIONS.untyped(),
 ];
 
 /// Creates every table, so that reads never find one missing.

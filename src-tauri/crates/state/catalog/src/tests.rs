@@ -13,6 +13,7 @@ mod reread;
 mod together;
 mod undo;
 mod unlisted;
+mod versions;
 mod view;
 mod whole_photos;
 

@@ -77,6 +77,22 @@ impl Entry {
         })
     }
 
+    /// A version that is not shown is in no count, but its id must not show a hidden photo.
+    pub(super) fn of_version(visibility: Visibility) -> Option<Self> {
+        let apart = if visibility.hidden {
+            Apart::Hidden
+        } else {
+            Apart::Archived
+        };
+        (visibility != Visibility::default()).then_some(Self {
+            apart,
+            visibility,
+            is_part: true,
+            day: None,
+            labels: Vec::new(),
+        })
+    }
+
     pub(super) fn read(
         table: &impl ReadableTable<Id, &'static [u8]>,
         id: &FileHash,

@@ -112,7 +112,10 @@ impl View {
 
     /// Whether pending edits touch this photo.
     pub fn is_pending(&self, id: &FileHash) -> Result<bool, CatalogError> {
-        Ok(self.last_batch.is_some() && self.row(id)?.is_some_and(|row| row.changed >= PENDING))
+        Ok(self.last_batch.is_some()
+            && self
+                .row_as_shown(id)?
+                .is_some_and(|row| row.changed >= PENDING))
     }
 
     /// Whether the photo was added by a pending edit.
@@ -137,7 +140,17 @@ impl View {
 
     /// The albums that have settings, by name.
     pub fn albums(&self) -> Result<BTreeMap<String, Album>, CatalogError> {
-        Ok(self.album_log()?.albums(&self.renames()?))
+        let mut albums = self.album_log()?.albums(&self.renames()?);
+        if self.count_other_versions()? > 0 {
+            for album in albums.values_mut() {
+                for id in album.cover.iter_mut().chain(&mut album.sequence) {
+                    *id = self.current(id)?;
+                }
+                let mut met = BTreeSet::new();
+                album.sequence.retain(|id| met.insert(*id));
+            }
+        }
+        Ok(albums)
     }
 
     /// The labels of all photos, also of hidden and trashed ones, and those that were renamed or removed.
@@ -169,7 +182,7 @@ impl View {
     /// How a photo is shown. This is faster than reading its record.
     pub fn adjustments(&self, id: &FileHash) -> Result<Adjustments, CatalogError> {
         Ok(self
-            .row(id)?
+            .row_as_shown(id)?
             .map(|row| row.annotations.adjustments())
             .unwrap_or_default())
     }

@@ -5,6 +5,7 @@ mod copies;
 mod household;
 mod photos;
 mod unlisted;
+mod versions;
 mod whole_photos;
 
 use std::collections::BTreeMap;
@@ -65,6 +66,8 @@ pub(super) struct Tables<'t> {
     meta: Table<'t, &'static str, u64>,
     upload_notes: Table<'t, &'static [u8], &'static [u8]>,
     adopted: Table<'t, (Device, u64, u64, u64), ()>,
+    pictures: Table<'t, (&'static [u8; 16], Id), ()>,
+    versions: Table<'t, Id, Id>,
     pub(super) levels: Levels,
     /// See [`tables::HEARD_KEY`].
     pub(super) heard: BTreeMap<[u8; 16], Height>,
@@ -114,6 +117,8 @@ impl<'t> Tables<'t> {
             devices: transaction.open_table(tables::DEVICES)?,
             forks: transaction.open_table(tables::FORKS)?,
             adopted: transaction.open_table(tables::ADOPTED)?,
+            pictures: transaction.open_table(tables::PICTURES)?,
+            versions: transaction.open_table(tables::VERSIONS)?,
             meta: transaction.open_table(tables::META)?,
             upload_notes: transaction.open_table(tables::UPLOAD_NOTES)?,
         })
@@ -218,6 +223,21 @@ impl<'t> Tables<'t> {
         let row = self.history.get((first_height, &id.0, at.0, at.1))?;
         row.map(|row| row::decode(row.value(), "history"))
             .transpose()
+    }
+
+    /// The stored history of a file above a height.
+    pub(super) fn history_above(
+        &self,
+        id: &FileHash,
+        height: Height,
+    ) -> Result<Vec<HistoryRow>, CatalogError> {
+        let Some(first) = self.photos.first_height(id)? else {
+            return Ok(Vec::new());
+        };
+        let above = (first, &id.0, height + 1, 0)..=(first, &id.0, u64::MAX, u32::MAX);
+        let rows = self.history.range(above)?;
+        rows.map(|row| row::decode(row?.1.value(), "history"))
+            .collect()
     }
 
     /// Records the effect of an edit on a photo.

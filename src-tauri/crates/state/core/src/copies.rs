@@ -3,6 +3,7 @@
 pub mod copy_counts;
 pub mod download_progress;
 pub mod safety;
+pub mod substitutes;
 pub mod suspects;
 
 use std::sync::Arc;

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::ops::Range;
+use std::path::PathBuf;
 
 use async_trait::async_trait;
 use bytes::Bytes;
@@ -27,6 +28,11 @@ pub trait BackupPlace: Send + Sync {
 
     /// The address alone, whichever disk is connected.
     fn address(&self) -> Option<String> {
+        None
+    }
+
+    /// Its folder, unless it is in a cloud.
+    fn folder(&self) -> Option<PathBuf> {
         None
     }
 

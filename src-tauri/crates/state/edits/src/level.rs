@@ -74,9 +74,13 @@ impl FeatureLevel {
     pub const COLOURS: Self = Self(3);
     /// A photo can be added before its picture is decoded, see [`LibraryEdit::Drawn`](crate::LibraryEdit::Drawn).
     pub const LATER_PREVIEWS: Self = Self(3);
+    /// A photo can have several [versions](crate::version), and its files in place can move.
+    pub const VERSIONS: Self = Self(4);
+    /// Importing a copy again is no work on it, so it does not undo what Tidy up has done.
+    pub const TIDYING_STAYS: Self = Self(4);
 
     /// The highest level that this version supports.
-    pub const NEWEST: Self = Self(3);
+    pub const NEWEST: Self = Self(4);
 }
 
 /// The household's feature level, with the data that determines it.

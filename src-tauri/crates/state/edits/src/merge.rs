@@ -7,6 +7,7 @@
 mod labels;
 mod previous_values;
 mod trash;
+mod versions;
 
 use std::collections::BTreeMap;
 
@@ -113,7 +114,7 @@ impl Annotations {
 
     /// Applies details from a file whose photo is already in the library. Labels are added and empty values filled.
     /// Different values are kept beside the existing ones.
-    pub(crate) fn offer(
+    pub fn offer(
         &mut self,
         author: &Author,
         change: &PhotoChange,

@@ -4,6 +4,7 @@
 //! is in [`crate::merge`].
 
 mod change;
+pub mod version;
 mod wire;
 
 use std::collections::BTreeMap;
@@ -11,7 +12,7 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use kinfolio_chain::{Batch, Block, DeviceId, Height, Payload, Summary};
 pub use kinfolio_common::limits::CAPTION_CHARS_MAX;
-use kinfolio_metadata::{Drawing, Metadata};
+use kinfolio_metadata::{Contents, Drawing, Metadata};
 
 pub use crate::ids::ActionName;
 use crate::ids::{ActionId, FileHash, ImportId};
@@ -20,6 +21,7 @@ use crate::level::FeatureLevel;
 use crate::own_place::PlaceChange;
 use crate::settings::SettingsChange;
 use crate::upload_note::{SenderId, UploadNote};
+use version::{FileChange, FileMove};
 
 pub use change::{ChangeError, PhotoChange, labels};
 pub use wire::DecodeError;
@@ -61,6 +63,14 @@ pub enum LibraryEdit {
     /// The picture of a photo that [is undrawn](Metadata::is_undrawn) was decoded. Any other stays as it is. It is no
     /// work on the photo, and cannot be undone.
     Drawn(FileHash, Drawing),
+    /// Another program has changed a sidecar, or has made a file into one that the library has. A new file has this in
+    /// [`PhotoAdded::change`]. It is no work on the photo, and cannot be undone. This and the next two need
+    /// [`FeatureLevel::VERSIONS`].
+    FileChanged(Box<FileChange>),
+    /// The contents of a file that was added without them. The first of these edits counts.
+    ContentsRead(FileHash, Box<Contents>),
+    /// Files in place have another folder or name.
+    FilesMoved(FileMove),
     /// A label was created, with or without photos.
     LabelMade {
         /// Its list.
@@ -298,4 +308,7 @@ pub struct PhotoAdded {
     pub fields: BTreeMap<String, String>,
     /// Its whole XMP sidecar, packed, or empty. An export merges the current details into it.
     pub sidecar: Vec<u8>,
+    /// How it came from another file, if it is a new version of a photo. The photo's values then follow this change,
+    /// and those above count only for devices that do not know versions.
+    pub change: Option<Box<FileChange>>,
 }

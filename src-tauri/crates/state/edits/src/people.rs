@@ -9,7 +9,7 @@ use std::str::FromStr;
 
 use jiff::civil::Date;
 use kinfolio_chain::Height;
-use kinfolio_metadata::{FaceMark, Precision, WallTime};
+use kinfolio_metadata::{FaceMark, Precision, Rotation, WallTime};
 use serde::{Deserialize, Serialize};
 
 use crate::author::{Author, Renames, Stamp};
@@ -194,6 +194,20 @@ impl MarkLog {
         let before = self.0.len();
         self.0.retain(|entry| entry.by.stamp != *stamp);
         self.0.len() < before
+    }
+
+    /// Moves the marks to where their faces are in a version that is turned differently.
+    pub(crate) fn rotate(&mut self, rotation: Rotation) {
+        for entry in &mut self.0 {
+            entry.value.area = rotation.of_area(entry.value.area);
+        }
+    }
+
+    /// Adds the decisions about the same picture in another photo.
+    pub(crate) fn absorb(&mut self, other: MarkLog) {
+        self.0.extend(other.0);
+        self.0.sort_by_key(|entry| entry.by.stamp.position());
+        self.0.drain(..self.0.len().saturating_sub(MARKS_MAX));
     }
 
     /// Whether it has no marks.

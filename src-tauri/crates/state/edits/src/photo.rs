@@ -11,6 +11,7 @@ use crate::guess::{Answer, GuessSource};
 use crate::ids::{FileHash, ImportId};
 use crate::label::{LabelKind, LabelRename};
 use crate::own_place::{OwnPlace, PlaceChange};
+use crate::payload::version::FileChange;
 use crate::payload::{ActionName, PhotoChange};
 use crate::whole_photo::Role;
 
@@ -28,6 +29,10 @@ pub struct PhotoFile {
     pub id: FileHash,
     /// The import that first added it.
     pub import: ImportId,
+    /// All its [versions](crate::version), the latest one last; empty if it is the only one.
+    pub versions: Vec<FileHash>,
+    /// The version that is shown instead of it. All that people have recorded is from that one.
+    pub current_version: Option<FileHash>,
     /// The file's name.
     pub name: String,
     /// Its folder, relative to the imported path.
@@ -110,6 +115,16 @@ impl PhotoFile {
         !is_document || self.metadata.grouping.variant == Variant::Notes
     }
 
+    /// Whether it is neither purged nor an earlier version, so that lists and searches have it.
+    pub fn is_current(&self) -> bool {
+        !self.purged && self.current_version.is_none()
+    }
+
+    /// The id of the version that is shown.
+    pub fn current(&self) -> FileHash {
+        self.current_version.unwrap_or(self.id)
+    }
+
     /// Most folders that a photo remembers besides its first one.
     pub const OTHER_FOLDERS_MAX: usize = 100;
 
@@ -141,6 +156,48 @@ impl PhotoFile {
     /// What it is among the files of its photo.
     pub fn role(&self) -> Role {
         Role::of(&self.name, self.metadata.kind).as_variant(self.metadata.grouping.variant)
+    }
+
+    /// Its labels of one kind.
+    pub fn labels_mut(&mut self, list: LabelKind) -> &mut Vec<String> {
+        match list {
+            LabelKind::Tags => &mut self.tags,
+            LabelKind::Albums => &mut self.albums,
+            LabelKind::People => &mut self.people,
+        }
+    }
+
+    /// Makes it what it would be after a change, as far as searches look at it.
+    pub fn apply(&mut self, change: &PhotoChange) {
+        for list in LabelKind::ALL {
+            let labels = self.labels_mut(list);
+            labels.retain(|label| !change.removes(list).contains(label));
+            labels.extend_from_slice(change.adds(list));
+        }
+        for (name, value) in &change.fields {
+            self.fields.retain(|(other, _)| other != name);
+            self.fields
+                .extend(value.clone().map(|value| (name.clone(), value)));
+        }
+        if let Some(caption) = &change.caption {
+            self.caption.clone_from(caption);
+        }
+        if let Some(title) = &change.title {
+            self.title.clone_from(title);
+        }
+        self.rating = change.rating.unwrap_or(self.rating);
+        self.favorite = change.favorite.unwrap_or(self.favorite);
+        let guessed = change.guessed_time.map(|guess| guess.value);
+        if let Some(taken_at) = change.taken_at.or(guessed) {
+            self.taken_at = taken_at;
+            self.has_date = true;
+        }
+        let guessed = change.guessed_position.map(|guess| guess.value);
+        self.position = change.position.unwrap_or(self.position.or(guessed));
+        self.adjustments = change.adjustments.unwrap_or(self.adjustments);
+        self.trashed = change.trash.unwrap_or(self.trashed);
+        self.hidden = change.hidden.unwrap_or(self.hidden);
+        self.archived = change.archived.unwrap_or(self.archived);
     }
 
     /// Whether it is a picture, which can have adjustments.
@@ -255,6 +312,8 @@ pub enum HistoryEvent {
     },
     /// Its original was deleted on all devices.
     Purged,
+    /// Another program has written into its file or sidecar. Values that people had set stayed.
+    FileChanged(Box<FileChange>),
 }
 
 /// A single user action, which may consist of several edits and can be undone.

@@ -118,6 +118,41 @@ impl<T: Clone + PartialEq + Into<FieldValue>> Register<T> {
         }
     }
 
+    /// Replaces or removes the value as a file has, unless one of the edits `by_people` has written it.
+    pub(crate) fn follow_file(&mut self, author: &Author, value: Option<T>, by_people: &[Stamp]) {
+        if !self.writer().is_some_and(|by| by_people.contains(&by)) {
+            *self = Self::default();
+            self.last = value.map(|value| Entry::untimed(value, author.stamp));
+        }
+    }
+
+    /// Takes the value of another photo if this one has none that a person has set. If both have, it is kept beside.
+    pub(crate) fn absorb(&mut self, other: Self) {
+        let is_timed = |entry: &Entry<T>| entry.by.written_ms.is_some();
+        match (&self.last, other.last) {
+            (Some(own), Some(entry)) if is_timed(own) || !is_timed(&entry) => {
+                if is_timed(&entry) && entry.value != own.value {
+                    self.set_aside(entry);
+                }
+            }
+            (_, Some(entry)) => self.last = Some(entry),
+            (_, None) => {}
+        }
+    }
+
+    /// Changes all values that it keeps.
+    pub(crate) fn convert(&mut self, convert: impl Fn(T) -> T) {
+        let entries = self.last.iter_mut().chain(&mut self.replaced);
+        for entry in entries.chain(&mut self.covered) {
+            entry.value = convert(entry.value.clone());
+        }
+    }
+
+    /// The edit that wrote the current value.
+    pub(crate) fn writer(&self) -> Option<Stamp> {
+        self.last.as_ref().map(|entry| entry.by.stamp)
+    }
+
     /// Keeps a refused value beside the current one, which is the value written here or `otherwise`.
     pub(crate) fn refuse(&mut self, refused: Entry<T>, otherwise: Entry<T>) {
         self.last.get_or_insert(otherwise);

@@ -25,6 +25,10 @@ pub struct Status {
     pub waiting: Option<u64>,
     /// The mean length of those that this device stores next.
     pub mean_bytes: u64,
+    /// New versions that this device stores only when people agree, because they are so many.
+    pub new_versions: u64,
+    /// Their length in bytes.
+    pub new_version_bytes: u64,
     /// Originals that are missing there although the household's records say otherwise.
     pub lost: u64,
     /// Originals that this device has stored there since it started.

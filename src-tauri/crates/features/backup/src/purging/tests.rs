@@ -30,6 +30,7 @@ async fn an_upload_is_waited_for_without_filling_the_ledger() {
         archived: false,
         fields: [].into(),
         sidecar: Vec::new(),
+        change: None,
     };
     send(
         &backup,

@@ -160,6 +160,7 @@ pub(super) fn record(
         archived: false,
         fields: [].into(),
         sidecar: Vec::new(),
+        change: None,
         metadata,
     })))
 }

@@ -127,7 +127,7 @@ impl Tree {
         let template = self.template.clone();
         let plan = exporter.read(move |view| {
             let mut files = view.photos(&view.files_of_photo(&id)?)?;
-            files.retain(|file| !file.trashed && !file.purged);
+            files.retain(|file| !file.trashed && file.is_current());
             if let Some(first) = files.first()
                 && view.withholds_content(first)?
             {
@@ -319,6 +319,10 @@ fn can_do_without(exporter: &Exporter, view: &View, id: FileHash, copy: &Path) -
     let Some(photo) = view.photo(&id)? else {
         return Ok(false);
     };
+    let available = crate::available_version(exporter, view, id)?;
+    if available != id {
+        return can_do_without(exporter, view, available, copy);
+    }
     if !photo.purged
         && exporter.stores().originals.can_read(&id)
         && inspect(&exporter.stores().originals, id, photo.size).is_some()

@@ -4,11 +4,12 @@
 //! the files, so a file that is lost on the way shows as a difference.
 
 use std::path::PathBuf;
+use std::time::SystemTime;
 
 use kinfolio_formats::details::Described;
 use kinfolio_messages::Message;
-use kinfolio_metadata::{FileHash, Metadata, TakenSource};
-use kinfolio_stores::original_store::FileInPlace;
+use kinfolio_metadata::{FileHash, FileValues, Metadata, TakenSource};
+use kinfolio_stores::original_store::{FileInPlace, FileState};
 
 /// The result for a file, or the progress. Each file has exactly one of the first three results, unless the import is
 /// cancelled or fails.
@@ -69,6 +70,23 @@ pub struct Prepared {
     pub advice: Option<Message>,
     /// The file, if it was not stored.
     pub in_place: Option<FileInPlace>,
+    /// `None` for an upload, and for a file in an archive.
+    pub source: Option<SourceFile>,
+}
+
+/// A file in a folder of this device, where other programs can change it.
+#[derive(Debug, Clone, PartialEq)]
+pub struct SourceFile {
+    /// Its path.
+    pub path: PathBuf,
+    /// As [`Prepared::name`].
+    pub name: String,
+    /// When it was last changed.
+    pub modified: Option<SystemTime>,
+    /// The state of its XMP sidecar before that was read.
+    pub sidecar: Option<FileState>,
+    /// What it says together with that sidecar. `None` without one that can be read.
+    pub values: Option<FileValues>,
 }
 
 impl Prepared {
@@ -89,6 +107,7 @@ impl Prepared {
             },
             repaired: false,
             in_place: self.in_place,
+            source: self.source,
         }
     }
 }
@@ -111,6 +130,8 @@ pub struct KnownFile {
     pub repaired: bool,
     /// The file, if this import leaves files in place.
     pub in_place: Option<FileInPlace>,
+    /// As [`Prepared::source`].
+    pub source: Option<SourceFile>,
 }
 
 /// Progress of an import.

@@ -36,6 +36,7 @@ impl Pipeline {
             described: self.details_of_known(stored, name, modified, beside)?,
             repaired: stored.repaired,
             in_place: None,
+            source: None,
         })))
     }
 
@@ -70,6 +71,7 @@ impl Pipeline {
             metadata,
             described,
             in_place: None,
+            source: None,
         })
     }
 

@@ -3,11 +3,14 @@
 //! The pipeline asks a [`Finder`] as soon as it has a file's hash, and reads only new files completely. Another import
 //! can record the same bytes meanwhile, so [`Admission::claim`] asks again before a record is written.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
+use std::path::Path;
+use std::sync::OnceLock;
 
-use kinfolio_catalog::{FileHash, PhotoFile, View};
+use kinfolio_catalog::{Drawing, FileHash, Metadata, PhotoFile, Picture, View};
 use kinfolio_core::error::Result;
-use kinfolio_ingest_pipeline::{Duplicates, KnownFile, Presence};
+use kinfolio_core::stores::in_place::key_of;
+use kinfolio_ingest_pipeline::{Duplicates, KnownFile, Prepared, Presence};
 use kinfolio_stores::FileInPlace;
 use parking_lot::Mutex;
 
@@ -15,7 +18,8 @@ use super::{Admission, Verdict};
 use crate::Ingest;
 use crate::delivered::is_import_undone;
 use crate::filling_gaps::change_of;
-use crate::origin::Rights;
+use crate::origin::{Origin, Rights};
+use crate::versions::{self, Earlier, Relation};
 
 /// Finds the duplicates for one run of the pipeline.
 pub(super) struct Finder {
@@ -23,6 +27,12 @@ pub(super) struct Finder {
     rights: Rights,
     /// Originals that occurred first in this run; 32 bytes for each new photo.
     reserved: Mutex<HashSet<FileHash>>,
+    /// New versions of photos that were deleted for good.
+    refused: Mutex<HashSet<FileHash>>,
+    /// By name, the photos that were deleted for good before their pictures were recorded.
+    purged_early: OnceLock<HashMap<String, Vec<FileHash>>>,
+    /// Whether a worker has found the files, so that nobody has asked for copies of those in place.
+    is_automatic: bool,
 }
 
 impl Duplicates for Finder {
@@ -30,6 +40,7 @@ impl Duplicates for Finder {
         let presence = in_catalogue(&self.ingest.projection().view(), id, self.rights);
         // If the catalogue fails here, the error is reported when the record is written.
         match presence.unwrap_or(Presence::New) {
+            Presence::New if self.refused.lock().contains(id) => Presence::Refused,
             Presence::New if self.reserved.lock().contains(id) => Presence::Reserved,
             presence => presence,
         }
@@ -38,6 +49,94 @@ impl Duplicates for Finder {
     fn reserve(&self, id: FileHash) -> bool {
         self.reserved.lock().insert(id)
     }
+
+    fn drawn_like(&self, picture: &Picture) -> Option<(FileHash, Drawing)> {
+        let view = self.ingest.projection().view();
+        let ids = view.with_picture(picture.hash).ok()?.into_iter();
+        let mut photos = ids.filter_map(|id| view.photo(&id).ok()?);
+        let photo = photos.find(|photo| {
+            let known = &photo.metadata;
+            known
+                .picture()
+                .is_some_and(|one| one.is_drawn_like(picture))
+                && !known.thumbhash.is_empty()
+                && known.warnings.is_empty()
+                && !photo.purged
+        })?;
+        let drawing = Drawing {
+            width: photo.metadata.width,
+            height: photo.metadata.height,
+            thumbhash: photo.metadata.thumbhash,
+            likeness: photo.metadata.likeness,
+            warning: None,
+        };
+        Some((photo.id, drawing))
+    }
+
+    fn refuses_version(&self, file: &Prepared) -> bool {
+        // If the catalogue fails here, the error is reported when the record is written.
+        let is_refused = self.is_automatic && self.is_of_purged(file).unwrap_or(false);
+        if is_refused {
+            self.refused.lock().insert(file.id);
+        }
+        is_refused
+    }
+
+    fn stays_in_place(&self, path: &Path, id: Option<&FileHash>) -> bool {
+        let in_place = &self.ingest.stores().in_place;
+        self.is_automatic
+            && in_place.folder_around(path).is_some()
+            && id.is_none_or(|id| in_place.contains(id) || in_place.at(path).is_some())
+    }
+}
+
+impl Finder {
+    /// Whether a new file has the picture of a photo that was deleted for good.
+    fn is_of_purged(&self, file: &Prepared) -> Result<bool> {
+        let ingest = &self.ingest;
+        let view = ingest.projection().view();
+        let mut candidates = view.photos(&versions::at_path(ingest, &key_of(&file.path))?)?;
+        let same_picture =
+            view.photos(&versions::with_picture_of(&view, file.id, &file.metadata)?)?;
+        // It may be a version of the photo that was kept when a copy was deleted.
+        if same_picture.iter().all(|photo| photo.purged) {
+            let is_copy = |photo: &PhotoFile| versions::is_copy(photo, &file.metadata);
+            candidates.extend(same_picture.into_iter().filter(is_copy));
+            let early = self
+                .purged_early
+                .get_or_init(|| purged_early(&view).unwrap_or_default());
+            candidates.extend(view.photos(early.get(&file.name).map_or(&[], Vec::as_slice))?);
+        }
+        let pixels = |one: &Metadata| u64::from(one.width) * u64::from(one.height);
+        for photo in candidates.into_iter().filter(|photo| photo.purged) {
+            // An earlier release may have drawn its preview differently.
+            let is_same_shot = photo.metadata.picture().is_none()
+                && photo.metadata.taken.at == file.metadata.taken.at
+                && pixels(&photo.metadata) == pixels(&file.metadata);
+            let enough = if is_same_shot {
+                Relation::Alike
+            } else {
+                Relation::Likely
+            };
+            if Earlier::of(ingest, &view, photo, &file.metadata)?.relation >= enough {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+}
+
+fn purged_early(view: &View) -> Result<HashMap<String, Vec<FileHash>>> {
+    let mut by_name = HashMap::<_, Vec<_>>::new();
+    for id in view.purged_since(None)? {
+        if let Some(photo) = view
+            .photo(&id)?
+            .filter(|photo| photo.metadata.contents.is_none())
+        {
+            by_name.entry(photo.name).or_default().push(id);
+        }
+    }
+    Ok(by_name)
 }
 
 /// Whether the catalogue has an original. One that was deleted for good is new again only if a person brings it.
@@ -74,6 +173,9 @@ impl Admission {
             ingest: self.ingest.clone(),
             rights: self.rights,
             reserved: Mutex::default(),
+            refused: Mutex::default(),
+            purged_early: OnceLock::new(),
+            is_automatic: self.origin == Origin::WatchedFolder,
         }
     }
 
@@ -107,10 +209,19 @@ impl Admission {
             id,
             path,
             folder,
-            described,
+            mut described,
             repaired,
             in_place,
+            source,
         } = file;
+        let folder = in_place
+            .as_ref()
+            .and_then(|file| self.folder_in_place(file))
+            .unwrap_or(folder);
+        if let Some(source) = source.filter(|_| self.origin.sees_hidden()) {
+            self.follow_known(id, source, &folder, &mut described)
+                .await?;
+        }
         self.leave_in_place(id, in_place);
         let origin = self.origin.clone();
         let here = self.ingest.device();

@@ -14,6 +14,9 @@ use crate::shared_labels::missing_labels;
 /// Most files in place that wait to be written. Those of new photos go with their batch long before.
 const IN_PLACE_MAX: usize = 256;
 
+/// Most paths that wait to be noted. An import that is resumed notes them again.
+const SOURCES_MAX: usize = 4096;
+
 impl Admission {
     /// When [`Admission::write_due`] must be called at the latest.
     pub(crate) fn deadline(&self) -> Option<Instant> {
@@ -29,6 +32,9 @@ impl Admission {
         if self.merger.is_due() || self.delivered.len() >= PHOTOS_PER_PAYLOAD {
             self.write_merged().await?;
         }
+        if self.sources.len() >= SOURCES_MAX {
+            self.write_sources().await?;
+        }
         Ok(())
     }
 
@@ -36,8 +42,9 @@ impl Admission {
     /// their records, or last if there are none.
     pub(crate) async fn finish(&mut self, mut note: Option<Bytes>) -> Result<()> {
         if let Some(note) = note.take_if(|_| !self.batch.ids().is_empty()) {
-            self.batch.attach(note);
+            self.batch.attach(note, Instant::now());
         }
+        self.write_sources().await?;
         self.write_merged().await?;
         let added = self.written.added.clone();
         for (id, change) in self
@@ -97,12 +104,26 @@ impl Admission {
         }
         let here = self.ingest.clone();
         let files = std::mem::take(&mut self.in_place);
+        let moved = std::mem::take(&mut self.moved);
         let ids = Vec::from_iter(files.iter().map(|(id, _)| *id));
-        self.ingest
-            .tasks()
-            .blocking(move || here.stores().in_place.add(files))
-            .await?;
+        let note = move || {
+            here.stores().in_place.add(files)?;
+            here.stores().in_place.add_moves(moved)
+        };
+        self.ingest.tasks().blocking(note).await?;
         Ok(LibraryEdit::left_in_place(&ids).into())
+    }
+
+    /// Notes what is at the paths of the files. That follows their edits, so that no change is taken for recorded.
+    async fn write_sources(&mut self) -> Result<()> {
+        if self.sources.is_empty() {
+            return Ok(());
+        }
+        self.write_records().await?;
+        let here = self.ingest.clone();
+        let sources = std::mem::take(&mut self.sources);
+        let note = move || here.state.sources.note(here.layout(), &sources);
+        self.ingest.tasks().blocking(note).await
     }
 
     /// Writes what files say about existing photos, including photos that were added just now.

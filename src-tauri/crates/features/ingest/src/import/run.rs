@@ -126,20 +126,23 @@ pub(super) fn event(job: &Job) -> Job {
     }
 }
 
-/// [`Job::parts`] and [`Job::other_files`].
-fn count_no_photos(view: &View, added: &[FileHash]) -> Result<(u64, u64)> {
+/// [`Job::versions`], [`Job::parts`] and [`Job::other_files`].
+fn count_no_photos(view: &View, added: &[FileHash]) -> Result<(u64, u64, u64)> {
+    let mut versions = 0;
     let mut parts = 0;
     let mut others = 0;
     for some in added.chunks(1_000) {
         for file in view.photos(some)? {
-            if view.is_part(&file.id)? {
+            if file.versions.first().is_some_and(|first| *first != file.id) {
+                versions += 1;
+            } else if view.is_part(&file.current())? {
                 parts += 1;
             } else {
                 others += u64::from(file.metadata.kind == Kind::File);
             }
         }
     }
-    Ok((parts, others))
+    Ok((versions, parts, others))
 }
 
 struct Import<'a> {
@@ -389,7 +392,7 @@ impl Import<'_> {
             .await
             .unwrap_or_default();
         self.change(|job| {
-            (job.parts, job.other_files) = counts;
+            (job.versions, job.parts, job.other_files) = counts;
             (job.current, job.previews) = (None, None);
             job.ids = ids;
             job.notes = undefined.into_iter().chain(clock).collect();

@@ -16,9 +16,9 @@ use kinfolio_formats::endings::has_media_name;
 use kinfolio_formats::ignored_paths::is_passed_over;
 use kinfolio_formats::names::escaped_path;
 use kinfolio_ingest_pipeline::arriving::{self, Arrival};
-use kinfolio_ingest_pipeline::messages;
 use kinfolio_ingest_pipeline::other_libraries::is_apple_library;
 use kinfolio_ingest_pipeline::pipeline::reason;
+use kinfolio_ingest_pipeline::{messages, xmp_sidecars};
 use kinfolio_messages::Message;
 use sha2::{Digest, Sha256};
 use tokio::time::Instant;
@@ -47,6 +47,20 @@ struct Waiting {
     /// When it is read next.
     due: Instant,
     trouble: Option<Message>,
+    /// Whether it was imported as it is.
+    is_again: bool,
+}
+
+impl Waiting {
+    fn new(fingerprint: Fingerprint, now: Instant) -> Self {
+        Self {
+            fingerprint,
+            since: now,
+            due: now + SETTLED,
+            trouble: None,
+            is_again: false,
+        }
+    }
 }
 
 pub(super) struct Scanner {
@@ -105,8 +119,9 @@ impl Scanner {
             .collect()
     }
 
-    /// Returns files to import. They are returned again until [`Scanner::imported`] is called.
-    pub(super) fn look(&mut self, now: Instant) -> Vec<PathBuf> {
+    /// Returns files to import. They are returned again until [`Scanner::imported`] is called. `is_read` says which
+    /// new files need no import.
+    pub(super) fn look(&mut self, now: Instant, is_read: &dyn Fn(&Path) -> bool) -> Vec<PathBuf> {
         self.is_missing = !self.root.is_dir();
         if self.is_missing {
             (
@@ -140,7 +155,7 @@ impl Scanner {
         if is_full {
             self.next_full_look = Some(now + FULL_LOOK.0.max(began.elapsed() * FULL_LOOK.1));
         }
-        self.ready(now)
+        self.ready(now, is_read)
     }
 
     fn look_at_folder(
@@ -204,15 +219,7 @@ impl Scanner {
             } else if is_online_only(&path) {
                 self.left_out.add(&path, messages::ONLINE_ONLY.into());
             } else {
-                self.waiting.insert(
-                    path,
-                    Waiting {
-                        fingerprint,
-                        since: now,
-                        due: now + SETTLED,
-                        trouble: None,
-                    },
-                );
+                self.waiting.insert(path, Waiting::new(fingerprint, now));
             }
         }
         Ok(())
@@ -240,7 +247,7 @@ impl Scanner {
         None
     }
 
-    fn ready(&mut self, now: Instant) -> Vec<PathBuf> {
+    fn ready(&mut self, now: Instant, is_read: &dyn Fn(&Path) -> bool) -> Vec<PathBuf> {
         let mut ready = Vec::new();
         let mut others = Vec::new();
         let lists = self
@@ -252,6 +259,7 @@ impl Scanner {
             .filter_map(|list| Some(list.parent()?.to_owned()))
             .collect();
         let mut arrived_lists = Vec::new();
+        let mut sidecars = BTreeSet::new();
         for (path, mut file) in std::mem::take(&mut self.waiting) {
             let is_list = arriving::is_list_of_photos(&path);
             let waits = !is_list
@@ -263,18 +271,20 @@ impl Scanner {
                     continue;
                 };
                 if fingerprint != file.fingerprint {
-                    file = Waiting {
-                        fingerprint,
-                        since: now,
-                        due: now + SETTLED,
-                        trouble: None,
-                    };
+                    file = Waiting::new(fingerprint, now);
+                } else if file.due <= now && !file.is_again && is_read(&path) {
+                    others.push(fingerprint);
+                    continue;
                 } else if file.due <= now {
                     match arriving::look_at(&path, &path) {
                         Ok(Arrival::Other) => {
                             others.push(seen::left_out(fingerprint, &messages::NO_PHOTO.into()));
                             self.left_out.add(&path, arriving::why_left_out(&path));
-                            arrived_lists.extend(is_list.then_some(path));
+                            if is_list {
+                                arrived_lists.push(path);
+                            } else if is_sidecar(&path) {
+                                sidecars.insert(path);
+                            }
                             continue;
                         }
                         Ok(Arrival::Incomplete) if now - file.since < ABANDONED => {
@@ -290,33 +300,31 @@ impl Scanner {
             }
             self.waiting.insert(path, file);
         }
-        for list in arrived_lists {
-            self.import_again_beside(&list, now);
+        // The photos may have come before the list that hides some of them.
+        for folder in arrived_lists.iter().filter_map(|list| list.parent()) {
+            let files = fs::read_dir(folder).into_iter().flatten().flatten();
+            let photos = files.map(|file| file.path());
+            self.import_again(photos.filter(|path| has_media_name(path)), now);
+        }
+        for folder in BTreeSet::from_iter(sidecars.iter().filter_map(|path| path.parent())) {
+            let pairs = xmp_sidecars(folder).into_iter();
+            let changed = pairs.filter(|(_, sidecar)| sidecars.contains(sidecar));
+            self.import_again(changed.map(|(photo, _)| photo), now);
         }
         self.seen().add(&others);
         ready
     }
 
-    /// The photos may have come before the list that hides some of them.
-    fn import_again_beside(&mut self, list: &Path, now: Instant) {
-        let files = list
-            .parent()
-            .into_iter()
-            .flat_map(fs::read_dir)
-            .flatten()
-            .flatten();
-        for path in files
-            .map(|file| file.path())
-            .filter(|path| has_media_name(path))
-        {
+    /// Imports those of the files again that were imported, because more is known about them now.
+    fn import_again(&mut self, paths: impl Iterator<Item = PathBuf>, now: Instant) {
+        for path in paths {
             if let Some(fingerprint) = self.fingerprint(&path)
                 && self.seen().contains(&fingerprint)
             {
                 self.waiting.entry(path).or_insert(Waiting {
-                    fingerprint,
-                    since: now,
                     due: now,
-                    trouble: None,
+                    is_again: true,
+                    ..Waiting::new(fingerprint, now)
                 });
             }
         }
@@ -379,71 +387,10 @@ impl Scanner {
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    const PHOTO: &[u8] = b"\xff\xd8\xff\xc0\0\x03f\xff\xda\0\x02pixels\xff\xd9";
-
-    #[test]
-    fn files_are_ready_once_when_they_are_settled_and_complete() {
-        let folder = tempfile::tempdir().unwrap();
-        let state = tempfile::tempdir().unwrap();
-        let at = |name: &str| folder.path().join(name);
-        let new = || {
-            Scanner::new(
-                folder.path().to_owned(),
-                state.path().to_owned(),
-                state.path().join("seen"),
-            )
-        };
-        let mut scanner = new();
-        let start = Instant::now();
-        let look = |scanner: &mut Scanner, seconds: u64| {
-            let ready = scanner.look(start + Duration::from_secs(seconds));
-            scanner.imported(&ready, &[], &[]);
-            ready
-        };
-        fs::create_dir(at("deep")).unwrap();
-        for (name, bytes) in [
-            ("deep/a.jpg", PHOTO),
-            ("b.jpg.part", PHOTO),
-            ("c.jpg", &PHOTO[..15]),
-            ("d.pdf", b"%PDF-"),
-            ("e.jpg", b""),
-        ] {
-            fs::write(at(name), bytes).unwrap();
-        }
-        assert!(look(&mut scanner, 0).is_empty() && look(&mut scanner, 2).is_empty());
-        assert_eq!(look(&mut scanner, 4), [at("deep/a.jpg")]);
-        assert!(
-            look(&mut scanner, 3600).is_empty(),
-            "the rest of c.jpg may still come"
-        );
-
-        assert_eq!(
-            scanner.rejected().first(),
-            [(escaped_path(&at("c.jpg")), messages::END_MISSING.into())]
-        );
-        assert!(
-            scanner
-                .left_out
-                .list()
-                .first()
-                .contains(&(escaped_path(&at("e.jpg")), messages::EMPTY.into()))
-        );
-
-        fs::rename(at("b.jpg.part"), at("b.jpg")).unwrap();
-        fs::write(at("e.jpg"), PHOTO).unwrap();
-        assert!(look(&mut scanner, 7200).is_empty());
-        assert_eq!(look(&mut scanner, 7204), [at("b.jpg"), at("e.jpg")]);
-        assert_eq!(look(&mut scanner, 25 * 3600), [at("c.jpg")]);
-
-        let mut restarted = new();
-        assert!(look(&mut restarted, 0).is_empty() && restarted.waiting() == 0);
-        assert_eq!(
-            restarted.left_out.list().first(),
-            [(escaped_path(&at("d.pdf")), messages::NO_PHOTO.into())]
-        );
-    }
+fn is_sidecar(path: &Path) -> bool {
+    path.extension()
+        .is_some_and(|ending| ending.eq_ignore_ascii_case("xmp"))
 }
+
+#[cfg(test)]
+mod tests;

@@ -83,6 +83,9 @@ pub struct HouseholdChange {
     /// means the only other disk. The connected disk may have a backup of this household already.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replace_disk: Option<String>,
+    /// With `true`: this device stores the new versions that `bucket.new_versions` counts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub back_up_versions: Option<bool>,
     /// For example `30d` or `12h`; at least an hour.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub scrub_every: Option<String>,

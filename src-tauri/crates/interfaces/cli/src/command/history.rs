@@ -53,6 +53,10 @@ fn done(entry: &HistoryItem) -> String {
         ("reread", Some(said)) => {
             format!("read the file again: {}", changed(said).join(", "))
         }
+        ("file_changed", Some(said)) => match changed(said).join(", ") {
+            values if values.is_empty() => "another program changed the file".to_owned(),
+            values => format!("another program changed the file: {values}"),
+        },
         ("added_again", None) => "added it again".to_owned(),
         (what, _) => what.to_owned(),
     }

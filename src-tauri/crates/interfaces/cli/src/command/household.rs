@@ -35,6 +35,9 @@ pub(crate) struct HouseholdArgs {
     /// Start a backup on the disk that is now connected, instead of an old one. Of several, name it as `status` does
     #[arg(long, value_name = "DISK", num_args = 0..=1, default_missing_value = "old", conflicts_with = "add_disk")]
     pub(crate) replace_disk: Option<String>,
+    /// Store the new versions of changed files that wait because they are so many
+    #[arg(long)]
+    pub(crate) back_up_versions: bool,
     /// How often each device checks its files for damage: 30d, 12h
     #[arg(long, value_name = "TIME")]
     pub(crate) scrub_every: Option<String>,
@@ -62,6 +65,7 @@ impl HouseholdArgs {
             || self.bucket_voter.is_some()
             || self.add_disk
             || self.replace_disk.is_some()
+            || self.back_up_versions
             || self.scrub_every.is_some()
             || self.prune_after.is_some()
             || self.time_zone.is_some()
@@ -100,6 +104,7 @@ pub(crate) async fn run(
             bucket_voter: args.bucket_voter.map(Into::into),
             add_disk: args.add_disk.then_some(true),
             replace_disk: args.replace_disk.clone(),
+            back_up_versions: args.back_up_versions.then_some(true),
             scrub_every: args.scrub_every.clone(),
             prune_after: args.prune_after.clone(),
             time_zone: args

@@ -39,6 +39,9 @@ pub(crate) struct ImportArgs {
     /// Leave the files where they are, and use them as this device's originals; they do not count as copies
     #[arg(long, conflicts_with_all = ["give_up", "watch", "unwatch", "from_immich"])]
     pub(crate) in_place: bool,
+    /// With --in-place: also import the files that appear in these folders later, until --unwatch
+    #[arg(long, requires = "in_place")]
+    pub(crate) follow: bool,
     /// Cancel imports that wait for a removed card, disk or folder; photos already added stay
     #[arg(long, conflicts_with = "paths")]
     pub(crate) give_up: bool,
@@ -57,6 +60,8 @@ pub(crate) struct ImportArgs {
 struct Receipt {
     found: u64,
     added: u64,
+    /// Added files that are new versions of photos that were there.
+    versions: u64,
     /// Whether the files were left in place, so that they are still needed.
     in_place: bool,
     /// Added files that are no photos or videos.
@@ -117,6 +122,9 @@ pub(crate) async fn run(root: &Path, args: &ImportArgs, output: &Output) -> Resu
             print_room(&api, &body).await;
         }
         let job = watched::<ImportJob>(&api, &body, output).await?;
+        if args.follow && job.state != ImportState::Cancelled {
+            super::watch::follow(&api, &paths, args).await?;
+        }
         Ok::<_, Failure>((receipt(&api, job.clone()).await, job))
     };
     let ended = ended.await;
@@ -279,6 +287,7 @@ async fn receipt(api: &Api, job: ImportJob) -> Receipt {
     Receipt {
         found: job.found,
         added: job.added,
+        versions: job.versions,
         in_place: job.in_place,
         other_files: job.other_files,
         duplicate: job.duplicate,
@@ -354,6 +363,14 @@ fn describe(receipt: &Receipt) -> String {
     ];
     for (count, note) in notes.into_iter().filter(|(count, _)| *count > 0) {
         push_line!(text, "{} of the duplicates {note}", grouped(count));
+    }
+    if receipt.versions > 0 {
+        let files = counted(
+            receipt.versions,
+            "file is a new version of its photo",
+            "files are new versions of their photos",
+        );
+        push_line!(text, "{files}");
     }
     if receipt.completed > 0 {
         let photos = counted(receipt.completed, "photo", "photos");

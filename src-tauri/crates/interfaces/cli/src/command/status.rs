@@ -213,6 +213,14 @@ fn in_bucket(bucket: &BucketBody) -> String {
         "bucket     {} ({kind}); {originals}; {ledger}\n",
         safe(address)
     );
+    if bucket.new_versions > 0 {
+        push_line!(
+            text,
+            "           another program has changed {} ({}). The backup has their pictures, and gets the files with `kinfolio household --back-up-versions`",
+            counted(bucket.new_versions, "file", "files"),
+            crate::output::bytes(bucket.new_version_bytes)
+        );
+    }
     for disk in bucket.disks.iter().filter(|_| bucket.disks.len() > 1) {
         let here = match (disk.here, &disk.seen_at) {
             (true, _) => "connected".to_owned(),

@@ -78,7 +78,7 @@ pub(crate) async fn backup(root: &Path, output: &Output) -> Result<ExitCode> {
         if tested.waiting_originals > 0 {
             push_line!(
                 text,
-                "{} not backed up yet: leave the app or `kinfolio serve` running.",
+                "{} not backed up yet: leave the app or `kinfolio serve` running. `kinfolio status` says whether the backup waits for an answer.",
                 counted(tested.waiting_originals, "original is", "originals are")
             );
         }

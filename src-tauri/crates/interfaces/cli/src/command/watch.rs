@@ -2,7 +2,7 @@
 //! does, until it is stopped.
 
 use std::collections::HashMap;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Duration;
 
@@ -58,10 +58,25 @@ async fn change(api: &Api, args: &ImportArgs) -> Result<()> {
                     path,
                     tags: args.tags.clone(),
                     albums: args.albums.clone(),
+                    in_place: false,
                 },
             )
             .await?
         };
+    }
+    Ok(())
+}
+
+/// Watches the folders of an import that has left its files in place.
+pub(super) async fn follow(api: &Api, paths: &[PathBuf], args: &ImportArgs) -> Result<()> {
+    for path in paths.iter().filter(|path| path.is_dir()) {
+        let folder = NewWatched {
+            path: path_text::write(path),
+            tags: args.tags.clone(),
+            albums: args.albums.clone(),
+            in_place: true,
+        };
+        let _: WatchedFolders = api.post(PATH, &folder).await?;
     }
     Ok(())
 }
@@ -121,7 +136,8 @@ fn line(folder: &WatchedFolder) -> String {
         Some(trouble) => format!("{counts}; this is tried again: {}", safe(trouble)),
         None => counts,
     };
-    format!("{}: {state}", safe(&folder.path))
+    let how = if folder.in_place { " (in place)" } else { "" };
+    format!("{}{how}: {state}", safe(&folder.path))
 }
 
 fn describe(all: &WatchedFolders) -> String {

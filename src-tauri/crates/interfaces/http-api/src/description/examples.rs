@@ -85,6 +85,7 @@ fn body(schema: &str) -> Option<Value> {
         "NewPhone" => json!({ "name": "Kitchen tablet" }),
         "PhotoIds" => json!({ "ids": [PHOTO] }),
         "NewUpdatedFolder" => json!({ "path": "/srv/photos" }),
+        "DeletedFilesAnswer" => json!({ "ids": [PHOTO], "trash": false }),
         "NewWatched" => json!({ "path": "/srv/photos", "albums": ["Scans"] }),
         "NewVisit" => json!({ "secret": DEVICE }),
         "EditsBody" => {

@@ -120,6 +120,7 @@ pub(crate) async fn change_settings(
         let detail = "a disk takes turns with the old one or replaces it: give only one of add_disk and replace_disk";
         return Err(Problem::bad_request("bad_setting", detail));
     }
+    let allows_versions = body.back_up_versions == Some(true);
     let is_about_disk = add_disk || replaced.is_some();
     if body.bucket.is_some() || body.bucket_encrypted.is_some() || is_about_disk {
         caller.expect_token()?;
@@ -131,8 +132,12 @@ pub(crate) async fn change_settings(
     if voter == Some(false) {
         settled = Some(household::set_bucket_voter(&library, false).await?);
     }
-    if voter.is_none() && !is_about_disk || change != SettingsChange::default() {
+    if voter.is_none() && !is_about_disk && !allows_versions || change != SettingsChange::default()
+    {
         settled = Some(household::change_settings(&library, change).await?);
+    }
+    if allows_versions {
+        backup::allow_new_versions(library.backup()).await?;
     }
     if add_disk {
         backup::add_disk(library.backup()).await?;

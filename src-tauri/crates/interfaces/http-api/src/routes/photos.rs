@@ -183,6 +183,7 @@ pub(crate) async fn original(
     Segment(id): Segment<FileHash>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
+    let id = browse::available_version(library.core(), id).await?;
     let photo = browse::photo(library.core(), id).await?.value.what;
     whole_file(&library, &photo, &headers).await
 }

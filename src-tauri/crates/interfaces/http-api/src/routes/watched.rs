@@ -1,13 +1,18 @@
 //! Watched folders and cards. Paths are those of the device, so only its own user can name them.
 
+use std::collections::HashSet;
+
 use axum::extract::State;
 use axum::{Extension, Json};
 use kinfolio_api_types::Problem;
-use kinfolio_api_types::watched::{Cards, NewWatched, WatchedFolders};
+use kinfolio_api_types::watched::{
+    Cards, DeletedFiles, DeletedFilesAnswer, NewWatched, WatchedFolders,
+};
 use kinfolio_http_access::Caller;
-use kinfolio_library::Library;
+use kinfolio_library::catalog::FileHash;
 use kinfolio_library::import::path_text;
 use kinfolio_library::watched::{self, Folder};
+use kinfolio_library::{Library, deleted_files};
 use serde::Deserialize;
 
 use super::imports::absolute;
@@ -45,7 +50,12 @@ pub(crate) async fn watched_folders(
 pub(crate) async fn watch(
     State(library): State<Library>,
     Extension(caller): Extension<Caller>,
-    extract::Json(NewWatched { path, tags, albums }): extract::Json<NewWatched>,
+    extract::Json(NewWatched {
+        path,
+        tags,
+        albums,
+        in_place,
+    }): extract::Json<NewWatched>,
 ) -> Result<Json<WatchedFolders>, Problem> {
     caller.expect_local(ONLY_HERE)?;
     watched::add(
@@ -54,6 +64,7 @@ pub(crate) async fn watch(
             path: absolute(&path)?,
             tags,
             albums,
+            in_place,
         },
     )
     .await?;
@@ -114,4 +125,50 @@ pub(crate) async fn cards(
     Ok(Json(Cards {
         cards: cards.iter().map(|card| path_text::write(card)).collect(),
     }))
+}
+
+/// Lists the photos whose files in place were deleted
+///
+/// Each is listed until `POST /api/v1/deleted-files` answers for it.
+#[cfg_attr(test, utoipa::path(
+    get,
+    path = "/api/v1/deleted-files",
+    tag = "import",
+    responses((status = 200, body = DeletedFiles))
+))]
+pub(crate) async fn list_deleted_files(
+    State(library): State<Library>,
+) -> Result<Json<DeletedFiles>, Problem> {
+    let ids = unanswered(&library).await?;
+    Ok(Json(DeletedFiles {
+        ids: ids.iter().map(FileHash::to_string).collect(),
+    }))
+}
+
+/// Moves photos whose files in place were deleted to the trash, or keeps them
+///
+/// Returns those that still have no answer.
+#[cfg_attr(test, utoipa::path(
+    post,
+    path = "/api/v1/deleted-files",
+    tag = "import",
+    responses((status = 200, body = DeletedFiles))
+))]
+pub(crate) async fn answer_deleted_files(
+    State(library): State<Library>,
+    extract::Json(answer): extract::Json<DeletedFilesAnswer>,
+) -> Result<Json<DeletedFiles>, Problem> {
+    let named: HashSet<_> = answer.ids.into_iter().collect();
+    let mut ids = unanswered(&library).await?;
+    ids.retain(|id| named.contains(&id.to_string()));
+    deleted_files::answer(library.ingest(), ids, answer.trash).await?;
+    list_deleted_files(State(library)).await
+}
+
+async fn unanswered(library: &Library) -> Result<Vec<FileHash>, Problem> {
+    let ingest = library.ingest().clone();
+    let read = library
+        .core()
+        .read(move |view| deleted_files::unanswered(&ingest, view));
+    Ok(read.await?)
 }

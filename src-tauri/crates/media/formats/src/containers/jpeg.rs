@@ -5,9 +5,7 @@ use std::borrow::Cow;
 /// Maximum number of segments that are read.
 const MAX_SEGMENTS: usize = 512;
 const START_OF_SCAN: u8 = 0xDA;
-const END_OF_IMAGE: u8 = 0xD9;
-const ADOBE: u8 = 0xEE;
-const COMMENT: u8 = 0xFE;
+pub(crate) const END_OF_IMAGE: u8 = 0xD9;
 const SEQUENTIAL_FRAMES: [u8; 2] = [0xC0, 0xC1];
 
 /// The marker and content of each segment before the first scan, up to the first damaged one.
@@ -29,26 +27,8 @@ pub fn segments(bytes: &[u8]) -> impl Iterator<Item = (u8, &[u8])> {
     std::iter::from_fn(next).take(MAX_SEGMENTS)
 }
 
-/// Whether `original` has all of `copy` except its metadata. That includes what follows the picture, such as a depth
-/// map. The original may have more of that.
-pub fn has_picture_of(original: &[u8], copy: &[u8]) -> bool {
-    let (Some(all), Some(copied)) = (scans(original), scans(copy)) else {
-        return false;
-    };
-    all.starts_with(copied) && picture_segments(original).eq(picture_segments(copy))
-}
-
-/// The segments that decide about the pixels and their colours.
-fn picture_segments(bytes: &[u8]) -> impl Iterator<Item = (u8, &[u8])> {
-    segments(bytes).filter(|&(marker, body)| {
-        let is_metadata = matches!(marker, 0xE0..=0xEF | COMMENT);
-        let is_about_colours = marker == ADOBE || body.starts_with(b"ICC_PROFILE\0");
-        !is_metadata || is_about_colours
-    })
-}
-
 /// Everything after the marker of the first scan.
-fn scans(bytes: &[u8]) -> Option<&[u8]> {
+pub(crate) fn scans(bytes: &[u8]) -> Option<&[u8]> {
     let mut rest = bytes.strip_prefix(b"\xff\xd8")?;
     for (_, body) in segments(bytes) {
         rest = &at_marker(rest)[4 + body.len()..];
@@ -135,25 +115,6 @@ mod tests {
         ] {
             assert_eq!(segments(broken).count(), 0);
         }
-    }
-
-    #[test]
-    fn only_metadata_may_differ_in_the_same_picture() {
-        let jpeg = |head: &[u8], scan: &[u8]| [b"\xff\xd8", head, b"\xff\xda", scan].concat();
-        let is_same =
-            |head, scan| has_picture_of(&jpeg(b"\xff\xdb\0\x03a", b"xy"), &jpeg(head, scan));
-        assert!(is_same(
-            b"\xff\xe1\0\x03e\xff\xdb\0\x03a\xff\xfe\0\x03c",
-            b"xy"
-        ));
-        assert!(!is_same(b"\xff\xdb\0\x03a", b"xz"));
-        assert!(!is_same(b"\xff\xdb\0\x03a", b"xy and a depth map"));
-        assert!(!is_same(b"\xff\xdb\0\x03b", b"xy"));
-        assert!(!is_same(
-            b"\xff\xe2\0\x0eICC_PROFILE\0\xff\xdb\0\x03a",
-            b"xy"
-        ));
-        assert!(!has_picture_of(b"\xff\xd8", b"\xff\xd8"));
     }
 
     #[test]

@@ -76,11 +76,11 @@ pub fn read(file: &mut (impl Read + Seek)) -> io::Result<Option<Movie>> {
     Ok(found.then_some(movie))
 }
 
-struct Header {
-    name: [u8; 4],
+pub(crate) struct Header {
+    pub(crate) name: [u8; 4],
     /// Offset of its body; `end` is the offset of the next box.
-    body: u64,
-    end: u64,
+    pub(crate) body: u64,
+    pub(crate) end: u64,
 }
 
 impl Header {
@@ -95,7 +95,12 @@ impl Header {
     }
 }
 
-fn header(file: &mut (impl Read + Seek), at: u64, limit: u64) -> io::Result<Option<Header>> {
+/// The header of the box at an offset; `None` if none begins there.
+pub(crate) fn header(
+    file: &mut (impl Read + Seek),
+    at: u64,
+    limit: u64,
+) -> io::Result<Option<Header>> {
     if at.saturating_add(8) > limit {
         return Ok(None);
     }

@@ -4,11 +4,10 @@
 //! `merge/trash.rs` refuses the removal for all. Work that is later brings all of them back. Every entry in a
 //! photo's history counts as work, unless [`Replay::judge`] says why it does not.
 
-use std::collections::BTreeSet;
-
 use kinfolio_edits::album::AlbumSetting;
 use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::level::FeatureLevel;
+use kinfolio_edits::payload::PhotoChange;
 use kinfolio_edits::settings::SettingsChange;
 
 use super::{EditOrigin, Replay};
@@ -26,7 +25,7 @@ impl Replay<'_> {
         // Whole photos are up to date only in the state.
         self.store()?;
         for id in files {
-            let whole_photo = self.state.files_of_photo(&id)?;
+            let whole_photo = self.state.files_of_photo(&self.state.current(&id)?)?;
             if whole_photo.len() < 2 {
                 continue;
             }
@@ -38,7 +37,7 @@ impl Replay<'_> {
                             .annotations
                             .work()
                             .iter()
-                            .chain([&one.now.added])
+                            .chain([&one.now.arrival().by])
                             .copied(),
                     );
                 }
@@ -60,6 +59,45 @@ impl Replay<'_> {
         Ok(())
     }
 
+    /// Returns whether a change moves copies to the trash for Tidy up. Another device that has only imported them does
+    /// not keep them, because it has imported their originals too. Call it after [`Replay::prepare_removal`].
+    pub(super) fn prepare_tidying(
+        &mut self,
+        place: &EditOrigin,
+        copies: &[FileHash],
+        change: &PhotoChange,
+    ) -> Result<bool, CatalogError> {
+        let is_tidying = change.trash == Some(true) && change.replaced_by.is_some();
+        if !is_tidying || place.author.level < FeatureLevel::TIDYING_STAYS {
+            return Ok(false);
+        }
+        for id in copies {
+            let id = self.state.current(id)?;
+            let mut history = Vec::new();
+            for file in self.state.files_of_photo(&id)? {
+                for version in self.versions(&file)? {
+                    let seen = place.author.seen.height;
+                    history.extend(self.state.history_above(&version, seen)?);
+                }
+            }
+            let is_worked_on = history.iter().any(|row| {
+                let is_import = matches!(
+                    row.what,
+                    HistoryKind::Added | HistoryKind::AddedAgain(_) | HistoryKind::Found(_)
+                );
+                !is_import && !place.author.has_seen(&row.by)
+            });
+            if !is_worked_on && let Some(one) = self.working(&id)? {
+                one.now.annotations.forget_unseen_work(&place.author);
+            }
+        }
+        Ok(true)
+    }
+
+    fn is_tidied_away(&mut self, id: &FileHash) -> Result<bool, CatalogError> {
+        Ok(self.photo(id)?.is_some_and(|one| one.now.is_tidied_away()))
+    }
+
     /// Counts a new entry in a photo's history as work.
     pub(super) fn judge(
         &mut self,
@@ -73,7 +111,11 @@ impl Replay<'_> {
             | HistoryKind::Reread(_)
             | HistoryKind::Relabelled(_)
             | HistoryKind::Undone(_)
+            | HistoryKind::FileChanged
             | HistoryKind::Purged => Ok(()),
+            HistoryKind::AddedAgain(_) | HistoryKind::Found(_) if self.is_tidied_away(id)? => {
+                Ok(())
+            }
             _ if self
                 .working(id)?
                 .is_some_and(|one| one.now.annotations.is_unwanted_by(&place.author.stamp)) =>
@@ -90,9 +132,7 @@ impl Replay<'_> {
         place: &EditOrigin,
         id: &FileHash,
     ) -> Result<bool, CatalogError> {
-        let siblings = self
-            .working(id)?
-            .map(|one| one.now.removal.siblings.clone());
+        let siblings = self.photo(id)?.map(|one| one.now.removal.siblings.clone());
         self.kept_siblings.extend(siblings.into_iter().flatten());
         self.keep_file(place, id)
     }
@@ -110,15 +150,22 @@ impl Replay<'_> {
         EditOrigin { author, .. }: &EditOrigin,
         id: &FileHash,
     ) -> Result<bool, CatalogError> {
-        let Some(file) = self.working(id)?.map(|one| &mut one.now) else {
+        let Some(file) = self.photo(id)?.map(|one| &one.now) else {
             return Ok(false);
         };
-        match &mut file.removal.purge {
-            Some(purge) if author.has_seen(&purge.by) => return Ok(false),
+        if let Some(purge) = &file.removal.purge {
+            if author.has_seen(&purge.by) {
+                return Ok(false);
+            }
             // This changes nothing that older devices show, so it holds at every level.
-            Some(purge) => purge.is_contested = true,
-            None => {}
+            for version in self.versions(id)? {
+                if let Some(purge) = &mut self.row_mut(&version)?.removal.purge {
+                    purge.is_contested = true;
+                }
+            }
         }
+        let current = self.state.current(id)?;
+        let file = self.row_mut(&current)?;
         if file.annotations.trashed() {
             file.removal.work_in_trash = Some(author.stamp);
         }
@@ -149,23 +196,23 @@ impl Replay<'_> {
         photos: &[FileHash],
     ) -> Result<(), CatalogError> {
         for id in photos {
-            if let Some(one) = self.working(id)? {
+            if let Some(one) = self.photo(id)? {
                 one.now.removal.is_delivered_again = true;
                 one.now.changed = place.author.stamp.height;
             }
-            self.note_work(place, id)?;
+            if !self.is_tidied_away(id)? {
+                self.note_work(place, id)?;
+            }
         }
         Ok(())
     }
 
     /// Whether a further source has brought any file of a photo.
     pub(super) fn is_delivered_again(&mut self, id: &FileHash) -> Result<bool, CatalogError> {
-        let siblings = self
-            .working(id)?
-            .map(|one| one.now.removal.siblings.clone());
+        let siblings = self.photo(id)?.map(|one| one.now.removal.siblings.clone());
         for file in siblings.iter().flatten().chain([id]) {
             if self
-                .working(file)?
+                .photo(file)?
                 .is_some_and(|one| one.now.removal.is_delivered_again)
             {
                 return Ok(true);
@@ -180,29 +227,48 @@ impl Replay<'_> {
         place: &EditOrigin,
         photos: &[FileHash],
     ) -> Result<(), CatalogError> {
+        let photos = self.removable(place, photos)?;
         self.prepare_removal(place, photos.iter().copied())?;
-        let by = place.author.stamp;
-        for id in photos.iter().collect::<BTreeSet<_>>() {
-            let Some(mut file) = self.working(id)?.map(|one| one.now.clone()) else {
+        for id in self.current_versions(&photos)?.into_keys() {
+            let Some(photo) = self.working(&id)?.map(|one| &mut one.now) else {
                 continue;
             };
-            if file.purged.is_some() || !file.annotations.purge(&place.author) {
+            if photo.purged.is_some() || !photo.annotations.purge(&place.author) {
                 continue;
             }
-            let mut without_copy = self.state.members_without(id, &file)?;
-            without_copy.retain(|device| *device != by.edit().device.0);
-            file.removal.purge = Some(Purge {
-                by,
-                is_contested: false,
-                without_copy,
-            });
-            (file.purged, file.changed) = (Some(by.height), by.height);
-            self.state.put_purged(by.height, id, file.generation)?;
-            if let Some(one) = self.working(id)? {
-                one.now = file;
+            for version in self.versions(&id)? {
+                let file = self.row_mut(&version)?.clone();
+                if file.purged.is_some() {
+                    continue;
+                }
+                let by = place.author.stamp;
+                let mut without_copy = self.state.members_without(&version, &file)?;
+                without_copy.retain(|device| *device != by.edit().device.0);
+                let purge = Purge {
+                    by,
+                    is_contested: false,
+                    without_copy,
+                };
+                self.purge_file(place, &version, purge)?;
             }
-            self.remember(place, id, HistoryKind::Purged)?;
         }
         Ok(())
+    }
+
+    /// Deletes the original of one version.
+    pub(super) fn purge_file(
+        &mut self,
+        place: &EditOrigin,
+        id: &FileHash,
+        purge: Purge,
+    ) -> Result<(), CatalogError> {
+        let height = place.author.stamp.height;
+        let file = self.row_mut(id)?;
+        file.removal.purge = Some(purge);
+        file.purged = Some(height);
+        file.changed = height;
+        let generation = file.generation;
+        self.state.put_purged(height, id, generation)?;
+        self.remember(place, id, HistoryKind::Purged)
     }
 }

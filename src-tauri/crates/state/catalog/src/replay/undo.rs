@@ -41,7 +41,8 @@ impl Replay<'_> {
                 *reverted.entry(id).or_default() |= is_effective;
                 if is_effective {
                     // Replaces the row of a later edit, so the history names the first one.
-                    self.remember(place, &id, HistoryKind::Undone(edit))?;
+                    let current = self.state.current(&id)?;
+                    self.remember(place, &current, HistoryKind::Undone(edit))?;
                 }
             }
         }
@@ -62,7 +63,7 @@ impl Replay<'_> {
     ) -> Result<Vec<FileHash>, CatalogError> {
         let mut rescued = Vec::new();
         for id in photos {
-            if let Some(row) = self.state.history(id, at)?
+            if let Some(row) = self.history(id, at)?
                 && let HistoryKind::Changed { before, .. } | HistoryKind::AddedAgain(before) =
                     row.what
                 && before.was_trashed()
@@ -82,7 +83,7 @@ impl Replay<'_> {
         id: FileHash,
     ) -> Result<Option<(Stamp, bool)>, CatalogError> {
         // A photo that did not exist at the time of the change has no such entry.
-        let Some(row) = self.state.history(&id, at)? else {
+        let Some(row) = self.history(&id, at)? else {
             return Ok(None);
         };
         let reverted = match row.what {
@@ -93,7 +94,7 @@ impl Replay<'_> {
         let is_work = matches!(&row.what, HistoryKind::Changed { before, .. }
             if before.trashed_by().is_none_or(|edit| !place.author.has_seen(&edit)));
         let is_delivered_again = row.what == HistoryKind::Added && self.is_delivered_again(&id)?;
-        let Some(working) = self.working(&id)? else {
+        let Some(working) = self.photo(&id)? else {
             return Err(CatalogError::Row("history"));
         };
         let annotations = &mut working.now.annotations;
@@ -108,7 +109,7 @@ impl Replay<'_> {
                 annotations.undo(&place.author, &row.by, before)
             }
             HistoryKind::Reread(_) => reverted == Some(true),
-            HistoryKind::Undone(_) | HistoryKind::Purged => {
+            HistoryKind::Undone(_) | HistoryKind::Purged | HistoryKind::FileChanged => {
                 return Err(CatalogError::Row("history"));
             }
         };

@@ -1,12 +1,12 @@
 //! Reads the edits of one photo.
 
-use kinfolio_chain::EditId;
+use kinfolio_chain::{EditId, Height};
 use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::photo::HistoryEntry;
 
 use super::Snapshot;
 use super::records::entry;
-use crate::row::{self, HistoryRow};
+use crate::row::{self, HistoryKind, HistoryRow};
 use crate::state::EditPosition;
 use crate::storage::ReadableTable;
 use crate::{CatalogError, tables};
@@ -37,7 +37,30 @@ impl Snapshot {
         Ok(rows.iter().map(|(_, row)| row.by.edit()).collect())
     }
 
+    /// The blocks in which the original of one file was purged.
+    pub(crate) fn purges(&self, id: &FileHash) -> Result<Vec<Height>, CatalogError> {
+        let rows = self.rows_of_file(id, FIRST, LAST)?.into_iter();
+        let purges = rows.filter(|(_, row)| row.what == HistoryKind::Purged);
+        Ok(purges.filter_map(|(_, row)| row.by.block()).collect())
+    }
+
+    /// The rows of all versions, with each edit once.
     fn history_rows(
+        &self,
+        id: &FileHash,
+        first: EditPosition,
+        last: EditPosition,
+    ) -> Result<Vec<(EditPosition, HistoryRow)>, CatalogError> {
+        let mut rows = Vec::new();
+        for version in self.versions(id)? {
+            rows.extend(self.rows_of_file(&version, first, last)?);
+        }
+        rows.sort_by_key(|(at, _)| *at);
+        rows.dedup_by_key(|(at, _)| *at);
+        Ok(rows)
+    }
+
+    fn rows_of_file(
         &self,
         id: &FileHash,
         first: EditPosition,

@@ -9,6 +9,7 @@ use kinfolio_metadata::Metadata;
 
 use crate::CatalogError;
 use crate::row::{self, HistoryKind, HistoryRow, PhotoRow};
+use crate::versions::change_in;
 
 /// Combines the payload that added a photo with later changes. `reread` is the payload of the edit that has read the
 /// file again.
@@ -28,8 +29,16 @@ pub(super) fn record(
         if metadata.exif.is_empty() {
             metadata.exif = facts.metadata.exif;
         }
+        metadata.contents = facts.metadata.contents;
         facts.metadata = metadata;
     }
+    if let (Some(contents), Some(change)) = (&mut facts.metadata.contents, facts.change) {
+        contents.values = change.after;
+    }
+    let lineage = &row.lineage;
+    lineage.update(&mut facts.metadata);
+    facts.name = lineage.name.clone().unwrap_or(facts.name);
+    facts.folder = lineage.folder.clone().unwrap_or(facts.folder);
     let annotations = &row.annotations;
     let labels = |list| {
         annotations
@@ -50,7 +59,9 @@ pub(super) fn record(
     Ok(PhotoFile {
         other_folders: other_folders.cloned().collect(),
         id: facts.id,
-        import: facts.import,
+        import: row.arrival().import,
+        versions: lineage.versions.clone(),
+        current_version: row.version.current,
         name: facts.name,
         folder: facts.folder,
         size: facts.size,
@@ -80,7 +91,7 @@ pub(super) fn record(
         conflicts: annotations.conflicts(),
         added_by: row.added.edit().device,
         block: row.added.block(),
-        added_ms: row.added_ms,
+        added_ms: row.arrival().block_time_ms,
         changed: (row.changed < PENDING).then_some(row.changed),
         pending: row.changed >= PENDING,
     })
@@ -96,6 +107,10 @@ pub(super) fn entry(
         HistoryKind::AddedAgain(_) => HistoryEvent::AddedAgain,
         HistoryKind::Undone(edit) => HistoryEvent::Undone { edit: edit.edit() },
         HistoryKind::Purged => HistoryEvent::Purged,
+        HistoryKind::FileChanged => {
+            let change = words()?.and_then(|raw| change_in(&raw));
+            HistoryEvent::FileChanged(change.ok_or(CatalogError::Row("edits"))?)
+        }
         HistoryKind::Relabelled(_) => {
             let raw = words()?.ok_or(CatalogError::Row("edits"))?;
             let Ok(LibraryEdit::LabelMoved(moved)) = LibraryEdit::decode(&raw) else {

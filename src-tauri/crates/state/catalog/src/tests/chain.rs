@@ -145,6 +145,7 @@ pub(super) fn tagged(n: u8, taken: &str, tags: &[&str]) -> LibraryEdit {
         archived: false,
         fields: BTreeMap::new(),
         sidecar: Vec::new(),
+        change: None,
         metadata: Metadata {
             mime: "image/jpeg".to_owned(),
             kind: Kind::Photo,

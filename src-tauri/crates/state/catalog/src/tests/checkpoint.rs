@@ -32,7 +32,7 @@ fn some(dir: &tempfile::TempDir) -> (Catalog, Chain) {
     (catalog, chain)
 }
 
-fn given(catalog: &Catalog) -> Vec<u8> {
+pub(super) fn given(catalog: &Catalog) -> Vec<u8> {
     let mut all = Vec::new();
     let snapshot = catalog.snapshot().unwrap();
     let mut take = |piece: Bytes| {
@@ -43,7 +43,11 @@ fn given(catalog: &Catalog) -> Vec<u8> {
     all
 }
 
-fn receive(dir: &tempfile::TempDir, bytes: &[u8], piece: usize) -> Result<u64, CheckpointError> {
+pub(super) fn receive(
+    dir: &tempfile::TempDir,
+    bytes: &[u8],
+    piece: usize,
+) -> Result<u64, CheckpointError> {
     let receiver = CheckpointReceiver::new(dir.path()).unwrap();
     let pieces = bytes
         .chunks(piece)
@@ -151,9 +155,10 @@ fn a_checkpoint_with_invalid_rows_is_rejected() {
     check(&[(1, &[1; 40], b""), (0, &[1; 32], b"")], "out of order");
     check(&[(200, b"", b"")], "out of order");
     check(&[], "meta");
-    let last = u8::try_from(crate::tables::ALL.len() - 1).unwrap();
+    // Two tables about versions come after it.
+    let meta = u8::try_from(crate::tables::ALL.len() - 3).unwrap();
     check(
-        &[(last, b"format", &[9; 8]), (last, b"next", &[9; 8])],
+        &[(meta, b"format", &[9; 8]), (meta, b"next", &[9; 8])],
         "it is inconsistent",
     );
 }

@@ -96,6 +96,9 @@ impl Model {
             | LibraryEdit::Delivered { .. }
             | LibraryEdit::FoundIn { .. }
             | LibraryEdit::Drawn(..)
+            | LibraryEdit::FileChanged(_)
+            | LibraryEdit::ContentsRead(..)
+            | LibraryEdit::FilesMoved(_)
             | LibraryEdit::BackupFound(_)
             | LibraryEdit::Supports(_) => return,
             LibraryEdit::Place(_) => (Vec::new(), Vec::new(), None),

@@ -87,11 +87,11 @@ impl View {
         id: &FileHash,
         height: Option<Height>,
     ) -> Result<bool, CatalogError> {
-        Ok(self.row(id)?.map(|row| row.changed) > height)
+        Ok(self.row_as_shown(id)?.map(|row| row.changed) > height)
     }
 
-    /// Those of the photos that are unknown, purged or withheld, and those in the trash unless `shows_trash`. This is
-    /// much faster than reading their records.
+    /// Those of the photos that are unknown, purged, withheld or not the current version, and those in the trash
+    /// unless `shows_trash`. This is much faster than reading their records.
     pub fn not_shown(
         &self,
         ids: &[FileHash],
@@ -100,9 +100,9 @@ impl View {
         let rows = self.rows()?;
         let mut found = Vec::new();
         for id in ids {
-            let is_shown = rows.get(id)?.is_some_and(|row| {
-                row.purged.is_none() && (shows_trash || !row.annotations.trashed())
-            });
+            let is_shown = rows
+                .get(id)?
+                .is_some_and(|row| row.is_current() && (shows_trash || !row.annotations.trashed()));
             if !is_shown || self.withholds(id)? {
                 found.push(*id);
             }

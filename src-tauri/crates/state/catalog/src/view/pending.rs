@@ -62,7 +62,8 @@ impl View {
                     return Ok(false);
                 };
                 for id in photos {
-                    let changed = self.batch_at(self.row(id)?.map_or(0, |row| row.changed))?;
+                    let changed =
+                        self.batch_at(self.row_as_shown(id)?.map_or(0, |row| row.changed))?;
                     let mut earlier = changed.map(|batch| batch.last).into_iter().chain(wide);
                     if earlier.any(|stamp| !summary.has_seen(&stamp.edit())) {
                         return Ok(false);

@@ -43,7 +43,7 @@ impl View {
 
     /// The people in a photo, and the decisions about its faces; empty if it is unknown.
     pub fn people_in(&self, id: &FileHash) -> Result<PeopleInPhoto, CatalogError> {
-        let Some(row) = self.row(id)? else {
+        let Some(row) = self.row_as_shown(id)? else {
             return Ok(PeopleInPhoto::default());
         };
         let names = row

@@ -56,9 +56,10 @@ impl View {
         Ok(labels)
     }
 
-    /// All files of the photo that contains this one. The first is the one that is shown.
+    /// All files of the photo that contains this one. The first is the one that is shown. It has only current
+    /// versions.
     pub fn files_of_photo(&self, id: &FileHash) -> Result<Vec<FileHash>, CatalogError> {
-        self.shown.files_of_photo(id)
+        self.shown.files_of_photo(&self.current(id)?)
     }
 
     /// The other files of a photo, if `id` is the one that is shown.
@@ -68,7 +69,7 @@ impl View {
 
     /// Whether the file belongs to another one, or is never shown on its own.
     pub fn is_part(&self, id: &FileHash) -> Result<bool, CatalogError> {
-        Ok(self.shown.head(id)?.is_some())
+        Ok(self.shown.head(id)?.is_some() || self.current(id)? != *id)
     }
 
     /// The files of the photos that these edits may split or join, without those that go to the trash. For example, an
@@ -77,7 +78,10 @@ impl View {
         &self,
         edits: &[LibraryEdit],
     ) -> Result<BTreeMap<FileHash, Regrouped>, CatalogError> {
-        let all = marks(edits);
+        let mut all = BTreeMap::new();
+        for (id, marks) in marks(edits) {
+            all.insert(self.current(&id)?, marks);
+        }
         let marks = |id: &FileHash| all.get(id).copied().unwrap_or_default();
         let change = |id: &FileHash, file: &mut Standing<'_>| {
             file.is_trashed = marks(id).trash.unwrap_or(file.is_trashed);

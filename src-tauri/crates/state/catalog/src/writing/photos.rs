@@ -90,6 +90,7 @@ impl Tables<'_> {
                 .insert((&now.added.edit().device.0, &id.0), ())?;
         }
         self.photos.put(id, now)?;
+        self.put_version(id, before.as_ref(), now)?;
         self.labels.put_photo(id, before.as_ref(), now)?;
         let before = before.as_ref().and_then(Listing::of);
         let now = Listing::of(now);

@@ -82,6 +82,7 @@ impl Tables<'_> {
         for (id, photo) in changed {
             if Apart::of(photo.now.annotations.visibility(), &photo.now).is_some()
                 || self.unlisted.entries.get(&id.0)?.is_some()
+                || photo.now.version.current.is_some()
             {
                 open.insert(*id);
             }
@@ -89,7 +90,7 @@ impl Tables<'_> {
         while let Some(id) = open.pop_first() {
             let mut files = Vec::new();
             let mut visibility = Visibility::default();
-            for file in self.files_of_photo(&id)? {
+            for file in self.files_of_photo(&self.current(&id)?)? {
                 let row = self.file(&file)?.ok_or(CatalogError::Row("parts"))?;
                 visibility.hidden |= row.annotations.visibility().hidden;
                 visibility.archived |= row.annotations.visibility().archived;
@@ -99,6 +100,10 @@ impl Tables<'_> {
                 open.remove(&file);
                 let entry = Entry::new(visibility, self.head(&file)?.is_some(), &row);
                 self.unlisted.put(&file, entry)?;
+                for version in row.lineage.versions.iter().filter(|one| **one != file) {
+                    open.remove(version);
+                    self.unlisted.put(version, Entry::of_version(visibility))?;
+                }
             }
         }
         Ok(())

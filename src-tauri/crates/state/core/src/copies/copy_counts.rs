@@ -12,7 +12,8 @@ use tokio::time::{Instant, sleep};
 use crate::Core;
 use crate::backup_name::address_of;
 use crate::copies::safety::{
-    Absent, Copies, CopyHolders, Recent, Safety, SafetyCounter, SafetyCounts, Sightings,
+    Absent, Copies, CopyHolders, DisksInPlace, Recent, Safety, SafetyCounter, SafetyCounts,
+    Sightings,
 };
 use crate::error::{IoContext, Result};
 use crate::household::settings;
@@ -125,8 +126,10 @@ impl CopyCounts {
     fn of(view: &View, places: &CopyHolders, empty: &Self, here: DeviceId) -> Result<Self> {
         let mut counts = empty.clone();
         let mut safety = SafetyCounter::default();
+        let mut disks = DisksInPlace::default();
         places.visit(view, |original, copies| {
-            safety.add(original, &copies, here);
+            let is_backed_up = disks.is_backed_up(places, &original.id, &copies);
+            safety.add(original, &copies, here, is_backed_up);
             counts.files += u64::from(!original.is_trashed);
             for absent in places.overdue(&copies) {
                 let is_unsafe = !original.is_trashed && copies.safety != Safety::Safe;

@@ -1,9 +1,10 @@
 //! The one answer to "is this photo safe?". Everything that reassures someone or lets go of a copy asks
 //! [`CopyHolders::copies`] for one original, or [`CopyHolders::visit`] for all.
 
+mod in_place;
 mod sightings;
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use kinfolio_catalog::{BackupFolder, FileHash, ListedOriginal, RecordedCopies, View};
 use kinfolio_environment::now_ms;
@@ -17,6 +18,7 @@ use crate::error::Result;
 use crate::household::settings::settings;
 use sightings::{is_overdue, last_seen};
 
+pub(crate) use in_place::DisksInPlace;
 pub use kinfolio_catalog::Safety;
 pub use sightings::{Absent, Place, UNSEEN_DAYS_MAX};
 pub(crate) use sightings::{Recent, Sightings};
@@ -63,6 +65,8 @@ pub struct SafetyCounts {
     pub one_copy: u64,
     /// Those of `one_copy` that were left in place on some device.
     pub in_place: u64,
+    /// Those of `in_place` that are also in a backup on another disk.
+    pub in_place_backed_up: u64,
     /// The others of `one_copy` that are on this device.
     pub only_here: u64,
     /// See [`Safety::Lost`].
@@ -77,6 +81,7 @@ pub struct SafetyCounts {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Risk {
     None,
+    InPlaceBackedUp,
     OnlyElsewhere,
     OnlyHere,
     InPlace,
@@ -178,7 +183,9 @@ impl CopyHolders {
 
     /// Whether the library has this photo, and its original is nowhere.
     pub fn is_lost(&self, view: &View, id: &FileHash) -> Result<bool> {
-        Ok(view.contains_unpurged(id)? && self.copies(view, id)?.safety == Safety::Lost)
+        Ok(view.contains_unpurged(id)?
+            && !view.is_needless(id)?
+            && self.copies(view, id)?.safety == Safety::Lost)
     }
 
     /// Whether the library has this photo and no copy of it, so that anyone who has the file should send it.
@@ -294,6 +301,7 @@ impl CopyHolders {
             mut devices,
             buckets: mut backups,
             in_place,
+            ..
         }: RecordedCopies,
     ) -> Copies {
         // It was hashed when it arrived.
@@ -344,6 +352,10 @@ impl SafetyCounts {
         match risk {
             Risk::None => self.safe += 1,
             Risk::Lost => self.lost += 1,
+            Risk::InPlaceBackedUp => {
+                self.add(Risk::InPlace, is_media);
+                self.in_place_backed_up += 1;
+            }
             Risk::OnlyElsewhere | Risk::OnlyHere | Risk::InPlace => {
                 self.one_copy += 1;
                 self.only_here += u64::from(risk == Risk::OnlyHere);
@@ -356,11 +368,19 @@ impl SafetyCounts {
 }
 
 impl SafetyCounter {
-    pub(crate) fn add(&mut self, original: ListedOriginal, copies: &Copies, here: DeviceId) {
+    /// `is_backed_up` says whether its file in place and its backup are on different disks.
+    pub(crate) fn add(
+        &mut self,
+        original: ListedOriginal,
+        copies: &Copies,
+        here: DeviceId,
+        is_backed_up: bool,
+    ) {
         let risk = match copies.safety {
             _ if original.is_trashed => return,
             Safety::Safe => Risk::None,
             Safety::Lost => Risk::Lost,
+            Safety::OneCopy if is_backed_up => Risk::InPlaceBackedUp,
             Safety::OneCopy if !copies.in_place.is_empty() => Risk::InPlace,
             Safety::OneCopy if copies.is_on(here) => Risk::OnlyHere,
             Safety::OneCopy => Risk::OnlyElsewhere,
@@ -406,6 +426,15 @@ pub async fn resolve(core: &Core, mut query: Query) -> Result<Query> {
         places.visit(view, |original, copies| {
             photos.push((original.id, copies.safety));
         })?;
+        if view.count_other_versions()? > 0 {
+            // Searches find only current versions. One that is nowhere is as safe as its substitute.
+            let listed = HashSet::<_>::from_iter(photos.iter().map(|(id, _)| *id));
+            for (id, _) in &mut photos {
+                *id = Some(view.current(id)?)
+                    .filter(|id| !listed.contains(id))
+                    .unwrap_or(*id);
+            }
+        }
         query.set_safety(&photos);
         Ok(query)
     });

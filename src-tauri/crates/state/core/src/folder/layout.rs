@@ -73,6 +73,12 @@ paths! {
     pub index = "index";
     /// Where the originals are that were left in place.
     pub(crate) in_place = "in-place.log";
+    /// Which original was at each path when it was last imported.
+    pub sources = "sources.log";
+    /// The files in place that somebody has deleted, and whether people were asked about them.
+    pub deleted_files = "deleted-files.json";
+    /// For how many new versions people have allowed the backup.
+    pub versions_allowed = "versions-allowed.json";
     /// The journals of unfinished imports.
     pub imports = "imports";
     /// Exists while this folder is being set up for a device that joins a household.

@@ -19,7 +19,7 @@ pub struct Past {
 enum Later {
     /// From a person.
     Change(Box<PhotoChange>),
-    /// From a file that was imported again.
+    /// From a file that was imported again, or that has changed.
     Found(Box<PhotoChange>),
     Moved(LabelRename),
 }
@@ -40,11 +40,16 @@ impl Past {
         let later = stands.filter_map(|entry| match entry.what {
             HistoryEvent::Changed { change, .. } => Some(Later::Change(change)),
             HistoryEvent::Found(change) => Some(Later::Found(change)),
+            HistoryEvent::FileChanged(change) => Some(Later::Found(Box::new(PhotoChange {
+                sidecar: Some(change.sidecar.clone()).filter(|sidecar| !sidecar.is_empty()),
+                ..change.difference()
+            }))),
             HistoryEvent::Relabelled(moved) => Some(Later::Moved(moved)),
             _ => None,
         });
+        let first = view.versions(id)?[0];
         Ok(Self {
-            file: view.added(id)?.map(by_file).unwrap_or_default(),
+            file: view.added(&first)?.map(by_file).unwrap_or_default(),
             later: later.collect(),
         })
     }
@@ -58,6 +63,12 @@ impl Past {
             ..self.file.clone()
         };
         so(&words) || self.changes().any(so)
+    }
+
+    /// Whether a user ever set a value.
+    pub fn was_set_by_hand(&self, so: impl Fn(&PhotoChange) -> bool) -> bool {
+        let mut later = self.later.iter();
+        later.any(|later| matches!(later, Later::Change(change) if so(change)))
     }
 
     /// Like `said`, but includes the date and the position in the file itself.

@@ -66,7 +66,18 @@ pub async fn selected(searcher: &Searcher, selection: Selection) -> Result<Selec
         }
         Selection::Ids(ids) | Selection::WholePhotos(ids) => {
             too_many(ids.len() as u64)?;
-            searcher.read(move |catalog| known(catalog, ids)).await?
+            let shown = |view: &View, id| {
+                Ok(if view.is_needless(&id)? {
+                    view.current(&id)?
+                } else {
+                    id
+                })
+            };
+            let select = move |view: &View| {
+                let ids = known(view, ids)?.into_iter();
+                ids.map(|id| shown(view, id)).collect()
+            };
+            searcher.read(select).await?
         }
     };
     photos.sort_unstable();

@@ -23,6 +23,7 @@ pub struct WholePhoto {
 /// The catalogue cannot be read.
 pub async fn of_file(core: &Core, id: FileHash) -> Result<WholePhoto> {
     let read = move |view: &View| {
+        let id = view.current(&id)?;
         let mut files = view.files_of_photo(&id)?;
         files.retain(|file| *file != id);
         Ok(WholePhoto {
@@ -48,7 +49,7 @@ pub async fn of(core: &Core, photos: Vec<FileHash>) -> Result<SelectedFiles> {
         let mut files = Vec::with_capacity(photos.len());
         let mut count = 0;
         for photo in photos {
-            if met.contains(&photo) {
+            if met.contains(&view.current(&photo)?) {
                 continue;
             }
             count += 1;

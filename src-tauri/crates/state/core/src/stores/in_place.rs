@@ -35,6 +35,7 @@ pub struct InPlace {
     /// Locked before the log.
     search: Mutex<Search>,
     arrivals: watch::Sender<u64>,
+    news: watch::Sender<()>,
     stop: Cancel,
 }
 
@@ -47,10 +48,12 @@ struct Table {
     by_path: HashMap<PathKey, FileHash>,
     /// The originals that somebody has asked for in vain.
     missed: BTreeSet<FileHash>,
+    /// Where files were before they moved, until the ledger has their new folders and names.
+    moved_from: HashMap<FileHash, PathBuf>,
 }
 
 /// The same for all spellings of a path.
-type PathKey = [u8; 16];
+pub type PathKey = [u8; 16];
 
 #[derive(Clone)]
 struct Entry {
@@ -79,7 +82,9 @@ impl FilesInPlace for InPlace {
     fn unchanged(&self, id: &FileHash) -> Option<FileInPlace> {
         let entry = self.entry(id)?;
         if !entry.is_here() {
-            self.table.lock().missed.insert(*id);
+            if self.table.lock().missed.insert(*id) {
+                self.news.send_replace(());
+            }
             return None;
         }
         if self.table.lock().missed.remove(id) {
@@ -97,6 +102,7 @@ impl InPlace {
             log: Mutex::new(log),
             search: Mutex::default(),
             arrivals: watch::Sender::new(0),
+            news: watch::Sender::new(()),
             stop: Cancel::new(),
         })
     }
@@ -121,8 +127,64 @@ impl InPlace {
         if self.table.lock().by_path.is_empty() {
             return None;
         }
-        let key = key_of(path);
-        self.table.lock().by_path.get(&key).copied()
+        self.with_key(&key_of(path))
+    }
+
+    /// The same by the key of the path.
+    pub fn with_key(&self, key: &PathKey) -> Option<FileHash> {
+        self.table.lock().by_path.get(key).copied()
+    }
+
+    /// Whether the file at this path is in place, and has not changed since it was hashed.
+    pub fn is_unchanged_at(&self, path: &Path) -> bool {
+        let entry = self.at(path).and_then(|id| self.entry(&id));
+        entry.is_some_and(|entry| entry.file.path == path && entry.is_here())
+    }
+
+    /// Where an original was last seen, with the key of that path.
+    pub fn path_of(&self, id: &FileHash) -> Option<(PathBuf, PathKey)> {
+        self.entry(id).map(|entry| (entry.file.path, entry.key))
+    }
+
+    /// The mount point of the disk that an original is on.
+    pub(crate) fn disk_of(&self, id: &FileHash) -> Option<PathBuf> {
+        self.table.lock().files.get(id)?.disk.clone()
+    }
+
+    /// The imported folder that a path is in.
+    pub fn folder_around(&self, path: &Path) -> Option<PathBuf> {
+        let table = self.table.lock();
+        let mut above = path.ancestors();
+        above
+            .find(|one| table.folders.contains(*one))
+            .map(Path::to_owned)
+    }
+
+    /// The originals that have moved, each with its earlier path.
+    pub fn moves(&self) -> Vec<(FileHash, PathBuf)> {
+        let mut moves = Vec::from_iter(self.table.lock().moved_from.clone());
+        moves.sort_unstable();
+        moves
+    }
+
+    /// Notes durably that the photos of these originals were at other paths before.
+    pub fn add_moves(&self, moves: Vec<(FileHash, PathBuf)>) -> Result<()> {
+        if !moves.is_empty() {
+            let records = moves.into_iter().map(|(id, from)| Record::Moved(id, from));
+            self.write(records.collect())?;
+            self.news.send_replace(());
+        }
+        Ok(())
+    }
+
+    /// Notes durably that these moves are dealt with.
+    pub fn forget_moves(&self, ids: impl IntoIterator<Item = FileHash>) -> Result<()> {
+        self.write(ids.into_iter().map(Record::MoveRecorded).collect())
+    }
+
+    /// Changes when the first files are added, and when one is missed or has moved.
+    pub fn news(&self) -> watch::Receiver<()> {
+        self.news.subscribe()
     }
 
     /// A number that grows when files are added, or can be read again after somebody has missed them.
@@ -141,6 +203,13 @@ impl InPlace {
 
     /// Notes durably where originals are.
     pub fn add(&self, files: Vec<(FileHash, FileInPlace)>) -> Result<()> {
+        let was_empty = self.is_empty();
+        let moved = files.iter().filter_map(|(id, file)| {
+            let (from, _) = self.path_of(id)?;
+            (from != file.path && from.is_absolute()).then_some(Record::Moved(*id, from))
+        });
+        let mut records = Vec::from_iter(moved);
+        let has_news = was_empty || !records.is_empty();
         let mut disks = HashMap::new();
         let record = |(id, file): (FileHash, FileInPlace)| {
             let place = if file.path.is_symlink() {
@@ -159,8 +228,12 @@ impl InPlace {
             };
             Record::File(id, entry)
         };
-        self.write(files.into_iter().map(record).collect())?;
+        records.extend(files.into_iter().map(record));
+        self.write(records)?;
         self.arrivals.send_modify(|count| *count += 1);
+        if has_news {
+            self.news.send_replace(());
+        }
         Ok(())
     }
 
@@ -207,8 +280,8 @@ impl InPlace {
         self.write(vec![Record::File(id, entry)])
     }
 
-    /// Looks for the file of an original: at its path, then in the folders, then next to them. `None` if the original
-    /// was not left in place. Folders are searched once for all files that are missing, until the next
+    /// Looks for the file of an original: at its path, on other disks, in the folders, then next to them. `None` if
+    /// the original was not left in place. Folders are searched once for all files that are missing, until the next
     /// [`InPlace::search_again`].
     pub fn find(&self, id: FileHash) -> Result<Option<Presence>> {
         if self.unchanged(&id).is_some() {
@@ -217,10 +290,15 @@ impl InPlace {
         let Some(entry) = self.entry(&id) else {
             return Ok(None);
         };
+        let mut search = self.search.lock();
+        if let Some((folder, file)) = search.on_other_disk(self, id, &entry) {
+            self.add_folders([folder])?;
+            self.add(vec![(id, file)])?;
+            return Ok(Some(Presence::Here));
+        }
         if entry.is_away() {
             return Ok(Some(Presence::Away));
         }
-        let mut search = self.search.lock();
         let path = entry.file.path.clone();
         let mut absence = Presence::Gone;
         let mut found = None;
@@ -246,6 +324,15 @@ impl InPlace {
         self.add_folders(file.path.parent().map(Path::to_owned))?;
         self.add(vec![(id, file)])?;
         Ok(Some(Presence::Here))
+    }
+
+    /// The files that a missing original may have become, if it was both moved and changed. Call it after
+    /// [`InPlace::find`].
+    pub fn look_alikes(&self, id: &FileHash) -> Vec<PathBuf> {
+        let entry = self.entry(id);
+        entry.map_or_else(Vec::new, |entry| {
+            self.search.lock().look_alikes(&entry.file)
+        })
     }
 
     /// Forgets which files the folders had.
@@ -293,6 +380,13 @@ impl Table {
             Record::Forgotten(id) => {
                 self.remove(id);
                 self.missed.remove(&id);
+                self.moved_from.remove(&id);
+            }
+            Record::Moved(id, from) => {
+                self.moved_from.entry(id).or_insert(from);
+            }
+            Record::MoveRecorded(id) => {
+                self.moved_from.remove(&id);
             }
             Record::Released(id, key) => {
                 self.files.remove(&id);
@@ -337,7 +431,8 @@ impl Entry {
     }
 }
 
-fn key_of(path: &Path) -> PathKey {
+/// The key of a path. It asks the file system.
+pub fn key_of(path: &Path) -> PathKey {
     let real = path.canonicalize();
     let mut hash = Hash::default();
     hash.update(

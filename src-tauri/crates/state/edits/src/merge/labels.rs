@@ -107,6 +107,52 @@ impl LabelSet {
         state.last = Some(author.stamp);
     }
 
+    /// Adds a label that a file has gained, unless one of the edits `by_people` has removed it.
+    pub(super) fn add_from_file(
+        &mut self,
+        author: &Author,
+        label: &str,
+        names: &[Renames],
+        by_people: &[Stamp],
+    ) {
+        let state = self.state(label);
+        if !state.is_present() && !state.last.is_some_and(|last| by_people.contains(&last)) {
+            self.add(author, label, names);
+        }
+    }
+
+    /// Removes a label that a file has lost, unless one of the edits `by_people` has added or named it.
+    pub(super) fn remove_from_file(&mut self, author: &Author, label: &str, by_people: &[Stamp]) {
+        let Some(state) = self.0.get_mut(label).filter(|state| state.is_present()) else {
+            return;
+        };
+        let is_chosen = |add: &Add| by_people.contains(&add.by) || !add.renames.is_empty();
+        if !state.adds.iter().any(is_chosen) {
+            state.adds.clear();
+            state.last = Some(author.stamp);
+        }
+    }
+
+    /// The edits that have added its labels, or were the last to change one.
+    pub(super) fn writers(&self) -> impl Iterator<Item = Stamp> {
+        self.0
+            .values()
+            .flat_map(|state| state.adds.iter().map(|add| add.by).chain(state.last))
+    }
+
+    /// Adds the labels of another photo.
+    pub(super) fn absorb(&mut self, other: LabelSet) {
+        for (label, other) in other.0 {
+            let state = self.0.entry(label).or_default();
+            state.last = state.last.or(other.last);
+            for add in other.adds {
+                if !state.adds.contains(&add) {
+                    state.adds.push(add);
+                }
+            }
+        }
+    }
+
     /// The state of a label.
     pub fn state(&self, label: &str) -> LabelState {
         self.0.get(label).cloned().unwrap_or_default()

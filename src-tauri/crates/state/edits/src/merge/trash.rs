@@ -61,7 +61,7 @@ impl Annotations {
         author: &Author,
         change: &PhotoChange,
         names: &Names,
-        added: Stamp,
+        added: impl Into<Option<Stamp>>,
     ) -> Effect {
         let is_skipped_by_some = author.level < FeatureLevel::HIDING && change.sets_visibility();
         if author.level < FeatureLevel::WORK_KEEPS_PHOTOS || is_skipped_by_some {
@@ -78,7 +78,7 @@ impl Annotations {
             }
         }
         let unseen = self.worked.unseen_by(author);
-        let unseen = unseen.or((!author.has_seen(&added)).then_some(added));
+        let unseen = unseen.or(added.into().filter(|added| !author.has_seen(added)));
         match unseen {
             Some(work) if change.trash == Some(true) && !self.trashed() => {
                 let before = self.trash.clone();
@@ -129,6 +129,11 @@ impl Annotations {
     /// The last work of each device on this file.
     pub fn work(&self) -> &[Stamp] {
         &self.worked.0
+    }
+
+    /// Forgets the work that an author had not seen, so that it does not keep the photo.
+    pub fn forget_unseen_work(&mut self, author: &Author) {
+        self.worked.0.retain(|stamp| author.has_seen(stamp));
     }
 
     /// Takes over the work on all files of the photo, in the ledger's order.

@@ -10,7 +10,9 @@ use crate::guess::{Answer, Guess};
 use crate::label::{LabelError, LabelFault, LabelKind};
 use crate::level::FeatureLevel;
 use crate::people::MARKS_MAX;
-use kinfolio_metadata::{Adjustments, AdjustmentsError, Colours, FaceMark, Position, WallTime};
+use kinfolio_metadata::{
+    Adjustments, AdjustmentsError, Colours, FaceMark, Position, Rotation, WallTime,
+};
 
 /// A change of photos; `None` or empty fields keep the current value.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -160,6 +162,17 @@ impl PhotoChange {
             LabelKind::Albums => &self.remove_albums,
             LabelKind::People => &self.remove_people,
         }
+    }
+
+    /// The same change for a version of the photo that is turned differently.
+    #[must_use]
+    pub fn rotated(&self, rotation: Rotation) -> PhotoChange {
+        let mut change = self.clone();
+        change.adjustments = self.adjustments.map(|all| rotation.of_adjustments(all));
+        for mark in &mut change.faces {
+            mark.area = rotation.of_area(mark.area);
+        }
+        change
     }
 
     /// Only the label changes.

@@ -13,9 +13,10 @@ mod reread;
 mod settings;
 mod taken;
 mod upload_notes;
+mod version;
 mod video;
 
-use added::{added_from_wire, added_to_wire, position_to_wire};
+use added::{added_from_wire, added_to_wire};
 use bytes::{BufMut, Bytes, BytesMut};
 use kinfolio_chain::DeviceId;
 use prost::Message;
@@ -174,6 +175,18 @@ pub(super) fn encode(edit: &LibraryEdit, context: EditContext) -> Bytes {
         LibraryEdit::Drawn(id, drawing) => {
             proto::library_edit::Edit::PhotoDrawn(added::drawn_to_wire(id, drawing))
         }
+        LibraryEdit::FileChanged(change) => {
+            proto::library_edit::Edit::FileChanged(version::change_to_wire(change))
+        }
+        LibraryEdit::ContentsRead(id, contents) => {
+            proto::library_edit::Edit::ContentsRead(proto::ContentsRead {
+                id: id.0.to_vec(),
+                contents: Some(version::contents_to_wire(contents)),
+            })
+        }
+        LibraryEdit::FilesMoved(moved) => {
+            proto::library_edit::Edit::FilesMoved(version::move_to_wire(moved))
+        }
         LibraryEdit::Place(change) => place::to_wire(change),
         LibraryEdit::Settings(change) => {
             proto::library_edit::Edit::SettingsChanged(settings::to_wire(change))
@@ -278,6 +291,16 @@ pub(super) fn decode(payload: &[u8]) -> Result<DecodedEdit, DecodeError> {
             photos: ids_from_wire(&delivered.photos)?,
         },
         proto::library_edit::Edit::PhotoDrawn(drawn) => added::drawn_from_wire(drawn)?,
+        proto::library_edit::Edit::FileChanged(change) => {
+            LibraryEdit::FileChanged(Box::new(version::change_from_wire(change)?))
+        }
+        proto::library_edit::Edit::ContentsRead(read) => {
+            let contents = version::contents_from_wire(read.contents.unwrap_or_default());
+            LibraryEdit::ContentsRead(photo_id(&read.id)?, Box::new(contents))
+        }
+        proto::library_edit::Edit::FilesMoved(moved) => {
+            LibraryEdit::FilesMoved(version::move_from_wire(moved)?)
+        }
         proto::library_edit::Edit::FoundInFolder(found) => LibraryEdit::FoundIn {
             photos: ids_from_wire(&found.photos)?,
             folder: found.folder,
@@ -327,6 +350,13 @@ fn ids_to_wire(ids: &[FileHash]) -> Vec<Vec<u8>> {
 
 fn ids_from_wire(ids: &[Vec<u8>]) -> Result<Vec<FileHash>, DecodeError> {
     ids.iter().map(|id| photo_id(id)).collect()
+}
+
+fn position_to_wire(position: kinfolio_metadata::Position) -> proto::Position {
+    proto::Position {
+        lat: position.lat,
+        lon: position.lon,
+    }
 }
 
 fn device_id(bytes: &[u8]) -> Result<DeviceId, DecodeError> {

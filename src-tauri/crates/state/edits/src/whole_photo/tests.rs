@@ -62,6 +62,7 @@ impl File {
             hidden: false,
             archived: false,
             sidecar: Vec::new(),
+            change: None,
             fields: BTreeMap::new(),
         }
     }

@@ -270,7 +270,7 @@ impl Index {
     ) -> Result<(), IndexError> {
         let fields = &self.inner.fields;
         let mut cache = WordCache::default();
-        for photo in photos.into_iter().filter(|photo| !photo.purged) {
+        for photo in photos.into_iter().filter(PhotoFile::is_current) {
             let parts: Vec<_> = view.parts(&photo.id)?.iter().map(|part| part.id).collect();
             let parts = match parts.as_slice() {
                 [] => Vec::new(),

@@ -1,7 +1,7 @@
 //! Keeps results right while the index is behind the catalogue: for a moment after each change, and for as long as a
 //! full disk blocks it. Photos whose documents are out of date are judged by their records.
 
-use kinfolio_catalog::{Cursor, FileHash, Naming, View};
+use kinfolio_catalog::{Cursor, FileHash, Naming, PhotoFile, View};
 use tantivy::Searcher;
 
 use super::{Index, IndexError};
@@ -72,7 +72,7 @@ impl Index {
         let mut found =
             page::find(searcher, briefs, &filter, Sort::Newest, None, changed.len())?.ids;
         let mut records = view.photos(&found)?;
-        records.retain(|photo| !photo.purged);
+        records.retain(PhotoFile::is_current);
         let mut matching = self.matching(view, query, &records, Naming::Current)?;
         matching.sort_unstable();
         found.retain(|id| matching.binary_search(id).is_err());

@@ -98,7 +98,7 @@ impl StoredIndex {
             if entry.is_pending || view.has_changed_since(&entry.id, self.cursor.height)? {
                 continue;
             }
-            match view.photo(&entry.id)?.filter(|photo| !photo.purged) {
+            match view.photo(&entry.id)?.filter(PhotoFile::is_current) {
                 None => found.push((entry.id, Mismatch::Unexpected)),
                 Some(photo) if digest(&fields, &photo) != entry.digest => {
                     found.push((entry.id, Mismatch::Outdated));
@@ -114,6 +114,7 @@ impl StoredIndex {
                     .binary_search_by_key(&id, |one| one.id)
                     .is_err()
                     && view.contains_unpurged(&id)?
+                    && view.current(&id)? == id
                     && !view.has_changed_since(&id, self.cursor.height)?
                 {
                     found.push((id, Mismatch::Missing));

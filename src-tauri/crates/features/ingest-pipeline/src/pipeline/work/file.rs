@@ -10,16 +10,16 @@ use crate::sidecar_finder::DescribingFiles;
 use bytes::Bytes;
 use kinfolio_formats::details::Described;
 use kinfolio_formats::names::{escaped, escaped_path, uploaded};
-use kinfolio_metadata::FileHash;
+use kinfolio_metadata::{FileHash, FileValues};
 use kinfolio_pixels::source::Source;
 use kinfolio_stores::metadata;
-use kinfolio_stores::original_store::{FileInPlace, Hashed, Held, OriginalError};
+use kinfolio_stores::original_store::{FileState, Hashed, Held, OriginalError};
 
 use super::{Finished, Job};
 use crate::messages;
 use crate::pipeline::{
-    Candidate, ImportError, KnownFile, Outcome, Prepared, Presence, advice, archives, is_locked,
-    walk,
+    Candidate, ImportError, KnownFile, Outcome, Prepared, Presence, SourceFile, advice, archives,
+    is_locked, walk,
 };
 
 /// A file to import.
@@ -31,6 +31,8 @@ pub(super) struct Wanted<'a> {
     name: String,
     folder: String,
     beside: &'a DescribingFiles,
+    /// The state of its XMP sidecar.
+    sidecar: Option<FileState>,
 }
 
 impl<'a> Wanted<'a> {
@@ -48,7 +50,9 @@ impl<'a> Wanted<'a> {
         let name = known_as
             .or_else(|| path.file_name().map(escaped))
             .unwrap_or_default();
+        let sidecar = beside.xmp.as_ref().and_then(|xmp| xmp.metadata().ok());
         Self {
+            sidecar: sidecar.as_ref().map(FileState::of),
             source,
             path,
             name,
@@ -57,20 +61,31 @@ impl<'a> Wanted<'a> {
         }
     }
 
-    fn as_known(
-        &self,
-        id: FileHash,
-        described: Described,
-        in_place: Option<FileInPlace>,
-    ) -> KnownFile {
+    fn as_known(&self, id: FileHash, described: Described) -> KnownFile {
         KnownFile {
             id,
             path: escaped_path(&self.path),
             folder: self.folder.clone(),
             described,
             repaired: false,
-            in_place,
+            in_place: None,
+            source: None,
         }
+    }
+
+    fn as_source(
+        &self,
+        modified: Option<SystemTime>,
+        values: Option<FileValues>,
+    ) -> Option<SourceFile> {
+        let is_unpacked = self.source != self.path;
+        (!is_unpacked).then(|| SourceFile {
+            path: self.path.clone(),
+            name: self.name.clone(),
+            modified,
+            sidecar: self.sidecar,
+            values: values.filter(|values| values.has_sidecar),
+        })
     }
 }
 
@@ -94,17 +109,20 @@ impl Job<'_> {
         for (photo, described) in photos.chain(self.pipeline.album_photos(source, &file.folder)) {
             self.send(Outcome::Described(Box::new(KnownFile {
                 folder: String::new(),
-                ..file.as_known(photo.id, described, None)
+                ..file.as_known(photo.id, described)
             })));
         }
         if let Some((photo, described)) = first {
-            let known = file.as_known(photo.id, described, None);
+            let known = file.as_known(photo.id, described);
             self.report(Candidate::Known(Box::new(known)));
             return Ok(());
         }
-        if in_place {
+        let stays =
+            |id: Option<&FileHash>| in_place || self.pipeline.duplicates.stays_in_place(source, id);
+        if stays(None) {
             match Hashed::read(source, self.pipeline.options.keep_max, &self.stop) {
                 Err(error) => return self.not_read(path, error),
+                Ok(hashed) if !stays(Some(&hashed.id)) => {}
                 // A copy that the store has is checked, and repaired if necessary.
                 Ok(hashed) if self.pipeline.originals.holds(&hashed.id) => {
                     return self.copy(file, Some(hashed), publisher);
@@ -140,10 +158,13 @@ impl Job<'_> {
         let candidate = if presence == Presence::New && self.pipeline.duplicates.reserve(id) {
             let copy = staged.write_copy(originals)?.to_owned();
             let content = Source::new(&copy, size, staged.bytes.take());
-            Candidate::New(Box::new(self.prepare(file, content, id, modified)?))
+            let Some(prepared) = self.prepare(file, content, id, modified)? else {
+                return Ok(());
+            };
+            Candidate::New(Box::new(prepared))
         } else {
-            let described = self.duplicate_details(file, size, staged.bytes.clone(), modified);
-            let known = Candidate::Known(Box::new(file.as_known(id, described, in_place)));
+            let known = self.read_known(file, id, size, staged.bytes.as_ref(), modified);
+            let known = Candidate::Known(Box::new(KnownFile { in_place, ..known }));
             // An original without a record is stored by the worker that has reserved it.
             if presence != Presence::Recorded || self.is_whole(id, || staged.held(originals)) {
                 self.report(known);
@@ -166,7 +187,9 @@ impl Job<'_> {
         };
         if presence == Presence::New {
             let content = Source::new(file.source, size, hashed.bytes.clone());
-            let mut prepared = self.prepare(file, content, id, modified)?;
+            let Some(mut prepared) = self.prepare(file, content, id, modified)? else {
+                return Ok(());
+            };
             // Decoders read the file again. Only a file that is still the same makes later ones duplicates.
             if !hashed.file.is_unchanged() {
                 self.pipeline.previews.remove(&id)?;
@@ -179,8 +202,10 @@ impl Job<'_> {
                 return Ok(());
             }
         }
-        let described = self.duplicate_details(file, size, hashed.bytes, modified);
-        let known = file.as_known(id, described, Some(hashed.file));
+        let known = KnownFile {
+            in_place: Some(hashed.file),
+            ..self.read_known(file, id, size, hashed.bytes.as_ref(), modified)
+        };
         self.report(Candidate::Known(Box::new(known)));
         Ok(())
     }
@@ -196,14 +221,14 @@ impl Job<'_> {
         Some(presence)
     }
 
-    /// Reads a new file completely, and stores its previews.
+    /// Reads a new file completely, and stores its previews. `None` if it is left out.
     fn prepare(
         &self,
         file: &Wanted<'_>,
         content: Source,
         id: FileHash,
         modified: Option<SystemTime>,
-    ) -> Result<Prepared, ImportError> {
+    ) -> Result<Option<Prepared>, ImportError> {
         let size = content.size();
         let (metadata, mut described) =
             self.pipeline
@@ -217,7 +242,8 @@ impl Job<'_> {
         described.hidden |= archive
             .and_then(|archive| archive.parent()?.file_name())
             .is_some_and(|folder| late_json::is_locked_folder(&escaped(folder)));
-        Ok(Prepared {
+        let values = metadata.contents.as_ref().map(|all| all.values.clone());
+        let prepared = Prepared {
             path: file.path.clone(),
             name: file.name.clone(),
             folder: file.folder.clone(),
@@ -228,24 +254,41 @@ impl Job<'_> {
             described,
             advice: file.beside.advice.clone().or(advice),
             in_place: None,
-        })
+            source: file.as_source(modified, values),
+        };
+        if self.pipeline.duplicates.refuses_version(&prepared) {
+            self.pipeline.previews.remove(&id)?;
+            self.leave_out(escaped_path(&file.path), messages::DELETED_HERE.into());
+            return Ok(None);
+        }
+        Ok(Some(prepared))
     }
 
-    fn duplicate_details(
+    /// Reads what the sidecars of a known file say.
+    fn read_known(
         &self,
         file: &Wanted<'_>,
+        id: FileHash,
         size: u64,
-        bytes: Option<Bytes>,
+        bytes: Option<&Bytes>,
         modified: Option<SystemTime>,
-    ) -> Described {
-        if file.beside.is_empty() {
-            return Described::default();
+    ) -> KnownFile {
+        let mut described = Described::default();
+        let mut values = None;
+        if !file.beside.is_empty() {
+            let dates = self.pipeline.dates(&file.name, modified);
+            let content = || Source::new(file.source, size, bytes.cloned());
+            let beside = file.beside.read();
+            if beside.xmp.is_some() {
+                values = Some(metadata::values_of(content(), &dates, beside.clone()));
+            }
+            described = metadata::duplicate_details(content(), &dates, beside);
+            described.warnings.extend(file.beside.advice.clone());
         }
-        let dates = self.pipeline.dates(&file.name, modified);
-        let content = Source::new(file.source, size, bytes);
-        let mut described = metadata::duplicate_details(content, &dates, file.beside.read());
-        described.warnings.extend(file.beside.advice.clone());
-        described
+        KnownFile {
+            source: file.as_source(modified, values),
+            ..file.as_known(id, described)
+        }
     }
 
     /// Whether the store has an intact copy. Each one is read only once.

@@ -19,10 +19,26 @@ pub(super) fn describe(status: &LedgerStatus) -> String {
         grouped(safety.photos)
     );
     let in_place = status.in_place.unwrap_or(0);
-    if in_place > 0 {
+    let backed_up = status.in_place_backed_up.unwrap_or(0);
+    if backed_up > 0 {
         safe += &format!(
-            "; {} left in place (is:only-copy): those files do not count, so a backup and another device must have them, or import them again as copies",
-            counted(in_place, "photo was", "photos were")
+            "; {} in your folders and in the backup",
+            counted(backed_up, "photo is", "photos are")
+        );
+    }
+    if in_place > backed_up {
+        let remedy = if status
+            .bucket
+            .as_ref()
+            .is_some_and(|bucket| bucket.new_versions > 0)
+        {
+            "back up their changed files with `kinfolio household --back-up-versions`"
+        } else {
+            "those files do not count, so a backup and another device must have them, or import them again as copies"
+        };
+        safe += &format!(
+            "; {} left in place (is:only-copy): {remedy}",
+            counted(in_place - backed_up, "photo was", "photos were")
         );
     }
     let one_copy = safety.one_copy.saturating_sub(in_place);

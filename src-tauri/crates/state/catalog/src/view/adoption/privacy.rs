@@ -136,6 +136,8 @@ impl Privacy {
             | LibraryEdit::FoundIn { .. }
             | LibraryEdit::Reread { .. }
             | LibraryEdit::Drawn(..)
+            | LibraryEdit::FileChanged(_)
+            | LibraryEdit::FilesMoved(_)
             | LibraryEdit::LabelMoved(_)
             | LibraryEdit::Place(_)
                 if is_whole =>
@@ -151,6 +153,12 @@ impl Privacy {
     fn of_photos(&self, view: &View, mut edit: LibraryEdit) -> Result<Option<Parts>, CatalogError> {
         let (photos, mut held, retracted) = match &mut edit {
             LibraryEdit::PhotoAdded(photo) if self.would_return(view, &[photo.id])? => {
+                return Ok(Some(Parts::all(edit)));
+            }
+            // It may join a photo in the trash with one outside it.
+            LibraryEdit::FileChanged(change)
+                if self.would_return(view, &[change.earlier, change.file])? =>
+            {
                 return Ok(Some(Parts::all(edit)));
             }
             LibraryEdit::PhotoAdded(photo) => {

@@ -20,6 +20,8 @@ pub(super) enum Record {
     Forgotten(FileHash),
     Released(FileHash, PathKey),
     Duplicate(FileHash, PathKey),
+    Moved(FileHash, PathBuf),
+    MoveRecorded(FileHash),
 }
 
 /// Its saved form. Paths need not be Unicode.
@@ -37,6 +39,8 @@ enum Written<'a> {
     Forgotten([u8; 32]),
     Released([u8; 32], PathKey),
     Duplicate([u8; 32], PathKey),
+    Moved([u8; 32], &'a [u8]),
+    MoveRecorded([u8; 32]),
 }
 
 impl Record {
@@ -57,6 +61,8 @@ impl Record {
             Self::Forgotten(id) => Written::Forgotten(id.0),
             Self::Released(id, key) => Written::Released(id.0, *key),
             Self::Duplicate(id, key) => Written::Duplicate(id.0, *key),
+            Self::Moved(id, from) => Written::Moved(id.0, bytes(from)),
+            Self::MoveRecorded(id) => Written::MoveRecorded(id.0),
         };
         postcard::to_stdvec(&written).expect("plain values can be written to memory")
     }
@@ -85,6 +91,8 @@ impl Record {
             Written::Forgotten(id) => Self::Forgotten(FileHash(id)),
             Written::Released(id, key) => Self::Released(FileHash(id), key),
             Written::Duplicate(id, key) => Self::Duplicate(FileHash(id), key),
+            Written::Moved(id, from) => Self::Moved(FileHash(id), read(from)?),
+            Written::MoveRecorded(id) => Self::MoveRecorded(FileHash(id)),
         })
     }
 }
@@ -115,7 +123,9 @@ pub(super) fn open(layout: &Layout) -> Result<(AppendLog, Table)> {
         let files = files
             .into_iter()
             .map(|(id, entry)| Record::File(*id, entry.clone()));
-        let records = folders.chain(released).chain(files);
+        let moves = table.moved_from.iter();
+        let moves = moves.map(|(id, from)| Record::Moved(*id, from.clone()));
+        let records = folders.chain(released).chain(files).chain(moves);
         if let Err(error) = log.replace(records.map(|record| record.encode())) {
             tracing::warn!(%error, "the list of files in place stays longer than it has to be");
         }

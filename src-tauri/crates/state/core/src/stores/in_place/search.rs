@@ -1,6 +1,7 @@
 //! Finds files that were moved or renamed. Their lengths pick the candidates, and their hashes decide.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
+use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
 use kinfolio_catalog::FileHash;
@@ -11,7 +12,13 @@ use kinfolio_stores::original_store::Hashed;
 use kinfolio_stores::{Cancel, FileInPlace, FileState};
 use walkdir::{DirEntry, WalkDir};
 
-use super::InPlace;
+use super::{Entry, InPlace};
+
+/// Most files that are read to find out what one missing file has become.
+const LOOK_ALIKES_MAX: usize = 4;
+
+/// Another program's metadata changes the length of a file by less than this.
+const METADATA_BYTES_MAX: u64 = 256 << 10;
 
 /// What was found out so far.
 #[derive(Default)]
@@ -19,6 +26,8 @@ pub(super) struct Search {
     listings: [Listing; 2],
     /// The files that were hashed and were not what was looked for.
     hashes: HashMap<PathBuf, (FileState, FileHash)>,
+    /// Where disks are connected, once that was needed.
+    disks: Option<Vec<PathBuf>>,
 }
 
 /// Where to look.
@@ -36,6 +45,10 @@ enum Area {
 struct Listing {
     sought: HashSet<FileHash>,
     by_size: HashMap<u64, Vec<FileInPlace>>,
+    /// Those with the name of a missing file.
+    by_name: HashMap<OsString, Vec<FileInPlace>>,
+    /// Those in the folder of a missing file.
+    by_folder: HashMap<PathBuf, Vec<FileInPlace>>,
 }
 
 impl Search {
@@ -64,6 +77,54 @@ impl Search {
         None
     }
 
+    /// The file on a disk that has got another drive letter or mount point, with the imported folder there.
+    pub(super) fn on_other_disk(
+        &mut self,
+        all: &InPlace,
+        id: FileHash,
+        entry: &Entry,
+    ) -> Option<(PathBuf, FileInPlace)> {
+        let FileInPlace { path, state: was } = &entry.file;
+        let disk = entry.disk.as_deref()?;
+        let folder = all.folder_around(path)?;
+        // The system's disk stays where it is. What is on another one under the same path is a backup.
+        if disk == Path::new("/") || path.exists() || folder != disk && folder.exists() {
+            return None;
+        }
+        let disks = self.disks.get_or_insert_with(|| {
+            let named = kinfolio_environment::variable("KINFOLIO_MOUNTS").map(PathBuf::from);
+            platform::mounted_disks(named.as_deref())
+        });
+        for other in disks.clone() {
+            let there = other.join(path.strip_prefix(disk).ok()?);
+            let now = there.metadata().map(|found| FileState::of(&found));
+            if now.is_ok_and(|now| (now.size, now.modified_ns) == (was.size, was.modified_ns))
+                && let Some((_, file)) = self.hash(&there, &all.stop).filter(|found| found.0 == id)
+            {
+                self.found(id, &there);
+                let inside = folder.strip_prefix(disk).unwrap_or(Path::new(""));
+                return Some((other.join(inside), file));
+            }
+        }
+        None
+    }
+
+    /// The unknown files with the name of a missing one, and those beside it with about its length.
+    pub(super) fn look_alikes(&self, missing: &FileInPlace) -> Vec<PathBuf> {
+        let (Some(name), Some(folder)) = (missing.path.file_name(), missing.path.parent()) else {
+            return Vec::new();
+        };
+        let listings = self.listings.iter();
+        let named = listings.clone().filter_map(|one| one.by_name.get(name));
+        let beside = listings.filter_map(|one| one.by_folder.get(folder));
+        let distance = |file: &FileInPlace| file.state.size.abs_diff(missing.state.size);
+        let mut files = Vec::from_iter(named.chain(beside).flatten());
+        files.retain(|file| distance(file) <= METADATA_BYTES_MAX);
+        files.sort_by_key(|file| (file.path.file_name() != Some(name), distance(file)));
+        let paths = files.into_iter().map(|file| file.path.clone());
+        paths.take(LOOK_ALIKES_MAX).collect()
+    }
+
     /// The hash of a file. `None` if it cannot be read, or changes meanwhile.
     pub(super) fn hash(&mut self, path: &Path, stop: &Cancel) -> Option<(FileHash, FileInPlace)> {
         let state = FileState::of(&path.metadata().ok()?);
@@ -90,6 +151,7 @@ impl Search {
 
     pub(super) fn forget_folders(&mut self) {
         self.listings = Default::default();
+        self.disks = None;
     }
 }
 
@@ -103,6 +165,11 @@ impl Listing {
                 Some(entry) => {
                     listing.sought.insert(id);
                     listing.by_size.entry(entry.file.state.size).or_default();
+                    let path = entry.file.path;
+                    if let (Some(name), Some(folder)) = (path.file_name(), path.parent()) {
+                        listing.by_name.entry(name.to_owned()).or_default();
+                        listing.by_folder.entry(folder.to_owned()).or_default();
+                    }
                 }
                 None => {}
             }
@@ -128,15 +195,22 @@ impl Listing {
             .take_while(|_| !all.stop.is_cancelled())
             .filter(|entry| entry.file_type().is_file() && !taken.contains(entry.path()))
         {
-            if let Ok(found) = entry.metadata()
-                && let Some(same_size) = listing.by_size.get_mut(&found.len())
-                && !is_named_by_hash(&entry)
-                && !platform::is_online_only(entry.path())
-            {
-                same_size.push(FileInPlace {
-                    path: entry.into_path(),
-                    state: FileState::of(&found),
-                });
+            let Ok(found) = entry.metadata() else {
+                continue;
+            };
+            let folder = entry.path().parent().unwrap_or(entry.path());
+            let lists = [
+                listing.by_size.get_mut(&found.len()),
+                listing.by_name.get_mut(entry.file_name()),
+                listing.by_folder.get_mut(folder),
+            ];
+            for list in lists.into_iter().flatten() {
+                if !is_named_by_hash(&entry) && !platform::is_online_only(entry.path()) {
+                    list.push(FileInPlace {
+                        path: entry.path().to_owned(),
+                        state: FileState::of(&found),
+                    });
+                }
             }
         }
         listing

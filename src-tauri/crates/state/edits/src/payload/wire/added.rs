@@ -4,7 +4,7 @@ use kinfolio_messages::Message as LocalizedMessage;
 use kinfolio_metadata::{Drawing, Exposure, Kind, Metadata, Position, Taken};
 
 use super::taken::{source_from_wire, source_to_wire, time_from_wire, time_to_wire};
-use super::{DecodeError, array, photo_id, proto, video};
+use super::{DecodeError, array, photo_id, position_to_wire, proto, version, video};
 use crate::field;
 use crate::ids::{FileHash, ImportId};
 use crate::label::LabelKind;
@@ -67,6 +67,8 @@ pub(super) fn added_to_wire(added: &PhotoAdded) -> proto::PhotoAdded {
         sidecar: added.sidecar.clone(),
         warnings: metadata.warnings.iter().map(message_to_wire).collect(),
         revision: metadata.revision,
+        contents: metadata.contents.as_ref().map(version::contents_to_wire),
+        change: added.change.as_deref().map(version::change_to_wire),
     }
 }
 
@@ -115,9 +117,15 @@ pub(super) fn added_from_wire(added: proto::PhotoAdded) -> Result<PhotoAdded, De
         motion: video::from_wire(added.motion, added.size),
         warnings: added.warnings.into_iter().map(message_from_wire).collect(),
         revision: added.revision,
+        contents: added.contents.map(version::contents_from_wire),
     };
+    let id = photo_id(&added.id)?;
+    let change = added
+        .change
+        .and_then(|change| version::change_from_wire(change).ok())
+        .filter(|change| change.file == id && change.earlier != id);
     Ok(PhotoAdded {
-        id: photo_id(&added.id)?,
+        id,
         import: ImportId(added.import.as_slice().try_into().unwrap_or_default()),
         uploader: array(&added.uploader).map(crate::SenderId),
         name: added.name,
@@ -138,6 +146,7 @@ pub(super) fn added_from_wire(added: proto::PhotoAdded) -> Result<PhotoAdded, De
             .filter_map(field_that_fits)
             .collect(),
         sidecar: added.sidecar,
+        change: change.map(Box::new),
     })
 }
 
@@ -198,13 +207,6 @@ fn field_that_fits(field: proto::FieldValue) -> Option<(String, String)> {
 fn fit(list: LabelKind, texts: &[String]) -> Vec<String> {
     let texts = texts.iter();
     texts.filter_map(|text| list.label(text).ok()).collect()
-}
-
-pub(super) fn position_to_wire(position: Position) -> proto::Position {
-    proto::Position {
-        lat: position.lat,
-        lon: position.lon,
-    }
 }
 
 fn kind_to_wire(kind: Kind) -> proto::Kind {

@@ -31,10 +31,13 @@ pub(super) fn to_wire(
             archived: false,
             fields: BTreeMap::new(),
             sidecar: Vec::new(),
+            change: None,
         });
         proto::PhotoAdded {
             id: Vec::new(),
             import: Vec::new(),
+            // Devices that do not know them would skip the whole edit.
+            contents: None,
             ..whole
         }
     });

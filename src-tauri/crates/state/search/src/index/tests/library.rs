@@ -202,6 +202,7 @@ pub(super) fn photo(name: &str, taken: &str) -> PhotoAdded {
         *byte = letter;
     }
     PhotoAdded {
+        change: None,
         id: FileHash(id),
         import: ImportId::default(),
         uploader: None,

@@ -1,0 +1,465 @@
+//! Decides what it means for a photo that another program has written into its file or its sidecar.
+
+use kinfolio_catalog::{
+    Contents, FeatureLevel, FileChange, FileHash, FileValues, LibraryEdit, Metadata, PhotoAdded,
+    PhotoChange, PhotoFile, View, version,
+};
+use kinfolio_core::error::Result;
+use kinfolio_core::reading::earlier_values::Past;
+use kinfolio_core::reading::labels::shared_albums;
+use kinfolio_core::stores::in_place::{PathKey, key_of};
+use kinfolio_core::writing::feature_level;
+use kinfolio_core::writing::submit::edit_context;
+use kinfolio_formats::Described;
+use kinfolio_formats::names::escaped_path;
+use kinfolio_formats::xmp::packed;
+use kinfolio_ingest_pipeline::{Prepared, SourceFile};
+use kinfolio_messages::Message;
+use tokio::time::Instant;
+
+use super::Admission;
+use crate::origin::Origin;
+use crate::sources::{Source, sidecar_mark, values_mark};
+use crate::versions::{self, Arrived, Earlier, Relation};
+use crate::{Ingest, contents, link_guard, messages};
+
+/// A known file that has changed, or whose sidecar has.
+struct Changed {
+    earlier: Earlier,
+    /// The contents of the file, if it has taken the place of another one.
+    replacement: Option<Contents>,
+    /// Whether the earlier values in the ledger may be from another sidecar than the one at this path.
+    is_second_copy: bool,
+}
+
+impl Admission {
+    /// Notes where a new file is from, and finds the file that was there before. A copy of a hidden photo is hidden.
+    pub(super) async fn find_earlier(&mut self, file: &mut Prepared) -> Result<Option<Earlier>> {
+        let view = self.ingest.projection().view();
+        let same_picture = versions::with_picture_of(&view, file.id, &file.metadata)?;
+        let mut is_copy_of_hidden = false;
+        for id in &same_picture {
+            if view.is_hidden(id)?
+                && let Some(hidden) = view.photo(id)?
+            {
+                is_copy_of_hidden |= versions::is_copy(&hidden, &file.metadata);
+            }
+        }
+        drop(view);
+        let earlier = self.look_for_earlier(file, &same_picture).await?;
+        // A version is hidden if its own photo is.
+        let is_version = earlier
+            .as_ref()
+            .is_some_and(|one| one.relation == Relation::Version);
+        file.described.hidden |= is_copy_of_hidden && !is_version;
+        Ok(earlier)
+    }
+
+    async fn look_for_earlier(
+        &mut self,
+        file: &Prepared,
+        same_picture: &[FileHash],
+    ) -> Result<Option<Earlier>> {
+        let Some(source) = file.source.clone().filter(|_| self.origin.sees_hidden()) else {
+            return Ok(None);
+        };
+        let (key, _) = self.note_source(file.id, &source)?;
+        if same_picture.is_empty() && versions::at_path(&self.ingest, &key)?.is_empty() {
+            return Ok(None);
+        }
+        let here = self.ingest.clone();
+        let file = file.clone();
+        let is_automatic = self.origin == Origin::WatchedFolder;
+        let find = move |view: &View| {
+            let arrived = Arrived {
+                id: file.id,
+                source: &source,
+                key,
+                folder: &file.folder,
+                metadata: &file.metadata,
+                is_automatic,
+            };
+            versions::earlier(&here, view, &arrived)
+        };
+        self.ingest.read(find).await
+    }
+
+    /// Makes the record of a new file that of a version, if it is one and all devices support that. Otherwise it must
+    /// still not show what the earlier file hides. Returns the edit that has to follow the record.
+    pub(super) async fn succeed(
+        &mut self,
+        record: &mut PhotoAdded,
+        earlier: Earlier,
+        source: &SourceFile,
+    ) -> Result<Option<LibraryEdit>> {
+        let photo = &earlier.photo;
+        let was_in_place = self.ingest.stores().in_place.contains(&photo.id);
+        if earlier.relation == Relation::Other && !was_in_place {
+            return Ok(None);
+        }
+        record.hidden |= photo.hidden;
+        record.archived |= photo.archived;
+        let values = record.metadata.contents.as_ref().map(|all| &all.values);
+        let is_version = earlier.relation == Relation::Version && !photo.purged;
+        let Some(values) = values.filter(|_| is_version).cloned() else {
+            // The first folder of a duplicate is that of another file.
+            if was_in_place && !photo.other_folders.contains(&record.folder) {
+                record.folder.clone_from(&photo.folder);
+            }
+            let is_unwanted =
+                earlier.relation >= Relation::Likely && photo.trashed && !photo.purged;
+            return Ok(is_unwanted.then(|| LibraryEdit::Change {
+                photos: vec![record.id],
+                change: PhotoChange {
+                    trash: Some(true),
+                    ..PhotoChange::default()
+                },
+            }));
+        };
+        let sidecar = record.sidecar.clone();
+        let change = self.change(&earlier, record.id, values, sidecar, Some(&record.metadata));
+        let change = change.await?;
+        self.report(&earlier, &change, source)?;
+        keep_unchanged(&mut record.metadata, &photo.metadata, &change);
+        record.name.clone_from(&photo.name);
+        record.folder.clone_from(&photo.folder);
+        record.change = Some(Box::new(change));
+        // Its folder and name follow as for any file in place that has moved.
+        let in_place = &self.ingest.stores().in_place;
+        if let Some((from, _)) = in_place.path_of(&photo.id)
+            && from != source.path
+            && !from.exists()
+        {
+            self.moved.push((record.id, from));
+        }
+        Ok(None)
+    }
+
+    /// Follows a known file that has come back to a path, or whose sidecar has changed. Takes out of `described` what
+    /// follows the file, so that it is not merged as if it were from another copy.
+    pub(super) async fn follow_known(
+        &mut self,
+        id: FileHash,
+        source: SourceFile,
+        folder: &str,
+        described: &mut Described,
+    ) -> Result<()> {
+        let (key, last) = self.note_source(id, &source)?;
+        // Kinfolio's own sidecars say nothing that the ledger does not know.
+        let is_own = described.sidecar.as_deref().is_some_and(packed::is_own);
+        let values = source
+            .values
+            .clone()
+            .filter(|_| !is_own)
+            .map(version::checked);
+        let was_here = match versions::at_path(&self.ingest, &key)?.first() {
+            Some(id) => Some(*id),
+            None => self.moved_version(id).await?,
+        };
+        let is_replacement = was_here.is_some_and(|earlier| earlier != id);
+        if values.is_none() && !is_replacement
+            || feature_level::level(&self.ingest)? < FeatureLevel::VERSIONS
+        {
+            return Ok(());
+        }
+        let mark = values.as_ref().map_or(0, values_mark);
+        if !last.is_some_and(|last| last.id == id && last.values == mark) {
+            let here = self.ingest.clone();
+            let place = (source.clone(), folder.to_owned());
+            let look = move |view: &View| changed(&here, view, id, &place, was_here, last);
+            let Some(changed) = self.ingest.read(look).await? else {
+                return Ok(());
+            };
+            self.write_change(id, changed, &source, values.clone(), described)
+                .await?;
+        }
+        if let Some(values) = &values {
+            leave_out(described, values);
+        }
+        let shared = shared_albums(&self.ingest.projection().view())?;
+        described.albums.retain(|name| !shared.contains_key(name));
+        Ok(())
+    }
+
+    /// The later version of a known file, if that was in place and is gone. The file has then moved and changed back.
+    async fn moved_version(&mut self, id: FileHash) -> Result<Option<FileHash>> {
+        let latest = self.ingest.projection().view().versions(&id)?.pop();
+        let Some(latest) = latest.filter(|latest| *latest != id) else {
+            return Ok(None);
+        };
+        let here = self.ingest.clone();
+        let is_gone = self
+            .ingest
+            .tasks()
+            .blocking(move || versions::is_gone(&here, &latest));
+        if !is_gone.await? {
+            return Ok(None);
+        }
+        let from = self.ingest.stores().in_place.path_of(&latest);
+        self.moved.extend(from.map(|(from, _)| (id, from)));
+        Ok(Some(latest))
+    }
+
+    async fn write_change(
+        &mut self,
+        id: FileHash,
+        changed: Changed,
+        source: &SourceFile,
+        values: Option<FileValues>,
+        described: &mut Described,
+    ) -> Result<()> {
+        let earlier = &changed.earlier;
+        let own = changed.replacement.as_ref().map(|all| all.values.clone());
+        let (Some(mut values), Some(before)) = (values.or(own), &earlier.contents) else {
+            return Ok(());
+        };
+        if changed.is_second_copy {
+            values = version::checked(values.or(&before.values));
+        }
+        let sidecar = described.sidecar.as_deref().unwrap_or_default().to_vec();
+        let change = self.change(earlier, id, values, sidecar, None).await?;
+        let has_difference = change.difference() != PhotoChange::default();
+        if !has_difference && changed.replacement.is_none() {
+            return Ok(());
+        }
+        if let Some(contents) = changed.replacement {
+            // It has no effect if they are recorded.
+            let read = LibraryEdit::ContentsRead(id, Box::new(contents));
+            self.batch.attach(read.encode(), Instant::now());
+        }
+        self.report(earlier, &change, source)?;
+        self.written.completed += u64::from(has_difference && !change.is_withheld);
+        described.sidecar = None;
+        let edit = LibraryEdit::FileChanged(Box::new(change));
+        self.batch
+            .attach(edit.encode_on(edit_context()), Instant::now());
+        Ok(())
+    }
+
+    /// The change from an earlier file to one with these values. The earlier contents are recorded if they are not yet.
+    async fn change(
+        &mut self,
+        earlier: &Earlier,
+        file: FileHash,
+        mut after: FileValues,
+        sidecar: Vec<u8>,
+        metadata: Option<&Metadata>,
+    ) -> Result<FileChange> {
+        let photo = &earlier.photo;
+        let contents = earlier.contents.clone().unwrap_or_default();
+        let before = contents.values.clone();
+        if photo.metadata.contents.is_none() {
+            let read = LibraryEdit::ContentsRead(photo.id, Box::new(contents));
+            self.batch.attach(read.encode(), Instant::now());
+        }
+        // A sidecar that is gone or half written has removed nothing.
+        if before.has_sidecar && !after.has_sidecar {
+            after = version::checked(after.or(&before));
+        }
+        if link_guard::is_shown(&self.ingest, photo).await? {
+            keep_texts_and_place(&mut after, &before);
+        }
+        let mut change = FileChange {
+            earlier: photo.id,
+            file,
+            before,
+            after,
+            sidecar,
+            is_withheld: false,
+        };
+        change.is_withheld =
+            link_guard::would_show_changed(&self.ingest, photo, &change, metadata).await?;
+        Ok(change)
+    }
+
+    /// Tells the receipt which values of the file do not count.
+    fn report(
+        &mut self,
+        earlier: &Earlier,
+        change: &FileChange,
+        source: &SourceFile,
+    ) -> Result<()> {
+        let past = Past::of(&self.ingest.projection().view(), &earlier.photo.id)?;
+        let differing = if change.is_withheld {
+            vec![messages::WITHHELD.into()]
+        } else {
+            overruled(&past, earlier, change.difference())
+        };
+        if !differing.is_empty() {
+            let path = escaped_path(&source.path);
+            self.written.differing.push((path, differing));
+        }
+        Ok(())
+    }
+
+    /// Returns the key of the file's path, and what was there before.
+    fn note_source(
+        &mut self,
+        id: FileHash,
+        file: &SourceFile,
+    ) -> Result<(PathKey, Option<Source>)> {
+        let key = key_of(&file.path);
+        let last = self.ingest.state.sources.at(self.ingest.layout(), &key)?;
+        let values = file.values.clone().map(version::checked);
+        let now = Source {
+            id,
+            sidecar: sidecar_mark(file.sidecar),
+            values: values.as_ref().map_or(0, values_mark),
+        };
+        if last != Some(now) {
+            self.sources.push((file.path.clone(), now));
+        }
+        Ok((key, last))
+    }
+}
+
+/// What a known file has changed from. `was_here` is the original that was at its path, and `last` what is noted of it.
+fn changed(
+    ingest: &Ingest,
+    view: &View,
+    id: FileHash,
+    (source, folder): &(SourceFile, String),
+    was_here: Option<FileHash>,
+    last: Option<Source>,
+) -> Result<Option<Changed>> {
+    let (Some(mut file), Some(was)) = (view.photo(&id)?, view.photo(&was_here.unwrap_or(id))?)
+    else {
+        return Ok(None);
+    };
+    let changed_ns = source.sidecar.map(|state| state.modified_ns);
+    if was_here.is_none() && !versions::is_at_home(ingest, &file, source, folder, changed_ns)? {
+        return Ok(None);
+    }
+    let is_replacement = was.id != id;
+    if is_replacement {
+        // A copy of the folder may only be catching up. And a file takes no photo out of the trash.
+        let is_news = if was.current() == file.current() {
+            versions::is_latest(&was)
+        } else {
+            was.trashed == file.trashed
+        };
+        if !is_news
+            || was.purged
+            || was.current() != file.current() && !may_join(view, &was, &file)?
+        {
+            return Ok(None);
+        }
+        file.metadata.contents = contents::of(ingest, view, &file)?;
+    }
+    let earlier = Earlier::of(ingest, view, was, &file.metadata)?;
+    if earlier.contents.is_none() || is_replacement && earlier.relation != Relation::Version {
+        return Ok(None);
+    }
+    let is_second_copy = match last {
+        Some(last) => !versions::has_had_values(view, &earlier, last.values)?,
+        None => false,
+    };
+    Ok(Some(Changed {
+        earlier,
+        replacement: file.metadata.contents.filter(|_| is_replacement),
+        is_second_copy,
+    }))
+}
+
+/// Whether two photos can become one without a link showing more, and without losing what a person has written.
+fn may_join(view: &View, one: &PhotoFile, other: &PhotoFile) -> Result<bool> {
+    let is_shared = shared_albums(view)?.iter().any(|(name, album)| {
+        album.search.is_some() || one.albums.contains(name) || other.albums.contains(name)
+    });
+    let has_own_text = |photo: &PhotoFile| -> Result<bool> {
+        Ok(Past::of(view, &photo.id)?
+            .was_set_by_hand(|by| by.caption.is_some() || by.title.is_some()))
+    };
+    let are_texts_equal = (&one.caption, &one.title) == (&other.caption, &other.title);
+    Ok(!is_shared && (are_texts_equal || !has_own_text(other)?))
+}
+
+/// Visitors of a link see these values, so a file can only remove them.
+fn keep_texts_and_place(after: &mut FileValues, before: &FileValues) {
+    if !after.caption.is_empty() {
+        after.caption.clone_from(&before.caption);
+    }
+    if !after.title.is_empty() {
+        after.title.clone_from(&before.title);
+    }
+    if after.position.is_some() {
+        after.position = before.position;
+    }
+}
+
+/// A version keeps what other sources have told about its photo, such as a date from the name of its folder.
+fn keep_unchanged(now: &mut Metadata, earlier: &Metadata, change: &FileChange) {
+    let mut difference = change.difference();
+    if change.is_withheld {
+        difference = PhotoChange::default();
+        now.camera_make.clone_from(&earlier.camera_make);
+        now.camera_model.clone_from(&earlier.camera_model);
+        now.lens.clone_from(&earlier.lens);
+    }
+    if difference.taken_at.is_none() {
+        now.taken = earlier.taken;
+    }
+    if difference.position.is_none() {
+        now.position = earlier.position;
+        now.altitude_m = earlier.altitude_m;
+    }
+    if difference.title.is_none() {
+        now.title.clone_from(&earlier.title);
+    }
+    if now.typed_place.is_empty() || change.is_withheld {
+        now.typed_place.clone_from(&earlier.typed_place);
+    }
+    now.grouping = earlier.grouping.clone();
+}
+
+/// The new values of a file that do not count, because a person has set others.
+fn overruled(past: &Past, earlier: &Earlier, told: PhotoChange) -> Vec<Message> {
+    let photo = &earlier.photo;
+    let mut differing = Vec::new();
+    let is_other = |text: &String, shown: &String| !text.is_empty() && text != shown;
+    if let Some(caption) = told.caption.filter(|text| is_other(text, &photo.caption))
+        && past.was_set_by_hand(|by| by.caption.is_some())
+    {
+        differing.push(messages::CAPTION_DIFFERS.with("told", caption));
+    }
+    if let Some(title) = told.title.filter(|text| is_other(text, &photo.title))
+        && past.was_set_by_hand(|by| by.title.is_some())
+    {
+        differing.push(messages::TITLE_DIFFERS.with("told", title));
+    }
+    if let Some(rating) = told.rating.filter(|rating| *rating != photo.rating)
+        && past.was_set_by_hand(|by| by.rating.is_some())
+    {
+        differing.push(messages::RATING_DIFFERS.with("told", rating));
+    }
+    if let Some(at) = told.taken_at.filter(|at| *at != photo.taken_at)
+        && past.was_set_by_hand(|by| by.taken_at.is_some())
+    {
+        differing.push(messages::DATE_DIFFERS.with("told", at));
+    }
+    if let Some(at) = told.position.flatten()
+        && past.was_set_by_hand(|by| by.position.is_some())
+    {
+        let place = format!("{:.5}, {:.5}", at.lat, at.lon);
+        differing.push(messages::PLACE_DIFFERS.with("told", place));
+    }
+    differing
+}
+
+/// Takes the values of a file and its sidecar out of all that describes it.
+fn leave_out(described: &mut Described, values: &FileValues) {
+    described.tags.retain(|tag| !values.tags.contains(tag));
+    described
+        .people
+        .retain(|name| !values.people.contains(name));
+    described.caption.take_if(|text| *text == values.caption);
+    described.title.take_if(|text| *text == values.title);
+    described.rating.take_if(|rating| *rating == values.rating);
+    described.favorite &= !values.favorite;
+    described
+        .taken
+        .take_if(|taken| Some(taken.at) == values.taken);
+    described
+        .position
+        .take_if(|at| Some(*at) == values.position);
+}

@@ -1,0 +1,86 @@
+//! Asks once what becomes of photos whose files in place somebody has deleted. Until the answer they stay as they are.
+
+use std::collections::BTreeMap;
+
+use kinfolio_catalog::{FileHash, PhotoChange, View};
+use kinfolio_core::error::Result;
+use kinfolio_core::folder::files::StateFile;
+use kinfolio_core::writing::submit::{payloads, send, undoable_context};
+use parking_lot::Mutex;
+
+use crate::{Ingest, versions};
+
+/// For each file, by its id as text: whether people have answered.
+type Answered = BTreeMap<String, bool>;
+
+/// The list, once it is read.
+#[derive(Default)]
+pub(crate) struct State(Mutex<Option<Answered>>);
+
+/// Reads or changes the list. It blocks.
+fn with_list<T>(ingest: &Ingest, work: impl FnOnce(&mut Answered) -> T) -> Result<T> {
+    let file = StateFile::<Answered>::json(ingest.layout().deleted_files());
+    let mut kept = ingest.state.deleted_files.0.lock();
+    // Without the list, people are asked again.
+    let before = kept.get_or_insert_with(|| file.read().ok().flatten().unwrap_or_default());
+    let mut list = before.clone();
+    let result = work(&mut list);
+    if list != *before {
+        file.write(&list)?;
+        *before = list;
+    }
+    Ok(result)
+}
+
+/// Notes which files are deleted, and which are back. It blocks.
+pub(crate) fn note(ingest: &Ingest, deleted: &[FileHash], back: &[FileHash]) -> Result<()> {
+    with_list(ingest, |list| {
+        for id in deleted {
+            list.entry(id.to_string()).or_default();
+        }
+        for id in back {
+            list.remove(&id.to_string());
+        }
+    })
+}
+
+/// The deleted files that people have to be asked about, as far as the view shows them. It blocks.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub fn unanswered(ingest: &Ingest, view: &View) -> Result<Vec<FileHash>> {
+    let open = with_list(ingest, |list| {
+        let open = list.iter().filter(|(_, is_answered)| !**is_answered);
+        Vec::from_iter(open.filter_map(|(id, _)| id.parse::<FileHash>().ok()))
+    })?;
+    let mut ids = Vec::new();
+    for id in open {
+        let photo = view.photo(&id)?.filter(versions::is_latest);
+        if photo.is_some_and(|photo| !photo.trashed && !photo.purged)
+            && !view.is_in_place(ingest.device(), &id)?
+        {
+            ids.push(id);
+        }
+    }
+    Ok(ids)
+}
+
+/// Moves these [`unanswered`] files to the trash as one action, or keeps them. Nobody is asked about them again.
+///
+/// # Errors
+/// The ledger or the list cannot be written.
+pub async fn answer(ingest: &Ingest, ids: Vec<FileHash>, to_trash: bool) -> Result<()> {
+    if to_trash {
+        let change = PhotoChange {
+            trash: Some(true),
+            ..PhotoChange::default()
+        };
+        for edit in Vec::from_iter(payloads(&ids, &change, undoable_context())) {
+            send(ingest, vec![edit]).await?;
+        }
+    }
+    let here = ingest.clone();
+    let answered = ids.into_iter().map(|id| (id.to_string(), true));
+    let note = move || with_list(&here, |list| list.extend(answered));
+    ingest.tasks().blocking(note).await
+}

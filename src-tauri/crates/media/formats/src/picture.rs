@@ -1,0 +1,151 @@
+//! Hashes the picture in a file without its metadata, so that it is recognised after another program has written into
+//! the file. Nothing is decoded.
+//!
+//! The ledger keeps these hashes, so the rules for a format must never change. They use BLAKE3, because a second
+//! SHA-256 would slow imports down by a tenth on processors without instructions for it.
+
+mod heif;
+mod jpeg;
+mod movie;
+mod tiff;
+
+use kinfolio_metadata::{Picture, PictureHash};
+
+use crate::containers::{chunks, motion};
+use crate::sniff::Format;
+
+pub use movie::of_movie;
+
+/// The picture of a photo. `None` for other formats, and if the file is too damaged to tell. `orientation` is from
+/// EXIF, and counts unless the format has its own.
+pub fn of_photo(bytes: &[u8], format: Format, orientation: u8) -> Option<Picture> {
+    let mut found = match format {
+        Format::Jpeg => jpeg::read(bytes)?,
+        Format::Heic | Format::Avif => heif::read(bytes)?,
+        Format::Tiff | Format::TiffRaw => tiff::read(bytes, format == Format::TiffRaw)?,
+        Format::Png => png(bytes)?,
+        Format::Webp => webp(bytes)?,
+        _ => return None,
+    };
+    found.orientation.get_or_insert(orientation);
+    Some(found.finish())
+}
+
+/// What a format's reader has found in a file.
+#[derive(Default)]
+struct Found {
+    data: Digest,
+    extras: Vec<u64>,
+    profile: Digest,
+    /// As in EXIF, if the format has its own.
+    orientation: Option<u8>,
+}
+
+impl Found {
+    fn finish(mut self) -> Picture {
+        self.extras.sort_unstable();
+        self.extras.dedup();
+        Picture {
+            hash: PictureHash(self.data.bytes()),
+            extras: self.extras,
+            profile: if self.profile.is_empty() {
+                0
+            } else {
+                self.profile.short()
+            },
+            orientation: self.orientation.unwrap_or(1).clamp(1, 8),
+        }
+    }
+}
+
+/// A hash that is being computed.
+#[derive(Default)]
+struct Digest(blake3::Hasher);
+
+impl Digest {
+    fn of(bytes: &[u8]) -> u64 {
+        let mut digest = Self::default();
+        digest.add(bytes);
+        digest.short()
+    }
+
+    fn add(&mut self, bytes: &[u8]) {
+        self.0.update(bytes);
+    }
+
+    /// Adds the hash of a large piece. BLAKE3 is fastest on long runs that begin at the start of its input.
+    fn add_large(&mut self, bytes: &[u8]) {
+        self.add(blake3::hash(bytes).as_bytes());
+    }
+
+    fn is_empty(&self) -> bool {
+        self.0.count() == 0
+    }
+
+    fn bytes<const N: usize>(&self) -> [u8; N] {
+        let hash = self.0.finalize();
+        std::array::from_fn(|at| hash.as_bytes()[at])
+    }
+
+    fn short(&self) -> u64 {
+        u64::from_be_bytes(self.bytes())
+    }
+}
+
+/// Where the video of a motion photo is in its file.
+fn video_in(bytes: &[u8]) -> Option<std::ops::Range<usize>> {
+    let video = motion::find(bytes).ok()??;
+    Some(video.start as usize..(video.start + video.length) as usize)
+}
+
+/// The EXIF orientation for some quarter turns clockwise, which follow the mirroring of left and right.
+fn orientation(turns: u8, is_mirrored: bool) -> u8 {
+    let all = if is_mirrored {
+        [2, 7, 4, 5]
+    } else {
+        [1, 6, 3, 8]
+    };
+    all[usize::from(turns % 4)]
+}
+
+fn png(bytes: &[u8]) -> Option<Found> {
+    let mut found = Found::default();
+    // Programs divide the data into chunks as they like.
+    let mut pixels = Digest::default();
+    for (name, body) in chunks::png(bytes) {
+        match &name {
+            b"IDAT" => pixels.add(body),
+            b"IHDR" | b"PLTE" | b"tRNS" | b"acTL" | b"fcTL" | b"fdAT" => {
+                found.data.add(&name);
+                found.data.add_large(body);
+            }
+            b"iCCP" | b"cICP" | b"gAMA" | b"cHRM" => found.profile.add(body),
+            b"IEND" if !pixels.is_empty() => {
+                found.data.add(&pixels.bytes::<32>());
+                return Some(found);
+            }
+            _ => {}
+        }
+    }
+    None
+}
+
+fn webp(bytes: &[u8]) -> Option<Found> {
+    let mut found = Found::default();
+    let mut has_pixels = false;
+    for (name, body) in chunks::webp(bytes) {
+        match &name {
+            b"VP8 " | b"VP8L" | b"ANMF" | b"ALPH" | b"ANIM" => {
+                has_pixels |= !matches!(&name, b"ALPH" | b"ANIM");
+                found.data.add(&name);
+                found.data.add_large(body);
+            }
+            b"ICCP" => found.profile.add(body),
+            _ => {}
+        }
+    }
+    has_pixels.then_some(found)
+}
+
+#[cfg(test)]
+mod tests;

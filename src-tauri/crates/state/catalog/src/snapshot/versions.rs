@@ -1,0 +1,65 @@
+//! Reads the versions of photos, and which files have the same picture.
+
+use kinfolio_edits::ids::FileHash;
+use kinfolio_metadata::PictureHash;
+
+use crate::storage::ReadableTable;
+use crate::{CatalogError, Snapshot, tables};
+
+/// Most files that are listed for one picture. Only black frames and the like have more.
+const SAME_PICTURE_MAX: usize = 64;
+
+/// Methods fail only if the file cannot be read.
+impl Snapshot {
+    /// The version that is shown for a file, which is usually the file itself.
+    pub fn current(&self, id: &FileHash) -> Result<FileHash, CatalogError> {
+        let versions = self.transaction.open_table(tables::VERSIONS)?;
+        let current = versions.get(&id.0)?;
+        Ok(current.map_or(*id, |current| FileHash(*current.value())))
+    }
+
+    /// All versions of a file's photo, the latest one last.
+    pub fn versions(&self, id: &FileHash) -> Result<Vec<FileHash>, CatalogError> {
+        let row = self.row(&self.current(id)?)?;
+        Ok(row
+            .map(|row| row.lineage.versions)
+            .filter(|versions| !versions.is_empty())
+            .unwrap_or_else(|| vec![*id]))
+    }
+
+    /// Number of versions that are neither shown nor purged.
+    pub fn count_other_versions(&self) -> Result<u64, CatalogError> {
+        let meta = self.transaction.open_table(tables::META)?;
+        let count = meta.get(tables::META_VERSIONS)?;
+        Ok(count.map_or(0, |count| count.value()))
+    }
+
+    /// The files that have this picture, including hidden and purged ones.
+    pub fn with_picture(&self, picture: PictureHash) -> Result<Vec<FileHash>, CatalogError> {
+        let pictures = self.transaction.open_table(tables::PICTURES)?;
+        let rows = pictures.range((&picture.0, &[0; 32])..=(&picture.0, &[255; 32]))?;
+        rows.take(SAME_PICTURE_MAX)
+            .map(|row| Ok(FileHash(*row?.0.value().1)))
+            .collect()
+    }
+
+    /// Those of the files whose contents are not recorded yet, without purged ones.
+    pub fn without_contents(&self, ids: &[FileHash]) -> Result<Vec<FileHash>, CatalogError> {
+        let rows = self.rows()?;
+        let mut unread = Vec::new();
+        for id in ids {
+            let row = rows.get(id)?;
+            if row.is_some_and(|row| row.purged.is_none() && row.version.values_by.is_none()) {
+                unread.push(*id);
+            }
+        }
+        Ok(unread)
+    }
+
+    /// Whether a photo is in the trash because Tidy up has found it to be a copy.
+    pub fn is_tidied_away(&self, id: &FileHash) -> Result<bool, CatalogError> {
+        Ok(self
+            .row_as_shown(id)?
+            .is_some_and(|row| row.is_tidied_away()))
+    }
+}

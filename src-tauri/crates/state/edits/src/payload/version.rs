@@ -1,0 +1,88 @@
+//! What happens to the files of photos outside Kinfolio: other programs write into them, and people move them.
+//!
+//! A file that changes at its path and keeps its picture is a new version of its photo. Each version is an original
+//! with its own id. One of them is current: it is shown, and has all that people have recorded about the photo. The
+//! ids of the others stand for it.
+
+use kinfolio_metadata::FileValues;
+
+use crate::ids::FileHash;
+use crate::label::LabelKind;
+use crate::payload::PhotoChange;
+
+/// Another program has written into a file or its sidecar.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FileChange {
+    /// The id that the file had.
+    pub earlier: FileHash,
+    /// Its id now. It is the same if only the sidecar has changed.
+    pub file: FileHash,
+    /// What the file and its sidecar said before.
+    pub before: FileValues,
+    /// What they say now.
+    pub after: FileValues,
+    /// A new XMP sidecar, packed, or empty.
+    pub sidecar: Vec<u8>,
+    /// Whether the photo keeps its values, because the new ones would make a link show it.
+    pub is_withheld: bool,
+}
+
+impl FileChange {
+    /// The values that the other program has changed. A photo keeps its date if the file loses it.
+    pub fn difference(&self) -> PhotoChange {
+        let Self { before, after, .. } = self;
+        let only_in = |one: &[String], other: &[String]| {
+            let labels = one.iter().filter(|label| !other.contains(label));
+            labels.cloned().collect()
+        };
+        PhotoChange {
+            add_tags: only_in(&after.tags, &before.tags),
+            remove_tags: only_in(&before.tags, &after.tags),
+            add_people: only_in(&after.people, &before.people),
+            remove_people: only_in(&before.people, &after.people),
+            caption: (after.caption != before.caption).then(|| after.caption.clone()),
+            title: (after.title != before.title).then(|| after.title.clone()),
+            rating: (after.rating != before.rating).then_some(after.rating),
+            favorite: (after.favorite != before.favorite).then_some(after.favorite),
+            taken_at: after.taken.filter(|_| !after.has_time_of(before)),
+            position: (!after.has_position_of(before)).then_some(after.position),
+            ..PhotoChange::default()
+        }
+    }
+}
+
+/// Files in place were moved to another folder, or one was renamed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FileMove {
+    /// Which files.
+    pub photos: Vec<FileHash>,
+    /// Their folder, relative to the imported path.
+    pub from: String,
+    /// Their new folder, which may be the same.
+    pub to: String,
+    /// Their new name.
+    pub name: Option<String>,
+}
+
+/// The values as the ledger keeps them: without invalid labels, and within its limits.
+pub fn checked(mut values: FileValues) -> FileValues {
+    for (list, labels) in [
+        (LabelKind::Tags, &mut values.tags),
+        (LabelKind::People, &mut values.people),
+    ] {
+        let valid = labels.iter().filter_map(|text| list.label(text).ok());
+        *labels = valid.collect();
+        labels.sort_unstable();
+        labels.dedup();
+        labels.truncate(kinfolio_common::limits::CHANGE_LABELS_MAX);
+    }
+    for text in [&mut values.caption, &mut values.title] {
+        *text = text
+            .chars()
+            .take(crate::payload::CAPTION_CHARS_MAX)
+            .collect();
+    }
+    values.rating = values.rating.min(crate::payload::RATING_MAX);
+    values.taken = values.taken.map(kinfolio_metadata::WallTime::clamped);
+    values
+}
