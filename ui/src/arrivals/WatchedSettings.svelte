@@ -33,9 +33,10 @@
     if (path) act(() => arrivals.watch(path));
   }
 
-  function details({ waiting, added, added_at }: WatchedFolder): string {
+  function details({ waiting, added, added_at, in_place }: WatchedFolder): string {
     const when = added_at ? texts.moment(added_at, { dateStyle: 'medium', timeStyle: 'short' }) : '';
     const parts = [
+      in_place && t('watched.in.place'),
       added > 0 && t('watched.added', { count: added, when }),
       waiting > 0 && t('watched.waiting', { count: waiting }),
     ];

@@ -4,8 +4,15 @@ import { api, bearer, data } from './http';
 export const arrivals = {
   watched: async () => (await data(api.GET('/api/v1/watched'))).folders,
   watch: async (path: string) => (await data(api.POST('/api/v1/watched', { body: { path } }))).folders,
+  /** Watches a folder whose files stay in place. */
+  follow: async (path: string) =>
+    (await data(api.POST('/api/v1/watched', { body: { path, in_place: true } }))).folders,
   unwatch: async (path: string) =>
     (await data(api.DELETE('/api/v1/watched', { params: { query: { path } } }))).folders,
+  /** The photos whose files in place somebody has deleted. */
+  deletedFiles: async () => (await data(api.GET('/api/v1/deleted-files'))).ids,
+  answerDeletedFiles: (ids: string[], trash: boolean) =>
+    data(api.POST('/api/v1/deleted-files', { body: { ids, trash } })),
   /** The `DCIM` folders of the cards that are plugged in. */
   cards: async () => (await data(api.GET('/api/v1/cards'))).cards,
 

@@ -30,6 +30,10 @@
     if (item.what === 'added') return t('history.added');
     if (item.what === 'added_again') return t('history.added_again');
     if (item.what === 'reread' && item.change) return t('history.reread', { what: changeLine(item.change) });
+    if (item.what === 'file_changed') {
+      const changed = item.change ? changeLine(item.change) : '';
+      return changed ? t('history.file_changed', { what: changed }) : t('history.file_changed.other');
+    }
     if (item.what === 'purged') return t('history.purged');
     if (item.what === 'relabelled' && item.label) return labelLine(item.label);
     if (item.what === 'undone') {

@@ -17,6 +17,7 @@
   import BucketDialog from './BucketDialog.svelte';
   import CredentialsDialog from './CredentialsDialog.svelte';
   import ConflictsLine from './ConflictsLine.svelte';
+  import DeletedFiles from './DeletedFiles.svelte';
   import { inOrder } from './device';
   import DeviceCard from './DeviceCard.svelte';
   import { mayChange, newcomer } from './household-state.svelte';
@@ -25,6 +26,7 @@
   import { aboutLostFile, isLoneCopy, majority, missed, TONE_ICONS } from './status-text';
   import LateChanges from './LateChanges.svelte';
   import Newcomer from './Newcomer.svelte';
+  import NewVersions from './NewVersions.svelte';
   import Recover from './Recover.svelte';
   import RemoveDevice from './RemoveDevice.svelte';
   import RiskActions from './RiskActions.svelte';
@@ -143,6 +145,12 @@
 
     {#if !mayChange(ledger) && connection.backend.desktop}<StartOver />{/if}
     {#if ledger.access_paused && mayChange(ledger)}<AccessPaused />{/if}
+    {#if ledger.deleted_files && mayChange(ledger)}
+      {#key ledger.deleted_files}<DeletedFiles />{/key}
+    {/if}
+    {#if ledger.bucket?.new_versions && mayChange(ledger)}
+      <NewVersions count={ledger.bucket.new_versions} bytes={ledger.bucket.new_version_bytes ?? 0} />
+    {/if}
     {#each lostFiles as file (file.name)}<Attention testid="lost-file" text={aboutLostFile(file)} />{/each}
 
     {#if mayChange(ledger)}<Theft {ledger} oncredentials={() => (asking = 'credentials')} />{/if}

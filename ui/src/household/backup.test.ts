@@ -139,6 +139,22 @@ it('a lost disk is taken off the list while another one is connected', async () 
   await expectSent(backend.changeHouseholdSettings, { replace_disk: '3f2a91c0' });
 });
 
+it('many changed files are backed up only after a click', async () => {
+  const backend = await open({ waiting: 400, new_versions: 400, new_version_bytes: 2e9 });
+  expect(text('new-versions')).toContain('2 GB');
+  expect(backend.changeHouseholdSettings).not.toHaveBeenCalled();
+  await click('new-versions-go');
+  await expectSent(backend.changeHouseholdSettings, { back_up_versions: true });
+});
+
+it('the answer about deleted files names the photos that the question has counted', async () => {
+  const backend = await open({});
+  backend.arrivals.deletedFiles.mockResolvedValue(['a', 'b']);
+  backend.setStatus({ deleted_files: 2 });
+  await click('deleted-trash');
+  await expectSent(backend.arrivals.answerDeletedFiles, ['a', 'b'], true);
+});
+
 describe('another PC that goes on separately', () => {
   it('is explained on the card, and is no fault of the backup', async () => {
     await open({

@@ -131,6 +131,20 @@ export class HouseholdState {
     await this.settle(this.backend.backup.resumeAccess());
   }
 
+  /** Lets the backup store the files that another program has changed. */
+  async backUpVersions(): Promise<void> {
+    await this.settle(this.settings.change({ back_up_versions: true }));
+  }
+
+  /** The photos whose files in place somebody has deleted. */
+  deletedFiles(): Promise<string[]> {
+    return this.reportErrors(this.backend.arrivals.deletedFiles());
+  }
+
+  async answerDeletedFiles(ids: string[], trash: boolean): Promise<void> {
+    await this.settle(this.backend.arrivals.answerDeletedFiles(ids, trash));
+  }
+
   /** Rehearses a restore. */
   async testBackup(): Promise<Rehearsal> {
     try {

@@ -54,6 +54,13 @@ describe('photos that are not safe', () => {
     expect(text('household')).toContain(advice);
   });
 
+  it('in their own folders and in the backup need no warning, and are not called safe', async () => {
+    const backend = await open(counts(7), { waiting: 0 });
+    backend.setStatus({ in_place: 7, in_place_backed_up: 7, only_here: 0 });
+    await waitFor(() => expect(text('ledger-line')).toContain('in your folders and in the backup'));
+    expect(screen.getByTestId('household-state').dataset['tone']).toBe('good');
+  });
+
   it.each([
     { other_files: 2, sentence: '5 photos and 2 other files are only on this PC' },
     { other_files: 7, sentence: '7 files are only on this PC' },

@@ -21,9 +21,9 @@ type Remedy = Pick<Risk, 'tone' | 'advice' | 'action'>;
 /** What a sentence is about, such as "5 photos and 2 other files", and how many that are. */
 type Subject = { count: number; what: string };
 
-/** False until the photos are counted. */
-export function areAllSafe({ safety }: Ledger): boolean {
-  return safety?.one_copy === 0 && safety.lost === 0;
+/** Whether each photo is safe, or in the family's folders and in the backup. False until the photos are counted. */
+export function areAllKept({ safety, in_place_backed_up }: Ledger): boolean {
+  return safety?.one_copy === (in_place_backed_up ?? 0) && safety.lost === 0;
 }
 
 /** The worst one first. `isRemote`: the page is in a browser, where "this PC" could mean another one. */
@@ -47,8 +47,11 @@ export function risks(ledger: Ledger, words: Texts, isRemote: boolean): Risk[] {
   if (one_copy > 0) {
     const subject = subjectOf(one_copy, (ledger.other_files ?? 0) - filesInPlace, words);
     add(byDevice(ledger, words) ?? byBackup(ledger, words), sayWhere(ledger, subject, words, isRemote));
-  } else if (inPlace > 0)
-    add(forInPlace(ledger, words), words.t('safety.in.place', subjectOf(inPlace, filesInPlace, words)));
+  } else if (inPlace > (ledger.in_place_backed_up ?? 0)) {
+    const count = inPlace - (ledger.in_place_backed_up ?? 0);
+    const subject = subjectOf(count, count === inPlace ? filesInPlace : 0, words);
+    add(forInPlace(ledger, words), words.t('safety.in.place', subject));
+  }
   return found;
 }
 
@@ -60,11 +63,12 @@ function subjectOf(count: number, files: number, words: Texts): Subject {
   return { count, what: words.list([photos, ...others], 'conjunction') };
 }
 
-/** Files in place are no copies, so these photos need the backup and another device. */
+/** Photos in place need a backup on another disk. */
 function forInPlace(ledger: Ledger, words: Texts): Remedy {
   const { bucket } = ledger;
   if (!bucket) return { tone: 'warning', advice: words.t('safety.in.place.set.up'), action: 'set-up' };
   if (standing(bucket) === 'trouble') return byBackup(ledger, words);
+  if (bucket.new_versions) return { tone: 'warning', advice: words.t('status.versions.advice') };
   if (bucket.waiting !== 0) return { tone: 'waiting', advice: words.t('safety.in.place.backing.up') };
   const isAlone = keepers(devicesOf(ledger), ledger.device).length === 0;
   return { tone: 'warning', advice: words.t(isAlone ? 'safety.in.place.alone' : 'safety.in.place.others') };

@@ -4,7 +4,7 @@ import type { Absent, Ledger, LostFileBody, Member } from '../backend/types';
 import { absentName, lastSeen } from './absent';
 import { hasEverything, isFolder, isNewDisk, standing as bucketStanding } from './bucket';
 import { spoken } from './device';
-import { areAllSafe, repairAdvice, risks, type Risk } from './safety';
+import { areAllKept, repairAdvice, risks, type Risk } from './safety';
 import { pausedDevice } from './transfers';
 
 /**
@@ -83,7 +83,7 @@ export function atRest(ledger: Ledger): boolean {
   const { members, pending, quorum, standing, bucket } = ledger;
   if (ledger.indexing || ledger.changing || ledger.coming || (pending > 0 && quorum)) return false;
   if (ledger.transfers?.sending || ledger.transfers?.receiving) return false;
-  if (!areAllSafe(ledger) || (bucket && !hasEverything(bucket))) return false;
+  if (!areAllKept(ledger) || (bucket && !hasEverything(bucket))) return false;
   return standing === 'good' && members.every((one) => !one.reachable || agrees(one, ledger));
 }
 
@@ -133,6 +133,8 @@ function sayBeforeRisks(ledger: Ledger, words: Texts, progress: Status | null): 
   if (ledger.access_paused) return ['warning', words.t('status.access.paused')];
   if (ledger.bucket && isNewDisk(ledger.bucket))
     return ['warning', words.t('status.new.disk'), words.t('status.new.disk.advice')];
+  if (ledger.bucket?.new_versions)
+    return ['warning', words.t('status.versions'), words.t('status.versions.advice')];
   const needed = ledger.overdue?.find(({ unsafe_originals }) => unsafe_originals > 0);
   return needed ? askFor(needed.place, words) : null;
 }
@@ -165,6 +167,7 @@ function sayAtRest(ledger: Ledger, words: Texts): Status {
   const { members, pending, quorum, safety, bucket } = ledger;
   if (!safety) return ['waiting', words.t('status.counting')];
   if (bucket?.late?.length) return ['warning', words.t('status.late.changes')];
+  if (ledger.deleted_files) return ['warning', words.t('status.deleted', { count: ledger.deleted_files })];
   if (ledger.restored) return ['good', words.t('status.restored')];
   const [overdue] = ledger.overdue ?? [];
   if (overdue) return askFor(overdue.place, words);
@@ -176,6 +179,7 @@ function sayAtRest(ledger: Ledger, words: Texts): Status {
     const devices = awaited(members, words);
     return ['waiting', words.t('status.waiting', { devices }), words.t('status.advice.quorum', { devices })];
   }
+  if (ledger.in_place_backed_up) return ['good', words.t('status.in.place')];
   if (isBackedUp && safety.photos > 0) return ['good', words.t('status.backed.up')];
   if (members.length > 1 && members.every((member) => member.reachable))
     return [

@@ -25,7 +25,8 @@
   /** After a restart, a waiting import has not scanned its files yet. */
   const begun = $derived(job !== null && job.found > 0);
   const part = $derived(job ? share(counted(job)) : 0);
-  const photos = $derived((job?.added ?? 0) - (job?.parts ?? 0) - (job?.other_files ?? 0));
+  const versions = $derived(job?.versions ?? 0);
+  const photos = $derived((job?.added ?? 0) - versions - (job?.parts ?? 0) - (job?.other_files ?? 0));
   const rejected = $derived(job?.rejected_count ?? 0);
 
   const title = $derived.by(() => {
@@ -116,6 +117,9 @@
       >
         {t('import.receipt.added', { count: photos })}
       </p>
+      {#if versions > 0}
+        <p class="soft" data-testid="import-versions">{t('import.receipt.versions', { count: versions })}</p>
+      {/if}
       {#if job.other_files}
         <p class="soft">
           <a

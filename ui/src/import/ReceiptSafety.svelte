@@ -24,10 +24,17 @@
   );
   const verdict = $derived.by(() => {
     if (!isKnown) return 'checking';
-    if (!risk) return 'safe';
+    // Photos in the family's folders and in the backup are at no risk, but those folders must stay.
+    if (!risk) return connection.ledger?.in_place_backed_up ? 'folders' : 'safe';
     return risk.tone === 'waiting' ? 'copying' : 'unsafe';
   });
-  const ICONS = { checking: 'clock', copying: 'clock', safe: 'check', unsafe: 'warning' } as const;
+  const ICONS = {
+    checking: 'clock',
+    copying: 'clock',
+    safe: 'check',
+    folders: 'check',
+    unsafe: 'warning',
+  } as const;
 
   onMount(() => void connection.status.refresh());
 

@@ -26,6 +26,8 @@
     inPlace || (room.needed > room.free && room.needed_in_place <= room.free) ? 'leave' : 'copy',
   );
 
+  let follows = $state(true);
+
   function close() {
     imports.questions = imports.questions.slice(1);
   }
@@ -33,6 +35,7 @@
   function start(event: SubmitEvent) {
     event.preventDefault();
     void imports.startAs(paths, { in_place: chosen === 'leave' });
+    if (chosen === 'leave' && follows) void imports.follow(paths);
     close();
   }
 </script>
@@ -55,6 +58,12 @@
         {#if needed > room.free}<span class="fault">{t('room.too.little')}</span>{/if}
       </label>
     {/each}
+    {#if chosen === 'leave'}
+      <label>
+        <input type="checkbox" data-testid="room-follow" bind:checked={follows} />
+        <span>{t('room.follow')}</span>
+      </label>
+    {/if}
     <div class="end">
       <button class="button" type="button" onclick={close}>{t('import.cancel')}</button>
       <button class="button primary" data-testid="room-go">{t('import.button')}</button>

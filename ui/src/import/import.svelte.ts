@@ -1,5 +1,5 @@
 /** The imports of this session, both on the library's computer and as uploads from this browser. */
-import { messageOf, type Backend, type Desktop } from '../backend/backend';
+import { codeOf, messageOf, type Backend, type Desktop } from '../backend/backend';
 import type { BackendEvent, ImportJob, ImportRoom } from '../backend/types';
 import { save } from '../export/download';
 import { t } from '../i18n/i18n';
@@ -99,6 +99,18 @@ export class ImportState {
   async startAs(paths: string[], how: Parameters<Desktop['startImport']>[1]): Promise<void> {
     this.room = null;
     await this.tryToStart(paths, async (desktop) => this.present(await desktop.startImport(paths, how)));
+  }
+
+  /** Lets the new files of folders in place come in by themselves. Single files among `paths` are passed over. */
+  async follow(paths: string[]): Promise<void> {
+    for (const path of paths) {
+      try {
+        await this.backend.arrivals.follow(path);
+      } catch (error) {
+        if (codeOf(error) !== 'not_a_folder')
+          this.notice(t('room.follow.failed', { reason: messageOf(error) }));
+      }
+    }
   }
 
   /** Shows an import that the library has just started. */

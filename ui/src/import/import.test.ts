@@ -73,6 +73,7 @@ describe('an import', () => {
     expect(backend.native.startImport).not.toHaveBeenCalled();
     screen.getByTestId('room-go').click();
     await expectSent(backend.native.startImport, ['/photos'], { in_place: inPlace });
+    expect(backend.arrivals.follow.mock.calls).toEqual(inPlace ? [['/photos']] : []);
     expect(screen.queryByTestId('room')).toBeNull();
     app.stop();
     cleanup();

@@ -97,6 +97,7 @@ export function combine(jobs: readonly ImportJob[]): ImportJob | null {
       found: sum.found + job.found,
       processed: sum.processed + job.processed,
       added: sum.added + job.added,
+      versions: (sum.versions ?? 0) + (job.versions ?? 0),
       parts: (sum.parts ?? 0) + (job.parts ?? 0),
       other_files: (sum.other_files ?? 0) + (job.other_files ?? 0),
       previews: (sum.previews ?? 0) + (job.previews ?? 0),

@@ -312,7 +312,10 @@ function settingsRequests({ outage }: Script) {
     arrivals: mockRequests<Backend['arrivals']>(outage, {
       watched: [],
       watch: unscripted,
+      follow: [],
       unwatch: unscripted,
+      deletedFiles: [],
+      answerDeletedFiles: { ids: [] },
       cards: [],
       phones: { allowed: false, addresses: [], phones: [] },
       allowPhones: unscripted,

@@ -11,6 +11,7 @@ export const arrivals: In<typeof english> = {
     'Fotos und Videos, die dort ankommen, werden von selbst importiert, solange Kinfolio auf diesem Gerät läuft. Die Dateien bleiben, wo sie sind.',
   'watched.choose': 'Ordner wählen …',
   'watched.remove': 'Nicht mehr überwachen',
+  'watched.in.place': 'Die Dateien bleiben, wo sie sind',
   'watched.nothing': 'Nichts Neues seit dem Start von Kinfolio',
   'watched.added': {
     one: '{count} Foto hinzugefügt, {when}',

@@ -52,6 +52,8 @@ export const history: In<typeof english> = {
   'history.added': 'Zur Bibliothek hinzugefügt',
   'history.added_again': 'Erneut importiert',
   'history.reread': 'Neu aus der Datei gelesen: {what}',
+  'history.file_changed': 'Ein anderes Programm hat die Datei geändert: {what}',
+  'history.file_changed.other': 'Ein anderes Programm hat die Datei geändert',
   'history.purged': 'Original auf allen Geräten gelöscht',
   'history.undone': 'Rückgängig gemacht: {what}',
   'history.undone.unknown': 'Eine frühere Änderung rückgängig gemacht',

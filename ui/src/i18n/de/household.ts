@@ -176,6 +176,18 @@ export const household: In<typeof english> = {
   'late.failed': 'Ihre Antwort wurde nicht gespeichert: {reason}',
   'paused.text':
     'Ein Teil des Backups fehlte. Deshalb kann ein verborgenes Foto wieder sichtbar oder ein entfernter Link oder ein entferntes Handy wieder da sein. Verbergen Sie, was andere nicht sehen dürfen, bevor Sie Links und Handys einschalten. Entfernen Sie danach die, die Sie nicht mehr möchten.',
+  'versions.text': {
+    one: 'Ein anderes Programm hat {count} Datei geändert. Das Backup hat dieses Foto, wie es vorher war. Die geänderte Datei braucht weitere {size}.',
+    other:
+      'Ein anderes Programm hat {count} Dateien geändert. Das Backup hat diese Fotos, wie sie vorher waren. Die geänderten Dateien brauchen weitere {size}.',
+  },
+  'versions.go': 'Geänderte Dateien sichern',
+  'deleted.text': {
+    one: '{count} Foto wurde aus Ihren Ordnern gelöscht. Soll es auch in Kinfolio in den Papierkorb?',
+    other: '{count} Fotos wurden aus Ihren Ordnern gelöscht. Sollen sie auch in Kinfolio in den Papierkorb?',
+  },
+  'deleted.keep': 'In Kinfolio behalten',
+  'deleted.trash': 'In den Papierkorb',
   'paused.go': 'Links und Handys einschalten',
   'paused.done': 'Links und Handys funktionieren wieder.',
   'paused.failed': 'Links und Handys sind noch abgeschaltet: {reason}',

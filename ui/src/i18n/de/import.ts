@@ -81,6 +81,10 @@ export const importing: In<typeof english> = {
   'import.rejected.none': 'Alle Dateien wurden importiert.',
   'import.receipt.others': { one: 'und {count} andere Datei', other: 'und {count} andere Dateien' },
   'import.tidy': 'Weiter: Aufräumen',
+  'import.receipt.versions': {
+    one: '{count} Foto aus seiner geänderten Datei aktualisiert',
+    other: '{count} Fotos aus ihren geänderten Dateien aktualisiert',
+  },
   'import.receipt.added': { one: '{count} Foto hinzugefügt', other: '{count} Fotos hinzugefügt' },
   'import.receipt.duplicate': { one: '{count} Duplikat', other: '{count} Duplikate' },
   'import.receipt.rejected': { one: '{count} nicht importiert', other: '{count} nicht importiert' },
@@ -110,6 +114,8 @@ export const importing: In<typeof english> = {
   'room.needs.more': 'Braucht mehr als {needed}.',
   'room.copy': 'In die Bibliothek kopieren',
   'room.copy.lead': 'Sobald die Fotos sicher sind, können Sie Ihre Ordner löschen.',
+  'room.follow': 'Neue Fotos aus diesen Ordnern automatisch hinzufügen',
+  'room.follow.failed': 'Neue Fotos aus diesem Ordner werden nicht automatisch hinzugefügt: {reason}',
   'room.leave': 'Lassen, wo sie sind',
   'room.leave.lead':
     'Behalten Sie Ihre Ordner: Kinfolio liest die Fotos dort und ändert sie nie. Sie zählen nicht als Kopie.',
@@ -154,5 +160,7 @@ export const importing: In<typeof english> = {
   'import.safety.copying': 'Eine zweite Kopie entsteht gerade. Behalten Sie Ihre Dateien so lange.',
   'import.safety.unsafe': 'Löschen Sie die importierten Dateien noch nicht.',
   'import.safety.in-place': 'Behalten Sie Ihre Ordner: Kinfolio liest die Fotos dort.',
+  'import.safety.folders':
+    'Das Backup hat die importierten Fotos. Behalten Sie die Ordner, aus denen Kinfolio Fotos liest.',
   'import.safety.go': 'Fotos sichern',
 };

@@ -48,6 +48,14 @@ export const status: In<typeof english> = {
   'status.indexing': 'Suche wird vorbereitet: {percent} %',
   'status.counting': 'Kinfolio prüft, ob Ihre Fotos sicher sind …',
   'status.safe': 'Alle Fotos sind sicher',
+  'status.in.place': 'Ihre Fotos sind in Ihren Ordnern und im Backup',
+  'status.versions': 'Geänderte Dateien sind noch nicht im Backup',
+  'status.versions.advice':
+    'Ein anderes Programm hat viele Dateien geändert. Entscheiden Sie, ob das Backup sie noch einmal speichern soll.',
+  'status.deleted': {
+    one: '{count} Foto wurde aus Ihren Ordnern gelöscht',
+    other: '{count} Fotos wurden aus Ihren Ordnern gelöscht',
+  },
   'status.backed.up': 'Alle Fotos sind sicher und im Backup',
   'status.backup.behind': 'Backup läuft …',
   'status.backup.looking': 'Backup wird geprüft …',

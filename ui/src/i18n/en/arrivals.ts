@@ -8,6 +8,7 @@ export const arrivals = {
     'Photos and videos that appear in it are imported by themselves, while Kinfolio runs on this device. The files stay where they are.',
   'watched.choose': 'Choose a folder…',
   'watched.remove': 'Stop watching',
+  'watched.in.place': 'The files stay where they are',
   'watched.nothing': 'Nothing new since Kinfolio started',
   'watched.added': { one: '{count} photo added, {when}', other: '{count} photos added, the last {when}' },
   'watched.waiting': { one: '{count} file is waiting', other: '{count} files are waiting' },

@@ -49,6 +49,8 @@ export const history = {
   'history.added': 'Added to the library',
   'history.added_again': 'Imported again',
   'history.reread': 'Read again from the file: {what}',
+  'history.file_changed': 'Another program changed the file: {what}',
+  'history.file_changed.other': 'Another program changed the file',
   'history.purged': 'Original deleted on all devices',
   'history.undone': 'Undone: {what}',
   'history.undone.unknown': 'Undid an earlier change',

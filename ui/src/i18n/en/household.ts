@@ -167,6 +167,18 @@ export const household = {
   'late.failed': 'Your answer was not saved: {reason}',
   'paused.text':
     'A part of the backup was missing, so a photo that you had hidden may be visible again, or a link or phone that you had removed may be back. Hide what others must not see before you turn links and phones on. Then remove those that you no longer want.',
+  'versions.text': {
+    one: 'Another program has changed {count} file. The backup has this photo as it was before. The changed file needs {size} more.',
+    other:
+      'Another program has changed {count} files. The backup has these photos as they were before. The changed files need {size} more.',
+  },
+  'versions.go': 'Back up the changed files',
+  'deleted.text': {
+    one: '{count} photo was deleted from your folders. Should it go to the trash in Kinfolio too?',
+    other: '{count} photos were deleted from your folders. Should they go to the trash in Kinfolio too?',
+  },
+  'deleted.keep': 'Keep in Kinfolio',
+  'deleted.trash': 'Move to the trash',
   'paused.go': 'Turn links and phones on',
   'paused.done': 'Links and phones work again.',
   'paused.failed': 'Links and phones are still off: {reason}',

@@ -72,6 +72,10 @@ export const importing = {
   'import.rejected.none': 'All files were imported.',
   'import.receipt.others': { one: 'and {count} other file', other: 'and {count} other files' },
   'import.tidy': 'Next: Tidy up',
+  'import.receipt.versions': {
+    one: '{count} photo updated from its changed file',
+    other: '{count} photos updated from their changed files',
+  },
   'import.receipt.added': { one: '{count} photo added', other: '{count} photos added' },
   'import.receipt.duplicate': { one: '{count} duplicate', other: '{count} duplicates' },
   'import.receipt.rejected': { one: '{count} not imported', other: '{count} not imported' },
@@ -98,6 +102,8 @@ export const importing = {
   'room.needs.more': 'Needs more than {needed}.',
   'room.copy': 'Copy them into the library',
   'room.copy.lead': 'You can delete your folders once the photos are safe.',
+  'room.follow': 'Add new photos from these folders automatically',
+  'room.follow.failed': 'New photos from this folder will not be added automatically: {reason}',
   'room.leave': 'Leave them where they are',
   'room.leave.lead':
     'Keep your folders: Kinfolio reads the photos there, and never changes them. They do not count as a copy.',
@@ -132,5 +138,7 @@ export const importing = {
   'import.safety.copying': 'A second copy is being made. Keep your files until then.',
   'import.safety.unsafe': 'Don’t delete the files you imported yet.',
   'import.safety.in-place': 'Keep your folders: Kinfolio reads the photos there.',
+  'import.safety.folders':
+    'The backup has the imported photos. Keep the folders that Kinfolio reads photos from.',
   'import.safety.go': 'Make them safe',
 } as const;

@@ -45,6 +45,14 @@ export const status = {
   'status.indexing': 'Preparing the search: {percent} %',
   'status.counting': 'Checking whether your photos are safe…',
   'status.safe': 'All photos are safe',
+  'status.in.place': 'Your photos are in your folders and in the backup',
+  'status.versions': 'Changed files are not backed up yet',
+  'status.versions.advice':
+    'Another program has changed many files. Decide whether the backup should store them again.',
+  'status.deleted': {
+    one: '{count} photo was deleted from your folders',
+    other: '{count} photos were deleted from your folders',
+  },
   'status.backed.up': 'All photos are safe and backed up',
   'status.backup.behind': 'Backing up…',
   'status.backup.looking': 'Checking the backup…',
