@@ -26,6 +26,7 @@ PARTS = {
     "pending": "pending:measure",
     "reindex": "reindex:measure",
     "tidy": "tidy:measure",
+    "following": "following:measure",
     "upload": "upload:measure",
     "phones": "phones:measure",
     "faces": "faces:measure",
