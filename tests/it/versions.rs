@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use harness::disk::other_disk;
+use harness::disk::{Disk, other_disk};
 use harness::house::{self, seconds};
 use harness::library::{Household, Node, ran};
 use harness::pictures::{heic, put, sidecar, small, with_xmp};
@@ -474,4 +474,42 @@ fn black_frames_with_one_name_on_a_card_are_two_photos() {
     frame(&family.folder, 2);
     family.notice();
     family.home.finds("", 2);
+}
+
+#[test]
+fn a_hidden_photo_that_is_saved_again_and_moved_stays_hidden() {
+    let save = |path: &Path, seed| {
+        put(path, &picture(seed));
+        let date = "-DateTimeOriginal=2020:01:01 10:00:00";
+        exiftool(&["-overwrite_original", date], path);
+    };
+    for way in [Way::InPlace, Way::Watched] {
+        let family = Family::new(way, |_, folder| save(&folder.join("Old/a.png"), 1));
+        family.edit("a.png", &["--hide", "on"]);
+        fs::remove_dir_all(family.folder.join("Old")).unwrap();
+        save(&family.folder.join("New/a.png"), 2);
+        family.notice();
+        family.home.finds("is:hidden", 2);
+    }
+}
+
+#[test]
+fn system_a_file_that_changes_while_its_disk_gets_another_path_stays_its_photo() {
+    let home = Household::found();
+    let content = other_disk();
+    put(&content.path().join("Photos/a.png"), &picture(1));
+    for (place, bytes) in [("media/E", picture(1)), ("media/F", rated(1, "3"))] {
+        let at = home.folder(place);
+        fs::create_dir_all(at.parent().unwrap()).unwrap();
+        let Some(_disk) = Disk::plug(content.path(), &at) else {
+            return;
+        };
+        put(&at.join("Photos/a.png"), &bytes);
+        ran(home
+            .command(["import", "--in-place"])
+            .arg(at.join("Photos")))
+        .succeeded();
+    }
+    home.finds("", 1);
+    home.finds("rating:3", 1);
 }

@@ -5,7 +5,7 @@ mod changed_files;
 mod duplicates;
 mod writing;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -81,6 +81,8 @@ pub(crate) struct Admission {
     moved: Vec<(FileHash, PathBuf)>,
     /// What is at the paths of the files, until that is written after their edits.
     sources: Vec<(PathBuf, Source)>,
+    /// [`crate::versions::hidden_shots`], once they were needed.
+    hidden_shots: Option<HashSet<(String, i64)>>,
     /// Whether this device has announced its feature level.
     has_announced: bool,
     merger: MetadataMerger,
@@ -119,6 +121,7 @@ impl Admission {
             duplicates_in_place: Vec::new(),
             moved: Vec::new(),
             sources: Vec::new(),
+            hidden_shots: None,
             has_announced: false,
             merger: MetadataMerger::default(),
             arrangements: Arrangements::default(),

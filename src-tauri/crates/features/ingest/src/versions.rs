@@ -7,6 +7,7 @@
 //!
 //! An equal picture from anywhere else is another photo. Everything here blocks.
 
+use std::collections::HashSet;
 use std::path::Path;
 use std::time::UNIX_EPOCH;
 
@@ -109,8 +110,24 @@ fn is_blank(metadata: &Metadata) -> bool {
 
 /// Whether a file with the picture of a photo is certain to be the same shot. A blank one needs its recorded time too.
 pub(crate) fn is_copy(photo: &PhotoFile, file: &Metadata) -> bool {
-    let time = |one: &Metadata| Some(one.contents.as_ref()?.values.taken?.wall_ms);
-    !is_blank(&photo.metadata) || time(file).is_some() && time(file) == time(&photo.metadata)
+    let time = recorded_ms(file);
+    !is_blank(&photo.metadata) || time.is_some() && time == recorded_ms(&photo.metadata)
+}
+
+/// The capture time in a file, as the camera's clock showed it.
+pub(crate) fn recorded_ms(file: &Metadata) -> Option<i64> {
+    Some(file.contents.as_ref()?.values.taken?.wall_ms)
+}
+
+/// The name and the recorded time of each hidden photo.
+pub(crate) fn hidden_shots(view: &View) -> Result<HashSet<(String, i64)>> {
+    let mut shots = HashSet::new();
+    for id in view.hidden()? {
+        if let Some(photo) = view.photo(&id)?.filter(|photo| photo.hidden) {
+            shots.extend(recorded_ms(&photo.metadata).map(|ms| (photo.name, ms)));
+        }
+    }
+    Ok(shots)
 }
 
 /// The originals that were imported from a path, the likelier one first.
@@ -163,6 +180,7 @@ pub(crate) fn earlier(ingest: &Ingest, view: &View, file: &Arrived<'_>) -> Resul
         if is_at_home(ingest, photo, file.source, file.folder, changed_ns)?
             || is_gone(ingest, &photo.id)?
             || has_left(ingest, photo, file)?
+            || has_changed_disk(ingest, photo, file)?
         {
             let earlier = Earlier::of(ingest, view, photo.clone(), file.metadata)?;
             if earlier.relation == Relation::Version {
@@ -222,6 +240,12 @@ pub(crate) fn is_gone(ingest: &Ingest, id: &FileHash) -> Result<bool> {
         presence,
         Some(Presence::Gone | Presence::Changed(..))
     ))
+}
+
+/// Whether a file in place seems to have changed while its disk got another drive letter.
+fn has_changed_disk(ingest: &Ingest, photo: &PhotoFile, file: &Arrived<'_>) -> Result<bool> {
+    let is_same_place = photo.name == file.source.name && photo.folder == file.folder;
+    Ok(is_same_place && ingest.stores().in_place.find(photo.id)? == Some(Presence::Away))
 }
 
 /// Whether the file that a photo was copied from is gone, and was near enough to have become the imported one.

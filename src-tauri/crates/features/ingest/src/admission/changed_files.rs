@@ -45,6 +45,16 @@ impl Admission {
                 is_copy_of_hidden |= versions::is_copy(&hidden, &file.metadata);
             }
         }
+        // Another program may have saved it again and moved it, and nobody looks at what a worker imports.
+        if self.origin == Origin::WatchedFolder
+            && let Some(ms) = versions::recorded_ms(&file.metadata)
+        {
+            let shots = match &mut self.hidden_shots {
+                Some(shots) => shots,
+                unread => unread.insert(versions::hidden_shots(&view)?),
+            };
+            is_copy_of_hidden |= shots.contains(&(file.name.clone(), ms));
+        }
         drop(view);
         let earlier = self.look_for_earlier(file, &same_picture).await?;
         // A version is hidden if its own photo is.
