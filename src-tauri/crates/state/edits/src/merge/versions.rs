@@ -73,8 +73,8 @@ impl Annotations {
     }
 
     /// Takes over another photo that has turned out to be a version of this one. The result is hidden if either was,
-    /// and in the trash only if both were. Whoever removes one of them without knowing of this may rely on the other,
-    /// so it counts as work.
+    /// and in the trash only if both were. The merge counts as work on the photo, because another device may still see
+    /// two photos and delete one as a duplicate.
     pub fn absorb(&mut self, author: &Author, mut other: Annotations) {
         for list in LabelKind::ALL {
             let labels = std::mem::take(other.labels_mut(list));
