@@ -1,6 +1,7 @@
 //! Folders, undated photos, and answering proposals.
 
 mod accuracy;
+mod families;
 
 use std::path::Path;
 
