@@ -56,9 +56,10 @@ def main(sources: Path, target: Path) -> None:
     countries = earth.countries(sources, shapes, {row[8] for row in geonames} | {"AQ", "BV", "HM", "IO", "UM"})
     regions = list(earth.regions(sources, shapes, countries))
     towns = town_rules.read(geonames, countries)
+    town_rules.add_former_names(sources, towns, countries)
+    town_rules.correct_positions(towns)
     town_rules.find_districts(towns)
     town_rules.find_regions(towns, [region for region in regions if region.kind != "province"])
-    town_rules.add_former_names(sources, towns, countries)
     of_countries = keys([name for country in countries.values() for name in country.names])
     # These names are what people mean, whatever else is also called so.
     first_names = keys([name for one in countries.values() for name in (one.names[0], one.german)])

@@ -32,6 +32,7 @@ class Area:
     lon: float = 0
     radius_km: float = 0
     people: int = 0
+    geonames_id: str = ""
     # GeoNames' kind of town, and its codes from the region down to the municipality.
     feature: str = ""
     admin: tuple[str, ...] = ()

@@ -26,6 +26,7 @@ fn positions_get_the_names_that_people_use() {
             -16.72,
             "Playa de las Américas, Canary Islands, Spain",
         ),
+        (47.5767, 18.8796, "Nagykovácsi, Pest, Hungary"),
         (1.29, 103.85, "Singapore"),
         (42.66, 21.17, "Pristina, Kosovo"),
         (44.5, 34.17, "Yalta, Crimea, Ukraine"),
