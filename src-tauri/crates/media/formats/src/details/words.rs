@@ -75,29 +75,13 @@ pub(crate) fn place(names: [Option<impl AsRef<str>>; 4]) -> Option<String> {
     (!names.is_empty()).then(|| names.join(", "))
 }
 
-/// Default captions of cameras and phones, normalised.
-const CAMERA_DEFAULTS: [&str; 17] = [
-    "sony dsc",
-    "samsung",
-    "samsung camera pictures",
-    "minolta dimage",
-    "exif_jpeg_picture",
-    "exif jpeg",
-    "jpeg",
-    "dcim",
-    "dsc",
-    "default",
-    "untitled",
-    "image description",
-    "cof",
-    "oznor",
-    "edf",
-    "hdr",
-    "sdr",
-];
+/// Default captions of cameras, phones and their programs, normalised and separated by commas.
+const CAMERA_DEFAULTS: &str = "sony dsc, samsung, samsung camera pictures, samsung csc, minolta dimage, \
+    exif_jpeg_picture, exif_jpeg_420, exif jpeg, jpeg, dcim, dsc, dcf 1.0, default, untitled, image description, cof, \
+    oznor, edf, hdr, sdr, hellomoto, my beautiful picture, applemark, binary comment, created with gimp";
 
 /// Whether a caption is a camera's default.
-pub(crate) fn is_camera_default(caption: &str) -> bool {
+pub fn is_camera_default(caption: &str) -> bool {
     let folded = caption.trim().to_lowercase();
     // `OLYMPUS DIGITAL CAMERA`, `KODAK Digital Still Camera`. Samsung's are in angle brackets; drones write the
     // file's path.
@@ -105,7 +89,13 @@ pub(crate) fn is_camera_default(caption: &str) -> bool {
     let is_maker = words <= 4 && folded.ends_with(" camera") && folded.contains("digital ");
     let is_bracketed = folded.starts_with('<') && folded.ends_with('>');
     let is_path = folded.starts_with("dcim\\") || folded.starts_with("dcim/");
-    is_maker || is_bracketed || is_path || CAMERA_DEFAULTS.contains(&folded.as_str())
+    // Phones note their mode as `_cuva`, `oplus_2097152` or `Maker:S,Date:2017-8-1,Ver:6`.
+    let is_code = words == 1
+        && ["_", "oplus_", "maker:"]
+            .iter()
+            .any(|start| folded.starts_with(start));
+    let is_listed = CAMERA_DEFAULTS.split(", ").any(|listed| listed == folded);
+    is_maker || is_bracketed || is_path || is_code || is_listed
 }
 
 /// Windows-1252 from 0x80. The rest of it is Latin-1, and so are the five bytes that it leaves undefined.
@@ -241,6 +231,8 @@ mod tests {
     fn default_camera_captions_are_ignored() {
         for filling in [
             "OLYMPUS DIGITAL CAMERA         ",
+            "_cuva",
+            "HELLOMOTO",
             "KONICA MINOLTA DIGITAL CAMERA",
             "SONY DSC",
             "<Digimax i50 MP3, Samsung #1 MP3>",

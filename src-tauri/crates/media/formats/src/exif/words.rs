@@ -23,7 +23,8 @@ pub(super) fn read(tags: &Tags) -> Account {
         _ => None,
     };
     let description = description
-        .filter(|caption| !words::is_camera_default(caption) && !names_camera(tags, caption));
+        .filter(|caption| !words::is_camera_default(caption))
+        .filter(|caption| !names_camera(tags, caption) && !names_mode(tags, caption));
     let [title, comment] = [XP_TITLE, XP_COMMENT].map(|tag| words::caption(&wide(tags.get(tag)?)?));
     let keywords = tags.get(XP_KEYWORDS).and_then(wide).unwrap_or_default();
     let keywords = keywords
@@ -78,6 +79,16 @@ fn names_camera(tags: &Tags, caption: &str) -> bool {
         .into_iter()
         .filter_map(|tag| tags.text(tag))
         .any(|name| name.eq_ignore_ascii_case(caption))
+}
+
+/// These phones write the mode of each photo as one word in lower case, such as `smart` or `bsh`. Programs in which
+/// people write a caption also put it into XMP, from where it is still read.
+fn names_mode(tags: &Tags, caption: &str) -> bool {
+    let is_code = caption
+        .bytes()
+        .all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_'));
+    let is_maker = |make: String| ["huawei", "honor"].contains(&make.to_lowercase().as_str());
+    is_code && tags.text(Tag::Make).is_some_and(is_maker)
 }
 
 /// Windows' texts are UTF-16 (little-endian), stored as single bytes.
