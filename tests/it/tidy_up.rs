@@ -2,6 +2,7 @@
 
 mod accuracy;
 mod families;
+mod whereabouts;
 
 use std::path::Path;
 
@@ -192,7 +193,7 @@ fn two_pcs_that_answer_while_apart_get_one_album_and_keep_a_persons_date() {
 fn an_imported_track_gives_a_place_to_a_photo_without_one() {
     let home = Household::found();
     home.json([Path::new("import"), &home.sample("Card", 12)]);
-    let edit = json!({ "query": "", "change": { "taken_at": "2019-08-05T12:00:30" } });
+    let edit = json!({ "query": "-has:gps", "change": { "taken_at": "2019-08-05T12:00:30" } });
     let node = home.serve();
     let _ = node.client().send("POST", "/api/v1/edits", &edit).is(200);
     let track = r#"<gpx><trk><trkseg><trkpt lat="35.51" lon="24.02"><time>2019-08-05T09:00:00Z</time></trkpt></trkseg></trk></gpx>"#;

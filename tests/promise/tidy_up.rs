@@ -1,6 +1,6 @@
 //! A device imports an unsorted folder, and accepts what is proposed for it.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use harness::pictures::put;
 use serde_json::{Value, json};
@@ -28,20 +28,26 @@ impl World {
         ]);
         let truth: Vec<Value> =
             serde_json::from_slice(&std::fs::read(sample.join("truth.json")).unwrap()).unwrap();
-        let pick = |has_gps: bool, has_clock: bool| {
-            let file = truth.iter().find(|file| {
-                file["has_gps"] == has_gps && file["clock_ms"].is_number() == has_clock
-            })?;
-            std::fs::read(sample.join(text(&file["path"]))).ok()
+        let pick = |has_gps: bool, has_clock: bool, nth: usize| {
+            let mut shots = HashSet::new();
+            let mut files = truth.iter().filter(|file| {
+                let fits = file["has_gps"] == has_gps && file["clock_ms"].is_number() == has_clock;
+                fits && (file["kind"] == "photo" || !has_clock)
+                    && shots.insert(file["scene"].as_u64())
+            });
+            std::fs::read(sample.join(text(&files.nth(nth)?["path"]))).ok()
         };
-        let located = pick(true, true)?;
-        let unlocated = pick(false, true)?;
-        let scan = pick(false, false)?;
+        let located = pick(true, true, 0)?;
+        let scan = pick(false, false, 0)?;
         let files = [
             ("a.jpg", [&located[..], b"notes"].concat()),
             ("a - Copy.jpg", located),
-            ("b.jpg", unlocated),
+            ("b.jpg", pick(false, true, 0)?),
             ("c.jpg", scan.clone()),
+            ("d.jpg", pick(false, true, 1)?),
+            ("e.jpg", pick(true, true, 1)?),
+            ("f.jpg", pick(true, true, 2)?),
+            ("g.jpg", pick(true, true, 3)?),
         ];
         for (name, bytes) in &files {
             put(&folder.join(name), bytes);
@@ -59,12 +65,21 @@ impl World {
                 ..Photo::new(step.number * 10 + nth, sha256(&bytes), bytes)
             });
         }
-        for photo in [first, first + 2] {
-            self.edit(
-                at,
-                photo,
-                &json!({ "taken_at": format!("{}-08-05T12:00:00+02:00", 1500 + step.number) }),
-            );
+        // All but the copy and the scan are from a trip of two days.
+        for (nth, time) in [
+            (0, "05T12"),
+            (2, "05T12"),
+            (4, "05T18"),
+            (5, "06T10"),
+            (6, "06T11"),
+            (7, "06T12"),
+        ] {
+            let mut change =
+                json!({ "taken_at": format!("{}-08-{time}:00:00+02:00", 1500 + step.number) });
+            if ![2, 4].contains(&nth) {
+                change["position"] = json!([43.77, 11.25]);
+            }
+            self.edit(at, first + nth, &change);
         }
         self.devices[at].owes = true;
         let numbers: HashMap<_, _> = (first..self.photos.len())
@@ -80,6 +95,7 @@ impl World {
                 "position_guess",
                 json!("neighbours"),
             ),
+            ("trips", "add_albums", 4, "position", Value::Null),
         ] {
             let device = &self.devices[at];
             let cards = accepted(
@@ -101,6 +117,12 @@ impl World {
                 &json!({ "card": card, "answer": "accept", "proposals": [own["id"]] }),
             ))?;
             assert_eq!(self.record(at, first + photo)[field], value);
+            if card == "trips"
+                && own["count"] == 6
+                && device.ledger()["feature_level"].as_u64() >= Some(4)
+            {
+                assert_eq!(self.record(at, first + photo)["place"], "Tuscany, Italy");
+            }
             let author = device.id.clone();
             self.acknowledged(
                 first + photo,

@@ -41,10 +41,16 @@
 
   async function act() {
     if (rename && name !== null) return saved.rename({ name, query }, wanted);
-    // A stored search has other forms of its words only if it says so, which older versions cannot read.
+    return saved.save({ name: wanted, query: await stored() });
+  }
+
+  /** A stored search means more than its words only if it says so, which older versions cannot read. */
+  async function stored(): Promise<string> {
     const { answered, total } = search.found;
-    const needsForms = answered === query && (await backend.search(query, { limit: 1 })).total !== total;
-    return saved.save({ name: wanted, query: needsForms ? search.selecting : query });
+    if (answered !== query || search.selecting === query) return query;
+    for (const plainer of [query, `match:forms ${query}`])
+      if ((await backend.search(plainer, { limit: 1 })).total === total) return plainer;
+    return search.selecting;
   }
 </script>
 

@@ -55,6 +55,8 @@ const FLAGS: Record<string, { icon: IconName; text: Key }> = {
   'is:favorite': { icon: 'heart', text: 'value.is.favorite' },
   'is:video': { icon: 'play', text: 'value.is.video' },
   'is:duplicate': { icon: 'alike', text: 'value.is.duplicate' },
+  'is:home': { icon: 'pin', text: 'value.is.home' },
+  'is:away': { icon: 'map', text: 'value.is.away' },
   'is:pending': { icon: 'clock', text: 'value.is.pending' },
   'is:safe': { icon: 'check', text: 'value.is.safe' },
   'is:only-copy': { icon: 'warning', text: 'value.is.only-copy' },

@@ -20,8 +20,14 @@
   /** The photos in the dialog, which is open while there are any. */
   let photos = $state.raw<readonly ProposedPhoto[]>([]);
 
-  const hours = $derived(texts.unit(Math.round(Math.abs(proposal.shift_seconds ?? 0) / 360) / 10, 'hour'));
-  const reason = $derived(t(`tidy.reason.${proposal.reason}`, { hours }));
+  const time = $derived.by(() => {
+    const hours = Math.abs(proposal.shift_seconds ?? 0) / 3600;
+    return hours < 48
+      ? texts.unit(Math.round(hours * 10) / 10, 'hour')
+      : texts.unit(Math.round(hours / 24), 'day');
+  });
+  const reason = $derived(t(`tidy.reason.${proposal.reason}`, { time }));
+  const needsName = $derived(proposal.reason === 'busy_day');
   const title = $derived(proposal.title || (card === 'dates' ? t('tidy.no.folder') : reason));
   /** Both ends are only as exact as the less exact one. */
   const period = $derived.by(() => {
@@ -37,8 +43,8 @@
     ].filter(Boolean),
   );
 
-  async function answer(answer: TidyAnswer, except: string[] = []) {
-    await tidy.answer({ card, answer, proposals: [proposal.id], except });
+  async function answer(answer: TidyAnswer, except: string[] = [], name = '') {
+    await tidy.answer({ card, answer, proposals: [proposal.id], except, ...(name && { name }) });
     await restoreFocus();
   }
 
@@ -47,7 +53,8 @@
   }
 
   async function accept() {
-    if (proposal.acceptable) await answer('accept');
+    if (needsName) photos = await tidy.photosOf(card, proposal);
+    else if (proposal.acceptable) await answer('accept');
     else await askForDate((await tidy.photosOf(card, proposal)).map(({ id }) => id));
   }
 
@@ -76,14 +83,16 @@
     class="button"
     data-testid="proposal-accept"
     disabled={tidy.busy}
-    onclick={({ detail }) => detail < 2 && accept()}>{go}</button
+    onclick={({ detail }) => detail < 2 && accept()}>{needsName ? t('tidy.give.name') : go}</button
   >
   {#if photos.length > 0}
     <ProposalPhotos
       {title}
       {photos}
       {go}
-      act={(chosen, except) => (proposal.acceptable ? answer('accept', except) : askForDate(chosen))}
+      {needsName}
+      act={(chosen, except, name) =>
+        proposal.acceptable ? answer('accept', except, name) : askForDate(chosen)}
       onclose={() => (photos = [])}
     />
   {/if}

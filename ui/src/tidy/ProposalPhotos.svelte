@@ -12,18 +12,21 @@
     photos: readonly ProposedPhoto[];
     /** The text of the button that calls `act`. */
     go: string;
-    /** Gets the ticked photos, and the others. */
-    act: (chosen: string[], except: string[]) => Promise<void>;
+    /** Whether it asks for the name of the album. */
+    needsName: boolean;
+    /** Gets the ticked photos, the others, and the name that was typed. */
+    act: (chosen: string[], except: string[], name: string) => Promise<void>;
     onclose: () => void;
   }
 
-  const { title, photos, go, act, onclose }: Props = $props();
+  const { title, photos, go, needsName, act, onclose }: Props = $props();
 
   /** Photos that are shown at first, and with each request for more. */
   const STEP = 120;
 
   const except = new SvelteSet<string>();
   let limit = $state(STEP);
+  let name = $state('');
 
   const chosen = $derived(photos.map(({ id }) => id).filter((id) => !except.has(id)));
   const kept = $derived(photos[0]?.keep);
@@ -36,10 +39,24 @@
   wide
   {go}
   disabled={chosen.length === 0}
-  act={() => act(chosen, [...except])}
+  act={() => act(chosen, [...except], name.trim())}
   why={messageOf}
   {onclose}
 >
+  {#if needsName}
+    <label class="field">
+      <span>{t('tidy.name')}</span>
+      <input
+        bind:value={name}
+        class="input"
+        data-testid="proposed-name"
+        placeholder={title}
+        maxlength="100"
+        autocomplete="off"
+        dir="auto"
+      />
+    </label>
+  {/if}
   <p>{t('tidy.look.hint')}</p>
   <ul>
     {#if kept}<li><Thumbnail id={kept} />{t('tidy.kept')}</li>{/if}
@@ -76,12 +93,12 @@
     font-size: var(--text-small);
   }
 
-  label {
+  li label {
     position: relative;
     display: block;
   }
 
-  input {
+  li input {
     position: absolute;
     top: var(--space-1);
     left: var(--space-1);

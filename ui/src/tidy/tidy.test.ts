@@ -2,16 +2,17 @@ import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, it } from 'vitest';
 import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
+import type { ProposalBody } from '../backend/types';
 import Root from '../Root.svelte';
 import { scriptedBackend } from '../testing/backend';
 import { expectSent } from '../testing/requests';
 
 let app: App;
 
-async function openTidyUp(acceptable = true) {
+async function openTidyUp(acceptable = true, reason: ProposalBody['reason'] = 'clock_reset') {
   const backend = scriptedBackend();
   const ids = backend.photos.slice(0, 2).map(({ id }) => id);
-  const proposal = { id: 'one', reason: 'clock_reset', title: 'Canon', acceptable, count: 2 } as const;
+  const proposal = { id: 'one', reason, title: 'Canon', acceptable, count: 2 } as const;
   backend.proposals.mockResolvedValue([
     {
       card: 'clocks',
@@ -66,6 +67,20 @@ it('leaves out the photos that were unticked', async () => {
     answer: 'accept',
     proposals: ['one'],
     except: ids.slice(1),
+  });
+});
+
+it('asks what a day with many photos was, and gives its album that name', async () => {
+  const { backend } = await openTidyUp(true, 'busy_day');
+  await fireEvent.click(screen.getByText('Name it'));
+  await fireEvent.input(await screen.findByTestId('proposed-name'), { target: { value: 'Zoo ' } });
+  await fireEvent.click(screen.getByTestId('proposed-go'));
+  await expectSent(backend.answerProposals, {
+    card: 'clocks',
+    answer: 'accept',
+    proposals: ['one'],
+    except: [],
+    name: 'Zoo',
   });
 });
 

@@ -31,6 +31,7 @@
   const zone = $derived(photo ? offset(photo.taken_at) : '');
   const settings = $derived(photo ? exposure(photo) : '');
   const tags = $derived(Object.entries(photo?.exif ?? {}).sort(([a], [b]) => a.localeCompare(b)));
+  const placeGuess = $derived(photo?.position_guess ?? photo?.place_guess);
 </script>
 
 {#snippet change(question: Question, icon: IconName, label: string)}
@@ -104,8 +105,7 @@
             <span class="soft">{t('info.position.none')}</span>
           {/if}
           {@render change('place', photo.position ? 'edit' : 'pin', t('command.photo.place'))}
-          {#if photo.position_guess}<span class="soft line">{t(`info.guess.${photo.position_guess}`)}</span
-            >{/if}
+          {#if placeGuess}<span class="soft line">{t(`info.guess.${placeGuess}`)}</span>{/if}
         </dd>
       </div>
       {#if photo.camera_name || settings}

@@ -9,11 +9,11 @@ use std::time::Duration;
 
 use kinfolio_catalog::{
     FeatureLevel, FileHash, LabelCount, LabelKind, LabelRename, PhotoFile, Revision,
-    SettingsChange, View,
+    SettingsChange, View, instant,
 };
 use kinfolio_core::Core;
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::reading::query::{self, Found};
+use kinfolio_core::reading::query::{self, Found, QueryError};
 use kinfolio_core::reading::{labels, photo};
 use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::CommitState;
@@ -22,6 +22,7 @@ use tokio::time::Instant;
 
 use crate::Library;
 use crate::household::change_settings;
+use crate::messages::SMART_ALBUM_ABOUT_HOME;
 
 pub use kinfolio_catalog::album::{Album, AlbumOrder, AlbumSetting};
 
@@ -171,7 +172,11 @@ pub(crate) async fn checked(
         match setting {
             AlbumSetting::Cover(Some(id)) => drop(photo::photo(library.core(), *id).await?),
             AlbumSetting::Search(search @ Some(alone)) => {
-                query::parse(library.core(), alone)?;
+                // A link must not begin to show photos from home because fewer of them tell where that is.
+                if query::parse(library.core(), alone)?.may_ask_for_homes(alone) {
+                    let said = SMART_ALBUM_ABOUT_HOME.into();
+                    return Err(LibraryError::BadQuery(QueryError { at: 0, said }));
+                }
                 let album = Album {
                     search: search.clone(),
                     ..Album::default()
@@ -344,8 +349,12 @@ pub(crate) async fn members(library: &Library, name: &str) -> Result<Members> {
     Ok(photos)
 }
 
-/// Sorts photos that are given newest first.
-fn in_order(view: &View, album: &Album, mut photos: Vec<FileHash>) -> Result<Vec<FileHash>> {
+/// Sorts photos that are given newest first by their local times.
+fn in_order(view: &View, album: &Album, photos: Vec<FileHash>) -> Result<Vec<FileHash>> {
+    let timed = photos.into_iter().map(|id| Ok((id, view.taken_at(&id)?)));
+    let mut timed = timed.collect::<Result<Vec<_>>>()?;
+    instant::sort_newest_first(&mut timed, |(_, taken_at)| *taken_at);
+    let mut photos = Vec::from_iter(timed.into_iter().map(|(id, _)| id));
     if album.order != AlbumOrder::Newest {
         photos.reverse();
     }

@@ -100,6 +100,8 @@ pub struct MonthPart {
     pub of_whole_photos: bool,
     /// Whether undated photos, and files that are no photos or videos, are left out.
     pub only_dated: bool,
+    /// Whether the photos of a day are ordered by their instants, and not by their local times.
+    pub by_instant: bool,
 }
 
 impl MonthPart {
@@ -112,7 +114,9 @@ impl MonthPart {
         } else {
             catalog
         };
-        if self.of_whole_photos {
+        if self.by_instant {
+            Ok(catalog.month_by_instant(month, from, limit, self.of_whole_photos)?)
+        } else if self.of_whole_photos {
             Ok(catalog.whole_photo_month(month, from, limit)?)
         } else {
             Ok(catalog.month(month, from, limit)?)

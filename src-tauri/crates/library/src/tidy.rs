@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use kinfolio_catalog::{Answer, FeatureLevel, FileHash, LibraryEdit, PhotoChange, View};
+use kinfolio_catalog::{Answer, FeatureLevel, FileHash, LabelKind, LibraryEdit, PhotoChange, View};
 use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::{Code, FeatureError, Result};
 use kinfolio_core::writing::feature_level;
@@ -36,6 +36,8 @@ pub struct Decision {
     pub except: HashSet<FileHash>,
     /// The answer.
     pub verdict: Verdict,
+    /// The name for the album of a single proposal, in place of its title.
+    pub name: Option<String>,
 }
 
 /// Why proposals were not answered.
@@ -46,11 +48,19 @@ pub enum TidyError {
         "nothing was changed, because the proposals are no longer the same: look at them again"
     )]
     Changed,
+    /// A name fits only one album.
+    #[error(
+        "nothing was changed, because a name needs exactly one proposal for an album: choose it by its id"
+    )]
+    NameNotForOneAlbum,
 }
 
 impl FeatureError for TidyError {
     fn code(&self) -> Code {
-        Code::Conflict("proposals_changed")
+        match self {
+            Self::Changed => Code::Conflict("proposals_changed"),
+            Self::NameNotForOneAlbum => Code::BadInput("bad_change"),
+        }
     }
 }
 
@@ -68,7 +78,9 @@ pub struct Plan {
 ///
 /// # Errors
 /// [`TidyError::Changed`], a device needs an update, or the catalogue cannot be read.
-pub async fn plan(library: &Library, decision: Decision) -> Result<Plan> {
+pub async fn plan(library: &Library, mut decision: Decision) -> Result<Plan> {
+    let name = decision.name.map(|name| LabelKind::Albums.label(&name));
+    decision.name = name.transpose()?;
     feature_level::need(library.core(), FeatureLevel::PROPOSALS).await?;
     let all = library.tidy().proposals().await?;
     let here = library.clone();
@@ -83,6 +95,10 @@ pub async fn plan(library: &Library, decision: Decision) -> Result<Plan> {
             if chosen.len() < seen.len() {
                 return Err(TidyError::Changed.into());
             }
+        }
+        let is_one_album = matches!(&chosen[..], [one] if matches!(one.steps[0].1, Step::Album(_)));
+        if decision.name.is_some() && !is_one_album {
+            return Err(TidyError::NameNotForOneAlbum.into());
         }
         let mut plan = Plan::default();
         for proposal in chosen {
@@ -118,7 +134,14 @@ impl Plan {
             ..PhotoChange::default()
         };
         let mut copies = BTreeMap::<FileHash, Vec<FileHash>>::new();
-        for &(id, step) in &proposal.steps {
+        let album = decision.name.as_ref().unwrap_or(&proposal.title);
+        // The photos that get the same area then share an edit.
+        let mut steps = proposal.steps.clone();
+        steps.sort_by_key(|(_, step)| match step {
+            Step::Album(area) => area.map(|area| (area.value.lat.to_bits(), area.source as u8)),
+            _ => None,
+        });
+        for (id, step) in steps {
             let mut change = answered(true);
             match step {
                 _ if decision.verdict == Verdict::Dismiss => change = answered(false),
@@ -135,7 +158,10 @@ impl Plan {
                 Step::PutAway => change.archived = Some(true),
                 Step::Date(guess) => change.guessed_time = Some(guess),
                 Step::Place(guess) => change.guessed_position = Some(guess),
-                Step::Album => change.add_albums.push(proposal.title.clone()),
+                Step::Album(area) => {
+                    (change.add_albums, change.guessed_position) = (vec![album.clone()], area)
+                }
+                Step::RemoveCaption => change.caption = Some(String::new()),
             }
             self.photos.insert(id);
             self.push(view.files_of_photo(&id)?, change);

@@ -54,9 +54,9 @@ pub struct Figures {
     /// Of the photos that were imported into their true month or year, those that were asked about.
     pub asked_in_vain: Share,
     pub right_trips: Share,
-    /// Of the dates and places that were right after the import, those that are wrong now. A wrong place for a photo
-    /// that had none counts too, because it does the same harm.
+    /// Of the dates and places that were right after the import, those that are wrong now.
     pub spoiled: Share,
+    /// Photos that had no place, and have got a wrong one.
     wrongly_placed: usize,
 }
 
@@ -87,7 +87,7 @@ impl fmt::Display for Figures {
         )?;
         write!(
             to,
-            "became wrong {} ({} had no place)",
+            "became wrong {}; wrong guesses of a place {}",
             self.spoiled, self.wrongly_placed
         )
     }
@@ -197,7 +197,6 @@ impl<'a> Judge<'a> {
         if had_place {
             self.figures.spoiled.count(is_wrong);
         } else if is_wrong {
-            self.figures.spoiled.part += 1;
             self.figures.wrongly_placed += 1;
         }
         if is_wrong {
@@ -237,7 +236,7 @@ impl<'a> Judge<'a> {
         own.retain(|(id, _)| has.contains(id) || !self.outcome.asked.contains(*id));
         let wrong = self.wrong_members(&own, &has);
         let (whole, needed) = (span(photos), span(&own));
-        let day = |end: &str| proposal[end].as_str().unwrap().chars().take(10).collect();
+        let day = |end: &str| String::from_iter(proposal[end].as_str().unwrap().chars().take(10));
         let (first, last) = (day("first"), day("last"));
         let is_right = (whole.0..=needed.0).contains(&first)
             && (needed.1..=whole.1).contains(&last)

@@ -6,6 +6,8 @@ export type MessageText = components['schemas']['SaidBody']['sentence'];
 export const libraryMessages: Record<MessageText, string> = {
   'the query is {length} characters long; at most {max} are allowed':
     'die Suche ist {length} Zeichen lang; erlaubt sind höchstens {max}',
+  'a smart album cannot ask for trips or home, because Kinfolio learns from your photos where you live, and that can change: name a place or a time instead':
+    'ein intelligentes Album kann nicht nach Reisen oder dem Zuhause fragen, denn Kinfolio lernt aus Ihren Fotos, wo Sie wohnen, und das kann sich ändern. Nennen Sie stattdessen einen Ort oder eine Zeit',
   'everybody with a link to “{albums}” will see one more photo':
     'wer einen Link zu „{albums}“ hat, sieht dann ein weiteres Foto',
   'everybody with a link to “{albums}” will see {count} more photos':
@@ -37,7 +39,7 @@ export const libraryMessages: Record<MessageText, string> = {
   'there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)':
     'es gibt kein Feld `{given}`; die Felder sind {fields} (Wörter mit Doppelpunkt in Anführungszeichen setzen)',
   'a value is missing after `{field}:`': 'nach `{field}:` fehlt ein Wert',
-  '`match:` takes `forms` or `words`': 'nach `match:` steht `forms` oder `words`',
+  '`match:` takes `forms` or `words`': 'nach `match:` steht `words`, `forms` oder `trips`',
   'the tag has an empty part beside a `/`': 'neben einem `/` im Tag fehlt ein Name',
   "the field's name is missing between `field.` and `:`":
     'zwischen `field.` und `:` fehlt der Name des Feldes',
@@ -46,7 +48,7 @@ export const libraryMessages: Record<MessageText, string> = {
   'after `has:` stands gps, caption, conflict, tags, albums or people':
     'nach `has:` ist möglich: date, gps, caption, conflict, tags, albums oder people',
   'after `is:` stands favorite, trashed, pending, video or duplicate':
-    'nach `is:` ist möglich: favorite, trashed, hidden, archived, pending, safe, only-copy, lost, video, duplicate, portrait, landscape, square oder panorama',
+    'nach `is:` ist möglich: favorite, trashed, hidden, archived, pending, safe, only-copy, lost, video, duplicate, home, away, portrait, landscape, square oder panorama',
   '`{given}` is not between 0 and {max}': '`{given}` liegt nicht zwischen 0 und {max}',
   '`{given}` is not a whole number; write 400, >400, <=400 or 100..400':
     '`{given}` ist keine ganze Zahl; schreiben Sie 400, >400, <=400 oder 100..400',
@@ -146,6 +148,12 @@ export const libraryMessages: Record<MessageText, string> = {
     'die Datei wurde in iCloud vielleicht gelöscht, denn mehrere Fotos haben ihren Namen. Sehen Sie nach, ob Sie sie behalten möchten',
   'this track has more than {max} MB, so it is kept but gives no photo a place: split it into shorter ones, and import these':
     'dieser Track hat mehr als {max} MB; er wird aufbewahrt, gibt aber keinem Foto einen Ort. Teilen Sie ihn in kürzere auf und importieren Sie diese',
+  'the track {name} covers {first} to {last} (UTC). Tidy up proposes places for the photos of that time':
+    'der Track {name} reicht von {first} bis {last} (UTC). Beim Aufräumen werden Orte für die Fotos dieser Zeit vorgeschlagen',
+  'this track covers {first} to {last}, but does not name its time zone. It counts as UTC unless local time fits your photos better: check the places that Tidy up proposes':
+    'dieser Track reicht von {first} bis {last}, nennt aber keine Zeitzone. Er gilt als UTC, außer die Ortszeit passt besser zu Ihren Fotos. Prüfen Sie die Orte, die beim Aufräumen vorgeschlagen werden',
+  'this track has no points with times, so it is kept but gives no photo a place: export the recorded activity, not the planned route':
+    'dieser Track hat keine Punkte mit Uhrzeit; er wird aufbewahrt, gibt aber keinem Foto einen Ort. Exportieren Sie die aufgezeichnete Tour, nicht die geplante Route',
   'this archive has more than {max} levels of folders, so nothing in it was imported. If you trust it, unpack it and import the folder':
     'dieses Archiv hat mehr als {max} Ebenen von Ordnern, deshalb wurde nichts daraus importiert. Wenn Sie ihm vertrauen, entpacken Sie es und importieren Sie den Ordner',
   'the file {name} of this PC was lost or damaged, so no password works here and hidden photos stay locked. Turn on another PC of the household, or set or remove the password in the settings':

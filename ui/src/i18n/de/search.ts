@@ -133,6 +133,8 @@ export const search: In<typeof english> = {
   'value.is.duplicate': 'ähnliche Fotos',
   'value.is.pending': 'noch nicht bestätigt',
   'value.is.safe': 'sicher, mit zweiter Kopie',
+  'value.is.home': 'zu Hause',
+  'value.is.away': 'auf Reisen',
   'value.is.only-copy': 'nur eine Kopie',
   'value.is.lost': 'Original fehlt',
   'value.is.trashed': 'im Papierkorb',

@@ -12,7 +12,8 @@ export const libraryMessages: Partial<Record<MessageText, string>> = {
   'after `has:` stands gps, caption, conflict, tags, albums or people':
     'after `has:`, write date, gps, caption, conflict, tags, albums or people',
   'after `is:` stands favorite, trashed, pending, video or duplicate':
-    'after `is:`, write favorite, trashed, pending, safe, only-copy, lost, video, duplicate, portrait, landscape, square or panorama',
+    'after `is:`, write favorite, trashed, pending, safe, only-copy, lost, video, duplicate, home, away, portrait, landscape, square or panorama',
+  '`match:` takes `forms` or `words`': 'after `match:`, write words, forms or trips',
   'the range {given} runs backwards': 'the range {given} ends before it begins; swap the two values',
   'the south is north of the north; write south,west,north,east':
     'the southern latitude is north of the northern one; write south,west,north,east',

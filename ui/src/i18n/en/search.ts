@@ -128,6 +128,8 @@ export const search = {
   'value.is.duplicate': 'look-alikes',
   'value.is.pending': 'not confirmed yet',
   'value.is.safe': 'safe, with a second copy',
+  'value.is.home': 'at home',
+  'value.is.away': 'on a trip',
   'value.is.only-copy': 'only one copy',
   'value.is.lost': 'original missing',
   'value.is.trashed': 'in the trash',

@@ -32,6 +32,9 @@ kinfolio_messages::messages! {
     NOT_LISTED = "iCloud's lists do not have its name, so it has no date or favourite from there";
     MAY_BE_DELETED = "it may be one that was deleted in iCloud, because several photos have its name. Look whether you want it";
     TRACK_TOO_LARGE = "this track has more than {max} MB, so it is kept but gives no photo a place: split it into shorter ones, and import these";
+    TRACK_COVERS = "the track {name} covers {first} to {last} (UTC). Tidy up proposes places for the photos of that time";
+    TRACK_WITHOUT_ZONE = "this track covers {first} to {last}, but does not name its time zone. It counts as UTC unless local time fits your photos better: check the places that Tidy up proposes";
+    TRACK_WITHOUT_TIMES = "this track has no points with times, so it is kept but gives no photo a place: export the recorded activity, not the planned route";
     COLLECTION_MISSING = "this folder of digiKam was not found: connect its disk and import the database again";
     ONLY_IN_ICLOUD = "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again";
     PASSED_OVER = "a system or another program keeps {name} for itself. If you want it, import it by itself";

@@ -21,6 +21,7 @@ pub mod inventory;
 mod outcome;
 pub mod room;
 mod scan;
+mod tracks;
 pub mod upload_plan;
 mod uploads;
 mod walk;
@@ -32,8 +33,8 @@ use std::time::SystemTime;
 
 use crate::{late_json, messages};
 use jiff::tz::TimeZone;
-use kinfolio_common::limits::TRACK_BYTES_MAX;
 use kinfolio_formats::details::{Described, LibraryEntry};
+use kinfolio_formats::gpx;
 use kinfolio_formats::sidecars::SidecarDetails;
 use kinfolio_formats::taken::FileDates;
 use kinfolio_messages::Message;
@@ -100,16 +101,8 @@ fn advice(path: &Path, name: &str, folder: &str, metadata: &Metadata) -> Option<
     if archives::has_any_ending(Path::new(name), &archives::ALL_ENDINGS) {
         return Some(archives::survey::advice(path, Path::new(name)));
     }
-    let is_track = name
-        .rsplit('.')
-        .next()
-        .is_some_and(|ending| ending.eq_ignore_ascii_case("gpx"));
-    if is_track
-        && path
-            .metadata()
-            .is_ok_and(|file| file.len() > TRACK_BYTES_MAX)
-    {
-        return Some(messages::TRACK_TOO_LARGE.with("max", TRACK_BYTES_MAX >> 20));
+    if gpx::has_ending(name) {
+        return tracks::advice(path, name);
     }
     late_json::read(path, folder).map(|_| messages::PHOTO_ABSENT.into())
 }

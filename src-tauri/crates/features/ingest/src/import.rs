@@ -41,6 +41,9 @@ pub use room::Needed;
 /// How long the files of an import are counted before it starts.
 const COUNTING_TIME_MAX: Duration = Duration::from_secs(5);
 
+/// Largest number of tracks that a job describes.
+const TRACK_NOTES_MAX: usize = 20;
+
 /// Largest number of files with warnings that a job lists.
 pub const WARNED_MAX: usize = 1_000;
 

@@ -2,11 +2,33 @@
 
 use std::collections::HashMap;
 
-use kinfolio_catalog::LabelKind;
+use kinfolio_catalog::{FileHash, Guess, LabelKind, Position};
 use kinfolio_search::folded;
 
 use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{Shot, by_frequency};
+
+/// Photos that belong into one album.
+pub(crate) struct Group<'s> {
+    pub(crate) name: String,
+    /// In the order of time.
+    pub(crate) members: Vec<&'s Shot>,
+    /// Why a new album is proposed.
+    pub(crate) reason: Reason,
+    /// The region or country for those of a trip's photos that have no place.
+    pub(crate) areas: HashMap<FileHash, Guess<Position>>,
+}
+
+impl<'s> Group<'s> {
+    pub(crate) fn new(name: String, members: Vec<&'s Shot>) -> Self {
+        Self {
+            name,
+            members,
+            reason: Reason::NewAlbum,
+            areas: HashMap::new(),
+        }
+    }
+}
 
 /// The household's albums.
 pub(crate) struct Albums<'s> {
@@ -33,14 +55,19 @@ impl<'s> Albums<'s> {
         }
     }
 
-    /// Proposes an album with this name, unless the group has one under any name. Then it proposes the photos that the
-    /// album lacks. Further photos do not bring back an album that was dismissed or deleted.
+    /// Proposes an album for a group, unless it has one under any name. Then it proposes the photos that the album
+    /// lacks, and those in it that lack their area. Further photos do not bring back an album that was dismissed or
+    /// deleted.
     pub(crate) fn propose(
         &self,
         card: Card,
         topic: u64,
-        name: &str,
-        group: &[&Shot],
+        Group {
+            name,
+            members: group,
+            reason,
+            areas,
+        }: &Group<'_>,
     ) -> Option<Proposal> {
         let answered = |answer| {
             group
@@ -76,12 +103,23 @@ impl<'s> Albums<'s> {
                 _ if dismissed > accepted => return None,
                 Some(album) => (album, Reason::ExistingAlbum),
                 None if accepted > 0 => return None,
-                None => (name.as_str(), Reason::NewAlbum),
+                None => (name.as_str(), *reason),
             };
-        let open = group.iter().filter(|shot| {
-            shot.answer(topic).is_none() && shot.albums.iter().all(|other| other != album)
-        });
-        let proposal = Proposal::new(card, reason, album, open.map(|shot| (*shot, Step::Album)));
+        let is_in = |shot: &Shot| shot.albums.iter().any(|other| other == album);
+        let is_open = |shot: &&&Shot| match shot.answer(topic) {
+            None | Some(true) if is_in(shot) => areas.contains_key(&shot.id),
+            answer => answer.is_none(),
+        };
+        let open: Vec<_> = group.iter().filter(is_open).collect();
+        let reason = if open.iter().all(|shot| is_in(shot)) {
+            Reason::TripArea
+        } else {
+            reason
+        };
+        let steps = open
+            .into_iter()
+            .map(|shot| (*shot, Step::Album(areas.get(&shot.id).copied())));
+        let proposal = Proposal::new(card, reason, album, steps);
         (!proposal.steps.is_empty()).then_some(Proposal { topic, ..proposal })
     }
 }

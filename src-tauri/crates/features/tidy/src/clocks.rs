@@ -1,149 +1,96 @@
-//! Cameras whose clocks were reset, or were left in another time zone.
-//!
-//! A family takes out its camera and its phones at the same moments. So the right correction is the one after which
-//! far more of the camera's moments meet one of a phone than after any other.
+//! The right times for photos whose dates are [doubted](crate::doubts), and for those of a camera that was left in
+//! another time zone. Where the evidence gives none, it asks.
 
-use std::ops::Range;
+use std::collections::{HashMap, HashSet};
 
-use kinfolio_catalog::{Guess, GuessSource, Precision, WallTime};
-use kinfolio_environment::now_ms;
-use kinfolio_formats::folder_name;
-use kinfolio_formats::taken::is_near_factory_date;
+use jiff::ToSpan;
+use kinfolio_catalog::{FileHash, Guess, GuessSource, Precision, WallTime};
+use kinfolio_search::calendar::date_of;
 
+use crate::dates;
+use crate::doubts::{Doubt, Evidence, Sequence};
 use crate::proposal::{Card, Proposal, Reason, Step};
-use crate::shot::{DAY_MS, Dating, HOUR_MS, MINUTE_MS, Shot, during, grouped};
-use crate::trips::Trip;
+use crate::shot::{DAY_MS, Shot, YEAR_MS, grouped};
+use crate::whereabouts::Whereabouts;
 
-/// Photos within this time are one moment.
-const MOMENT_MS: i64 = 10 * MINUTE_MS;
+/// Comparing a run with the whole library takes long, so only this many are, the largest first.
+const SEARCHED_EVERYWHERE_MAX: usize = 10;
 
-/// Fewer moments can meet by chance.
-const MATCHES_MIN: usize = 5;
-
-/// Most moments of the camera, and of the phones, that are compared.
-const MOMENTS_MAX: (usize, usize) = (60, 2_000);
-
-const ZONE_MAX_MS: i64 = 14 * HOUR_MS;
-const YEAR_MS: i64 = 365 * DAY_MS;
-
-pub(crate) fn propose(shots: &[&Shot], trips: &[Trip<'_>]) -> Vec<Proposal> {
-    let topic = Card::Clocks.topic("");
-    let is_open = |shot: &Shot| {
-        shot.dating == Dating::Camera
-            && shot.is_known_to(Precision::Time)
-            && !shot.camera.is_empty()
-            && shot.position.is_none()
-            && shot.answer(topic).is_none()
-    };
-    let mut proposals = Vec::new();
-    let early = shots
+/// `trusted` are all other photos, and `evidence` has only those.
+pub(crate) fn of_doubts(
+    mut doubts: Vec<Doubt<'_>>,
+    trusted: &[&Shot],
+    evidence: &Evidence<'_>,
+) -> Vec<Proposal> {
+    doubts.sort_by_key(|doubt| std::cmp::Reverse(doubt.shots.len()));
+    let cameras: HashSet<_> = doubts.iter().map(|doubt| &doubt.shots[0].camera).collect();
+    let own = trusted
         .iter()
-        .filter(|shot| is_near_factory_date(shot.ms()) && is_open(shot));
-    let early = grouped(early.map(|shot| ((&shot.camera, shot.folder()), *shot)));
-    if !early.is_empty() {
-        let others: Vec<_> = shots
-            .iter()
-            .copied()
-            .filter(|shot| shot.is_known_to(Precision::Time) && !is_near_factory_date(shot.ms()))
-            .collect();
-        let by_folder = grouped(others.iter().map(|shot| (shot.folder(), *shot)));
-        let by_camera = grouped(others.iter().map(|shot| (&shot.camera, *shot)));
-        for ((camera, folder), mut suspects) in early {
-            // A camera that was in use in that year may be right.
-            let own = by_camera.get(camera).map_or(&[][..], Vec::as_slice);
-            let ms = suspects[0].ms();
-            if during(own, ms - YEAR_MS..ms + YEAR_MS).is_empty() {
-                suspects.sort_by_cached_key(|shot| shot.series());
-                // The clock begins again with each new battery.
-                let runs = suspects.chunk_by(|one, next| one.ms() <= next.ms());
-                proposals.extend(runs.filter_map(|run| {
-                    after_reset(
-                        run,
-                        by_folder.get(folder).map_or(&[], Vec::as_slice),
-                        &others,
-                    )
-                }));
-            }
+        .filter(|shot| cameras.contains(&shot.camera) && shot.is_known_to(Precision::Time));
+    let by_camera = grouped(own.map(|shot| (&shot.camera, *shot))).into_iter();
+    let sequences: HashMap<_, _> = by_camera
+        .map(|(camera, shots)| (camera, Sequence::of(&shots)))
+        .collect();
+    let unknown = Sequence::of(&[]);
+    let mut proposals = Vec::new();
+    for (rank, Doubt { reason, shots }) in doubts.iter().enumerate() {
+        let sequence = sequences.get(&shots[0].camera).unwrap_or(&unknown);
+        let has_clock = !matches!(reason, Reason::Scanned | Reason::FolderName);
+        let everywhere = || evidence.shift_within(shots, i64::MIN..i64::MAX);
+        let find = || {
+            evidence
+                .shift_within_folders(shots)
+                .or_else(|| shift_into_named(shots, evidence))
+                .or_else(|| shift_between_numbers(shots, sequence, evidence))
+                .or_else(|| (rank < SEARCHED_EVERYWHERE_MAX).then(everywhere)?)
+        };
+        match has_clock.then(find).flatten() {
+            Some(shift_ms) => proposals.push(shifted(shots, *reason, shift_ms)),
+            None => proposals.extend(estimated(shots, *reason, sequence, evidence)),
         }
-    }
-    for trip in trips {
-        let around = during(
-            shots,
-            trip.span().start - ZONE_MAX_MS..trip.span().end + ZONE_MAX_MS,
-        );
-        let open = around
-            .iter()
-            .filter(|shot| is_open(shot) && !is_near_factory_date(shot.ms()));
-        proposals.extend(
-            grouped(open.map(|shot| (&shot.camera, *shot)))
-                .into_values()
-                .filter_map(|own| in_other_zone(own, trip)),
-        );
     }
     proposals
 }
 
-fn in_other_zone(mut own: Vec<&Shot>, trip: &Trip<'_>) -> Option<Proposal> {
-    if trip.0.iter().any(|shot| shot.camera == own[0].camera) {
-        return None;
-    }
-    let found = best_shift(&own, &trip.0, -ZONE_MAX_MS..ZONE_MAX_MS)?;
-    let zones = rounded(found, HOUR_MS / 2);
-    let shift_ms = if (found - zones).abs() < MOMENT_MS / 2 {
-        zones
-    } else {
-        found
+/// Looks in the time that a folder names. A clock that is right but for its year needs no other camera for that.
+fn shift_into_named(run: &[&Shot], evidence: &Evidence<'_>) -> Option<i64> {
+    let (start, named) = run
+        .iter()
+        .enumerate()
+        .find_map(|(at, shot)| Some((at, evidence.named(shot.folder())?)))?;
+    let by_years = || {
+        let day = date_of(run[start].ms());
+        let years = date_of(named.wall_ms).year() - day.year();
+        let shift_ms = day
+            .checked_add(years.years())
+            .ok()?
+            .duration_since(day)
+            .as_secs()
+            * 1000;
+        let fits = named.precision <= Precision::Month
+            && named.possible_ms().contains(&(run[start].ms() + shift_ms));
+        // A reset clock shows January in any case.
+        (fits && years != 0 && day.month() > 1).then_some(shift_ms)
     };
-    // At home, before and after, the clock was right.
-    own.retain(|shot| trip.span().contains(&(shot.ms() + shift_ms)));
-    (shift_ms.abs() >= 45 * MINUTE_MS && !own.is_empty())
-        .then(|| shifted(&own, Reason::ClockOff, shift_ms))
+    let span = named.possible_ms();
+    let span = span.start..span.end + run[run.len() - 1].ms() - run[start].ms();
+    evidence.shift_within(&run[start..], span).or_else(by_years)
 }
 
-/// `beside` are the photos with a plausible time in the same folder, and `others` those in all folders.
-fn after_reset(run: &[&Shot], beside: &[&Shot], others: &[&Shot]) -> Option<Proposal> {
-    let first = run.first()?;
-    let last = run.last()?;
-    let named = folder_name::date(first.folder(), now_ms());
-    if named.is_some_and(|date| (date.wall_ms - first.ms()).abs() < YEAR_MS) {
-        return None;
-    }
-    let aligned = |span: Range<i64>| best_shift(run, during(others, span), YEAR_MS..i64::MAX);
-    let numbered = || {
-        let own = beside.iter().filter(|shot| shot.camera == first.camera);
-        let own: Vec<_> = own.map(|shot| (shot.series(), shot.ms())).collect();
-        let from = first.series();
-        let to = last.series();
-        let before = own.iter().filter(|(series, _)| *series < from).max();
-        let after = own.iter().filter(|(series, _)| *series > to).min();
-        let before = before.map(|(_, ms)| *ms);
-        let after = after.map(|(_, ms)| *ms);
-        let start = before.or(after.map(|ms| ms - YEAR_MS))?;
-        aligned(start..after.unwrap_or(start + YEAR_MS))
-    };
-    let find = || {
-        best_shift(run, beside, YEAR_MS..i64::MAX)
-            .or_else(|| aligned(named?.possible_ms()))
-            .or_else(numbered)
-    };
-    if let Some(shift_ms) = (moments(run, MATCHES_MIN).len() == MATCHES_MIN)
-        .then(find)
-        .flatten()
-    {
-        return Some(shifted(run, Reason::ClockReset, shift_ms));
-    }
-    let step = named.map_or(Step::Ask, |value| {
-        Step::Date(Guess {
-            value,
-            source: GuessSource::Clock,
-        })
-    });
-    Some(Proposal::new(
-        Card::Clocks,
-        Reason::ClockReset,
-        &first.camera,
-        run.iter().map(|shot| (*shot, step)),
-    ))
+/// Looks between the photos with the numbers before and after those of a run.
+fn shift_between_numbers(
+    run: &[&Shot],
+    sequence: &Sequence<'_>,
+    evidence: &Evidence<'_>,
+) -> Option<i64> {
+    let before = sequence.before(run[0]).first().map(|shot| shot.ms());
+    let after = sequence
+        .after(run[run.len() - 1])
+        .first()
+        .map(|shot| shot.ms());
+    let start = before.or(after.map(|ms| ms - YEAR_MS))?;
+    let end = after.filter(|ms| *ms > start).unwrap_or(start + YEAR_MS);
+    evidence.shift_within(run, start - DAY_MS..end + DAY_MS)
 }
 
 fn shifted(shots: &[&Shot], reason: Reason, shift_ms: i64) -> Proposal {
@@ -153,13 +100,7 @@ fn shifted(shots: &[&Shot], reason: Reason, shift_ms: i64) -> Proposal {
             offset_minutes: None,
             ..shot.taken
         };
-        (
-            *shot,
-            Step::Date(Guess {
-                value,
-                source: GuessSource::Clock,
-            }),
-        )
+        (*shot, corrected(value))
     });
     Proposal {
         shift_ms: Some(shift_ms),
@@ -167,44 +108,122 @@ fn shifted(shots: &[&Shot], reason: Reason, shift_ms: i64) -> Proposal {
     }
 }
 
-/// What to add to the times of `own` so that they meet those of `others`, in whole minutes, if one answer stands out.
-fn best_shift(own: &[&Shot], others: &[&Shot], allowed: Range<i64>) -> Option<i64> {
-    let own = moments(own, MOMENTS_MAX.0);
-    let others = moments(others, MOMENTS_MAX.1);
-    let mut shifts: Vec<_> = own
-        .iter()
-        .flat_map(|ms| others.iter().map(move |other| other - ms))
-        .filter(|shift| allowed.contains(shift))
-        .collect();
-    shifts.sort_unstable();
-    let votes = (0..shifts.len()).map(|at| {
-        let count = shifts[at..]
-            .iter()
-            .take_while(|shift| **shift < shifts[at] + MOMENT_MS)
-            .count();
-        (count, shifts[at + count / 2])
+/// One proposal for each folder of a run: the day, month or year that the evidence gives, or a question.
+fn estimated(
+    run: &[&Shot],
+    reason: Reason,
+    sequence: &Sequence<'_>,
+    evidence: &Evidence<'_>,
+) -> Vec<Proposal> {
+    let steps = run.iter().map(|shot| {
+        let date = match reason {
+            // Either the clock or the folder is wrong.
+            Reason::OtherYear => None,
+            Reason::FolderName => evidence.named(shot.folder()),
+            _ => estimate(shot, reason, sequence, evidence),
+        };
+        (
+            (shot.folder(), date.is_none()),
+            (*shot, date.map_or(Step::Ask, corrected)),
+        )
     });
-    let (count, best) = votes.clone().max()?;
-    let second = votes
-        .filter(|(_, shift)| (shift - best).abs() > 2 * MOMENT_MS)
-        .max()
-        .map_or(0, |(count, _)| count);
-    (count >= MATCHES_MIN
-        && 3 * count >= own.len()
-        && count >= second + 3
-        && 2 * count >= 3 * second)
-        .then(|| rounded(best, MINUTE_MS))
+    let proposal = |((folder, _), steps): ((&str, bool), Vec<(&Shot, Step)>)| {
+        let camera = run[0].camera.as_str();
+        let is_about_folder = !matches!(
+            reason,
+            Reason::ClockReset | Reason::BeforeCamera | Reason::OutOfOrder
+        );
+        let title = if is_about_folder && !folder.is_empty() {
+            folder
+        } else {
+            camera
+        };
+        Proposal::new(Card::Clocks, reason, title, steps)
+    };
+    grouped(steps).into_iter().map(proposal).collect()
 }
 
-/// When each of the first moments began.
-fn moments(shots: &[&Shot], limit: usize) -> Vec<i64> {
-    shots
-        .chunk_by(|one, next| next.ms() - one.ms() <= MOMENT_MS)
-        .map(|moment| moment[0].ms())
-        .take(limit)
-        .collect()
+/// The most exact date that differs from the doubted one.
+fn estimate(
+    shot: &Shot,
+    reason: Reason,
+    sequence: &Sequence<'_>,
+    evidence: &Evidence<'_>,
+) -> Option<WallTime> {
+    let differs = |date: &WallTime| !date.possible_ms().contains(&shot.ms());
+    let named = shot
+        .folders
+        .iter()
+        .filter_map(|folder| evidence.named(folder));
+    let named = named
+        .filter(differs)
+        .min_by_key(|date| (date.precision, date.wall_ms));
+    if reason == Reason::Scanned {
+        return named;
+    }
+    let between = match (&sequence.before(shot)[..], &sequence.after(shot)[..]) {
+        ([before], [after]) => dates::common_period(before, after),
+        _ => None,
+    };
+    let of_folder = match evidence.in_folder(shot.folder()) {
+        [first, _, .., last] => dates::common_period(first, last),
+        _ => None,
+    };
+    let fits = |date: &WallTime| {
+        date.precision <= Precision::Month
+            && named.is_none_or(|named| named.possible_ms().contains(&date.wall_ms))
+    };
+    let of_others = between
+        .into_iter()
+        .chain(of_folder)
+        .filter(differs)
+        .filter(fits);
+    named
+        .into_iter()
+        .chain(of_others)
+        .min_by_key(|date| date.precision)
 }
 
-fn rounded(ms: i64, unit: i64) -> i64 {
-    (ms + unit / 2).div_euclid(unit) * unit
+fn corrected(value: WallTime) -> Step {
+    Step::Date(Guess {
+        value,
+        source: GuessSource::Clock,
+    })
+}
+
+/// The local time for the photos whose clock showed that of another zone.
+pub(crate) fn of_zones(shots: &[&Shot], whereabouts: &Whereabouts<'_>) -> Vec<Proposal> {
+    let topic = Card::Clocks.topic("");
+    let open = shots.iter().filter_map(|shot| {
+        let local = whereabouts.corrected_time(shot)?;
+        let is_open = shot.source.is_some() && shot.answer(topic).is_none();
+        is_open.then(|| {
+            (
+                (&shot.camera, local.wall_ms - shot.ms()),
+                (*shot, corrected(local)),
+            )
+        })
+    });
+    let mut proposals = Vec::new();
+    for ((camera, shift_ms), steps) in grouped(open) {
+        for steps in steps.chunk_by(|one, next| next.0.day() - one.0.day() <= 7) {
+            let is_clock = shift_ms != 0 && !camera.is_empty();
+            let reason = if is_clock {
+                Reason::ClockOff
+            } else {
+                Reason::Zone
+            };
+            proposals.push(Proposal {
+                shift_ms: Some(shift_ms),
+                ..Proposal::new(Card::Clocks, reason, camera, steps.iter().copied())
+            });
+        }
+    }
+    proposals
+}
+
+/// The photos of some doubts.
+pub(crate) fn doubted(doubts: &[Doubt<'_>]) -> HashSet<FileHash> {
+    let shots = doubts.iter().flat_map(|doubt| &doubt.shots);
+    shots.map(|shot| shot.id).collect()
 }

@@ -1,8 +1,10 @@
-//! Files that few people want between their photos. Whatever somebody has worked on is no clutter.
+//! Files that few people want between their photos. Whatever somebody has worked on is no clutter, and neither is a
+//! received photo whose original is not in the library: it is often the only picture of that day.
 
 use kinfolio_catalog::Kind;
 use kinfolio_core::services::Look;
 
+use crate::copies::{Compare, Originals};
 use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{Shot, grouped};
 
@@ -37,12 +39,17 @@ const DOCUMENTS: [&str; 12] = [
     "pdf", "doc", "docx", "odt", "rtf", "txt", "xls", "xlsx", "ods", "ppt", "pptx", "html",
 ];
 
-pub(crate) fn propose(shots: &[&Shot]) -> Vec<Proposal> {
+pub(crate) fn propose(shots: &[&Shot], compare: Compare<'_>) -> Vec<Proposal> {
     let topic = Card::Clutter.topic("");
     let open = shots
         .iter()
         .filter(|shot| !shot.is_valued && !shot.has_parts && shot.answer(topic).is_none());
-    let groups = grouped(open.filter_map(|shot| Some((reason(shot)?, (*shot, Step::PutAway)))));
+    let mut groups = grouped(open.filter_map(|shot| Some((reason(shot)?, (*shot, Step::PutAway)))));
+    if let Some(received) = groups.get_mut(&Reason::Forwarded) {
+        let originals = Originals::among(shots);
+        received.retain(|(shot, _)| originals.has_that_of(shot, compare));
+    }
+    groups.retain(|_, steps| !steps.is_empty());
     groups
         .into_iter()
         .map(|(reason, steps)| Proposal::new(Card::Clutter, reason, "", steps))

@@ -18,6 +18,9 @@ const DISTANCE_MAX: u32 = 4;
 /// Most photos with one name or time that a file is compared with.
 const CANDIDATES_MAX: usize = 200;
 
+/// Most of those that only look alike whose previews are compared with it. A burst has several.
+const COMPARED_MAX: usize = 3;
+
 /// What programs and people add to the name of a copy. `(1)` is not among them: some phones number bursts so.
 const SUFFIXES: [&str; 7] = ["copy", "kopie", "small", "klein", "resized", "web", "mail"];
 
@@ -94,6 +97,61 @@ pub(crate) fn propose(shots: &[&Shot], compare: Compare<'_>) -> Vec<Proposal> {
     proposals.collect()
 }
 
+/// The photos from cameras by the parts of their perceptual hashes. Hashes within [`DISTANCE_MAX`] share a part.
+pub(crate) struct Originals<'s>(Vec<((u32, u64), &'s Shot)>);
+
+impl<'s> Originals<'s> {
+    pub(crate) fn among(shots: &[&'s Shot]) -> Self {
+        let originals = shots
+            .iter()
+            .filter(|shot| shot.kind != Kind::Video && !shot.camera.is_empty() && !shot.is_damaged);
+        let parts = originals.flat_map(|shot| parts(shot).map(|part| (part, *shot)));
+        let mut parts = Vec::from_iter(parts);
+        parts.sort_by_key(|(part, _)| *part);
+        Self(parts)
+    }
+
+    /// Whether one of them is the picture from which a file without its name and time was made.
+    pub(crate) fn has_that_of(&self, copy: &Shot, compare: Compare<'_>) -> bool {
+        let candidates = parts(copy).flat_map(|part| {
+            let from = &self.0[self.0.partition_point(|(other, _)| *other < part)..];
+            from.iter()
+                .take(CANDIDATES_MAX)
+                .take_while(move |(other, _)| *other == part)
+        });
+        let candidates = candidates.map(|(_, original)| *original);
+        let mut alike = Vec::from_iter(
+            candidates
+                .filter(|original| looks_like(copy, original) && pixels(copy) <= pixels(original)),
+        );
+        alike.sort_by_key(|original| (apart(copy, original), original.id));
+        alike.dedup_by_key(|original| original.id);
+        alike
+            .iter()
+            .take(COMPARED_MAX)
+            .any(|original| compare(copy.id, original.id))
+    }
+}
+
+fn parts(shot: &Shot) -> impl Iterator<Item = (u32, u64)> {
+    let part = |hash: u64| (0..=DISTANCE_MAX).map(move |at| (at, (hash >> (13 * at)) & 0x1fff));
+    shot.likeness.into_iter().flat_map(part)
+}
+
+fn apart(one: &Shot, other: &Shot) -> u32 {
+    let hashes = one.likeness.zip(other.likeness);
+    hashes.map_or(u32::MAX, |(one, other)| distance(one, other))
+}
+
+/// Whether the hashes, the shapes and the colours say that a still picture may be another one in any size.
+fn looks_like(copy: &Shot, original: &Shot) -> bool {
+    let ratio = |shot: &Shot| f64::from(shot.size.0) / f64::from(shot.size.1);
+    apart(copy, original) <= DISTANCE_MAX
+        && copy.kind == Kind::Photo
+        && (ratio(copy) / ratio(original) - 1.0).abs() < 0.02
+        && have_same_colours(&copy.thumbhash, &original.thumbhash)
+}
+
 fn pixels(shot: &Shot) -> u64 {
     u64::from(shot.size.0) * u64::from(shot.size.1)
 }
@@ -131,23 +189,14 @@ fn is_equal(copy: &Shot, original: &Shot) -> bool {
 
 /// Whether the records say that a file may be the original scaled down.
 fn is_smaller(copy: &Shot, original: &Shot) -> bool {
-    let apart = copy
-        .likeness
-        .zip(original.likeness)
-        .map_or(u32::MAX, |(one, other)| distance(one, other));
     // Other formats can have several frames or pages.
-    let is_plain = copy.kind == Kind::Photo
-        && !copy.has_parts
-        && matches!(copy.split_name().1, "jpg" | "jpeg");
-    if apart > DISTANCE_MAX || !is_plain || !is_same_shot(copy, original) {
-        return false;
-    }
-    let ratio = |shot: &Shot| f64::from(shot.size.0) / f64::from(shot.size.1);
+    let is_plain = !copy.has_parts && matches!(copy.split_name().1, "jpg" | "jpeg");
     // One that is only a little smaller was cropped or straightened.
-    pixels(copy) <= pixels(original) / 3 * 2
+    is_plain
+        && looks_like(copy, original)
+        && is_same_shot(copy, original)
+        && pixels(copy) <= pixels(original) / 3 * 2
         && copy.bytes < original.bytes
-        && (ratio(copy) / ratio(original) - 1.0).abs() < 0.02
-        && have_same_colours(&copy.thumbhash, &original.thumbhash)
 }
 
 /// The perceptual hash ignores colour and brightness. A thumbhash begins with their means and contrasts.

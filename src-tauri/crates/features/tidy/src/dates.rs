@@ -1,8 +1,6 @@
 //! Dates for photos that have only the time of their file. A guess is only as exact as its evidence agrees.
 
 use kinfolio_catalog::{Guess, GuessSource, Precision, WallTime};
-use kinfolio_environment::now_ms;
-use kinfolio_formats::folder_name;
 
 use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{Dating, Shot, grouped};
@@ -34,9 +32,7 @@ pub(crate) fn propose(shots: &[&Shot]) -> Vec<Proposal> {
             let guess =
                 |reason, source, value| (reason, (shot, Step::Date(Guess { value, source })));
             let named = shot
-                .folders
-                .iter()
-                .filter_map(|folder| folder_name::date(folder, now_ms()))
+                .folder_dates()
                 .min_by_key(|date| (date.precision, date.wall_ms));
             match (named, between_neighbours(shot, &dated).or(of_folder)) {
                 (Some(date), _) => guess(Reason::FolderName, GuessSource::Folder, date),
@@ -63,7 +59,7 @@ fn between_neighbours(shot: &Shot, dated: &[&Shot]) -> Option<WallTime> {
 }
 
 /// The day, month or year of both.
-fn common_period(one: &Shot, other: &Shot) -> Option<WallTime> {
+pub(crate) fn common_period(one: &Shot, other: &Shot) -> Option<WallTime> {
     let known = [Precision::Day, Precision::Month, Precision::Year]
         .into_iter()
         .filter(|&precision| one.is_known_to(precision) && other.is_known_to(precision));

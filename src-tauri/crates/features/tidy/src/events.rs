@@ -1,85 +1,99 @@
-//! Albums for trips, holidays and birthdays. Their names are English on every device, so that two devices that accept
-//! the same proposal make one album.
+//! Albums for trips, holidays, birthdays and days with unusually many photos. Their names are English on every device,
+//! so that two devices that accept the same proposal make one album.
 
 use std::collections::HashSet;
 
 use jiff::civil::Date;
-use kinfolio_catalog::Precision;
+use kinfolio_catalog::{FileHash, Precision};
 use kinfolio_search::calendar::{date_of, easter};
+use kinfolio_search::homes::Homes;
 
-use crate::albums::Albums;
-use crate::homes::Homes;
-use crate::proposal::{Card, Proposal};
+use crate::albums::{Albums, Group};
+use crate::moments;
+use crate::proposal::{Card, Proposal, Reason};
 use crate::shot::{DAY_MS, HOUR_MS, Shot, grouped};
-use crate::trips::Trip;
-
-/// Fewer photos are not worth an album.
-const PHOTOS_MIN: usize = 6;
+use crate::trips::PHOTOS_MIN;
 
 /// A party belongs to the day on which it began, until this time in the morning.
 const NIGHT_MS: i64 = 4 * HOUR_MS;
 
-pub(crate) fn propose(
-    shots: &[&Shot],
-    trips: &[Trip<'_>],
+/// An event has at least this many photos, and so many times as many as a usual day with photos.
+const BUSY_PHOTOS_MIN: usize = 15;
+const BUSY_FACTOR: usize = 4;
+
+/// The days with photos on each side that say what is usual, and how many of them there must be in all.
+const USUAL_DAYS: usize = 30;
+const USUAL_DAYS_MIN: usize = 5;
+
+/// `trips` are the groups of those. `filed` are the photos that another card puts into an album.
+pub(crate) fn propose<'s>(
+    shots: &[&'s Shot],
+    mut trips: Vec<Group<'s>>,
     homes: &Homes,
     birthdays: &[(String, Date)],
-    albums: &Albums<'_>,
+    (albums, filed): (&Albums<'_>, &HashSet<FileHash>),
 ) -> Vec<Proposal> {
-    let mut groups = Vec::new();
-    let mut names = HashSet::new();
-    for trip in trips {
-        let members = trip.members(shots, homes);
-        if members.len() >= PHOTOS_MIN {
-            let place = trip.destination();
-            let first = date_of(trip.span().start);
-            let name = format!("{place}, {}", first.strftime("%B %Y"));
-            if names.insert(name.clone()) {
-                groups.push((name, members));
-            } else {
-                groups.push((format!("{place}, {}", first.strftime("%-d %B %Y")), members));
-            }
-        }
-    }
-    let travelled: HashSet<_> = groups
+    let travelled: HashSet<_> = trips
         .iter()
-        .flat_map(|(_, members)| members)
+        .flat_map(|trip| &trip.members)
         .map(|shot| shot.id)
         .collect();
     let rest = shots.iter().filter(|shot| {
         shot.is_known_to(Precision::Time) && shot.is_from_camera() && !travelled.contains(&shot.id)
     });
     let days = grouped(rest.map(|shot| ((shot.ms() - NIGHT_MS).div_euclid(DAY_MS), *shot)));
-    let events = days.into_iter().filter_map(|(day, shots)| {
+    let counts: Vec<_> = days.values().map(Vec::len).collect();
+    let mut named = Vec::new();
+    for (at, (day, shots)) in days.into_iter().enumerate() {
         let date = date_of(day * DAY_MS);
-        let name = holiday(date)
-            .map(|name| (name, true))
-            .or_else(|| Some((birthday(date, &shots, birthdays)?, false)));
-        Some((name?, shots))
-    });
-    for ((name, is_holiday), days) in grouped(events) {
+        let is_unsorted = |shot: &&&Shot| shot.albums.is_empty() && !filed.contains(&shot.id);
+        if let Some(name) = holiday(date) {
+            named.push(((name, true), shots));
+        } else if let Some(name) = birthday(date, &shots, birthdays) {
+            named.push(((name, false), shots));
+        } else if is_busy(&shots, &counts, at)
+            && 2 * shots.iter().filter(is_unsorted).count() > shots.len()
+        {
+            trips.push(Group {
+                reason: Reason::BusyDay,
+                ..Group::new(date.strftime("%-d %B %Y").to_string(), shots)
+            });
+        }
+    }
+    let mut groups = trips;
+    for ((name, is_holiday), days) in grouped(named) {
         let members = days.concat();
-        let count = |is_away| {
-            members
-                .iter()
-                .filter(|shot| homes.is_away(shot) == Some(is_away))
-                .count()
-        };
-        let place = if is_holiday && count(false) > count(true) {
+        let located = members
+            .iter()
+            .filter_map(|shot| Some(homes.is_away(shot.ms(), shot.position?)));
+        let (away, at_home): (Vec<_>, Vec<_>) = located.partition(|is_away| *is_away);
+        let place = if is_holiday && at_home.len() > away.len() {
             " at home"
         } else {
             ""
         };
         if members.len() >= PHOTOS_MIN {
-            groups.push((name + place, members));
+            groups.push(Group::new(name + place, members));
         }
     }
-    groups.sort_by_key(|(_, members)| std::cmp::Reverse(members[0].ms()));
+    groups.sort_by_key(|group| std::cmp::Reverse(group.members[0].ms()));
     let topic = Card::Trips.topic("");
     groups
         .iter()
-        .filter_map(|(name, members)| albums.propose(Card::Trips, topic, name, members))
+        .filter_map(|group| albums.propose(Card::Trips, topic, group))
         .collect()
+}
+
+/// `counts` has the numbers of photos of all days, and that of this one at `at`. One long burst is no event.
+fn is_busy(shots: &[&Shot], counts: &[usize], at: usize) -> bool {
+    if shots.len() < BUSY_PHOTOS_MIN {
+        return false;
+    }
+    let mut usual =
+        counts[at.saturating_sub(USUAL_DAYS)..counts.len().min(at + USUAL_DAYS + 1)].to_vec();
+    usual.sort_unstable();
+    let lasts = shots[shots.len() - 1].ms() - shots[0].ms() > 2 * moments::MOMENT_MS;
+    lasts && usual.len() > USUAL_DAYS_MIN && shots.len() >= BUSY_FACTOR * usual[usual.len() / 2]
 }
 
 fn holiday(date: Date) -> Option<String> {

@@ -1,18 +1,20 @@
 //! The tree of imported folders, and the albums that their names suggest.
 
-use std::collections::BTreeMap;
+use std::collections::HashSet;
+use std::ops::RangeInclusive;
 
-use kinfolio_catalog::Precision;
+use kinfolio_catalog::{FileHash, Precision};
 use kinfolio_environment::now_ms;
 use kinfolio_formats::folder_name;
+use kinfolio_search::calendar::date_of;
 use kinfolio_search::folded;
 
-use crate::albums::Albums;
+use crate::albums::{Albums, Group};
 use crate::proposal::{Card, Proposal};
-use crate::shot::{Shot, grouped};
+use crate::shot::{DAY_MS, Shot, grouped};
 
 /// An occasion lasts at most this many days.
-const OCCASION_DAYS: i64 = 62;
+pub(crate) const OCCASION_DAYS: i64 = 62;
 
 /// A folder in which photos were found.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,8 +53,22 @@ pub(crate) fn within<'s>(shots: impl Iterator<Item = &'s Shot>, path: &str) -> V
     folders
 }
 
-/// Folders with the same name make one album, because they are usually copies of each other.
-pub(crate) fn propose(shots: &[&Shot], albums: &Albums<'_>) -> Vec<Proposal> {
+/// The photos of the folders that are about one thing.
+struct Occasion<'s> {
+    /// The folder whose name says what that is.
+    path: &'s str,
+    name: String,
+    shots: Vec<&'s Shot>,
+    /// The days of those whose dates can be trusted.
+    days: Option<RangeInclusive<i64>>,
+}
+
+/// `doubted` are the photos whose dates say nothing about their folders.
+pub(crate) fn propose(
+    shots: &[&Shot],
+    doubted: &HashSet<FileHash>,
+    albums: &Albums<'_>,
+) -> Vec<Proposal> {
     let by_folder = grouped(
         shots
             .iter()
@@ -60,32 +76,47 @@ pub(crate) fn propose(shots: &[&Shot], albums: &Albums<'_>) -> Vec<Proposal> {
     );
     let named = by_folder.into_iter().filter_map(|(folder, shots)| {
         let named = nearest_meaningful(folder)?;
-        Some(((named, named == folder), shots))
+        Some(((named, named == folder, album_name(named, folder)), shots))
     });
-    let mut by_name = BTreeMap::<String, (String, Vec<&Shot>)>::new();
-    for ((path, is_direct), shots) in grouped(named) {
-        let shots = shots.concat();
-        // `Italy/DCIM` is about Italy, but `Anna/DCIM` with ten years of photos is about nothing.
-        if is_direct || is_one_occasion(&shots) {
-            let name = album_name(path);
-            by_name
-                .entry(folded(&name))
-                .or_insert((name, Vec::new()))
-                .1
-                .extend(shots);
+    let occasions = grouped(named)
+        .into_iter()
+        .filter_map(|((path, is_direct, name), shots)| {
+            let shots = shots.concat();
+            let is_dated =
+                |shot: &&&Shot| shot.is_known_to(Precision::Month) && !doubted.contains(&shot.id);
+            let days = || shots.iter().filter(is_dated).map(|shot| shot.day());
+            let days = days()
+                .min()
+                .zip(days().max())
+                .map(|(first, last)| first..=last);
+            // `Italy/DCIM` is about Italy, but `Anna/DCIM` with ten years of photos is about nothing.
+            let is_one = days
+                .as_ref()
+                .is_none_or(|days| days.end() - days.start() <= OCCASION_DAYS);
+            (is_direct || is_one).then(|| {
+                (
+                    folded(&name),
+                    Occasion {
+                        path,
+                        name,
+                        shots,
+                        days,
+                    },
+                )
+            })
+        });
+    let mut proposals = Vec::new();
+    for namesakes in grouped(occasions).into_values() {
+        // The topic stays the same when a namesake is imported later.
+        let topic = Card::Folders.topic(&namesakes[0].name.to_lowercase());
+        let distinct = merged(namesakes);
+        for (name, Occasion { mut shots, .. }) in told_apart(&distinct).into_iter().zip(distinct) {
+            shots.sort_by_key(|shot| (shot.ms(), shot.id));
+            shots.dedup_by_key(|shot| shot.id);
+            proposals.extend(albums.propose(Card::Folders, topic, &Group::new(name, shots)));
         }
     }
-    let proposals = by_name.into_values().filter_map(|(name, mut shots)| {
-        shots.sort_by_key(|shot| (shot.ms(), shot.id));
-        shots.dedup_by_key(|shot| shot.id);
-        albums.propose(
-            Card::Folders,
-            Card::Folders.topic(&name.to_lowercase()),
-            &name,
-            &shots,
-        )
-    });
-    proposals.collect()
+    proposals
 }
 
 fn nearest_meaningful(mut path: &str) -> Option<&str> {
@@ -95,24 +126,77 @@ fn nearest_meaningful(mut path: &str) -> Option<&str> {
     Some(path)
 }
 
-fn is_one_occasion(shots: &[&Shot]) -> bool {
-    let days = || {
-        shots
-            .iter()
-            .filter(|shot| shot.is_known_to(Precision::Month))
-            .map(|shot| shot.day())
-    };
-    days()
-        .min()
-        .zip(days().max())
-        .is_none_or(|(first, last)| last - first <= OCCASION_DAYS)
-}
-
-/// `2018/Christmas` and `2019/Christmas` are two albums.
-fn album_name(path: &str) -> String {
-    let name = path.rsplit('/').next().unwrap_or(path).replace('_', " ");
-    match folder_name::date(path, now_ms()).map(|date| date.month().year.to_string()) {
+/// The name of the folder `named` with the year in the whole path: `2021/Italy` and `Italy/2021` are "Italy 2021".
+fn album_name(named: &str, path: &str) -> String {
+    let name = named.rsplit('/').next().unwrap_or(named).replace('_', " ");
+    let date = folder_name::date(named, now_ms()).or_else(|| folder_name::date(path, now_ms()));
+    match date.map(|date| date.month().year.to_string()) {
         Some(year) if !name.contains(&year) => format!("{name} {year}"),
         _ => name,
     }
+}
+
+/// Folders with one name are one album if their photos are from the same time, because they are then usually copies of
+/// each other or from several cameras. Undated ones are, unless the folders above them differ.
+fn merged(mut namesakes: Vec<Occasion<'_>>) -> Vec<Occasion<'_>> {
+    namesakes.sort_by_key(|one| one.days.as_ref().map_or(i64::MAX, |days| *days.start()));
+    let mut distinct = Vec::<Occasion<'_>>::new();
+    for next in namesakes {
+        let same = match &next.days {
+            Some(own) => distinct.last_mut().filter(|last| {
+                last.days
+                    .as_ref()
+                    .is_some_and(|days| own.start() - days.end() <= OCCASION_DAYS / 2)
+            }),
+            None => distinct.iter_mut().find(|other| {
+                let above = other.above().zip(next.above());
+                above.is_none_or(|(one, other)| folded(one) == folded(other))
+            }),
+        };
+        let Some(same) = same else {
+            distinct.push(next);
+            continue;
+        };
+        if let Some((days, own)) = same.days.as_mut().zip(next.days) {
+            *days = *days.start()..=*days.end().max(own.end());
+        }
+        same.shots.extend(next.shots);
+    }
+    distinct
+}
+
+impl<'s> Occasion<'s> {
+    /// The name of the next folder above it that says something.
+    fn above(&self) -> Option<&'s str> {
+        nearest_meaningful(self.path.rsplit_once('/')?.0)?
+            .rsplit('/')
+            .next()
+    }
+
+    /// Its first day in this form.
+    fn since(&self, form: &str) -> Option<String> {
+        let first = *self.days.as_ref()?.start();
+        Some(date_of(first * DAY_MS).strftime(form).to_string())
+    }
+}
+
+/// Namesakes get their years, or else the folders above them, or else their months.
+fn told_apart(namesakes: &[Occasion<'_>]) -> Vec<String> {
+    let additions: [fn(&Occasion<'_>) -> Option<String>; 4] = [
+        |_| None,
+        |one| one.since("%Y").filter(|year| !one.name.contains(year)),
+        |one| Some(format!("({})", one.above()?)),
+        |one| one.since("(%B %Y)"),
+    ];
+    let all = additions.map(|addition| {
+        let name = |one: &Occasion<'_>| {
+            addition(one).map_or_else(|| one.name.clone(), |more| format!("{} {more}", one.name))
+        };
+        Vec::from_iter(namesakes.iter().map(name))
+    });
+    let are_distinct = |names: &&Vec<String>| {
+        let different: HashSet<_> = names.iter().map(|name| folded(name)).collect();
+        different.len() == names.len()
+    };
+    all.iter().find(are_distinct).unwrap_or(&all[2]).clone()
 }

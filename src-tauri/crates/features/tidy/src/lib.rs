@@ -2,31 +2,39 @@
 //!
 //! Each card is a function of the [`Shot`]s, which are kept in memory and follow the catalogue. They are sorted first,
 //! so all devices come to the same proposals. Hidden and trashed photos take no part.
+//!
+//! [`doubts`] first sets aside the dates that cannot be trusted. From the others, [`whereabouts`] works out when and
+//! where the family was, and the cards about clocks, places and trips ask that.
 
 mod albums;
+mod captions;
 mod clocks;
 mod clutter;
 mod copies;
 mod dates;
+mod devices;
+mod doubts;
 mod events;
 mod folders;
-mod homes;
+mod moments;
 mod places;
 mod proposal;
 mod shot;
-mod track;
+mod tracks;
 mod trips;
+mod whereabouts;
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::panic::resume_unwind;
 use std::sync::Arc;
 
 use jiff::civil::Date;
-use kinfolio_catalog::{FileHash, View};
+use kinfolio_catalog::{FeatureLevel, FileHash, View};
 use kinfolio_core::Core;
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::cache_invalidation::Position;
 use kinfolio_core::services::{Findings, Look};
+use kinfolio_formats::gpx;
 use kinfolio_pixels::preview::is_scaled_copy;
 use kinfolio_stores::PreviewSize;
 use parking_lot::Mutex;
@@ -34,7 +42,8 @@ use parking_lot::Mutex;
 pub use folders::Folder;
 pub use proposal::{Card, Proposal, Reason, Step, version};
 use shot::Shot;
-use track::Point;
+use tracks::Track;
+use whereabouts::Whereabouts;
 
 /// Records that are in memory at a time.
 const PHOTOS_PER_STEP: usize = 2_000;
@@ -53,8 +62,10 @@ struct State {
     position: Position,
     shots: HashMap<FileHash, Shot>,
     /// The GPX files. `None` until the original is on this device.
-    tracks: BTreeMap<FileHash, Option<Vec<Point>>>,
+    tracks: BTreeMap<FileHash, Option<Vec<Track>>>,
     birthdays: Vec<(String, Date)>,
+    /// Whether all devices know the areas that trips give to photos.
+    knows_areas: bool,
     looks: BTreeMap<FileHash, Look>,
     /// Whether a smaller photo matches a larger one. Comparing takes long, and the result never changes.
     compared: HashMap<(FileHash, FileHash), bool>,
@@ -88,11 +99,15 @@ impl Tidy {
                 result == Some(true)
             };
             let compute = || {
-                let points = state.tracks.values().flatten().flatten().copied();
+                let tracks = Vec::from_iter(state.tracks.values().flatten().flatten());
+                let context = Context {
+                    tracks: &tracks,
+                    birthdays: &state.birthdays,
+                    knows_areas: state.knows_areas,
+                };
                 Arc::new(propose(
                     state.shots.values().collect(),
-                    points.collect(),
-                    &state.birthdays,
+                    context,
                     &mut compare,
                 ))
             };
@@ -156,7 +171,7 @@ impl State {
                 .into_iter()
                 .filter(|photo| !photo.trashed && photo.is_current())
             {
-                if track::is_track(&photo) {
+                if tracks::is_track(&photo) {
                     self.tracks.insert(photo.id, None);
                 }
                 if !view.is_part(&photo.id)? {
@@ -166,14 +181,14 @@ impl State {
             }
         }
         self.position = changed.next;
-        for (id, points) in self
+        for (id, tracks) in self
             .tracks
             .iter_mut()
-            .filter(|(_, points)| points.is_none())
+            .filter(|(_, tracks)| tracks.is_none())
         {
             if let Ok(bytes) = std::fs::read(core.stores().originals.path(id)) {
-                (*points, self.proposals) =
-                    (Some(track::read(&String::from_utf8_lossy(&bytes))), None);
+                *tracks = Some(gpx::read(&bytes).into_iter().map(Track::new).collect());
+                self.proposals = None;
             }
         }
         let birthdays = view.birthdays()?.into_iter();
@@ -182,6 +197,10 @@ impl State {
             .collect();
         if birthdays != self.birthdays {
             (self.birthdays, self.proposals) = (birthdays, None);
+        }
+        let knows_areas = view.snapshot().levels()?.level() >= FeatureLevel::TRIP_AREAS;
+        if knows_areas != self.knows_areas {
+            (self.knows_areas, self.proposals) = (knows_areas, None);
         }
         Ok(())
     }
@@ -193,40 +212,85 @@ fn compare_previews(core: &Core, copy: &FileHash, original: &FileHash) -> Option
     is_scaled_copy(&preview(copy)?, &preview(original)?)
 }
 
+/// What the cards need besides the photos.
+#[derive(Clone, Copy)]
+struct Context<'a> {
+    tracks: &'a [&'a Track],
+    birthdays: &'a [(String, Date)],
+    knows_areas: bool,
+}
+
 /// Each card leaves out the photos that an earlier one would put away, or whose time it doubts.
 fn propose(
     mut shots: Vec<&Shot>,
-    track: Vec<Point>,
-    birthdays: &[(String, Date)],
+    context: Context<'_>,
     compare: copies::Compare<'_>,
 ) -> Vec<Proposal> {
     shots.sort_by_cached_key(|shot| (shot.taken.wall_ms, shot.id));
     let albums = albums::Albums::of(&shots);
     shots.retain(|shot| !shot.is_archived && !shot.is_from_guest);
-    let mut all = Vec::new();
-    let mut take = |shots: &mut Vec<&Shot>, proposals: Vec<Proposal>| {
-        let taken: HashSet<_> = proposals.iter().flat_map(Proposal::ids).collect();
-        shots.retain(|shot| !taken.contains(&shot.id));
-        all.extend(proposals);
-    };
+    let ids_of =
+        |proposals: &[Proposal]| HashSet::<_>::from_iter(proposals.iter().flat_map(Proposal::ids));
     let copies = copies::propose(&shots, compare);
-    take(&mut shots, copies);
-    let clutter = clutter::propose(&shots);
-    take(&mut shots, clutter);
-    shots.retain(|shot| shot.is_media());
-    let homes = homes::Homes::learn(&shots);
-    let trips = trips::find(&shots, &homes);
-    let (from_folders, clocks) = in_parallel(
-        || folders::propose(&shots, &albums),
-        || clocks::propose(&shots, &trips),
+    let trashed = ids_of(&copies);
+    shots.retain(|shot| !trashed.contains(&shot.id));
+    let clutter = clutter::propose(&shots, compare);
+    let put_away = ids_of(&clutter);
+    shots.retain(|shot| !put_away.contains(&shot.id) && shot.is_media());
+
+    let mut evidence = doubts::Evidence::of(&shots);
+    let doubts = doubts::find(&shots, &evidence);
+    let doubted = clocks::doubted(&doubts);
+    evidence.retain(|shot| !doubted.contains(&shot.id));
+    let trusted = Vec::from_iter(
+        shots
+            .iter()
+            .copied()
+            .filter(|shot| !doubted.contains(&shot.id)),
     );
-    take(&mut shots, clocks);
-    let (guesses, events) = in_parallel(
-        || [dates::propose(&shots), places::propose(&shots, track)],
-        || events::propose(&shots, &trips, &homes, birthdays, &albums),
+    let ((wrong_dates, from_folders, captions), whereabouts) = in_parallel(
+        || {
+            let wrong_dates = clocks::of_doubts(doubts, &trusted, &evidence);
+            (
+                wrong_dates,
+                folders::propose(&shots, &doubted, &albums),
+                captions::propose(&shots),
+            )
+        },
+        || Whereabouts::learn(&trusted),
     );
-    all.extend(guesses.into_iter().chain([from_folders, events]).flatten());
-    all
+    let ([zones, dates, places], events) = in_parallel(
+        || {
+            [
+                clocks::of_zones(&trusted, &whereabouts),
+                dates::propose(&trusted),
+                places::propose(&trusted, context.tracks, &whereabouts),
+            ]
+        },
+        || {
+            let trips = trips::groups(&trusted, &whereabouts, context.knows_areas);
+            let filed = ids_of(&from_folders);
+            events::propose(
+                &trusted,
+                trips,
+                &whereabouts.homes,
+                context.birthdays,
+                (&albums, &filed),
+            )
+        },
+    );
+    let cards = [
+        copies,
+        clutter,
+        wrong_dates,
+        zones,
+        dates,
+        places,
+        from_folders,
+        events,
+        captions,
+    ];
+    cards.into_iter().flatten().collect()
 }
 
 fn in_parallel<A: Send, B>(one: impl FnOnce() -> A + Send, other: impl FnOnce() -> B) -> (A, B) {

@@ -1,6 +1,6 @@
 //! A proposal: what would happen to which photos, and why.
 
-use kinfolio_catalog::{FileHash, Guess, Position, WallTime};
+use kinfolio_catalog::{FileHash, Guess, Position, Precision, WallTime};
 use sha2::{Digest, Sha256};
 
 use crate::shot::Shot;
@@ -10,9 +10,9 @@ use crate::shot::Shot;
 pub enum Card {
     /// Certain copies go to the trash.
     Copies = 0,
-    /// Screenshots, documents, and tiny or forwarded pictures go to the archive or the trash.
+    /// Screenshots, documents, tiny pictures, and forwarded copies go to the archive or the trash.
     Clutter = 1,
-    /// The photos of a camera with a wrong clock get the right time.
+    /// Photos whose dates contradict other evidence get the right time.
     Clocks = 2,
     /// Undated photos get a date.
     Dates = 3,
@@ -22,6 +22,8 @@ pub enum Card {
     Folders = 5,
     /// Trips and events become albums.
     Trips = 6,
+    /// Texts that a camera has written are removed from the captions.
+    Captions = 7,
 }
 
 impl Card {
@@ -42,11 +44,11 @@ pub enum Reason {
     Document,
     /// They are as small as icons and thumbnails.
     Tiny,
-    /// They came through a messenger.
+    /// They came through a messenger, and the library has their originals.
     Forwarded,
     /// The camera's clock had lost its setting.
     ClockReset,
-    /// The camera's clock was hours away from those of the phones.
+    /// The camera's clock was away from those of the phones.
     ClockOff,
     /// The name of a folder has the date.
     FolderName,
@@ -60,6 +62,22 @@ pub enum Reason {
     NewAlbum,
     /// An album has the other photos of their folder, trip or event.
     ExistingAlbum,
+    /// Their date is from years before all other photos of their camera.
+    BeforeCamera,
+    /// Their date does not fit the numbers of their files.
+    OutOfOrder,
+    /// The name of their folder has another year.
+    OtherYear,
+    /// Their date is when they were scanned.
+    Scanned,
+    /// The photos around them are from another time zone.
+    Zone,
+    /// A day has unusually many photos. People should name its album.
+    BusyDay,
+    /// They are in the album of their trip already, and only get its region or country.
+    TripArea,
+    /// Their camera has written their caption.
+    CameraText,
 }
 
 /// What accepting does to one photo.
@@ -73,8 +91,10 @@ pub enum Step {
     Date(Guess<WallTime>),
     /// It gets this position.
     Place(Guess<Position>),
-    /// It is added to the album that the title names.
-    Album,
+    /// It is added to the album that the title names, and may get the region or country of its trip.
+    Album(Option<Guess<Position>>),
+    /// It loses its caption, which is the title.
+    RemoveCaption,
     /// Only a person can tell its date. The proposal can be dismissed, but not accepted.
     Ask,
 }
@@ -117,10 +137,10 @@ impl Proposal {
             match step {
                 Step::MergeInto(kept) => hash.update(kept.0),
                 Step::Date(guess) => hash.update(guess.value.wall_ms.to_be_bytes()),
-                Step::Place(Guess { value, .. }) => {
+                Step::Place(Guess { value, .. }) | Step::Album(Some(Guess { value, .. })) => {
                     hash.update([value.lat, value.lon].map(f64::to_be_bytes).as_flattened());
                 }
-                Step::PutAway | Step::Album | Step::Ask => {}
+                Step::PutAway | Step::Album(None) | Step::RemoveCaption | Step::Ask => {}
             }
             times.extend(match step {
                 Step::Date(guess) => Some(guess.value),
@@ -130,6 +150,10 @@ impl Proposal {
             (shot.id, step)
         });
         let steps = steps.collect();
+        // A photo of which only the month is known would hide on which days the others were taken.
+        if card == Card::Trips && times.iter().any(|time| time.precision <= Precision::Day) {
+            times.retain(|time| time.precision <= Precision::Day);
+        }
         times.sort_by_key(|time| time.wall_ms);
         Self {
             id: short(hash),

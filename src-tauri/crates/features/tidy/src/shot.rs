@@ -3,16 +3,23 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use kinfolio_catalog::own_place::distance_m;
 use kinfolio_catalog::{
     Answer, FileHash, GuessSource, Kind, PhotoFile, Picture, Position, Precision, TakenSource,
     WallTime,
 };
 use kinfolio_core::services::Look;
+use kinfolio_environment::now_ms;
+use kinfolio_formats::folder_name;
+
+use crate::devices::Device;
 
 pub(crate) const MINUTE_MS: i64 = 60_000;
 pub(crate) const HOUR_MS: i64 = 60 * MINUTE_MS;
 pub(crate) const DAY_MS: i64 = 24 * HOUR_MS;
+pub(crate) const YEAR_MS: i64 = 365 * DAY_MS;
+
+/// Numbers of files that are further apart are not known to be from one sequence.
+const SEQUENCE_GAP_MAX: u64 = 200;
 
 /// Where the time of a photo comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,14 +47,23 @@ pub(crate) struct Shot {
     pub(crate) size: (u32, u32),
     /// Empty if unknown.
     pub(crate) camera: String,
+    pub(crate) device: Device,
     pub(crate) taken: WallTime,
     /// The local capture time, if its file has one, whatever was corrected since.
     pub(crate) recorded_ms: Option<i64>,
     pub(crate) dating: Dating,
+    /// Where its time is from, unless a person or a guess has replaced it.
+    pub(crate) source: Option<TakenSource>,
     /// `None` also if it is only guessed from other photos.
     pub(crate) position: Option<Position>,
     /// Whether it has no position, and nobody has removed one.
     pub(crate) lacks_position: bool,
+    /// Whether its position is from a track, so that its clock need not have been on the local time.
+    pub(crate) is_tracked: bool,
+    /// Whether it lacks a position, and neither a person nor a trip has named its place.
+    pub(crate) lacks_place: bool,
+    /// Its caption, if that is still the description in its EXIF.
+    pub(crate) exif_caption: Option<String>,
     pub(crate) likeness: Option<u64>,
     pub(crate) picture: Option<Picture>,
     pub(crate) thumbhash: Vec<u8>,
@@ -82,6 +98,9 @@ impl Shot {
             .filter(|(name, _)| name == "PixelXDimension" || name == "PixelYDimension");
         let edges = edges.filter_map(|(_, value)| value.split(' ').next()?.parse().ok());
         let has_caption = !photo.caption.is_empty() && !is_mark(&photo.caption);
+        let is_caption = |(name, value): &(String, String)| {
+            name == "ImageDescription" && *value == photo.caption
+        };
         Self {
             id: photo.id,
             name: photo.name.to_lowercase(),
@@ -90,6 +109,7 @@ impl Shot {
             bytes: photo.size,
             size: (metadata.width, metadata.height),
             camera: metadata.camera_name(),
+            device: Device::of(&photo),
             taken: photo.taken_at,
             recorded_ms: (!is_estimate(metadata.taken.source)
                 && metadata.taken.source != TakenSource::FileName)
@@ -98,10 +118,19 @@ impl Shot {
                 .max()
                 .is_some_and(|edge: u32| edge < metadata.width.max(metadata.height)),
             dating: dating(&photo),
+            source: (!photo.taken_by_hand && photo.taken_guess.is_none())
+                .then_some(metadata.taken.source),
             position: photo
                 .position
                 .filter(|_| photo.position_guess != Some(GuessSource::Neighbours)),
             lacks_position: photo.position.is_none() && !photo.position_by_hand,
+            is_tracked: photo.position_guess == Some(GuessSource::Track),
+            lacks_place: photo.position.is_none()
+                && !photo.position_by_hand
+                && photo.trip_area.is_none()
+                && photo.typed_place().is_none(),
+            exif_caption: (has_caption && metadata.exif.iter().any(is_caption))
+                .then(|| photo.caption.clone()),
             likeness: metadata.likeness,
             picture: metadata.picture().cloned(),
             is_valued: photo.favorite
@@ -166,6 +195,28 @@ impl Shot {
         (prefix, stem[prefix.len()..].parse().unwrap_or(0))
     }
 
+    /// By how much the number of a later file of the same camera is higher, if both can be from one sequence.
+    pub(crate) fn files_until(&self, later: &Shot) -> Option<u64> {
+        let (prefix, own) = self.series();
+        let (later_prefix, number) = later.series();
+        let gap = number.checked_sub(own)?;
+        let is_same = self.has_counter() && prefix == later_prefix && self.camera == later.camera;
+        (is_same && (1..=SEQUENCE_GAP_MAX).contains(&gap)).then_some(gap)
+    }
+
+    /// Whether its name ends with a counter, and not with a time as `20190811_114200.jpg` does.
+    pub(crate) fn has_counter(&self) -> bool {
+        let (prefix, number) = self.series();
+        let digits = self.split_name().0.len() - prefix.len();
+        digits > 0 && number < 100_000_000 && prefix.bytes().filter(u8::is_ascii_digit).count() < 6
+    }
+
+    /// The dates that the names of its folders give.
+    pub(crate) fn folder_dates(&self) -> impl Iterator<Item = WallTime> {
+        let folders = self.folders.iter();
+        folders.filter_map(|folder| folder_name::date(folder, now_ms()))
+    }
+
     /// Whether a proposal with this topic was accepted. `None` if nobody has answered one.
     pub(crate) fn answer(&self, topic: u64) -> Option<bool> {
         self.answers
@@ -218,8 +269,4 @@ pub(crate) fn by_frequency<K: Ord>(values: impl IntoIterator<Item = K>) -> Vec<(
         .collect();
     counts.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
     counts
-}
-
-pub(crate) fn km(one: Position, other: Position) -> f64 {
-    distance_m((one.lat, one.lon), (other.lat, other.lon)) / 1000.0
 }

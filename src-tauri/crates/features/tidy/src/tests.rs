@@ -1,9 +1,16 @@
 //! The rules of each card, on photos that exist only as facts. `tests/it/tidy_up.rs` has real files.
 
-use kinfolio_catalog::{Answer, Kind, Picture, PictureHash, Position, Precision, WallTime};
+mod dates;
+mod tracks;
+mod whereabouts;
+
+use kinfolio_catalog::{
+    Answer, Kind, Picture, PictureHash, Position, Precision, TakenSource, WallTime,
+};
 use sha2::{Digest, Sha256};
 
 use super::*;
+use crate::devices::Device;
 use crate::shot::{DAY_MS, Dating, HOUR_MS, MINUTE_MS};
 
 const BERLIN: Position = Position {
@@ -37,6 +44,16 @@ fn shot(path: &str, camera: &str, ms: i64, position: Option<Position>) -> Shot {
         bytes: 4_000_000,
         size: (4000, 3000),
         camera: camera.to_owned(),
+        device: if camera.to_lowercase().contains("phone") {
+            Device::Phone
+        } else {
+            Device::Other
+        },
+        source: Some(if camera.is_empty() {
+            TakenSource::FileTime
+        } else {
+            TakenSource::ExifOriginal
+        }),
         taken: WallTime {
             wall_ms: ms,
             offset_minutes: None,
@@ -51,6 +68,9 @@ fn shot(path: &str, camera: &str, ms: i64, position: Option<Position>) -> Shot {
         },
         position,
         lacks_position: position.is_none(),
+        is_tracked: false,
+        lacks_place: position.is_none(),
+        exif_caption: None,
         likeness: None,
         picture: None,
         thumbhash: vec![0; 20],
@@ -81,25 +101,44 @@ fn series(from: &str, count: i64, every_ms: i64, position: Position) -> Vec<Shot
         .collect()
 }
 
-fn on(card: Card, shots: &[Shot]) -> Vec<Proposal> {
-    let birthdays = [("Anna".to_owned(), jiff::civil::date(2014, 5, 3))];
-    let mut all = propose(
-        shots.iter().collect(),
-        Vec::new(),
-        &birthdays,
-        &mut |_, _| true,
-    );
+/// A photo whose time is given as text, with or without an offset.
+fn taken(path: &str, camera: &str, time: &str, position: Option<Position>) -> Shot {
+    let taken: WallTime = time.parse().unwrap();
+    Shot {
+        taken,
+        ..shot(path, camera, taken.wall_ms, position)
+    }
+}
+
+/// All proposals, which must not depend on the order of the photos.
+fn all(shots: &[Shot], tracks: &[&Track]) -> Vec<Proposal> {
+    let context = Context {
+        tracks,
+        birthdays: &[("Anna".to_owned(), jiff::civil::date(2014, 5, 3))],
+        knows_areas: true,
+    };
+    let all = propose(shots.iter().collect(), context, &mut |_, _| true);
     assert_eq!(
         all,
-        propose(
-            shots.iter().rev().collect(),
-            Vec::new(),
-            &birthdays,
-            &mut |_, _| true
-        )
+        propose(shots.iter().rev().collect(), context, &mut |_, _| true)
     );
+    all
+}
+
+fn on(card: Card, shots: &[Shot]) -> Vec<Proposal> {
+    let mut all = all(shots, &[]);
     all.retain(|proposal| proposal.card == card);
     all
+}
+
+/// Each proposal about clocks: its reason, its number of photos, and the first time afterwards or a question mark.
+fn clocks(shots: &[Shot]) -> Vec<String> {
+    let describe = |one: &Proposal| {
+        let first = one.period.filter(|_| one.can_be_accepted());
+        let first = first.map_or("?".to_owned(), |(first, _)| first.known_part());
+        format!("{:?} {} {first}", one.reason, one.steps.len())
+    };
+    on(Card::Clocks, shots).iter().map(describe).collect()
 }
 
 fn titles(card: Card, shots: &[Shot]) -> Vec<String> {
@@ -122,7 +161,12 @@ fn a_move_is_no_trip_but_a_later_visit_to_the_old_home_is() {
     ]
     .concat();
     shots.last_mut().unwrap().people.push("Anna".to_owned());
-    shots.push(shot("DCIM/b.jpg", "Canon", noon("2019-08-10"), None));
+    shots.push(shot(
+        "DCIM/b.jpg",
+        "Canon",
+        noon("2019-08-10") + 3 * HOUR_MS,
+        None,
+    ));
     shots.push(shot(
         "DCIM/c.jpg",
         "Other phone",
@@ -147,7 +191,7 @@ fn a_trip_joins_the_album_of_its_camera_and_includes_a_last_day_without_position
         albums: Vec::from_iter((day < 5).then(|| "Holiday".to_owned())),
         ..shot("A/b.jpg", "Canon", noon("2019-08-05") + day * DAY_MS, None)
     }));
-    assert_eq!(titles(Card::Trips, &shots), ["Holiday: 9"]);
+    assert_eq!(titles(Card::Trips, &shots), ["Holiday: 14"]);
 }
 
 #[test]
@@ -159,38 +203,43 @@ fn nothing_is_proposed_without_positions_or_for_a_single_day() {
         series("2019-06-01", 5_000, 1000, BERLIN),
         Vec::new(),
     ] {
-        assert_eq!(
-            propose(shots.iter().collect(), Vec::new(), &[], &mut |_, _| true),
-            []
-        );
+        assert_eq!(all(&shots, &[]), []);
     }
 }
 
 #[test]
-fn folders_become_albums_under_their_nearest_meaningful_name() {
-    let paths = [
-        "2018/Christmas",
-        "2019/Christmas",
-        "Italy/DCIM/100CANON",
-        "Backup/italy",
-        "Backup/New folder (2)",
-        "Anna/2010",
-        "Anna/2019",
+fn folders_become_albums_by_their_whole_paths() {
+    let photos = [
+        ("2018/Christmas", "2018-12-24"),
+        ("2019/Christmas", "2019-12-24"),
+        ("Italy/DCIM/100CANON", "2012-06-01"),
+        ("Backup/italy", "2012-06-03"),
+        ("Backup/New folder (2)", "2013-01-05"),
+        ("Anna/2010", "2010-02-01"),
+        ("Anna/2010", "2010-11-01"),
+        ("Spain/2021", "2021-08-01"),
+        ("Spain/2022", "2022-08-01"),
+        ("A/Beach", "2016-08-02"),
+        ("B/Beach", "2022-07-10"),
+        ("Paris/Zoo", "2015-03-01"),
+        ("Prague/Zoo", "2015-09-01"),
+        ("AirDrop", "2020-03-03"),
     ];
-    let shots: Vec<_> = (0..)
-        .zip(paths)
-        .map(|(n, path)| {
-            shot(
-                &format!("{path}/a.jpg"),
-                "Canon",
-                noon("2010-06-01") + n * 400 * DAY_MS,
-                None,
-            )
-        })
-        .collect();
+    let shots =
+        photos.map(|(folder, day)| shot(&format!("{folder}/a.jpg"), "Phone", noon(day), None));
     assert_eq!(
         titles(Card::Folders, &shots),
-        ["Christmas 2018: 1", "Christmas 2019: 1", "italy: 2"]
+        [
+            "Beach 2016: 1",
+            "Beach 2022: 1",
+            "Christmas 2018: 1",
+            "Christmas 2019: 1",
+            "Italy: 2",
+            "Spain 2021: 1",
+            "Spain 2022: 1",
+            "Zoo (Paris): 1",
+            "Zoo (Prague): 1"
+        ]
     );
 }
 
@@ -208,10 +257,7 @@ fn twenty_thousand_folders_are_listed_and_proposed() {
         .collect();
     assert_eq!(folders::within(shots.iter(), "")[0].count, 20_000);
     assert_eq!(folders::within(shots.iter(), "Photos").len(), 20_000);
-    assert_eq!(
-        propose(shots.iter().collect(), Vec::new(), &[], &mut |_, _| true).len(),
-        20_000
-    );
+    assert_eq!(on(Card::Folders, &shots).len(), 20_000);
 }
 
 #[test]
@@ -422,37 +468,59 @@ fn no_place_is_guessed_while_the_family_is_in_two_places() {
 }
 
 #[test]
-fn a_track_that_is_cut_gives_its_valid_points_in_local_time() {
-    let text = r#"<gpx><metadata><time>2020-01-01T00:00:00Z</time></metadata><trk><trkseg>
-        <trkpt lat="95" lon="0"><time>2019-08-05T08:00:00Z</time></trkpt>
-        <trkpt lon="24.02" lat="35.51"><ele>3</ele> <time>2019-08-05T09:00:00.000Z</time></trkpt><trkpt lat="#;
-    assert_eq!(
-        track::read(text),
-        [Point {
-            wall_ms: noon("2019-08-05"),
-            position: CHANIA
-        }]
-    );
-}
-
-#[test]
-fn only_the_exact_names_of_messengers_count_as_forwarded() {
-    for (name, count) in [
-        ("IMG-20190805-WA0001", 1),
-        ("signal-2019-08-05", 1),
-        ("img-anna-walking", 0),
-        ("signal-hill", 0),
+fn a_received_photo_is_clutter_only_if_the_library_has_its_original() {
+    let alike = |path: &str, camera, likeness| Shot {
+        likeness: Some(likeness),
+        ..shot(path, camera, noon("2019-08-05"), None)
+    };
+    for (name, likeness, is_clutter) in [
+        ("IMG-20190805-WA0001", 0b1001, true),
+        ("signal-2019-08-05", 0, true),
+        ("IMG-20190805-WA0002", u64::MAX, false),
+        ("img-anna-walking", 0, false),
+        ("signal-hill", 0, false),
     ] {
+        let shots = [
+            alike("DCIM/a.jpg", "Canon", 0),
+            alike(&format!("Zoo/{name}.jpg"), "", likeness),
+        ];
         assert_eq!(
-            on(
-                Card::Clutter,
-                &[shot(&format!("A/{name}.jpg"), "", 0, None)]
-            )
-            .len(),
-            count,
+            on(Card::Clutter, &shots).len(),
+            usize::from(is_clutter),
+            "{name}"
+        );
+        assert_eq!(
+            on(Card::Folders, &shots).len(),
+            usize::from(!is_clutter),
             "{name}"
         );
     }
+}
+
+#[test]
+fn a_text_on_nearly_all_photos_of_a_camera_is_no_caption() {
+    let captioned = |every_ms: i64, text: &str| {
+        let mut shots = series("2019-01-01", 12, every_ms, BERLIN);
+        for shot in &mut shots {
+            shot.exif_caption = Some(text.to_owned());
+        }
+        titles(Card::Captions, &shots)
+    };
+    assert_eq!(captioned(30 * DAY_MS, "Shot by Acme"), ["Shot by Acme: 12"]);
+    assert_eq!(captioned(DAY_MS, "_cuva"), ["_cuva: 12"]);
+    assert_eq!(captioned(DAY_MS, "Skiing"), [""; 0]);
+}
+
+#[test]
+fn a_day_with_unusually_many_photos_is_an_event() {
+    let usual = series("2019-01-01", 30, 3 * DAY_MS, BERLIN);
+    let with = |every_ms| [usual.clone(), series("2019-02-15", 20, every_ms, BERLIN)].concat();
+    let event = &on(Card::Trips, &with(10 * MINUTE_MS))[0];
+    assert_eq!(
+        (event.title.as_str(), event.reason),
+        ("15 February 2019", Reason::BusyDay)
+    );
+    assert_eq!(on(Card::Trips, &with(1000)), []);
 }
 
 #[test]

@@ -1,134 +1,132 @@
-//! Finds trips: days in a row with photos from far away.
+//! Albums for trips. A trip also gives its region or country to those of its photos that have no position.
 
-use std::collections::HashSet;
-use std::ops::Range;
+use std::collections::{HashMap, HashSet};
 
-use kinfolio_catalog::Precision;
+use kinfolio_catalog::{Guess, GuessSource, Position};
 use kinfolio_places::{Area, Kind, Place};
+use kinfolio_search::calendar::date_of;
 
-use crate::homes::Homes;
-use crate::shot::{DAY_MS, Shot, by_frequency, during};
+use crate::albums::Group;
+use crate::shot::{HOUR_MS, Shot, by_frequency};
+use crate::whereabouts::{Fix, Trip, Whereabouts, nearest};
 
-/// A trip goes on after this many days without a photo from it.
-const PAUSE_DAYS: i64 = 3;
+/// Fewer photos are not worth an album.
+pub(crate) const PHOTOS_MIN: usize = 6;
 
 /// Positions that are looked up for the name.
 const SAMPLES: usize = 24;
 
-/// The photos with a position from one trip, at least one, in the order of time.
-pub(crate) struct Trip<'s>(pub(crate) Vec<&'s Shot>);
+/// A photo on only one side tells the region within this time, and the country after a border within the second.
+const REGION_WITHIN_MS: u64 = 12 * HOUR_MS.unsigned_abs();
+const COUNTRY_WITHIN_MS: u64 = 2 * HOUR_MS.unsigned_abs();
 
-pub(crate) fn find<'s>(shots: &[&'s Shot], homes: &Homes) -> Vec<Trip<'s>> {
-    let mut trips = Vec::<Trip<'s>>::new();
-    let mut is_back = false;
-    for day in shots.chunk_by(|one, other| one.day() == other.day()) {
-        let away: Vec<_> = day
-            .iter()
-            .copied()
-            .filter(|shot| homes.is_away(shot) == Some(true))
-            .collect();
-        let current = trips
-            .last_mut()
-            .filter(|trip| !is_back && day[0].day() - trip.days().end <= PAUSE_DAYS);
-        match current {
-            // Photos of those who stayed at home do not end a trip.
-            Some(trip) if away.is_empty() => {
-                let cameras = by_frequency(trip.0.iter().map(|shot| &shot.camera));
-                is_back = day.iter().any(|shot| {
-                    homes.is_away(shot) == Some(false)
-                        && cameras.iter().any(|(camera, _)| **camera == shot.camera)
-                });
-            }
-            Some(trip) => trip.0.extend(away),
-            None if away.is_empty() => {}
-            None => {
-                trips.push(Trip(away));
-                is_back = false;
-            }
+/// `gives_areas` is false until all devices know those.
+pub(crate) fn groups<'s>(
+    shots: &[&'s Shot],
+    whereabouts: &Whereabouts<'s>,
+    gives_areas: bool,
+) -> Vec<Group<'s>> {
+    let mut groups = Vec::new();
+    let mut names = HashSet::new();
+    for (trip, members) in whereabouts.trips.iter().zip(whereabouts.members(shots)) {
+        // Where no home is known, a single day may well be one at home.
+        let is_trip =
+            !whereabouts.homes.at(trip.span().start).is_empty() || trip.days().count() > 1;
+        if !is_trip || members.len() < PHOTOS_MIN {
+            continue;
         }
+        let place = destination(trip);
+        let first = date_of(trip.span().start);
+        let mut name = format!("{place}, {}", first.strftime("%B %Y"));
+        if !names.insert(name.clone()) {
+            name = format!("{place}, {}", first.strftime("%-d %B %Y"));
+        }
+        let mut areas = Areas::default();
+        let lacking = members
+            .iter()
+            .filter(|shot| gives_areas && shot.lacks_place && whereabouts.can_place(shot));
+        let areas =
+            lacking.filter_map(|shot| Some((shot.id, areas.at(trip, whereabouts.instant(shot)?)?)));
+        groups.push(Group {
+            areas: areas.collect(),
+            ..Group::new(name, members)
+        });
     }
-    // Where no home is known, a single day may well be one at home.
-    trips.retain(|trip| homes.are_known(trip.0[0]) || trip.days().count() > 1);
-    trips
+    groups
 }
 
-impl<'s> Trip<'s> {
-    pub(crate) fn days(&self) -> Range<i64> {
-        self.0[0].day()..self.0[self.0.len() - 1].day() + 1
-    }
+/// The ids of a country and a region.
+type AreaIds = (u32, Option<u32>);
 
-    /// Its days in local milliseconds.
-    pub(crate) fn span(&self) -> Range<i64> {
-        self.days().start * DAY_MS..self.days().end * DAY_MS
-    }
+/// The areas of one trip.
+#[derive(Default)]
+struct Areas {
+    by_instant: HashMap<i64, Option<AreaIds>>,
+    /// One position stands for each area, so that its photos share an edit.
+    positions: HashMap<AreaIds, Position>,
+}
 
-    /// Its photos from all cameras. One without a position belongs to it, unless its camera was only seen at home.
-    pub(crate) fn members(&self, shots: &[&'s Shot], homes: &Homes) -> Vec<&'s Shot> {
-        let all = during(shots, self.span());
-        let seen: HashSet<_> = all
-            .iter()
-            .filter_map(|shot| Some((&shot.camera, homes.is_away(shot)?)))
-            .collect();
-        let came_along = |shot: &Shot| {
-            seen.contains(&(&shot.camera, true)) || !seen.contains(&(&shot.camera, false))
-        };
-        // On the first or the last day, perhaps nobody took a photo with a position.
-        let cameras: HashSet<_> = all
-            .iter()
-            .filter(|shot| shot.is_from_camera() && came_along(shot))
-            .map(|shot| &shot.camera)
-            .collect();
-        let extension = |start: i64| {
-            let day = during(shots, start..start + DAY_MS);
-            let is_on_trip = day.iter().all(|shot| shot.position.is_none())
-                && day.iter().any(|shot| cameras.contains(&shot.camera));
-            if is_on_trip { DAY_MS } else { 0 }
-        };
-        let Range { start, end } = self.span();
-        let all = during(
-            shots,
-            start - extension(start - DAY_MS)..end + extension(end),
-        );
-        let belongs = |shot: &&Shot| {
-            homes.is_away(shot).unwrap_or_else(|| {
-                shot.is_known_to(Precision::Day) && shot.is_from_camera() && came_along(shot)
-            })
-        };
-        all.iter().copied().filter(belongs).collect()
-    }
-
-    /// The smallest area that has most of it, or else its two main countries.
-    pub(crate) fn destination(&self) -> String {
-        let samples = self
-            .0
-            .iter()
-            .step_by(self.0.len().div_ceil(SAMPLES))
-            .filter_map(|shot| shot.position);
-        let places: Vec<_> = samples
-            .map(|at| kinfolio_places::place(at.lat, at.lon))
-            .collect();
-        let levels: [fn(&Place) -> Option<&'static Area>; 4] = [
-            |place| place.locality,
-            |place| {
-                place
-                    .areas
-                    .iter()
-                    .copied()
-                    .find(|area| area.kind == Kind::Landmark)
-            },
-            |place| place.region,
-            |place| place.country,
-        ];
-        let names =
-            levels.map(|level| by_frequency(places.iter().filter_map(level).map(Area::name)));
-        let main = names
-            .iter()
-            .flatten()
-            .find(|(_, count)| 4 * count >= 3 * places.len());
-        match (main, &names[3][..]) {
-            (Some((name, _)), _) | (None, [(name, _)]) => (*name).to_owned(),
-            (None, [(first, _), (second, _), ..]) => format!("{first} and {second}"),
-            (None, []) => "At sea".to_owned(),
+impl Areas {
+    /// What the fixes before and after an instant share.
+    fn at(&mut self, trip: &Trip<'_>, unix_ms: i64) -> Option<Guess<Position>> {
+        let next = trip.fixes.partition_point(|fix| fix.unix_ms < unix_ms);
+        let around = &trip.fixes[next.saturating_sub(1)..trip.fixes.len().min(next + 1)];
+        let nearest = nearest(around, unix_ms)?;
+        let apart_ms = nearest.unix_ms.abs_diff(unix_ms);
+        let (country, region) = self.of(nearest)?;
+        let sides = Vec::from_iter(around.iter().filter_map(|fix| self.of(fix)));
+        if sides.iter().any(|side| side.0 != country) && apart_ms > COUNTRY_WITHIN_MS {
+            return None;
         }
+        let is_within = sides.iter().all(|side| side.1 == region)
+            && (sides.len() == 2 || apart_ms <= REGION_WITHIN_MS);
+        let region = region.filter(|_| is_within);
+        Some(Guess {
+            value: *self
+                .positions
+                .entry((country, region))
+                .or_insert(nearest.position),
+            source: region.map_or(GuessSource::TripCountry, |_| GuessSource::TripRegion),
+        })
+    }
+
+    fn of(&mut self, fix: &Fix<'_>) -> Option<AreaIds> {
+        *self.by_instant.entry(fix.unix_ms).or_insert_with(|| {
+            let place = kinfolio_places::place(fix.position.lat, fix.position.lon);
+            Some((place.country?.id, place.region.map(|region| region.id)))
+        })
+    }
+}
+
+/// The smallest area that has most of a trip, or else its two main countries.
+fn destination(trip: &Trip<'_>) -> String {
+    let samples = trip
+        .fixes
+        .iter()
+        .step_by(trip.fixes.len().div_ceil(SAMPLES));
+    let places: Vec<_> = samples
+        .map(|fix| kinfolio_places::place(fix.position.lat, fix.position.lon))
+        .collect();
+    let levels: [fn(&Place) -> Option<&'static Area>; 4] = [
+        |place| place.locality,
+        |place| {
+            place
+                .areas
+                .iter()
+                .copied()
+                .find(|area| area.kind == Kind::Landmark)
+        },
+        |place| place.region,
+        |place| place.country,
+    ];
+    let names = levels.map(|level| by_frequency(places.iter().filter_map(level).map(Area::name)));
+    let main = names
+        .iter()
+        .flatten()
+        .find(|(_, count)| 4 * count >= 3 * places.len());
+    match (main, &names[3][..]) {
+        (Some((name, _)), _) | (None, [(name, _)]) => (*name).to_owned(),
+        (None, [(first, _), (second, _), ..]) => format!("{first} and {second}"),
+        (None, []) => "At sea".to_owned(),
     }
 }

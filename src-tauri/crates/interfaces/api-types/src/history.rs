@@ -202,7 +202,10 @@ impl From<&PhotoChange> for ChangeBody {
                 .map(|at| at.to_string()),
             position: change
                 .position
-                .or(change.guessed_position.map(|guess| Some(guess.value)))
+                .or(change
+                    .guessed_position
+                    .filter(|guess| !guess.is_area())
+                    .map(|guess| Some(guess.value)))
                 .map(|place| place.map(|at| [at.lat, at.lon])),
             trash: change.trash,
             separate: change.separate,

@@ -55,6 +55,9 @@ pub struct PhotoRecord {
     /// The same for `position`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub position_guess: Option<GuessedFrom>,
+    /// Set if it has no position, and `place` is the region or country of its trip.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub place_guess: Option<GuessedFrom>,
     /// Tags, sorted.
     pub tags: Vec<String>,
     /// `[lat, lon]` in degrees.
@@ -237,6 +240,7 @@ impl PhotoRecord {
             undated: card.undated,
             taken_guess: photo.taken_guess.map(Into::into),
             position_guess: photo.position_guess.map(Into::into),
+            place_guess: photo.trip_area.map(|guess| guess.source.into()),
             other_folders: photo.other_folders.clone(),
             tags: card.tags,
             position: card.position,

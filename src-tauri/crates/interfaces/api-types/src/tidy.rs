@@ -30,18 +30,19 @@ macro_rules! same_values {
 
 same_values! {
     /// A kind of proposal.
-    CardName = Card: Copies, Clutter, Clocks, Dates, Places, Folders, Trips
+    CardName = Card: Copies, Clutter, Clocks, Dates, Places, Folders, Trips, Captions
 }
 
 same_values! {
     /// Why something is proposed.
     ProposalReason = Reason: Copy, Screenshot, Document, Tiny, Forwarded, ClockReset, ClockOff, FolderName, Neighbours,
-        Track, Undated, NewAlbum, ExistingAlbum
+        Track, Undated, NewAlbum, ExistingAlbum, BeforeCamera, OutOfOrder, OtherYear, Scanned, Zone, BusyDay, TripArea,
+        CameraText
 }
 
 same_values! {
     /// Where a guessed value came from.
-    GuessedFrom = GuessSource: Neighbours, Folder, Clock, Track
+    GuessedFrom = GuessSource: Neighbours, Folder, Clock, Track, TripRegion, TripCountry
 }
 
 same_values! {
@@ -92,7 +93,7 @@ pub struct ProposalBody {
     pub id: ProposalId,
     /// Why it is made.
     pub reason: ProposalReason,
-    /// The album, folder, camera or place that it is about, or empty.
+    /// The album, folder, camera, place or caption that it is about, or empty.
     pub title: String,
     /// `false` if only a person can tell the date. Set it with an edit, or dismiss the proposal.
     pub acceptable: bool,
@@ -142,6 +143,9 @@ pub struct TidyBody {
     #[serde(default)]
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
     pub except: Vec<FileHash>,
+    /// With a single proposal for an album: the name for that, in place of its title.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
 }
 
 impl TidyCard {
@@ -171,7 +175,7 @@ impl ProposalBody {
                 Step::MergeInto(kept) => photo.keep = Some(kept.to_string()),
                 Step::Date(guess) => photo.taken_at = Some(guess.value.known_part()),
                 Step::Place(guess) => photo.position = Some([guess.value.lat, guess.value.lon]),
-                Step::PutAway | Step::Album | Step::Ask => {}
+                Step::PutAway | Step::Album(_) | Step::RemoveCaption | Step::Ask => {}
             }
             photo
         });
@@ -198,6 +202,7 @@ impl From<TidyBody> for tidy::Decision {
                 .map(|ids| ids.iter().map(|id| u64::from_be_bytes(id.0)).collect()),
             except: body.except.into_iter().collect(),
             verdict: body.answer.into(),
+            name: body.name,
         }
     }
 }

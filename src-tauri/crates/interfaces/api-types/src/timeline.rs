@@ -67,6 +67,10 @@ pub struct MonthParams {
     /// `true`: a month leaves out undated photos, and files that are no photos or videos.
     #[serde(default)]
     pub dated: bool,
+    /// `true`: the photos of each day are in the order in which they were taken, also if their clocks were in different
+    /// time zones. Otherwise they are ordered by `taken_at` without its offset.
+    #[serde(default)]
+    pub by_instant: bool,
 }
 
 /// Photos of one month.

@@ -12,6 +12,7 @@ pub mod folder_name;
 pub mod frames;
 #[doc(hidden)]
 pub mod fuzzing;
+pub mod gpx;
 pub mod hash;
 pub mod ignored_paths;
 mod iptc;

@@ -110,6 +110,22 @@ fn town_among(near: &[Near], city: Option<Near>) -> Option<Near> {
 }
 
 impl Place {
+    /// Only its country with its continent, and perhaps its region.
+    #[must_use]
+    pub fn coarse(&self, with_region: bool) -> Place {
+        let region = self.region.filter(|_| with_region);
+        let continent = self.country.and_then(|country| area(country.region?));
+        Place {
+            country: self.country,
+            region,
+            locality: None,
+            areas: [region, self.country, continent]
+                .into_iter()
+                .flatten()
+                .collect(),
+        }
+    }
+
     /// The names of country, region and locality. A name that people gave to the spot replaces the locality.
     pub fn path<'a>(&self, own: Option<&'a str>) -> Vec<&'a str> {
         let [country, region, locality] =

@@ -15,6 +15,7 @@ mod withheld_files;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinfolio_edits::WallTime;
 use kinfolio_edits::album::Album;
 use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::label::LabelKind;
@@ -185,6 +186,12 @@ impl View {
             .row_as_shown(id)?
             .map(|row| row.annotations.adjustments())
             .unwrap_or_default())
+    }
+
+    /// When a photo was taken. This is faster than reading its record.
+    pub fn taken_at(&self, id: &FileHash) -> Result<WallTime, CatalogError> {
+        let row = self.row_as_shown(id)?;
+        Ok(row.map(|row| row.taken_at()).unwrap_or_default())
     }
 
     fn action(&self, name: ActionName) -> Result<Action, CatalogError> {

@@ -21,10 +21,24 @@ pub enum GuessSource {
     Neighbours,
     /// The name of one of its folders.
     Folder,
-    /// A comparison of its camera's clock with others. Only this replaces a time that the file has.
+    /// Evidence that its camera's clock or its scanner was wrong. Only this replaces a time that the file has.
     Clock,
     /// A GPX track.
     Track,
+    /// Its trip, which tells only the region. The position is somewhere in it, and is never shown.
+    TripRegion,
+    /// The same if its trip tells only the country.
+    TripCountry,
+}
+
+impl Guess<crate::Position> {
+    /// Whether it only stands for a region or a country.
+    pub fn is_area(&self) -> bool {
+        matches!(
+            self.source,
+            GuessSource::TripRegion | GuessSource::TripCountry
+        )
+    }
 }
 
 /// A person's answer to a proposal.

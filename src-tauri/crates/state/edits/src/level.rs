@@ -78,6 +78,8 @@ impl FeatureLevel {
     pub const VERSIONS: Self = Self(4);
     /// Importing a copy again is no work on it, so it does not undo what Tidy up has done.
     pub const TIDYING_STAYS: Self = Self(4);
+    /// A guessed position can [stand for an area](crate::Guess::is_area).
+    pub const TRIP_AREAS: Self = Self(4);
 
     /// The highest level that this version supports.
     pub const NEWEST: Self = Self(4);

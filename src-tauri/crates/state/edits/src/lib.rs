@@ -10,6 +10,7 @@ mod conflict;
 pub mod field;
 pub mod guess;
 pub mod ids;
+pub mod instant;
 pub mod label;
 pub mod level;
 pub mod merge;

@@ -193,7 +193,15 @@ impl Annotations {
         if let Some(guess) = change.guessed_time {
             self.guessed_time.write(author, guess);
         }
-        if let Some(guess) = change.guessed_position {
+        // Another device may have found the exact position meanwhile.
+        let is_exact = self
+            .guessed_position
+            .value()
+            .is_some_and(|guess| !guess.is_area());
+        if let Some(guess) = change
+            .guessed_position
+            .filter(|guess| !(is_exact && guess.is_area()))
+        {
             self.guessed_position.write(author, guess);
         }
         if let Some(Answer { topic, accepted }) = change.answer {

@@ -7,7 +7,7 @@ use kinfolio_metadata::{Adjustments, Kind, Metadata, Position, Variant, WallTime
 use serde::{Deserialize, Serialize};
 
 pub use crate::conflict::{Conflict, Field, FieldValue, Written};
-use crate::guess::{Answer, GuessSource};
+use crate::guess::{Answer, Guess, GuessSource};
 use crate::ids::{FileHash, ImportId};
 use crate::label::{LabelKind, LabelRename};
 use crate::own_place::{OwnPlace, PlaceChange};
@@ -57,6 +57,8 @@ pub struct PhotoFile {
     pub position_by_hand: bool,
     /// Where `position` came from, if it is an accepted guess.
     pub position_guess: Option<GuessSource>,
+    /// The region or country of its trip, if nothing else says where it was taken.
+    pub trip_area: Option<Guess<Position>>,
     /// What people have answered to proposals about it.
     pub answers: Vec<Answer>,
     /// The household's own places that it lies in, the smallest first.
@@ -192,8 +194,14 @@ impl PhotoFile {
             self.taken_at = taken_at;
             self.has_date = true;
         }
-        let guessed = change.guessed_position.map(|guess| guess.value);
+        let exact = change.guessed_position.filter(|guess| !guess.is_area());
+        let guessed = exact.map(|guess| guess.value);
         self.position = change.position.unwrap_or(self.position.or(guessed));
+        let area = change
+            .guessed_position
+            .filter(Guess::is_area)
+            .or(self.trip_area);
+        self.trip_area = area.filter(|_| self.position.is_none() && change.position.is_none());
         self.adjustments = change.adjustments.unwrap_or(self.adjustments);
         self.trashed = change.trash.unwrap_or(self.trashed);
         self.hidden = change.hidden.unwrap_or(self.hidden);

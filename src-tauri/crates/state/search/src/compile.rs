@@ -7,7 +7,7 @@ mod text;
 
 use std::ops::Bound;
 
-use kinfolio_catalog::{DeviceId, FileHash};
+use kinfolio_catalog::{DeviceId, FileHash, Position};
 use tantivy::query::{EnableScoring, Query as _, RangeQuery, TermSetQuery};
 use tantivy::schema::Field;
 use tantivy::{Term, i64_to_u64};
@@ -16,6 +16,7 @@ use crate::alike::Alike;
 use crate::filter::Filter;
 use crate::fold;
 use crate::geo::{self, Circle, Rectangle};
+use crate::homes::{AWAY_KM, HOME_KM, Homes};
 use crate::label_parts::{self, LabelNames};
 use crate::own;
 use crate::query::{
@@ -37,6 +38,8 @@ pub(crate) struct Compiler<'a> {
     pub(crate) vocabulary: &'a Vocabulary,
     /// Photos that look alike, if the query asks for them.
     pub(crate) alike: &'a Alike,
+    /// Where the family lives, if the query asks for that.
+    pub(crate) homes: &'a Homes,
     pub(crate) labels: &'a LabelNames,
     /// Whether hidden photos are left out, whatever the query says.
     pub(crate) withholds_hidden: bool,
@@ -137,6 +140,17 @@ impl Compiler<'_> {
             Node::Flag(Flag::Duplicate) => {
                 self.any_term(self.alike.photos().map(|id| self.fields.id_term(id)))
             }
+            Node::Flag(Flag::Home) => self.by_homes(|homes| self.near_any(homes, HOME_KM)),
+            Node::Flag(Flag::Away) => {
+                let far = self.by_homes(|homes| {
+                    let near = self.near_any(homes, AWAY_KM);
+                    Filter::all([
+                        self.node(&Node::Flag(Flag::Gps)),
+                        Filter::Not(Box::new(near)),
+                    ])
+                });
+                Filter::Any(vec![token(self.fields.flag, Flag::Away.token()), far])
+            }
             Node::Flag(flag) => token(self.fields.flag, flag.token()),
             Node::Type(kind) if self.query.of_whole_photos => Filter::Any(vec![
                 token(self.fields.kind, kind),
@@ -145,6 +159,20 @@ impl Compiler<'_> {
             Node::Type(kind) => token(self.fields.kind, kind),
             Node::Device(device) => self.device(device),
         }
+    }
+
+    /// Photos that match the filter for the homes of their time. None does while no home is known.
+    fn by_homes(&self, filter: impl Fn(&[Position]) -> Filter) -> Filter {
+        let known = self.homes.periods().filter(|(_, homes)| !homes.is_empty());
+        let periods = known
+            .map(|(period, homes)| Filter::all([self.node(&Node::Taken(period)), filter(homes)]));
+        Filter::Any(periods.collect())
+    }
+
+    fn near_any(&self, centres: &[Position], km: f64) -> Filter {
+        let radius_m = km * 1000.0;
+        let near = |&Position { lat, lon }| within(self.fields, Circle { lat, lon, radius_m });
+        Filter::Any(centres.iter().map(near).collect())
     }
 
     fn label(&self, field: Field, label: &Label, names: &[String]) -> Filter {

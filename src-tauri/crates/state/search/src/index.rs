@@ -34,6 +34,7 @@ use tantivy::{IndexReader, IndexWriter, ReloadPolicy, Searcher, TantivyError};
 use crate::alike::{Alike, LikenessCollector};
 use crate::compile::Compiler;
 use crate::filter::Filter;
+use crate::homes::{Homes, VisitsCollector};
 use crate::known_words::LabelWords;
 use crate::label_parts::LabelNames;
 use crate::map::{Cluster, ClusterCollector};
@@ -41,7 +42,7 @@ use crate::names::{Named, NamesCollector};
 use crate::own;
 use crate::page::{self, CursorError, Page, SegmentRows};
 use crate::place_terms::{self, PlaceNode};
-use crate::query::{Query, Sort};
+use crate::query::{Flag, Node, Query, Sort};
 use crate::rows::{self, Rows};
 use crate::schema::{Fields, PLACE_LEAF};
 use crate::vocabulary::Vocabulary;
@@ -55,6 +56,9 @@ const WRITER_BYTES: usize = 24 << 20;
 pub struct Index {
     inner: Arc<Inner>,
 }
+
+/// The homes, with the generation of the index from which they were learned.
+type KnownHomes = Option<(u64, Arc<Homes>)>;
 
 struct Inner {
     dir: PathBuf,
@@ -72,6 +76,8 @@ struct Inner {
     progress: Mutex<Option<(u64, u64)>>,
     /// For files, and for whole photos.
     alike: Mutex<[[KnownAlike; 2]; 2]>,
+    /// Without hidden photos, and with them.
+    homes: Mutex<[KnownHomes; 2]>,
     vocabulary: Mutex<Vocabulary>,
     /// Without hidden photos and with them, each with the state of the catalogue that they are from.
     label_words: Mutex<[Option<(Cursor, LabelWords)>; 2]>,
@@ -182,6 +188,7 @@ impl Index {
                 is_counted: AtomicBool::new(false),
                 progress: Mutex::default(),
                 alike: Mutex::default(),
+                homes: Mutex::default(),
                 vocabulary: Mutex::default(),
                 label_words: Mutex::default(),
                 own_places: Mutex::default(),
@@ -314,6 +321,21 @@ impl Index {
         Ok(alike)
     }
 
+    /// Where the family lives. Learned on the first call after the index has changed.
+    fn homes_in(&self, searcher: &Searcher, view: &View) -> Result<Arc<Homes>, IndexError> {
+        let generation = searcher.generation().generation_id();
+        let known = &mut self.inner.homes.lock()[usize::from(view.shows_hidden())];
+        if let Some((_, homes)) = known.as_ref().filter(|(of, _)| *of == generation) {
+            return Ok(homes.clone());
+        }
+        let mut dated = Query::all();
+        dated.root = Some(Node::Flag(Flag::Date));
+        let filter = self.compiled(searcher, view, &dated)?;
+        let homes = Arc::new(Homes::learn(&filter.collect(searcher, &VisitsCollector)?));
+        *known = Some((generation, homes.clone()));
+        Ok(homes)
+    }
+
     /// Compiles a query with the required context.
     fn compiled(
         &self,
@@ -323,6 +345,11 @@ impl Index {
     ) -> Result<Filter, IndexError> {
         let alike = if query.asks_for_duplicates() {
             self.alike_in(searcher, view, query.of_whole_photos)?
+        } else {
+            Arc::default()
+        };
+        let homes = if query.asks_for_homes() {
+            self.homes_in(searcher, view)?
         } else {
             Arc::default()
         };
@@ -337,6 +364,7 @@ impl Index {
             query,
             vocabulary: vocabulary.as_deref().unwrap_or(&unused),
             alike: &alike,
+            homes: &homes,
             is_excluding: false,
             withholds_hidden: !view.shows_hidden(),
             labels: &LabelNames::needed_for(query, view)?,

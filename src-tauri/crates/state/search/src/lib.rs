@@ -12,6 +12,7 @@ mod filter;
 mod fold;
 mod forms;
 mod geo;
+pub mod homes;
 pub mod index;
 mod known_words;
 mod label_parts;
@@ -36,7 +37,7 @@ pub use known_words::Alternative;
 pub use map::Cluster;
 pub use names::Named;
 pub use page::{CursorError, Facets, Page};
-pub use place_terms::PlaceNode;
+pub use place_terms::{PlaceNode, of_trip as place_of_trip};
 pub use query::{
     Asked, Meaning, Pattern, Phrase, Query, QueryError, Searchable, Sort, Understood, messages,
 };

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use kinfolio_catalog::OwnPlace;
+use kinfolio_catalog::{Guess, GuessSource, OwnPlace, Position};
 use kinfolio_places::{Area, Place};
 
 /// The terms of own places begin with this. Those of other areas are their ids.
@@ -17,6 +17,12 @@ pub(crate) fn of_own(
     }: &OwnPlace,
 ) -> String {
     format!("{OWN}{},{},{radius_m} {name}", centre.lat, centre.lon)
+}
+
+/// The place that a [trip's area](kinfolio_catalog::PhotoFile::trip_area) stands for.
+pub fn of_trip(area: Guess<Position>) -> Place {
+    let place = kinfolio_places::place(area.value.lat, area.value.lon);
+    place.coarse(area.source == GuessSource::TripRegion)
 }
 
 pub(crate) fn own_name(term: &str) -> Option<&str> {

@@ -43,14 +43,25 @@ pub struct Query {
     pub(crate) rows: Vec<Vec<TypedWord>>,
     /// Those that are spelled right. [`Index::know_words`](crate::Index::know_words) finds them.
     pub(crate) known: Vec<KnownWord>,
-    /// Whether other forms of words count, if that was asked for.
-    pub(crate) forms: Option<bool>,
+    /// How much its words mean, if that was asked for.
+    pub(crate) matching: Option<Matching>,
     /// The day on which it was typed.
     today: Option<Date>,
     names: Names,
     understood: Understood,
     /// Whether it is from [`Query::guesses`].
     is_guessing: bool,
+}
+
+/// How much the words of a query mean. Each way finds all that those before it do. A stored search names its way, so
+/// that it keeps its meaning when a new one is added.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Matching {
+    Words,
+    /// Other forms of words count, and small words connect the others.
+    Forms,
+    /// `holiday` and `at home` say where the family was, and a place also finds the photos of its trips.
+    Trips,
 }
 
 /// Everyday words in a query that have a meaning, such as `june 2011` or `5 stars`.
@@ -103,8 +114,8 @@ pub(crate) enum Node {
     PlacePath(String),
     /// A folder on the page *Folders*, with those in it.
     FolderPath(String),
-    /// Says whether other forms of words count in the whole query. It matches every photo.
-    Forms(bool),
+    /// Says how much words mean in the whole query. It matches every photo.
+    Forms(Matching),
     /// "With a date" or "no date". Without forms it matches nothing, because these were only words in versions before
     /// bbfd3aa.
     DatedWithForms(bool),
@@ -241,6 +252,10 @@ pub(crate) enum Flag {
     Easter,
     /// The photo looks like another one. This is computed, not stored in its record.
     Duplicate,
+    /// Taken where the family lived at that time. This is computed too.
+    Home,
+    /// Taken far from there. The index has it only for photos that have the area of a trip.
+    Away,
 }
 
 /// A range of whole numbers.
@@ -263,10 +278,10 @@ impl Query {
         parser::parse(text, Some(today))
     }
 
-    /// The same query, in which other forms of words count unless it has `match:words`.
+    /// The same query, in which words mean all that they can unless it has `match:`.
     pub fn with_forms(self) -> Query {
         Query {
-            forms: self.forms.or(Some(true)),
+            matching: self.matching.or(Some(Matching::Trips)),
             ..self
         }
     }
@@ -278,7 +293,17 @@ impl Query {
 
     /// Whether other forms of words count, and small words connect the others.
     pub fn has_forms(&self) -> bool {
-        self.forms == Some(true)
+        self.matching >= Some(Matching::Forms)
+    }
+
+    pub(crate) fn knows_trips(&self) -> bool {
+        self.matching >= Some(Matching::Trips)
+    }
+
+    /// Whether it asks where the family lives.
+    pub(crate) fn asks_for_homes(&self) -> bool {
+        let asks = |node: &Node| matches!(node, Node::Flag(Flag::Home | Flag::Away));
+        self.root.as_ref().is_some_and(|root| root.any(&asks))
     }
 
     /// Whether it has words that can mean a place.

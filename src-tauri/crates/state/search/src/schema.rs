@@ -13,7 +13,7 @@ use crate::query::Flag;
 use crate::rows;
 
 /// Version of the schema, of [`crate::fold`] and of the ids of areas. An index with another version is rebuilt.
-pub(crate) const FORMAT: u64 = 18 << 32 | kinfolio_places::DATA_VERSION as u64;
+pub(crate) const FORMAT: u64 = 19 << 32 | kinfolio_places::DATA_VERSION as u64;
 
 /// Names of columns.
 pub(crate) const TAKEN: &str = "taken";
@@ -56,6 +56,8 @@ pub(crate) struct Fields {
     pub(crate) folder_path: Field,
     /// See [`crate::place_terms`].
     pub(crate) area: Field,
+    /// The country and the region that its trip has given it, in the same form.
+    pub(crate) trip_area: Field,
     pub(crate) place_path: Field,
     place_leaf: Field,
     /// Names of places that are no areas: those that a person typed, and those of `Naming::Former`.
@@ -124,6 +126,7 @@ impl Fields {
             folders: schema.add_text_field("folders", words.clone()),
             folder_path: schema.add_text_field("folder_path", STRING),
             area: schema.add_text_field("area", STRING),
+            trip_area: schema.add_text_field("trip_area", STRING),
             place_path: schema.add_text_field("place_path", STRING),
             place_leaf: schema.add_text_field(PLACE_LEAF, column.clone()),
             place_words: schema.add_text_field("place_words", words.clone()),
@@ -189,6 +192,8 @@ impl Flag {
             Flag::Square => "square",
             Flag::Panorama => "panorama",
             Flag::Easter => "easter",
+            Flag::Home => "home",
+            Flag::Away => "away",
         }
     }
 }

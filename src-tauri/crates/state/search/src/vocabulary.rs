@@ -31,7 +31,9 @@ impl Vocabulary {
         }
         for segment in searcher.segment_readers() {
             if !self.read.contains(&segment.segment_id()) {
-                for_each_term(segment, fields.area, "", |term| self.places.add(term))?;
+                for field in [fields.area, fields.trip_area] {
+                    for_each_term(segment, field, "", |term| self.places.add(term))?;
+                }
                 for_each_term(segment, fields.described, "", |word| self.forms.add(word))?;
                 self.read.insert(segment.segment_id());
             }

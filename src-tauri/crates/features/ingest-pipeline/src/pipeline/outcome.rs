@@ -66,7 +66,7 @@ pub struct Prepared {
     /// Details from people, in the file and its sidecars. `metadata` already takes their position and date into
     /// account.
     pub described: Described,
-    /// What the receipt says if the file stands for photos that have not arrived with it.
+    /// What the receipt says about a track, or if the file stands for photos that have not arrived with it.
     pub advice: Option<Message>,
     /// The file, if it was not stored.
     pub in_place: Option<FileInPlace>,

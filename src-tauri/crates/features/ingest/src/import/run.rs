@@ -15,7 +15,7 @@ use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::writing::wrong_clock;
 use kinfolio_environment::threads::spawn_streaming;
 use kinfolio_formats::names::escaped_path;
-use kinfolio_ingest_pipeline::messages::ONLINE_ONLY;
+use kinfolio_ingest_pipeline::messages::{ONLINE_ONLY, TRACK_COVERS};
 use kinfolio_ingest_pipeline::{Candidate, ImportError, Outcome, Summary};
 use kinfolio_messages::Message;
 use kinfolio_stores::Cancel;
@@ -23,7 +23,7 @@ use tokio::sync::{mpsc, watch};
 use tokio::time::Instant;
 
 use super::journal::{self, Plan};
-use super::{Job, JobState, WARNED_MAX};
+use super::{Job, JobState, TRACK_NOTES_MAX, WARNED_MAX};
 use crate::admission::{Admission, Verdict, Written};
 use crate::error::IngestError;
 use crate::{Ingest, drawing, messages};
@@ -283,7 +283,10 @@ impl Import<'_> {
             self.undrawn.entry(id).or_insert_with(|| path.clone());
         }
         match verdict {
-            Verdict::New(warnings) => self.warn(&path, &warnings),
+            Verdict::New(mut warnings) => {
+                self.take_notes(&mut warnings);
+                self.warn(&path, &warnings);
+            }
             // The killed process had added it. In the import's result it counts as added.
             Verdict::Duplicate(_) if is_first && self.is_mine(id).await? => {
                 self.admission.written.added.push(id);
@@ -322,6 +325,17 @@ impl Import<'_> {
             job.rejected
                 .push(&self.ingest.layout().scratch(), (path, reason));
         });
+    }
+
+    /// What a track covers is no warning.
+    fn take_notes(&self, said: &mut Vec<Message>) {
+        for note in said.extract_if(.., |one| one.sentence() == TRACK_COVERS.0) {
+            self.change(|job| {
+                if job.notes.len() < TRACK_NOTES_MAX {
+                    job.notes.push(note);
+                }
+            });
+        }
     }
 
     fn warn(&self, path: &str, warnings: &[Message]) {
@@ -395,7 +409,8 @@ impl Import<'_> {
             (job.versions, job.parts, job.other_files) = counts;
             (job.current, job.previews) = (None, None);
             job.ids = ids;
-            job.notes = undefined.into_iter().chain(clock).collect();
+            job.notes.retain(|note| note.sentence() == TRACK_COVERS.0);
+            job.notes.extend(undefined.into_iter().chain(clock));
             match ended {
                 Ok(summary) if summary.cancelled => {
                     job.found = job.processed();

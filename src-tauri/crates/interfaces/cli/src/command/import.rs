@@ -6,7 +6,7 @@ use std::process::ExitCode;
 
 use kinfolio_api_types::check::{CheckBody, ListName};
 use kinfolio_api_types::import::{
-    ImmichSource, ImportBody, ImportJob, ImportRoom, ImportState, Imports, Rejected,
+    ImmichSource, ImportBody, ImportJob, ImportRoom, ImportState, Imports, Note, Rejected,
 };
 use kinfolio_environment::{stderr, stdin};
 use kinfolio_library::import::path_text;
@@ -90,6 +90,9 @@ struct Receipt {
     complete: bool,
     /// Files that were imported although some of their metadata could not be read.
     warned: Vec<Rejected>,
+    /// Messages about the whole import, and what its tracks cover.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    notes: Vec<Note>,
     seconds: f64,
     ids: Vec<String>,
 }
@@ -317,6 +320,7 @@ async fn receipt(api: &Api, job: ImportJob) -> Receipt {
         .await,
         complete: job.state == ImportState::Done && job.rejected_count == 0,
         warned: job.warned,
+        notes: job.notes,
         seconds: job.seconds,
         ids: job.ids,
     }

@@ -40,11 +40,14 @@ pub(crate) async fn run(api: &Api, args: &SearchArgs, output: &Output) -> Result
     warn_if_behind(api).await;
     if args.csv {
         // A list is an export, so it has to ask for what a search finds. An error must point into the query as it was
-        // typed, and a released node knows no `match:`.
-        return match list(api, &format!("match:forms {query}"), args).await {
-            Err(Failure::BadQuery { .. }) => list(api, &query, args).await,
-            listed => listed,
-        };
+        // typed, and a released node does not know all values of `match:`.
+        for matching in ["match:trips", "match:forms"] {
+            match list(api, &format!("{matching} {query}"), args).await {
+                Err(Failure::BadQuery { .. }) => {}
+                listed => return listed,
+            }
+        }
+        return list(api, &query, args).await;
     }
     let limit = args.limit.unwrap_or(LIMIT);
     let mut results = find(api, &query, limit, args.guesses).await?;

@@ -56,8 +56,9 @@ fn guessed(from: GuessedFrom) -> String {
     let source = match from {
         GuessedFrom::Neighbours => "the photos before and after it",
         GuessedFrom::Folder => "the name of a folder",
-        GuessedFrom::Clock => "the error of its camera's clock",
+        GuessedFrom::Clock => "evidence that its file's date was wrong",
         GuessedFrom::Track => "a GPX track",
+        GuessedFrom::TripRegion | GuessedFrom::TripCountry => "its trip",
     };
     format!("guessed from {source}")
 }
@@ -86,7 +87,10 @@ fn describe(photo: &PhotoRecord) -> String {
             format!("{lat:.6}, {lon:.6}{}", guess.unwrap_or_default()),
         ));
     }
-    rows.push(("place", photo.place.clone().unwrap_or_default()));
+    let guess = photo
+        .place_guess
+        .map(|from| format!(" ({})", guessed(from)));
+    rows.push(("place", photo.place.iter().cloned().chain(guess).collect()));
     rows.push(("title", photo.title.clone()));
     rows.push(("caption", photo.caption.clone()));
     rows.push(("tags", photo.tags.join(", ")));

@@ -15,7 +15,7 @@ use crate::output::{Output, bytes, counted, grouped, push_line, safe};
     reason = "they are the flags of a command"
 )]
 pub(crate) struct TidyArgs {
-    /// List all proposals of one card: copies, clutter, clocks, dates, places, folders or trips
+    /// List all proposals of one card: copies, clutter, clocks, dates, places, folders, trips or captions
     #[arg(value_name = "CARD", value_parser = card_named)]
     card: Option<CardName>,
     /// The proposals to accept or dismiss [default: all of the card]
@@ -30,6 +30,9 @@ pub(crate) struct TidyArgs {
     /// Move clutter to the trash instead of the archive
     #[arg(long, requires = "accept", conflicts_with = "dismiss")]
     trash: bool,
+    /// Give the album of one proposal this name
+    #[arg(long, value_name = "NAME", requires = "accept")]
+    name: Option<String>,
     /// Do not ask for confirmation if a link will show more photos
     #[arg(long, requires = "answer")]
     yes: bool,
@@ -65,6 +68,7 @@ pub(crate) async fn run(api: &Api, args: &TidyArgs, output: &Output) -> Result<(
         answer,
         proposals: Some(args.proposals.clone()).filter(|ids| !ids.is_empty()),
         except: Vec::new(),
+        name: args.name.clone(),
     };
     let done = crate::sharing::send(
         api,
@@ -135,6 +139,13 @@ fn effect(card: CardName, proposal: &ProposalBody) -> String {
     } else {
         format!("{first} to {last}")
     };
+    let doubted = |why: String| {
+        if proposal.acceptable {
+            format!("{why}: move to {period}")
+        } else {
+            format!("{why}: set the date with `kinfolio edit`")
+        }
+    };
     match proposal.reason {
         ProposalReason::Copy => {
             format!("in “{title}”: move to the trash, and keep the better photo")
@@ -142,12 +153,22 @@ fn effect(card: CardName, proposal: &ProposalBody) -> String {
         ProposalReason::Screenshot => "screenshots: archive".to_owned(),
         ProposalReason::Document => "documents: archive".to_owned(),
         ProposalReason::Tiny => "tiny pictures: archive".to_owned(),
-        ProposalReason::Forwarded => "forwarded pictures: archive".to_owned(),
-        ProposalReason::ClockReset if proposal.acceptable => {
-            format!("{title} was reset: move to {period}")
+        ProposalReason::Forwarded => "forwarded copies of your photos: archive".to_owned(),
+        ProposalReason::ClockReset => doubted(format!("{title} was reset")),
+        ProposalReason::BeforeCamera => doubted(format!("{title} was not in use yet")),
+        ProposalReason::OutOfOrder => {
+            doubted(format!("{title} has numbered them in another order"))
         }
-        ProposalReason::ClockReset => {
-            format!("{title} was reset: set the date with `kinfolio edit`")
+        ProposalReason::OtherYear if proposal.acceptable => {
+            doubted(format!("{title} had another year than the folder"))
+        }
+        ProposalReason::OtherYear => doubted(format!("“{title}” names another year")),
+        ProposalReason::Scanned => doubted(format!("“{title}” has the dates of scanning")),
+        ProposalReason::FolderName if card == CardName::Clocks => {
+            doubted(format!("“{title}” names another date"))
+        }
+        ProposalReason::Zone => {
+            format!("{period}: give them the time zone of the photos beside them")
         }
         ProposalReason::ClockOff => format!(
             "{title}, {period}: move by {:+} minutes",
@@ -162,5 +183,14 @@ fn effect(card: CardName, proposal: &ProposalBody) -> String {
         ProposalReason::Undated => format!("in “{title}”: set the date with `kinfolio edit`"),
         ProposalReason::NewAlbum => format!("make the album “{title}”"),
         ProposalReason::ExistingAlbum => format!("add to the album “{title}”"),
+        ProposalReason::BusyDay => {
+            format!("make the album “{title}” of a day with many photos; --name names it")
+        }
+        ProposalReason::TripArea => {
+            format!("in the album “{title}”: give them the trip's region or country")
+        }
+        ProposalReason::CameraText => {
+            format!("remove the caption “{title}”, which the camera has written")
+        }
     }
 }

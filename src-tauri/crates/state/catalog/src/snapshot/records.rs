@@ -54,6 +54,11 @@ pub(super) fn record(
         .guessed_position
         .value()
         .filter(|_| given.is_none());
+    let is_typed = !facts.metadata.typed_place.is_empty();
+    let trip_area = guessed
+        .filter(|guess| guess.is_area() && !is_typed)
+        .copied();
+    let guessed = guessed.filter(|guess| !guess.is_area());
     let position = given.unwrap_or(guessed.map(|guess| guess.value));
     let other_folders = row.folders.iter().filter(|other| **other != facts.folder);
     Ok(PhotoFile {
@@ -72,6 +77,7 @@ pub(super) fn record(
         has_date: row.has_date(),
         position_by_hand: annotations.position().is_some(),
         position_guess: guessed.map(|guess| guess.source),
+        trip_area,
         answers: annotations.answers().collect(),
         own_places: OwnPlace::around(places, position),
         title: annotations.title().unwrap_or(&facts.metadata.title).clone(),

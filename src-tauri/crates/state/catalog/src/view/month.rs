@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use kinfolio_edits::ids::FileHash;
+use kinfolio_edits::instant;
 use kinfolio_edits::photo::{MonthCount, TimelineRow};
 use kinfolio_metadata::YearMonth;
 
@@ -16,6 +17,9 @@ use crate::unlisted::{ALL_DAYS, Apart};
 use crate::{CatalogError, tables};
 
 type DayCounts = BTreeMap<Day, u64>;
+
+/// Each page reads all rows of the days that it orders by their instants, so larger days stay in local order.
+const ORDERED_DAY_MAX: usize = 5_000;
 
 /// Methods fail only if the file cannot be read.
 impl View {
@@ -52,6 +56,41 @@ impl View {
         self.page(span, from, limit, true, |apart| self.lists(apart))
     }
 
+    /// The same page, but within each day the photos are in the [order of their instants](instant).
+    pub fn month_by_instant(
+        &self,
+        month: YearMonth,
+        mut from: usize,
+        limit: usize,
+        of_whole_photos: bool,
+    ) -> Result<Vec<TimelineRow>, CatalogError> {
+        let mut rows = Vec::new();
+        for (day, count) in self
+            .days(days_of(month), of_whole_photos)?
+            .into_iter()
+            .rev()
+        {
+            let count = count as usize;
+            let room = limit - rows.len();
+            let page = |from, limit| {
+                self.page(span_of(day), from, limit, of_whole_photos, |apart| {
+                    self.lists(apart)
+                })
+            };
+            if from < count && room > 0 {
+                if count > ORDERED_DAY_MAX {
+                    rows.extend(page(from, room)?);
+                } else {
+                    let mut all = page(0, count)?;
+                    instant::sort_newest_first(&mut all, |row| row.taken_at);
+                    rows.extend(all.into_iter().skip(from).take(room));
+                }
+            }
+            from = from.saturating_sub(count);
+        }
+        Ok(rows)
+    }
+
     /// The numbers of undated photos and of other files, which [`View::only_dated`] leaves out.
     pub fn count_apart(&self, of_whole_photos: bool) -> Result<(u64, u64), CatalogError> {
         let count = |reason| {
@@ -69,7 +108,7 @@ impl View {
         of_whole_photos: bool,
     ) -> Result<Vec<TimelineRow>, CatalogError> {
         let mut rows = Vec::new();
-        for ((month, day), count) in self
+        for (day, count) in self
             .days_apart(Apart::Undated, of_whole_photos)?
             .into_iter()
             .rev()
@@ -77,16 +116,8 @@ impl View {
             let count = count as usize;
             let room = limit - rows.len();
             if from < count && room > 0 {
-                let start =
-                    YearMonth::from_index(month).wall_ms_range().start + i64::from(day) * DAY_MS;
                 let is_undated = |apart| apart == Some(Apart::Undated);
-                rows.extend(self.page(
-                    start..start + DAY_MS,
-                    from,
-                    room,
-                    of_whole_photos,
-                    is_undated,
-                )?);
+                rows.extend(self.page(span_of(day), from, room, of_whole_photos, is_undated)?);
             }
             from = from.saturating_sub(count);
         }
@@ -180,6 +211,12 @@ impl View {
         }
         Ok(rows)
     }
+}
+
+/// The local milliseconds of a day.
+fn span_of((month, day): Day) -> Range<i64> {
+    let start = YearMonth::from_index(month).wall_ms_range().start + i64::from(day) * DAY_MS;
+    start..start + DAY_MS
 }
 
 fn days_of(month: YearMonth) -> Range<Day> {

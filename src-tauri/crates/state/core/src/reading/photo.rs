@@ -63,11 +63,12 @@ pub fn expect_content(view: &View, file: &PhotoFile) -> Result<()> {
     Ok(())
 }
 
-/// The own place, town or landmark where a photo was taken, with its region and country. `None` on the open sea, and if
-/// the position is unknown.
+/// The own place, town or landmark where a photo was taken, with its region and country. Without a position, it is
+/// what a person has typed, or the area of its trip. `None` on the open sea, and if nothing is known.
 pub fn place(photo: &PhotoFile) -> Option<String> {
     let Some(at) = photo.position else {
-        return photo.typed_place().map(str::to_owned);
+        let of_trip = || kinfolio_search::place_of_trip(photo.trip_area?).name(None);
+        return photo.typed_place().map(str::to_owned).or_else(of_trip);
     };
     kinfolio_places::place(at.lat, at.lon).name(photo.own_place())
 }

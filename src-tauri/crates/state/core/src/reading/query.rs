@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use kinfolio_catalog::{Adjustments, FieldType, FileHash, Naming, Part, PhotoFile, View};
-use kinfolio_search::{Named, Query, QueryError, folded};
+use kinfolio_search::{Named, Query, folded};
 
 use crate::copies::safety;
 use crate::error::{LibraryError, Result};
@@ -13,7 +13,7 @@ use crate::{Core, messages};
 
 pub use kinfolio_search::map::ZOOM_MAX;
 pub use kinfolio_search::{
-    Alternative, Cluster, Facets, Meaning, Phrase, PlaceNode, Sort, Understood,
+    Alternative, Cluster, Facets, Meaning, Phrase, PlaceNode, QueryError, Sort, Understood,
 };
 
 /// Most photos on one page.
@@ -330,7 +330,9 @@ async fn read(
 /// Adds what the index does not know.
 async fn resolve(searcher: &Searcher, query: Query, text: &str) -> Result<Query> {
     let query = safety::resolve(searcher, query).await?;
-    let text = text.trim_start_matches("match:forms ");
+    let text = text
+        .trim_start_matches("match:forms ")
+        .trim_start_matches("match:trips ");
     searcher.findings.add_to(query, text).await
 }
 

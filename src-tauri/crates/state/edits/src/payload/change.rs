@@ -122,7 +122,9 @@ impl PhotoChange {
         let is_mixed = self.sets_visibility() && !self.sets_only_visibility();
         let is_proposed =
             self.answer.is_some() || self.guessed_time.is_some() || self.guessed_position.is_some();
+        let has_area = self.guessed_position.is_some_and(|guess| guess.is_area());
         separate
+            .max(has_area.then_some(FeatureLevel::TRIP_AREAS))
             .max(is_proposed.then_some(FeatureLevel::PROPOSALS))
             .max(is_mixed.then_some(FeatureLevel::HIDING))
             .max(adjustments)

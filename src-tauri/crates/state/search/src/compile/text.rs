@@ -188,12 +188,16 @@ impl Compiler<'_> {
             .into_iter()
             .enumerate();
         let tiers = tiers.filter(|&(tier, _)| fits.iter().any(|fits| !fits[tier].is_empty()));
-        let up_to = |tier: usize| {
-            Filter::all(
-                fits.iter()
-                    .map(|fits| any_of(self.fields.area, fits[..=tier].iter().flatten())),
-            )
+        let has_trips = self.has_forms() && self.query.knows_trips();
+        let fields = [
+            Some(self.fields.area),
+            has_trips.then_some(self.fields.trip_area),
+        ];
+        let in_any = |fits: &Fits, tier: usize| {
+            let in_field = |field| any_of(field, fits[..=tier].iter().flatten());
+            Filter::Any(fields.into_iter().flatten().map(in_field).collect())
         };
+        let up_to = |tier| Filter::all(fits.iter().map(|fits| in_any(fits, tier)));
         tiers.map(|(tier, score)| (score, up_to(tier))).collect()
     }
 

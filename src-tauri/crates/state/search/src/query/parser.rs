@@ -356,8 +356,8 @@ impl Parser<'_, '_> {
                 let value = self.value(&text)?;
                 self.count(start)?;
                 let node = value::field(start, &text, &value)?;
-                if let Node::Forms(count) = node {
-                    self.query.forms = Some(count);
+                if let Node::Forms(matching) = node {
+                    self.query.matching = Some(matching);
                 } else if text.eq_ignore_ascii_case("place") && !value.quoted {
                     self.note_word(start, &value.text);
                 }

@@ -4,6 +4,7 @@
 mod lists;
 mod small_words;
 mod units;
+mod whereabouts;
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -77,6 +78,8 @@ pub(super) struct Reader<'a> {
     pub(super) names: &'a Names,
     /// Whether descriptions become `about:`, in place of words that must be in a text.
     pub(super) guesses: bool,
+    /// Whether words about trips and home have their meaning.
+    pub(super) knows_trips: bool,
     pub(super) understood: Understood,
 }
 
@@ -90,6 +93,7 @@ impl Reader<'_> {
         let typed_count = terms.len();
         let removed = lists::remove_both_kinds(&mut terms, phrases);
         lists::share_years(&mut terms, phrases);
+        let has_whereabouts = self.knows_trips && self.read_whereabouts(&mut terms, phrases);
         let units = self.units(&terms, phrases);
         let asks_nothing = units
             .iter()
@@ -107,7 +111,7 @@ impl Reader<'_> {
         );
         if self.guesses && self.understood.descriptions.len() > described_before {
             sentence
-        } else if !asks_nothing && (has_small_words || has_endings) {
+        } else if !asks_nothing && (has_small_words || has_endings || has_whereabouts) {
             Node::Or(vec![literal, sentence])
         } else {
             literal

@@ -24,9 +24,16 @@ impl Query {
         let reader = Reader {
             names: &self.names,
             guesses,
+            knows_trips: self.knows_trips(),
             understood: Understood::default(),
         };
         parser::parse_with(text, self.today, Some(reader)).ok()
+    }
+
+    /// Whether the query's `text` may ask where the family lives, with a field or with everyday words.
+    pub fn may_ask_for_homes(&self, text: &str) -> bool {
+        let read = self.clone().understanding(text, Names::new());
+        read.asks_for_homes()
     }
 
     /// How its words were understood by [`Index::know_words`](crate::Index::know_words).

@@ -7,8 +7,8 @@ use kinfolio_messages::MessageText;
 
 use super::parser::{Value, in_each_spelling, shown, words, wrong};
 use super::{
-    FieldCondition, FieldValueKind, Flag, Label, Node, NumberField, Numbers, Own, QueryError,
-    TextField, Words, amount, messages, taken,
+    FieldCondition, FieldValueKind, Flag, Label, Matching, Node, NumberField, Numbers, Own,
+    QueryError, TextField, Words, amount, messages, taken,
 };
 use crate::fold;
 use crate::geo::{Circle, Rectangle};
@@ -37,8 +37,9 @@ pub(super) fn field(start: usize, name: &str, value: &Value) -> Result<Node, Que
         "folder" => |value: &Value| within(TextField::Folder, value),
         "path" => |value: &Value| Ok(Node::FolderPath(value.text.trim_matches('/').to_owned())),
         "match" => |value: &Value| match value.text.to_ascii_lowercase().as_str() {
-            "forms" => Ok(Node::Forms(true)),
-            "words" => Ok(Node::Forms(false)),
+            "trips" => Ok(Node::Forms(Matching::Trips)),
+            "forms" => Ok(Node::Forms(Matching::Forms)),
+            "words" => Ok(Node::Forms(Matching::Words)),
             _ => Err(wrong(value.at, messages::MATCH)),
         },
         "place" if value.text.starts_with('/') => {
@@ -217,6 +218,8 @@ fn is(value: &Value) -> Result<Node, QueryError> {
         "file" => Ok(Node::Flag(Flag::OtherFile)),
         "video" => Ok(Node::Flag(Flag::Video)),
         "duplicate" => Ok(Node::Flag(Flag::Duplicate)),
+        "home" => Ok(Node::Flag(Flag::Home)),
+        "away" => Ok(Node::Flag(Flag::Away)),
         "portrait" => Ok(Node::Flag(Flag::Portrait)),
         "landscape" => Ok(Node::Flag(Flag::Landscape)),
         "square" => Ok(Node::Flag(Flag::Square)),

@@ -30,6 +30,10 @@ impl Fields {
         if let Some(position) = photo.position {
             self.add_place(&mut document, photo, position, naming, cache);
         }
+        let on_trip = photo.trip_area.map(place_terms::of_trip);
+        for area in on_trip.iter().flat_map(|place| &place.areas) {
+            document.add_text(self.trip_area, area.id.to_string());
+        }
         if is_part {
             document.add_text(self.flag, PART);
         }
@@ -240,6 +244,7 @@ fn flags(photo: &PhotoFile) -> impl Iterator<Item = Flag> {
         (Flag::Archived, photo.archived),
         (Flag::Gps, photo.position.is_some()),
         (Flag::Date, photo.has_date),
+        (Flag::Away, photo.trip_area.is_some()),
         (Flag::OtherFile, photo.metadata.kind == Kind::File),
         (Flag::Caption, !photo.caption.is_empty()),
         (Flag::Conflict, !photo.conflicts.is_empty()),

@@ -43,6 +43,8 @@ fn source_to_wire(source: GuessSource) -> proto::GuessSource {
         GuessSource::Folder => proto::GuessSource::Folder,
         GuessSource::Clock => proto::GuessSource::Clock,
         GuessSource::Track => proto::GuessSource::Track,
+        GuessSource::TripRegion => proto::GuessSource::TripRegion,
+        GuessSource::TripCountry => proto::GuessSource::TripCountry,
     }
 }
 
@@ -52,5 +54,7 @@ fn source_from_wire(source: i32) -> Result<GuessSource, DecodeError> {
         proto::GuessSource::Folder => GuessSource::Folder,
         proto::GuessSource::Clock => GuessSource::Clock,
         proto::GuessSource::Track => GuessSource::Track,
+        proto::GuessSource::TripRegion => GuessSource::TripRegion,
+        proto::GuessSource::TripCountry => GuessSource::TripCountry,
     })
 }

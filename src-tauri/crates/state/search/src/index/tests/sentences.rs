@@ -1,6 +1,8 @@
 //! Tests of searches that are sentences.
 
-use kinfolio_catalog::{FileHash, Kind, PhotoAdded, PhotoChange};
+use kinfolio_catalog::{
+    FeatureLevel, FileHash, Guess, GuessSource, Kind, LibraryEdit, PhotoAdded, PhotoChange,
+};
 
 use super::library::{Library, at, photo, tags};
 use crate::query::{Asked, Meaning, Query, Sort};
@@ -62,6 +64,7 @@ fn found(library: &Library, query: &Query) -> String {
     let photos = view.photos(&page.ids).unwrap();
     let mut names: Vec<_> = photos.iter().map(|photo| &photo.name[..1]).collect();
     names.sort_unstable();
+    names.dedup();
     names.join(" ")
 }
 
@@ -78,24 +81,96 @@ fn guesses(query: &Query, text: &str, fitting: &[FileHash], exact: Vec<FileHash>
         .map(|()| guesses.except(exact))
 }
 
+/// The same photos, of a family that lives in Hamburg, with those of its trips. The names of the photos at home begin
+/// with `h`.
+fn with_trips() -> (Library, Vec<FileHash>) {
+    let at_home = (0..60).map(|n| {
+        let mut added = photo(
+            &format!("h{n}"),
+            &format!(
+                "{}-{:02}-{:02}",
+                2018 + n / 24,
+                n / 2 % 12 + 1,
+                2 + n % 2 * 18
+            ),
+        );
+        added.metadata.position = at(53.56, 10.0);
+        added
+    });
+    let trips = [
+        ("i", "2019-04-10", at(43.77, 11.25), &["Anna"][..]),
+        ("j", "2019-04-11", None, &[]),
+        ("k", "2020-08-10", at(35.51, 24.02), &["Ben"]),
+        ("l", "2020-08-11", None, &["Anna"]),
+    ];
+    let trips = trips.map(|(name, taken, position, people)| {
+        let mut added = photo(name, taken);
+        (added.metadata.position, added.people) = (position, tags(people));
+        added
+    });
+    let all = Vec::from_iter(photos().into_iter().chain(at_home).chain(trips.clone()));
+    let ids = all.iter().map(|one| one.id).collect();
+    let mut library = Library::of(all);
+    library.edit([LibraryEdit::Supports(FeatureLevel::NEWEST)]);
+    for (pair, source) in trips
+        .chunks(2)
+        .zip([GuessSource::TripCountry, GuessSource::TripRegion])
+    {
+        let change = PhotoChange {
+            guessed_position: pair[0]
+                .metadata
+                .position
+                .map(|value| Guess { value, source }),
+            ..PhotoChange::default()
+        };
+        library.change(&[pair[1].id], change);
+    }
+    (library, ids)
+}
+
 #[test]
 fn sentences_find_what_they_say_and_describe_the_rest() {
-    let library = Library::of(photos());
+    let table = include_str!("typed-sentences.tsv");
+    let (plain, of_trips) = table.split_once("# Trips and home").unwrap();
     let all = Vec::from_iter(photos().iter().map(|one| one.id));
-    let table = include_str!("typed-sentences.tsv").lines();
+    check_table(plain, 100, &Library::of(photos()), &all);
+    let (library, all) = with_trips();
+    check_table(of_trips.split_once('\n').unwrap().1, 40, &library, &all);
+}
+
+#[test]
+fn stored_searches_know_neither_trips_nor_home_unless_they_say_so() {
+    let (library, _) = with_trips();
+    library.finds(&[
+        ("Italy", "i"),
+        ("place:crete", "k"),
+        ("match:forms Italy", "i"),
+        ("match:forms trip to Italy", ""),
+        ("match:forms Ben at home", ""),
+        ("match:forms Urlaub", "g"),
+        ("match:trips trip to Italy", "i j"),
+        ("match:trips place:crete", "k l"),
+        ("match:trips place:crete has:gps", "k"),
+        ("is:home person:Anna", "a b"),
+        ("is:away taken:2020", "k l"),
+    ]);
+}
+
+#[track_caller]
+fn check_table(table: &str, rows_min: usize, library: &Library, all: &[FileHash]) {
     let table: Vec<_> = table
+        .lines()
         .filter(|row| !row.is_empty() && !row.starts_with('#'))
         .collect();
-    assert!(table.len() >= 100);
+    assert!(table.len() >= rows_min);
     let wrong = table.iter().filter_map(|row| {
         let text = row.split('\t').next().unwrap();
         let query = library.sentence(text);
-        let among =
-            guesses(&query, text, &all, Vec::new()).map(|guesses| found(&library, &guesses));
+        let among = guesses(&query, text, all, Vec::new()).map(|guesses| found(library, &guesses));
         let described = query.understood().descriptions.join("; ");
         let own = [
             text,
-            &found(&library, &query),
+            &found(library, &query),
             &described,
             &among.unwrap_or_default(),
         ]

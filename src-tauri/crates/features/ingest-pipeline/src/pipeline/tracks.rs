@@ -1,0 +1,33 @@
+//! What the receipt says about a GPX file.
+
+use std::path::Path;
+
+use kinfolio_common::limits::TRACK_BYTES_MAX;
+use kinfolio_formats::gpx;
+use kinfolio_messages::Message;
+
+use crate::messages;
+
+/// The time that its tracks cover, or why they give no places.
+pub(super) fn advice(path: &Path, name: &str) -> Option<Message> {
+    if path.metadata().ok()?.len() > TRACK_BYTES_MAX {
+        return Some(messages::TRACK_TOO_LARGE.with("max", TRACK_BYTES_MAX >> 20));
+    }
+    let tracks = gpx::read(&std::fs::read(path).ok()?);
+    let times = || {
+        let points = tracks.iter().flat_map(|track| &track.points);
+        points.filter_map(|point| jiff::Timestamp::from_millisecond(point.unix_ms).ok())
+    };
+    let Some((first, last)) = times().min().zip(times().max()) else {
+        return Some(messages::TRACK_WITHOUT_TIMES.into());
+    };
+    let [first, last] = [first, last].map(|time| time.strftime("%Y-%m-%d %H:%M").to_string());
+    let message = if tracks.iter().any(|track| track.lacks_zone) {
+        messages::TRACK_WITHOUT_ZONE.with("first", first)
+    } else {
+        messages::TRACK_COVERS
+            .with("name", name)
+            .with("first", first)
+    };
+    Some(message.with("last", last))
+}

@@ -1,0 +1,83 @@
+//! Which photos without a position were taken on a trip, and what their camera's clock showed there.
+//!
+//! A phone that usually records positions was where those say. For any other camera the evidence is, from strong to
+//! weak: its offset from UTC, the folder of its photos, the moments that it shares with the travellers or with those at
+//! home, the hours of its photos, and with whose phone it is usually used.
+
+mod clock;
+mod habits;
+mod setting;
+
+use std::collections::HashMap;
+
+use kinfolio_catalog::{FileHash, Precision, WallTime};
+use kinfolio_search::homes::Homes;
+
+use super::fix::{self, Fix};
+use super::trips::Trip;
+use crate::shot::{DAY_MS, Shot, during, grouped};
+use habits::Habits;
+use setting::Setting;
+
+/// A trip can have begun this long before its first fix, and have ended this long after its last one.
+const MARGIN_MS: i64 = 14 * DAY_MS;
+
+/// A photo on a trip.
+pub(super) struct Presence {
+    pub(super) trip: usize,
+    /// How much speaks for this trip; 0 if only nothing speaks against it.
+    weight: usize,
+    /// Whether it is safe to tell its place from that of the travellers.
+    pub(super) can_be_placed: bool,
+    /// Its local time, if its file has another one.
+    pub(super) corrected: Option<WallTime>,
+}
+
+impl Presence {
+    pub(super) fn is_sure(&self) -> bool {
+        self.weight > 0
+    }
+}
+
+/// `zoned` has the local times of files that record no zone.
+pub(super) fn on_trips<'s>(
+    shots: &[&'s Shot],
+    fixes: &[Fix<'s>],
+    trips: &[Trip<'s>],
+    homes: &Homes,
+    zoned: &HashMap<FileHash, WallTime>,
+) -> HashMap<FileHash, Presence> {
+    let habits = Habits::of(shots);
+    let is_open = |shot: &&Shot| shot.position.is_none() && shot.is_from_camera();
+    let open = Vec::from_iter(shots.iter().copied().filter(is_open));
+    let mut along = HashMap::<FileHash, Presence>::new();
+    for (number, trip) in trips.iter().enumerate() {
+        let span = trip.span().start - MARGIN_MS..trip.span().end + MARGIN_MS;
+        let setting = Setting::new(
+            number,
+            trip,
+            fix::during(fixes, span.clone()),
+            homes,
+            &habits,
+        );
+        let is_dated = |shot: &&Shot| shot.is_known_to(Precision::Day);
+        let dated = during(&open, span).iter().copied().filter(is_dated);
+        let others = setting
+            .in_its_folders()
+            .filter(|shot| is_open(shot) && !is_dated(shot));
+        let cameras = grouped(dated.chain(others).map(|shot| (&shot.camera, shot)));
+        for (id, found) in cameras
+            .into_values()
+            .flat_map(|own| setting.of_camera(own, zoned))
+        {
+            match along.get_mut(&id) {
+                Some(known) if known.weight > found.weight => {}
+                Some(known) if known.weight == found.weight => {
+                    (known.weight, known.can_be_placed, known.corrected) = (0, false, None);
+                }
+                _ => drop(along.insert(id, found)),
+            }
+        }
+    }
+    along
+}
