@@ -141,7 +141,11 @@ fn a_link_does_not_follow_what_is_learned_about_trips_and_home_without_asking() 
             &json!({ "search": query }),
         )
     };
-    for query in ["-is:home", "match:trips holiday in Germany"] {
+    for query in [
+        "-is:home",
+        "match:trips holiday in Germany",
+        "match:trips trip to Germany",
+    ] {
         search(query).is_problem(400, "bad_query");
     }
     let _ = search("match:trips place:Italy").is(200);

@@ -80,6 +80,8 @@ pub(super) struct Reader<'a> {
     pub(super) guesses: bool,
     /// Whether words about trips and home have their meaning.
     pub(super) knows_trips: bool,
+    /// Whether words about trips are read as they are beside the name of a place.
+    pub(super) assumes_place: bool,
     pub(super) understood: Understood,
 }
 

@@ -22,18 +22,34 @@ impl Query {
 
     fn read(&self, text: &str, guesses: bool) -> Option<Query> {
         let reader = Reader {
-            names: &self.names,
             guesses,
-            knows_trips: self.knows_trips(),
-            understood: Understood::default(),
+            ..self.reader()
         };
         parser::parse_with(text, self.today, Some(reader)).ok()
     }
 
-    /// Whether the query's `text` may ask where the family lives, with a field or with everyday words.
+    fn reader(&self) -> Reader<'_> {
+        Reader {
+            names: &self.names,
+            guesses: false,
+            knows_trips: self.knows_trips(),
+            assumes_place: false,
+            understood: Understood::default(),
+        }
+    }
+
+    /// Whether the query's `text` may ask where the family lives, with a field or with everyday words. Any of its words
+    /// may become the name of a place with a later photo.
     pub fn may_ask_for_homes(&self, text: &str) -> bool {
-        let read = self.clone().understanding(text, Names::new());
-        read.asks_for_homes()
+        let asks_when = |assumes_place| {
+            let reader = Reader {
+                assumes_place,
+                ..self.reader()
+            };
+            parser::parse_with(text, self.today, Some(reader))
+                .is_ok_and(|read| read.asks_for_homes())
+        };
+        self.asks_for_homes() || asks_when(false) || asks_when(true)
     }
 
     /// How its words were understood by [`Index::know_words`](crate::Index::know_words).

@@ -11,6 +11,7 @@ const TRIPS: &str = "trip trips holiday holidays vacation vacations travel trave
     reisefotos familienurlaub kurzurlaub kurztrip stadtereise rundreise";
 const SUMMER_TRIPS: &str = "sommerurlaub sommerferien";
 const WINTER_TRIPS: &str = "winterurlaub winterferien skiurlaub";
+const AUTUMN_TRIPS: &str = "herbsturlaub herbstferien";
 /// These can lead to the next village.
 const OUTINGS: &str = "outing visit excursion ausflug ausfluge tagesausflug besuch";
 /// Before a word for a trip, these add nothing.
@@ -38,7 +39,7 @@ impl Reader<'_> {
             self.name(term)
                 .is_some_and(|(_, name)| name.of == Named::Place)
         };
-        let names_place = terms.iter().any(is_place);
+        let names_place = self.assumes_place || terms.iter().any(is_place);
         let words = Vec::from_iter(terms.iter().map(|term| fold::tokens(&term.text).concat()));
         let word = |at: Option<usize>| at.and_then(|at| words.get(at)).map_or("", String::as_str);
         let meanings = terms.iter().enumerate().map(|(at, term)| {
@@ -87,6 +88,7 @@ fn meaning([earlier, previous, word, next]: [&str; 4], names_place: bool) -> Opt
     let away = |[far, named]: [&'static str; 2]| Says::Term(if names_place { named } else { far });
     Some(match (previous, word, next) {
         ("from", "home", _) if earlier == "away" => Says::Nothing,
+        (_, "bei", "uns") | ("bei", "uns", _) => Says::Nothing,
         ("at" | "back" | "our" | "my", "home", _)
         | ("", "home", "")
         | ("zu", "hause", _)
@@ -100,6 +102,7 @@ fn meaning([earlier, previous, word, next]: [&str; 4], names_place: bool) -> Opt
         (_, "trip" | "trips", "to") if !names_place => return None,
         _ if is_trip(word) => away(["is:away", "-is:home"]),
         _ if is_among(SUMMER_TRIPS, word) => away(["is:away day:06..09", "-is:home day:06..09"]),
+        _ if is_among(AUTUMN_TRIPS, word) => away(["is:away day:09..11", "-is:home day:09..11"]),
         _ if is_among(WINTER_TRIPS, word) => away(["is:away day:12..03", "-is:home day:12..03"]),
         _ => return None,
     })
