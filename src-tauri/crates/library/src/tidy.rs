@@ -159,7 +159,7 @@ impl Plan {
                 Step::Date(guess) => change.guessed_time = Some(guess),
                 Step::Place(guess) => change.guessed_position = Some(guess),
                 Step::Album(area) => {
-                    (change.add_albums, change.guessed_position) = (vec![album.clone()], area)
+                    (change.add_albums, change.guessed_position) = (vec![album.clone()], area);
                 }
                 Step::RemoveCaption => change.caption = Some(String::new()),
             }

@@ -13,6 +13,9 @@ use crate::shot::{Shot, grouped};
 const PHOTOS_MIN: usize = 10;
 const DAYS_MIN: usize = 5;
 
+/// A longer text is a person's, unless it is all in capitals.
+const WORDS_MAX: usize = 3;
+
 pub(crate) fn propose(shots: &[&Shot]) -> Vec<Proposal> {
     let topic = Card::Captions.topic("");
     let captioned = shots
@@ -22,7 +25,9 @@ pub(crate) fn propose(shots: &[&Shot]) -> Vec<Proposal> {
     let mut proposals = Vec::new();
     for ((text, camera), mut own) in grouped(captioned) {
         // A person gives one caption to the photos of an occasion, and not to nearly all that a camera ever took.
+        let is_sentence = text.split(' ').count() > WORDS_MAX && text.contains(char::is_lowercase);
         let is_everywhere = !camera.is_empty()
+            && !is_sentence
             && own.len() >= PHOTOS_MIN
             && own.chunk_by(|one, next| one.day() == next.day()).count() >= DAYS_MIN
             && own[own.len() - 1].day() - own[0].day() > OCCASION_DAYS

@@ -4,10 +4,11 @@
 use std::collections::{HashMap, HashSet};
 
 use jiff::ToSpan;
-use kinfolio_catalog::{FileHash, Guess, GuessSource, Precision, WallTime};
+use kinfolio_catalog::{FileHash, Guess, GuessSource, Precision, TakenSource, WallTime};
 use kinfolio_search::calendar::date_of;
 
 use crate::dates;
+use crate::devices::Device;
 use crate::doubts::{Doubt, Evidence, Sequence};
 use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{DAY_MS, Shot, YEAR_MS, grouped};
@@ -15,6 +16,9 @@ use crate::whereabouts::Whereabouts;
 
 /// Comparing a run with the whole library takes long, so only this many are, the largest first.
 const SEARCHED_EVERYWHERE_MAX: usize = 10;
+
+/// A trip can last this much longer than the month in the name of its folder.
+const OVERHANG_MS: i64 = 21 * DAY_MS;
 
 /// `trusted` are all other photos, and `evidence` has only those.
 pub(crate) fn of_doubts(
@@ -67,8 +71,14 @@ fn shift_into_named(run: &[&Shot], evidence: &Evidence<'_>) -> Option<i64> {
             .duration_since(day)
             .as_secs()
             * 1000;
+        // In "Born 2015-06", the photos from the second birthday on would begin in the right month too.
+        let near = named.possible_ms().start..named.possible_ms().end + OVERHANG_MS;
+        let mut in_folder = run
+            .iter()
+            .filter(|shot| shot.folder() == run[start].folder());
         let fits = named.precision <= Precision::Month
-            && named.possible_ms().contains(&(run[start].ms() + shift_ms));
+            && named.possible_ms().contains(&(run[start].ms() + shift_ms))
+            && in_folder.all(|shot| near.contains(&(shot.ms() + shift_ms)));
         // A reset clock shows January in any case.
         (fits && years != 0 && day.month() > 1).then_some(shift_ms)
     };
@@ -159,7 +169,10 @@ fn estimate(
         .filter(differs)
         .min_by_key(|date| (date.precision, date.wall_ms));
     if reason == Reason::Scanned {
-        return named;
+        // Only its folder speaks against the capture time of a file that names no device, as in "Class of 1998".
+        let may_be_right =
+            shot.device != Device::Scanner && shot.source == Some(TakenSource::ExifOriginal);
+        return named.filter(|_| !may_be_right);
     }
     let between = match (&sequence.before(shot)[..], &sequence.after(shot)[..]) {
         ([before], [after]) => dates::common_period(before, after),

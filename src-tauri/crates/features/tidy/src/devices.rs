@@ -3,13 +3,16 @@
 use kinfolio_catalog::{Metadata, PhotoFile};
 
 /// In lower case, as all of these. The name of a camera begins with one of them.
-const PHONES: &str = "apple, iphone, ipad, google, pixel, samsung sm-, samsung gt-, samsung galaxy, sm-, huawei, honor, \
-    xiaomi, redmi, poco, oneplus, oppo, vivo, realme, motorola, nokia, hmd, lg, htc, fairphone, nothing, asus, zte";
+const PHONES: &str = "apple, iphone, ipad, google, pixel, samsung sm-, samsung gt-, samsung galaxy, sm-, huawei, \
+    honor, xiaomi, redmi, poco, oneplus, oppo, vivo, realme, motorola, nokia, hmd, lg, htc, fairphone, nothing, asus, \
+    zte";
 
-/// Parts of the names of scanners, of printers that scan, and of their programs.
-const SCANNERS: &str = "scan, perfection, fastfoto, opticfilm, plustek, reflecta, digitdia, noritsu, frontier, \
+/// Words in the names of scanners, of printers that scan, and of their programs begin with one of these, unless they
+/// have "scan" in them.
+const SCANNERS: &str = "perfection, fastfoto, opticfilm, plustek, reflecta, digitdia, noritsu, frontier, \
     sp-3000, silverfast, nikon ls-, pixma, canon mg, canon mp, canon mx, canon ts, canon tr, lide, officejet, deskjet, \
-    laserjet, hp envy, brother mfc, brother dcp, epson xp-, epson et-, epson wf-, epson gt-, workforce, expression";
+    laserjet, hp envy, brother mfc, brother dcp, epson xp-, epson et-, epson wf-, epson gt-, workforce, \
+    epson expression";
 
 /// Words in the names of files and folders with scans.
 const SCANS: &str = "scan scans scanned gescannt eingescannt dia dias slides negatives negative";
@@ -29,7 +32,13 @@ impl Device {
         let metadata = &photo.metadata;
         let camera = metadata.camera_name().to_lowercase();
         let software = tag(metadata, "Software").to_lowercase();
-        let is_scanner = |name: &str| SCANNERS.split(", ").any(|part| name.contains(part));
+        let is_scanner = |name: &str| {
+            let begins_word = |start| {
+                name.match_indices(start)
+                    .any(|(at, _)| !name[..at].ends_with(char::is_alphabetic))
+            };
+            !name.is_empty() && (name.contains("scan") || SCANNERS.split(", ").any(begins_word))
+        };
         let says_scan = |text: &String| {
             let text = text.to_lowercase();
             let mut words = text.split(|letter: char| !letter.is_alphabetic());
@@ -39,13 +48,14 @@ impl Device {
         let may_be_scan =
             metadata.exposure.exposure_time_s.is_none() && metadata.position.is_none();
         let is_phone = PHONES.split(", ").any(|start| camera.starts_with(start));
+        if is_phone {
+            return Self::Phone;
+        }
         let is_scan = is_scanner(&camera)
-            || is_scanner(&software)
-            || may_be_scan && !is_phone && (says_scan(&photo.name) || says_scan(&photo.folder));
+            || is_scanner(&software) && metadata.position.is_none()
+            || may_be_scan && (says_scan(&photo.name) || says_scan(&photo.folder));
         if is_scan && photo.is_picture() && !is_dated_by_program(metadata) {
             Self::Scanner
-        } else if is_phone {
-            Self::Phone
         } else {
             Self::Other
         }

@@ -69,6 +69,7 @@ pub(crate) fn propose(
     doubted: &HashSet<FileHash>,
     albums: &Albums<'_>,
 ) -> Vec<Proposal> {
+    let is_dated = |shot: &Shot| shot.is_known_to(Precision::Month) && !doubted.contains(&shot.id);
     let by_folder = grouped(
         shots
             .iter()
@@ -76,15 +77,23 @@ pub(crate) fn propose(
     );
     let named = by_folder.into_iter().filter_map(|(folder, shots)| {
         let named = nearest_meaningful(folder)?;
-        Some(((named, named == folder, album_name(named, folder)), shots))
+        let dated = shots.iter().filter(|shot| is_dated(shot));
+        let years = HashSet::from_iter(dated.map(|shot| date_of(shot.ms()).year()));
+        Some((
+            (named, named == folder, album_name(named, folder, &years)),
+            shots,
+        ))
     });
     let occasions = grouped(named)
         .into_iter()
         .filter_map(|((path, is_direct, name), shots)| {
             let shots = shots.concat();
-            let is_dated =
-                |shot: &&&Shot| shot.is_known_to(Precision::Month) && !doubted.contains(&shot.id);
-            let days = || shots.iter().filter(is_dated).map(|shot| shot.day());
+            let days = || {
+                shots
+                    .iter()
+                    .filter(|shot| is_dated(shot))
+                    .map(|shot| shot.day())
+            };
             let days = days()
                 .min()
                 .zip(days().max())
@@ -127,10 +136,13 @@ fn nearest_meaningful(mut path: &str) -> Option<&str> {
 }
 
 /// The name of the folder `named` with the year in the whole path: `2021/Italy` and `Italy/2021` are "Italy 2021".
-fn album_name(named: &str, path: &str) -> String {
+/// The year is left out if the photos are from other `years`, as in `Emma 2015/Zoo`.
+fn album_name(named: &str, path: &str, years: &HashSet<i16>) -> String {
     let name = named.rsplit('/').next().unwrap_or(named).replace('_', " ");
     let date = folder_name::date(named, now_ms()).or_else(|| folder_name::date(path, now_ms()));
-    match date.map(|date| date.month().year.to_string()) {
+    let year = date.map(|date| date_of(date.wall_ms).year());
+    let fits = |year: &i16| years.is_empty() || years.iter().any(|own| own.abs_diff(*year) <= 1);
+    match year.filter(fits).map(|year| year.to_string()) {
         Some(year) if !name.contains(&year) => format!("{name} {year}"),
         _ => name,
     }

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use kinfolio_catalog::{FileHash, Guess, GuessSource, Position, Precision};
+use kinfolio_catalog::{FileHash, Guess, GuessSource, Position, Precision, WallTime};
 use kinfolio_search::homes::km;
 
 use crate::devices::Device;
@@ -83,7 +83,7 @@ fn on_tracks(
         let track = local.as_ref().unwrap_or(track);
         for shot in during(shots, track.reach()) {
             let corrected = whereabouts.corrected_time(shot);
-            let unix_ms = corrected.map_or_else(|| track.instant_of(shot), |time| time.unix_ms());
+            let unix_ms = corrected.map_or_else(|| track.instant_of(shot), WallTime::unix_ms);
             let is_elsewhere = is_in_other_zone(shot, track.offset_at(unix_ms));
             let position = track.position_at(unix_ms).filter(|_| !is_elsewhere);
             if let Some(position) =

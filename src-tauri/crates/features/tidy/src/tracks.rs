@@ -12,7 +12,7 @@ use crate::whereabouts::{Fix, fixes_during};
 /// plane, in a train or a tunnel, on a walk, and during a rest in which the device recorded nothing.
 const BETWEEN_MAX: [(i64, f64); 4] = [
     (2 * MINUTE_MS, 35.0),
-    (15 * MINUTE_MS, 15.0),
+    (15 * MINUTE_MS, 25.0),
     (HOUR_MS, 2.0),
     (6 * HOUR_MS, 0.5),
 ];

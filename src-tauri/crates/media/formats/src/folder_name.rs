@@ -24,7 +24,8 @@ const FILLERS: &str = "dcim new neu neuer neue folder ordner untitled unbenannt 
     part teil roll card archive archiv inbox sent private users user home google albums alben family familie email \
     mail avchd bdmv stream clip drive box boxes shoebox tray envelope batch set volume vol kasten karton kiste \
     schachtel schuhkarton magazin umschlag stapel film rolle album slides dia dias negatives negative prints abzüge \
-    dvd disc signal received empfangen gesendet shared share quick saved attachments anhänge various";
+    dvd disc signal received empfangen gesendet shared share quick saved attachments anhänge various best beste \
+    selection auswahl highlights favorites favourites favoriten";
 
 /// A year beside one of these may be when the prints were scanned.
 const SCANS: [&str; 5] = ["scan", "scans", "scanning", "digitised", "digitalisiert"];
@@ -194,7 +195,7 @@ fn date_at(words: &[&str], at: usize) -> Option<Named> {
     let is_model = (1..4).contains(&(words[at].len() - digits.len()));
     let is_number = [
         "x", "no", "nr", "room", "route", "top", "img", "dsc", "flight", "before", "vor", "bis",
-        "until",
+        "until", "since", "seit", "ab", "born", "geb", "geboren",
     ]
     .contains(&beside(-1))
         || beside(1) == "x";
@@ -322,7 +323,7 @@ mod tests {
     fn other_numbers_are_no_dates() {
         let paths = "Route 66|Canon 2000D|1080p|1920x1080|1920 x 1080|Nikon 2000|D2000|Backup 2019|1990-1995|1980s|\
             Blade Runner 2049|100APPLE|19991399|07|２００４|199813|School year 2004-05|Winter 2011-12|2012-13|\
-            Scans 2021";
+            Scans 2021|Fotos ab 2010|Emma (geb. 2015)";
         for path in paths.split('|') {
             assert_eq!(known(path), None, "{path}");
         }

@@ -95,7 +95,8 @@ fn position_of(point: &BytesStart<'_>) -> Option<Position> {
         let attribute = point.try_get_attribute(name).ok()??;
         attribute.value.trim().parse().ok()
     };
-    Position::new(degrees("lat")?, degrees("lon")?)
+    // Some devices write 0, 0 while they have no fix.
+    Position::new(degrees("lat")?, degrees("lon")?).filter(|at| at.lat != 0.0 || at.lon != 0.0)
 }
 
 #[cfg(test)]
@@ -121,6 +122,7 @@ mod tests {
     fn a_track_that_is_cut_gives_its_valid_points() {
         let text = r#"<gpx><metadata><time>2020-01-01T00:00:00Z</time></metadata><trk><trkseg>
             <trkpt lat="95" lon="0"><time>1970-01-01T00:00:00Z</time></trkpt>
+            <trkpt lat="0" lon="0"><time>1970-01-01T00:00:30Z</time></trkpt>
             <trkpt lon="24.02" lat="35.51"><ele>3</ele> <time>1970-01-01T00:01:00.000Z</time></trkpt><trkpt lat="#;
         let expected = Point {
             unix_ms: 60_000,

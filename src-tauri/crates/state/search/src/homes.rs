@@ -96,9 +96,11 @@ impl Homes {
         let homes_in = |week: i64| {
             let mut found = SPANS.iter().map(|&span| {
                 let sides = [week - span..week + 1, week..week + span + 1];
-                let homes = BTreeSet::from_iter(
+                let mut homes = BTreeSet::from_iter(
                     sides.into_iter().flat_map(|side| lived_at(&visited, side)),
                 );
+                // In the middle of its season, a second home has too few weeks on either side.
+                homes.extend(lived_at(&visited, week - span / 2..week + span / 2 + 1).get(1));
                 // In a library of a few months, neither side is long enough by itself.
                 let of_both =
                     || BTreeSet::from_iter(lived_at(&visited, week - span..week + span + 1));

@@ -1,4 +1,5 @@
-//! Finds the photos that a camera took after it had lost its clock. It then begins at midnight on some 1 January.
+//! Finds the photos that a camera took after it had lost its clock. It then begins at midnight on some 1 January, or
+//! at noon.
 
 use std::collections::HashSet;
 
@@ -8,10 +9,13 @@ use kinfolio_formats::taken::is_near_factory_date;
 use super::Evidence;
 use super::order::Sequence;
 use crate::devices::Device;
-use crate::shot::{DAY_MS, HOUR_MS, Shot, YEAR_MS, during};
+use crate::shot::{DAY_MS, HOUR_MS, MINUTE_MS, Shot, YEAR_MS, during};
 
 /// The first photo after a reset is taken within this time, and so are those of a New Year's party.
 const NIGHT_MS: i64 = 6 * HOUR_MS;
+
+/// Many real photos are from the afternoon, so a run that begins at noon must do so within this time.
+const NOON_MS: i64 = 10 * MINUTE_MS;
 
 /// After a longer pause, the clock has probably been set.
 const PAUSE_MS: i64 = 200 * DAY_MS;
@@ -21,7 +25,10 @@ const SHORT_PAUSE_MS: i64 = 7 * DAY_MS;
 
 /// Each run has the photos from one reset until the clock was set, or was reset again. `shots` are those of one camera.
 pub(super) fn runs<'s>(shots: &[&'s Shot], evidence: &Evidence<'s>) -> Vec<Vec<&'s Shot>> {
-    let may_begin = |shot: &Shot| is_after_new_year(shot) || is_near_factory_date(shot.ms());
+    let may_begin = |shot: &Shot| {
+        let is_early = shot.ms().rem_euclid(DAY_MS) < DAY_MS / 2 + NOON_MS;
+        is_after_new_year(shot) && is_early || is_near_factory_date(shot.ms())
+    };
     if !shots.iter().any(|shot| may_begin(shot)) {
         return Vec::new();
     }
@@ -46,9 +53,12 @@ pub(super) fn runs<'s>(shots: &[&'s Shot], evidence: &Evidence<'s>) -> Vec<Vec<&
     runs
 }
 
+/// Whether it is from the first hours after midnight or noon on a 1 January. Programs write exactly noon for a day
+/// whose time is unknown.
 fn is_after_new_year(shot: &Shot) -> bool {
-    let is_night = shot.ms().rem_euclid(DAY_MS) < NIGHT_MS;
-    is_night && shot.ms() - WallTime::period(shot.ms(), Precision::Year).wall_ms < DAY_MS
+    let time_ms = shot.ms().rem_euclid(DAY_MS);
+    let is_early = time_ms % (DAY_MS / 2) < NIGHT_MS && time_ms != DAY_MS / 2;
+    is_early && shot.ms() - WallTime::period(shot.ms(), Precision::Year).wall_ms < DAY_MS
 }
 
 /// The first photo, and those after it whose numbers and times both go on.
@@ -90,7 +100,8 @@ fn is_reset(run: &[&Shot], before: &[&Shot], own: &[&Shot], evidence: &Evidence<
     let goes_on = before
         .iter()
         .any(|shot| (ms - YEAR_MS..=ms).contains(&shot.ms()));
-    if goes_on || first.position.is_some() && !first.is_tracked {
+    let has_network_time = first.device == Device::Phone && first.taken.offset_minutes.is_some();
+    if goes_on || has_network_time || first.position.is_some() && !first.is_tracked {
         return false;
     }
     let first_days = &run[..run.partition_point(|shot| shot.ms() < ms + SHORT_PAUSE_MS)];

@@ -55,6 +55,23 @@ fn a_reset_without_other_cameras_gets_the_date_of_its_folder_or_is_asked_about()
 }
 
 #[test]
+fn a_clock_can_also_begin_at_noon() {
+    let run = |start| occasion("DCIM", "Kodak", start, 1);
+    assert_eq!(clocks(&run("2011-01-01T12:01")), ["ClockReset 8 ?"]);
+    assert_eq!(clocks(&run("2011-01-01T12:40")), [""; 0]);
+}
+
+#[test]
+fn the_month_of_a_birth_does_not_move_the_photos_from_a_later_birthday_on() {
+    let folder = "Emma 2015-06";
+    let shots = [
+        occasion(folder, "Canon", "2017-06-14T10:00", 1),
+        occasion(folder, "Canon", "2018-03-20T10:00", 9),
+    ];
+    assert_eq!(clocks(&shots.concat()), ["OtherYear 16 ?"]);
+}
+
+#[test]
 fn real_photos_from_just_after_midnight_on_new_years_day_keep_their_date() {
     let party = occasion("DCIM", "Canon", "2016-01-01T00:02", 9);
     for (what, evidence) in [

@@ -170,10 +170,12 @@ fn effect(card: CardName, proposal: &ProposalBody) -> String {
         ProposalReason::Zone => {
             format!("{period}: give them the time zone of the photos beside them")
         }
-        ProposalReason::ClockOff => format!(
-            "{title}, {period}: move by {:+} minutes",
-            proposal.shift_seconds.unwrap_or(0) / 60
-        ),
+        ProposalReason::ClockOff => match proposal.shift_seconds.unwrap_or(0) / 60 {
+            minutes if minutes % 60 == 0 && minutes.abs() > 60 => {
+                format!("{title}, {period}: move by {:+} hours", minutes / 60)
+            }
+            minutes => format!("{title}, {period}: move by {minutes:+} minutes"),
+        },
         ProposalReason::FolderName => format!("in “{title}”: {period}, from the name of a folder"),
         ProposalReason::Neighbours if card == CardName::Dates => {
             format!("in “{title}”: {period}, from the photos beside them")

@@ -81,12 +81,12 @@ fn names_camera(tags: &Tags, caption: &str) -> bool {
         .any(|name| name.eq_ignore_ascii_case(caption))
 }
 
-/// These phones write the mode of each photo as one word in lower case, such as `smart` or `bsh`. Programs in which
-/// people write a caption also put it into XMP, from where it is still read.
+/// These phones write the modes of each photo as a code, such as `smart` or `sdr_vivi`.
 fn names_mode(tags: &Tags, caption: &str) -> bool {
-    let is_code = caption
-        .bytes()
-        .all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_'));
+    const MODES: &str = "bmd bsh bst btf btr bty burst cof cuva dav dig edf fbt fpt hdr hdrpl mde mme mon nfd nor \
+        ozedf oznor ptr qrf rbsh rbt rem rhdr rpt sdr smart smartcapture soft vivi";
+    let is_mode = |part: &str| MODES.split(' ').any(|mode| mode == part);
+    let is_code = caption.split('_').any(is_mode);
     let is_maker = |make: String| ["huawei", "honor"].contains(&make.to_lowercase().as_str());
     is_code && tags.text(Tag::Make).is_some_and(is_maker)
 }

@@ -188,7 +188,7 @@ impl Compiler<'_> {
             .into_iter()
             .enumerate();
         let tiers = tiers.filter(|&(tier, _)| fits.iter().any(|fits| !fits[tier].is_empty()));
-        let has_trips = self.has_forms() && self.query.knows_trips();
+        let has_trips = self.query.has_forms() && self.query.knows_trips();
         let fields = [
             Some(self.fields.area),
             has_trips.then_some(self.fields.trip_area),

@@ -184,7 +184,7 @@ impl<'a, 's> Setting<'a, 's> {
         own.min_by_key(|fix| fix.wall_ms().abs_diff(time.wall_ms))
     }
 
-    /// Whether the camera of some photos came along. They have one offset, and are all in the trip's folders or none is.
+    /// Whether the camera of some photos came along. They have one offset, and all or none are in the trip's folders.
     fn judge(&self, group: &[Timed<'s>], offset: Option<i16>, is_filed: bool) -> Option<Verdict> {
         let shot = group[0].0;
         let is_local =
