@@ -124,11 +124,16 @@ impl World {
                 assert_eq!(self.record(at, first + photo)["place"], "Tuscany, Italy");
             }
             let author = device.id.clone();
+            let new = if card == "trips" {
+                json!([own["title"]])
+            } else {
+                json!(true)
+            };
             self.acknowledged(
                 first + photo,
                 &author,
                 "changed",
-                json!({ "accepted": true, changed: true }),
+                json!({ "accepted": true, changed: new }),
             );
         }
         Some(format!("{} tidies up a folder", self.devices[at].name))
