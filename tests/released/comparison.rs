@@ -29,7 +29,11 @@ const RESULTS: &[&str] = &["total", "photos:", "facets."];
 const WHOLE_ANSWER: &[&str] = &["exit code: 2 became", ": None became"];
 
 /// Corrections of bbfd3aa. Give each new one a row in `docs/compatibility.md` too.
-const SINCE_THIRD: &[Correction] = &[];
+const SINCE_THIRD: &[Correction] = &[Correction {
+    commands: &["search --limit 100 -- holiday"],
+    fields: &["descriptions"],
+    reason: "a word for a trip asks where the family was, and describes no picture",
+}];
 
 /// Corrections of 088a1b0 that bbfd3aa has.
 const SINCE_SECOND: &[Correction] = &[
