@@ -40,10 +40,8 @@ export class FamilyPhone {
   }
 
   async start(): Promise<void> {
-    if (this.backend.desktop || this.timer !== undefined) return;
-    const session = await this.backend.access.session().catch(() => null);
-    if (session?.scope !== 'family') return;
-    this.timer ??= setInterval(() => document.hidden || void this.ask(), ASK_EVERY_MS);
+    if (this.timer !== undefined) return;
+    this.timer = setInterval(() => document.hidden || void this.ask(), ASK_EVERY_MS);
     await this.ask();
   }
 

@@ -3,6 +3,7 @@
  * tells its host when there is something to load.
  */
 import { FamilyPhone } from '../access/family-phone.svelte';
+import { Permissions } from '../access/permissions.svelte';
 import { codeOf, messageOf, BackendError, type Backend } from '../backend/backend';
 import type { BackendEvent, Ledger } from '../backend/types';
 import { outdated } from '../design/version';
@@ -32,6 +33,8 @@ export class Connection {
   readonly backend: Backend;
   readonly status: LedgerState;
   readonly phone: FamilyPhone;
+  /** Whether the caller may send a request. A control that needs one is shown only then. */
+  readonly may: Permissions['may'];
 
   phase = $state<Phase>('loading');
   /** False after a request got no response, until one succeeds again. */
@@ -42,6 +45,7 @@ export class Connection {
   failure = $state<string | null>(null);
 
   private readonly notices: Notices;
+  private readonly permissions: Permissions;
   private readonly host: ConnectionHost;
   private unsubscribe: (() => void) | null = null;
   private readonly listeners = new Set<(event: BackendEvent) => void>();
@@ -54,6 +58,8 @@ export class Connection {
     this.notices = notices;
     this.host = host;
     const { trouble } = this;
+    this.permissions = new Permissions(backend);
+    this.may = this.permissions.may;
     this.status = new LedgerState(backend, { trouble, changed: host.onLedger });
     this.phone = new FamilyPhone(backend, { trouble, answered: () => void (this.online || this.check()) });
   }
@@ -135,7 +141,7 @@ export class Connection {
     this.failure = null;
     this.retryMs = RETRY_FIRST_MS;
     if (!returning) return;
-    void this.phone.start();
+    void this.permissions.load().then(async (scope) => scope === 'family' && this.phone.start());
     this.unsubscribe?.();
     this.unsubscribe = this.backend.subscribe((event) => this.onEvent(event));
     await this.host.loadAll(() => {

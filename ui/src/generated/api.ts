@@ -2734,6 +2734,55 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/albums/{name}/overview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["album_overview"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/street-server": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["street_server"];
+        put: operations["change_street_server"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/street-server/{zoom}/{x}/{y}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns a tile of a street map */
+        get: operations["served_tile"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
@@ -2837,6 +2886,10 @@ export interface components {
             search?: string;
             /** @description Whether it has a link that has not expired. */
             shared: boolean;
+            /** @description With `periods=true`: the earliest or latest capture time of the photos that were added, as exactly as it is known. */
+            first?: string;
+            /** @description With `periods=true`: the earliest or latest capture time of the photos that were added, as exactly as it is known. */
+            last?: string;
         };
         /** @description A change of an album's settings. Absent fields stay unchanged, and `null` removes a value. */
         AlbumChange: {
@@ -3865,6 +3918,8 @@ export interface components {
             unseen: components["schemas"]["WrittenBody"][];
             /** @description `added`, `added_again`, `changed`, `file_changed`, `relabelled`, `reread`, `undone` or `purged`. */
             what: string;
+            /** @description The name of the phone on which it was made. */
+            phone?: string;
         };
         /** @description The household's settings, the same on all devices. */
         HouseholdBody: {
@@ -4181,6 +4236,8 @@ export interface components {
              * @default false
              */
             observer?: boolean;
+            /** @description Whether PCs in the same network can find this one, and ask to join without the text of the invitation. */
+            nearby?: boolean;
         };
         /** @description An invitation that this device created, without its secret. */
         InvitationListed: {
@@ -4200,6 +4257,8 @@ export interface components {
             role: string;
             /** @description Its state. */
             state: components["schemas"]["InvitationState"];
+            /** @description Whether PCs nearby can still ask. */
+            nearby?: boolean;
         };
         /** @description An invitation for one device. */
         InvitationMade: {
@@ -5740,6 +5799,8 @@ export interface components {
             scope: components["schemas"]["ScopeBody"];
             /** @description Whether the caller is a signed-in browser, which can sign out. */
             signed_in: boolean;
+            /** @description Each request that the caller may send, such as `POST /api/v1/edits`. */
+            may: string[];
         };
         /** @description The value to choose. */
         SettingChoice: {
@@ -6414,6 +6475,29 @@ export interface components {
             /** @description The value, as in a change. */
             value: Record<string, never>;
         };
+        AlbumOverview: {
+            count: number;
+            /** @description The earliest capture time. */
+            first?: string;
+            /** @description The latest one. */
+            last?: string;
+            cover?: components["schemas"]["PhotoCard"];
+            /** @description `[south, west, north, east]` of its photos. */
+            bbox?: number[];
+        };
+        StreetServer: {
+            agreed: boolean;
+            /** @description Its TileJSON. */
+            address: string;
+            /** @description Plain text. */
+            attribution: string;
+            max_zoom: number;
+            cached_bytes: number;
+        };
+        StreetServerChange: {
+            agreed: boolean;
+            address?: string | null;
+        };
     };
     responses: {
         /** @description What went wrong */
@@ -6719,6 +6803,9 @@ export type WebhookBody = components['schemas']['WebhookBody'];
 export type WebhookCreated = components['schemas']['WebhookCreated'];
 export type Webhooks = components['schemas']['Webhooks'];
 export type WrittenBody = components['schemas']['WrittenBody'];
+export type AlbumOverview = components['schemas']['AlbumOverview'];
+export type StreetServer = components['schemas']['StreetServer'];
+export type StreetServerChange = components['schemas']['StreetServerChange'];
 export type ResponseProblem = components['responses']['Problem'];
 export type $defs = Record<string, never>;
 export interface operations {
@@ -6754,6 +6841,7 @@ export interface operations {
             query?: {
                 /** @description `true`: files that belong together count as one, such as a Live Photo and its video, or a RAW file and its JPEG. */
                 group?: boolean;
+                periods?: boolean;
             };
             header?: never;
             path?: never;
@@ -13404,6 +13492,118 @@ export interface operations {
                     "application/json": components["schemas"]["Health"];
                 };
             };
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    album_overview: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AlbumOverview"];
+                };
+            };
+        };
+    };
+    street_server: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StreetServer"];
+                };
+            };
+        };
+    };
+    change_street_server: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StreetServerChange"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StreetServer"];
+                };
+            };
+        };
+    };
+    served_tile: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description As in web maps
+                 * @example 6
+                 */
+                zoom: number;
+                /**
+                 * @description From the west
+                 * @example 22
+                 */
+                x: number;
+                /**
+                 * @description From the north
+                 * @example 22
+                 */
+                y: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/vnd.mapbox-vector-tile": string;
+                };
+            };
+            /** @description The map has no tile there */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };

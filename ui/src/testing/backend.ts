@@ -18,6 +18,7 @@ import type {
 } from '../backend/types';
 import * as sample from './fixtures';
 import { mockRequests } from './requests';
+import { EVERYTHING } from './permissions';
 
 export interface BackendOptions {
   photos?: number;
@@ -289,7 +290,7 @@ function settingsRequests({ outage }: Script) {
   const tested = { has_backup: false, can_vote: true };
   return {
     access: mockRequests<Backend['access']>(outage, {
-      session: { scope: 'admin', signed_in: true, has_password: false },
+      session: { scope: 'admin', signed_in: true, has_password: false, may: EVERYTHING },
       signIn: undefined,
       signOut: undefined,
       signOutAll: undefined,
