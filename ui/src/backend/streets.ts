@@ -1,4 +1,5 @@
-/** The calls about the street maps on the library's device. */
+/** The calls about the street maps on the library's device, and about the map server that it may ask. */
+import type { StreetServerChange } from '../generated/api';
 import { api, at, data } from './http';
 
 export const streets = {
@@ -23,5 +24,16 @@ export const streets = {
   tile: async (name: string, zoom: number, x: number, y: number): Promise<ArrayBuffer | null> => {
     const options = { ...at({ name, zoom, x, y }), parseAs: 'arrayBuffer' } as const;
     return (await api.GET('/api/v1/streets/{name}/{zoom}/{x}/{y}', options)).data ?? null;
+  },
+
+  server: () => data(api.GET('/api/v1/street-server')),
+
+  /** A null address stands for the default one. Switching off deletes the cached tiles. */
+  changeServer: (body: StreetServerChange) => data(api.PUT('/api/v1/street-server', { body })),
+
+  /** A vector tile of the map server, from the library's cache if it is there. Null if the server has none. */
+  servedTile: async (zoom: number, x: number, y: number): Promise<ArrayBuffer | null> => {
+    const options = { ...at({ zoom, x, y }), parseAs: 'arrayBuffer' } as const;
+    return (await api.GET('/api/v1/street-server/{zoom}/{x}/{y}', options)).data ?? null;
   },
 };

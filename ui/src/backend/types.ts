@@ -56,6 +56,7 @@ export type {
   SettingConflictBody as SettingConflict,
   State as EditState,
   StreetMapBody as StreetMap,
+  StreetServer,
   PhoneConnected,
   Phones,
   ThisPhone,

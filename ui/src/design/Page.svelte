@@ -8,6 +8,8 @@
     note?: string;
     /** Shown before the title: the link to the parent page. */
     before?: Snippet;
+    /** Links between the parts of a page. They are shown in place of the title. */
+    tabs?: Snippet;
     /** Shown at the end of the title bar. */
     actions?: Snippet;
     /** The maximum width of the scrolling content, in pixels. Without it, the content uses the whole page. */
@@ -15,13 +17,14 @@
     children: Snippet;
   }
 
-  const { testid, title, note, before, actions, column, children }: Props = $props();
+  const { testid, title, note, before, tabs, actions, column, children }: Props = $props();
 </script>
 
 <div class="page" class:narrow={column} data-testid={testid} style:--column={column && `${column}px`}>
   <div class="bar">
     {@render before?.()}
-    <h2 dir="auto" {title}>{title}</h2>
+    <h2 dir="auto" class:visually-hidden={tabs} {title}>{title}</h2>
+    {@render tabs?.()}
     {#if note}<p class="note" role="status" data-testid="{testid}-note">{note}</p>{/if}
     <div class="actions">{@render actions?.()}</div>
   </div>

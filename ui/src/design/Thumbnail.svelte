@@ -1,8 +1,9 @@
 <script lang="ts">
   import { getConnection } from '../app/parts';
+  import type { ThumbnailSize } from '../backend/types';
   import Icon from './Icon.svelte';
 
-  const { id }: { id: string } = $props();
+  const { id, size = 256 }: { id: string; size?: ThumbnailSize } = $props();
   const { backend } = getConnection();
 
   let failed = $state(false);
@@ -10,7 +11,7 @@
 
 <span>
   {#if failed}<Icon name="files" />{:else}<img
-      src={backend.thumbnailUrl(id, 256)}
+      src={backend.thumbnailUrl(id, size)}
       alt=""
       loading="lazy"
       onerror={() => (failed = true)}

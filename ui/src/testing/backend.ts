@@ -309,6 +309,15 @@ function settingsRequests({ outage }: Script) {
       add: undefined,
       remove: undefined,
       tile: null,
+      server: {
+        agreed: false,
+        address: 'https://tiles.example/planet',
+        attribution: '',
+        max_zoom: 14,
+        cached_bytes: 0,
+      },
+      changeServer: unscripted,
+      servedTile: null,
     }),
     arrivals: mockRequests<Backend['arrivals']>(outage, {
       watched: [],

@@ -22,6 +22,8 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'Die Datei library.toml im Ordner der Bibliothek enthält einen Fehler. Korrigieren Sie ihn, und starten Sie Kinfolio neu.',
   bad_street_map:
     'Diese Straßenkarte ist beschädigt oder keine .pmtiles-Datei mit Vektorkacheln. Laden Sie sie neu herunter, oder wählen Sie eine andere.',
+  bad_street_server:
+    'Das ist keine gültige Adresse eines Kartenservers. Sie sieht so aus: https://tiles.openfreemap.org/planet.',
   bad_template:
     'Diese Vorlage für die Dateinamen ist nicht gültig. Möglich sind {yyyy}, {mm}, {dd}, {name}, {stem}, {ext}, {id}, {album} und {folder}, zum Beispiel {yyyy}/{name}.',
   bad_token_name: 'Ein Token braucht einen Namen aus 1 bis 60 Zeichen. Wählen Sie einen anderen.',
@@ -255,6 +257,10 @@ export const errorsByCode: Partial<Record<string, string>> = {
   other_next_key:
     'Dieser Schlüssel gilt nicht, weil sich die Geräte oder der Schlüssel des Haushalts inzwischen geändert haben. Beginnen Sie von vorn, und speichern Sie den Schlüssel, der dann erscheint.',
   still_removing: 'Das gestohlene Gerät ist noch nicht entfernt. Schalten Sie die anderen Geräte ein.',
+  street_server_unreachable: 'Der Kartenserver antwortet nicht. Prüfen Sie die Verbindung zum Internet.',
+  street_server_unusable:
+    'Der Kartenserver sendet keine brauchbare Karte. Prüfen Sie seine Adresse in den Einstellungen.',
+  streets_not_agreed: 'Straßen vom Kartenserver sind ausgeschaltet. Schalten Sie sie in den Einstellungen ein.',
   wrong_key:
     'Das Backup ist mit einem anderen Wiederherstellungsschlüssel verschlüsselt. Prüfen Sie Schlüssel und Adresse.',
   phones_off: 'Dieser Haushalt erlaubt keine Handys. Schalten Sie das in den Einstellungen ein.',
