@@ -7,11 +7,6 @@
   import type { Ask } from './menu';
   import { byName, collator } from './organise.svelte';
 
-  interface Props {
-    onask: (ask: Ask) => void;
-  }
-
-  const { onask }: Props = $props();
   const { organise } = getEditing();
 
   /** The number of cards to add while scrolling. */
@@ -19,6 +14,7 @@
 
   let typed = $state('');
   let room = $state(BATCH);
+  let asking = $state.raw<Ask | null>(null);
   let list = $state<HTMLElement>();
 
   /** Albums without a folder come first. */
@@ -69,7 +65,7 @@
   }
 </script>
 
-<Listing list="albums" bind:typed bind:room batch={BATCH} found={entries.length} {onask}>
+<Listing list="albums" bind:typed bind:room batch={BATCH} found={entries.length} bind:asking>
   <!-- The cards are the controls. Arrow keys move between them. -->
   <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
   <ul bind:this={list} aria-label={t('organise.albums')} onkeydown={onKey}>
@@ -88,7 +84,7 @@
           </button>
         </li>
       {/if}
-      {#if isOpen(folder)}<AlbumCard {album} {onask} />{/if}
+      {#if isOpen(folder)}<AlbumCard {album} onask={(ask) => (asking = ask)} />{/if}
     {/each}
   </ul>
 </Listing>
@@ -98,7 +94,6 @@
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(min(190px, 100%), 1fr));
     gap: var(--space-5) var(--space-4);
-    padding-bottom: var(--space-6);
   }
 
   .folder {

@@ -28,7 +28,7 @@
 <!-- The cameras that took photos, the most used first. Each one searches for its photos. -->
 {#if cameras.length > 0}
   <section aria-labelledby={id} data-testid="cameras-list">
-    <header><h3 {id}>{t('facet.cameras')}</h3></header>
+    <h3 {id}>{t('facet.cameras')}</h3>
     <ul>
       {#each cameras as { name, count } (name)}
         <li>
@@ -44,8 +44,14 @@
 
 <style>
   section {
-    max-height: 40vh;
-    border-top: 1px solid var(--line);
+    flex: 1 1 240px;
+    min-width: 0;
+  }
+
+  h3 {
+    padding: var(--space-2) 0;
+    font-size: var(--text-large);
+    font-weight: 600;
   }
 
   button {

@@ -6,6 +6,7 @@ import { texts } from '../i18n/i18n';
 import { queryOf } from '../navigation/pages';
 import { QueryPreviews } from './query-previews.svelte';
 import type { NameList } from './names';
+import { placeNames } from './shown-name';
 import { above } from './tree';
 
 /** Minimum time between updates of the lists. */
@@ -48,6 +49,7 @@ export class Organise {
     this.backend = backend;
     this.trouble = trouble;
     this.glances = new QueryPreviews(backend, trouble);
+    placeNames.connect(backend);
   }
 
   /** Keeps the lists up to date until the returned function is called. */
@@ -75,6 +77,7 @@ export class Organise {
 
   onEvent(event: BackendEvent): void {
     this.glances.onEvent(event);
+    if (event.type === 'photos') placeNames.refreshSoon();
     if (event.type !== 'photos' && event.type !== 'block') return;
     if (this.shown === 0 || this.refreshing !== undefined) return;
     this.refreshing = setTimeout(() => {

@@ -114,4 +114,11 @@ export const organise: In<typeof english> = {
   'album.cover.done': 'Das Album hat ein neues Titelbild.',
   'album.move.start': 'An den Anfang verschieben',
   'album.move.end': 'Ans Ende verschieben',
+  'name.christmas': 'Weihnachten {year}',
+  'name.new.year': 'Silvester {year}',
+  'name.easter': 'Ostern {year}',
+  'name.at.home': '{name} zu Hause',
+  'name.at.sea': 'Auf See',
+  'name.birthday': '{person}s {age}. Geburtstag',
+  'name.birthday.s': '{person}’ {age}. Geburtstag',
 };

@@ -111,4 +111,11 @@ export const organise = {
   'album.cover.done': 'The album has a new cover.',
   'album.move.start': 'Move to the start',
   'album.move.end': 'Move to the end',
+  'name.christmas': 'Christmas {year}',
+  'name.new.year': 'New Year’s Eve {year}',
+  'name.easter': 'Easter {year}',
+  'name.at.home': '{name} at home',
+  'name.at.sea': 'At sea',
+  'name.birthday': '{person}’s birthday ({age})',
+  'name.birthday.s': '{person}’ birthday ({age})',
 } as const;

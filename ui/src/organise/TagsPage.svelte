@@ -1,18 +1,15 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { getBrowsing, getEditing } from '../app/parts';
+  import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import { t } from '../i18n/i18n';
+  import Cameras from './Cameras.svelte';
   import Listing from './Listing.svelte';
   import type { Ask } from './menu';
   import { collator } from './organise.svelte';
   import TagLine from './TagLine.svelte';
   import { above, linesOf, treeOf, type Line } from './tree';
 
-  interface Props {
-    onask: (ask: Ask) => void;
-  }
-
-  const { onask }: Props = $props();
+  const { may } = getConnection();
   const browsing = getBrowsing();
   const { organise } = getEditing();
 
@@ -23,6 +20,7 @@
   let room = $state(BATCH);
   /** The row that the Tab key reaches. */
   let entry = $state<string | null>(null);
+  let asking = $state.raw<Ask | null>(null);
   let tree = $state<HTMLElement>();
 
   const branches = $derived(treeOf(organise.tags ?? [], collator.compare));
@@ -31,6 +29,8 @@
   const reachable = $derived(
     shown.some(({ branch }) => branch.path === entry) ? entry : (shown[0]?.branch.path ?? null),
   );
+
+  const onask = (ask: Ask) => (asking = ask);
 
   async function focusOn(index: number) {
     const path = lines[index]?.branch.path;
@@ -62,8 +62,12 @@
       },
       Enter: () => browsing.show({ name: 'tag', label: branch.path }),
       ' ': () => browsing.show({ name: 'tag', label: branch.path }),
-      F2: () => onask({ what: 'rename', list: 'tags', name: branch.path }),
-      Delete: () => onask({ what: 'remove', list: 'tags', name: branch.path }),
+      ...(may('PATCH /api/v1/tags/{name}') && {
+        F2: () => onask({ what: 'rename', list: 'tags', name: branch.path }),
+      }),
+      ...(may('DELETE /api/v1/tags/{name}') && {
+        Delete: () => onask({ what: 'remove', list: 'tags', name: branch.path }),
+      }),
     };
     const action = keys[event.key];
     if (!action) return;
@@ -72,7 +76,8 @@
   }
 </script>
 
-<Listing list="tags" bind:typed bind:room batch={BATCH} found={lines.length} {onask}>
+<Listing list="tags" bind:typed bind:room batch={BATCH} found={lines.length} bind:asking>
+  {#snippet beside()}<Cameras />{/snippet}
   <ul bind:this={tree} role="tree" aria-label={t('organise.tags')}>
     {#each shown as line (line.branch.path)}
       <TagLine
@@ -85,9 +90,3 @@
     {/each}
   </ul>
 </Listing>
-
-<style>
-  ul {
-    padding-bottom: var(--space-7);
-  }
-</style>
