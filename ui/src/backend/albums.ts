@@ -4,7 +4,12 @@ import { api, at, data, pageOf, state } from './http';
 import type { AlbumChange, NewLinkBody, SearchOptions } from './types';
 
 export const albums = {
-  list: async () => (await data(api.GET('/api/v1/albums', { params: { query: { group: true } } }))).albums,
+  /** With `periods`, each album has the times of its first and last photo. */
+  list: async (periods = false) =>
+    (await data(api.GET('/api/v1/albums', { params: { query: { group: true, periods } } }))).albums,
+
+  /** The count, period, area and cover of an album, including what its search finds. */
+  overview: (name: string) => data(api.GET('/api/v1/albums/{name}/overview', at({ name }))),
 
   /** A page of an album in its order. Throws `label_unknown` if there is no such album. */
   photos: async (name: string, { limit, cursor, signal }: SearchOptions) => {

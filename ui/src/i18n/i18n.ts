@@ -140,6 +140,12 @@ export class Texts {
     return this.format(options).format(at);
   }
 
+  /** Formats the time from one `yyyy-mm-dd` or `yyyy-mm` to another, without repeating what they share. */
+  dates(first: string, last: string, options: Intl.DateTimeFormatOptions): string {
+    const [from, to] = [Date.parse(first), Date.parse(last)];
+    return from <= to ? this.format(options).formatRange(from, to) : this.date(first, options);
+  }
+
   /** Formats the part of a capture time that is known; empty if none of the options applies to it. */
   taken({ taken_at, taken_precision }: CaptureTime, options: Intl.DateTimeFormatOptions): string {
     const { timeStyle, ...day } = options;

@@ -261,6 +261,7 @@ function collectionRequests({ outage }: Script) {
   return {
     albums: mockRequests<Backend['albums']>(outage, {
       list: [],
+      overview: { count: 0 },
       photos: (_name, options) => sample.aPage([], options),
       change: 'committed',
       reorder: 'committed',
