@@ -44,6 +44,11 @@ export function isUnfocused(target: EventTarget | null): boolean {
 export async function restoreFocus(): Promise<void> {
   await tick();
   if (document.activeElement !== document.body || document.querySelector('dialog[open]')) return;
+  focusContent();
+}
+
+/** Moves the focus past the header and the sidebar. */
+export function focusContent(): void {
   const place = [VIEWER, TILE, 'main'].map((one) => document.querySelector<HTMLElement>(one)).find(Boolean);
   place?.focus({ preventScroll: true });
 }
