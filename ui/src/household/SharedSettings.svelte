@@ -83,6 +83,8 @@
   }
 
   function after(span: string): string {
+    // German says "7 Tage", but "nach 7 Tagen".
+    if (/^\d+d$/.test(span)) return t('settings.after.days', { count: parseInt(span) });
     return span === NEVER
       ? t('settings.never')
       : t('settings.after', { time: texts.isolated(interval(span)) });
