@@ -141,7 +141,7 @@ export class Texts {
   }
 
   /** Formats the time from one `yyyy-mm-dd` or `yyyy-mm` to another, without repeating what they share. */
-  dates(first: string, last: string, options: Intl.DateTimeFormatOptions): string {
+  period(first: string, last: string, options: Intl.DateTimeFormatOptions): string {
     const [from, to] = [Date.parse(first), Date.parse(last)];
     return from <= to ? this.format(options).formatRange(from, to) : this.date(first, options);
   }
