@@ -58,6 +58,7 @@ fn settings_changed_in_the_app_apply_on_the_other_device() -> Result<(), Failure
     });
     all_is_there(&one);
     assert!(place.join("encrypted").exists(), "by default");
+    page.click(&page.wait("[data-testid=bucket-details]")?)?;
     page.until("the card says that all is there", || {
         let card = page.wait("[data-testid=bucket-card]")?;
         let originals = page.wait("[data-testid=bucket-originals]")?;
@@ -200,6 +201,7 @@ fn a_dead_disk_is_replaced_and_the_tested_backup_restores_on_a_new_pc() -> Resul
         .json(["edit", "-is:trashed", "--add-tag", "kept"]);
     until_said(page, "ledger-line", "All photos are safe and backed up")?;
 
+    click(page, "bucket-details")?;
     click(page, "backup-test")?;
     until_said(page, "backup-test-result", "The backup works")?;
     until_said(page, "bucket-tested", "now")?;

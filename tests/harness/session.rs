@@ -249,6 +249,10 @@ fn window(preferences: Preferences) -> Vec<(&'static str, String)> {
 pub fn join(page: &Page, invitation: &str, device: &str) -> Result<(), Failure> {
     page.wait("[data-testid=first-start]")?;
     page.click(&page.wait("label:has([data-testid=door-join])")?)?;
+    let fold = page.wait("[data-testid=join-paste]")?;
+    if page.all("details[open] textarea")?.is_empty() {
+        page.click(&fold)?;
+    }
     let text = page.wait("[data-testid=first-start] textarea[name=invitation]")?;
     page.type_into(&text, invitation)?;
     let name = page.wait("[data-testid=first-start] input[name=device]")?;

@@ -38,6 +38,7 @@ fn password_and_tokens(kind: Kind) -> Result<(), Failure> {
     click(page, "password-go")?;
     session.give_token_again()?;
     page.wait(&named("remove-password"))?;
+    click(page, "settings-advanced")?;
     click(page, "new-token")?;
     enter(page, "token-name", "Photo frame")?;
     click(page, "new-token-go")?;

@@ -24,10 +24,7 @@ fn start(home: &Household, ip: &str) -> Result<(App, Desktop), Failure> {
     let desktop = Desktop::start()?;
     let app = desktop.open_in(home.root(), &[], &variables)?;
     app.page.wait("[data-testid=app][data-phase=ready]")?;
-    open_page(&app.page, "settings")?;
-    app.page.wait(&named("phones-allow"))?;
-    app.page
-        .eval("document.querySelector('[data-testid=settings-phones]').scrollIntoView()")?;
+    open_page(&app.page, "household")?;
     Ok((app, desktop))
 }
 
@@ -124,7 +121,7 @@ fn one_code_opens_the_app_at_whichever_pc_is_on_until_it_is_revoked() -> Result<
     let second = start(&laptop, "127.0.0.3")?;
 
     let window = &first.0.page;
-    click(window, "phones-allow")?;
+    desk.json(["phones", "on"]);
     let pcs: [SocketAddr; 2] = [0, 1].map(|n| {
         eventually("the address of each PC", || {
             let all = desk.json(["phones"])["addresses"].clone();
@@ -136,16 +133,16 @@ fn one_code_opens_the_app_at_whichever_pc_is_on_until_it_is_revoked() -> Result<
                 .ok()
         })
     });
-    click(window, "phones-connect")?;
+    click(window, "add-device")?;
+    click(window, "add-phone")?;
     window.type_into(&window.wait(&named("phone-name"))?, "Kitchen")?;
-    click(window, "phone-family")?;
     window.picture("family-choice")?;
-    click(window, "phone-go")?;
+    click(window, "phone-family")?;
     window.wait(&named("phone-text"))?;
     window.picture("family-code")?;
     let link = window.eval("return document.querySelector('[data-testid=phone-text]').value")?;
     let link = link.as_str().unwrap_or_default();
-    until_said(&second.0.page, "settings-phones", "Family member")?;
+    until_said(&second.0.page, "phone-card", "Family member")?;
 
     let (by_name, _browser) = new_phone(Preferences::default())?;
     by_name.go(&link.replacen(&pcs[0].to_string(), &one_address_for(pcs)?.to_string(), 1))?;
@@ -184,8 +181,9 @@ fn one_code_opens_the_app_at_whichever_pc_is_on_until_it_is_revoked() -> Result<
     until_count(&by_name, 6)?;
 
     let window = &second.0.page;
-    until_said(window, "settings-phones", "Last upload")?;
+    until_said(window, "phone-card", "Last sent photos")?;
     window.picture("family-listed")?;
+    click(window, "phone-menu")?;
     click(window, "phones-revoke")?;
     click(window, "phone-revoke-go")?;
     for phone in [&by_name, &by_address] {

@@ -30,7 +30,7 @@ fn two_devices_pair_tag_and_converge(kind: Kind) -> Result<(), Failure> {
     let page = &session.page;
     open_page(page, "household")?;
     click(page, "add-device")?;
-    click(page, "invite")?;
+    click(page, "add-computer")?;
     session.give_token_again()?;
     let invitation = page.until("the invitation", || {
         let text = page.eval(INVITATION)?;
@@ -60,6 +60,7 @@ fn two_devices_pair_tag_and_converge(kind: Kind) -> Result<(), Failure> {
     // Tagged there, found here.
     until_drawn(there)?;
     there.click(&there.wait(TILES)?)?;
+    click(there, "viewer-info")?;
     let input = there.wait("[data-testid=info-panel] [data-testid=tag-input]")?;
     there.type_into(&input, &format!("holiday/crete{ENTER}"))?;
     there.wait("[data-testid=tag-chip][data-state=saved]")?;
@@ -150,6 +151,7 @@ fn a_device_that_is_away_is_waited_for_and_a_conflict_is_settled(
     away.kill();
     let id = &ids(&session.household)[0];
     page.click(&page.wait(&format!("[data-photo-id='{id}']"))?)?;
+    click(page, "viewer-info")?;
     let caption = page.wait(&named("caption-input"))?;
     page.type_into(&caption, &format!("At the lake{ENTER}"))?;
     until_attribute(page, &named("caption-state"), "data-state", "saved")?;

@@ -44,13 +44,14 @@ fn photos_stay_in_their_folder_while_the_library_changes_its_disk() -> Result<()
     until_said(
         page,
         "import-safety",
-        "6 photos in your own folders are not safe yet",
+        "The photos in your own folders are not safe yet",
     )?;
     until_drawn(page)?;
     session.picture("receipt-in-place")?;
     click(page, "import-close")?;
 
     open_page(page, "settings")?;
+    click(page, "settings-advanced")?;
     click(page, "disk-back")?;
     page.wait(&named("disk-go"))?;
     session.picture("move-library")?;

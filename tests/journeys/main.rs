@@ -35,6 +35,7 @@ mod uploading;
 mod videos;
 mod viewer;
 mod welcome;
+mod whole_household;
 mod words;
 
 /// Declares a module with a test for each journey.

@@ -34,6 +34,7 @@ fn a_person_enters_an_address_and_pauses_a_slow_transfer(kind: Kind) -> Result<(
     let address = free_address();
     click(page, "ledger-line")?;
     page.wait(&named("device-behind"))?;
+    page.click(&page.wait("[data-presence=away] [data-testid=device-details]")?)?;
     session.picture("device-unreachable")?;
     page.click(&page.wait("[data-presence=away] [data-testid=device-menu]")?)?;
     click(page, "device-address")?;

@@ -66,7 +66,7 @@ fn the_status_line_leads_to_a_second_copy(kind: Kind) -> Result<(), Failure> {
     import(&here, 2)?;
     let session = UiSession::at(kind, here, Preferences::default())?;
     let page = &session.page;
-    until_said(page, "ledger-line", "2 photos are only on")?;
+    until_said(page, "ledger-line", "Your photos are only on")?;
     click(page, "ledger-line")?;
     click(page, "risk-photos")?;
     until_attribute(page, &named("search-summary"), "data-total", "2")?;
@@ -125,7 +125,7 @@ fn late_changes_from_a_lost_pc_can_be_accepted(kind: Kind) -> Result<(), Failure
     click(page, "device-remove")?;
     look(&session, "gone")?;
     click(page, "remove-device-go")?;
-    page.wait(&named("add-first-device"))?;
+    until_gone(page, "remove-device")?;
     until_found(&session, "is:safe -is:pending", 1)?;
 
     for name in late {

@@ -11,7 +11,7 @@ use harness::session::{Kind, Preferences, UiSession};
 use crate::looks::look_at_all_sizes;
 use crate::steps::{click, named, open_page, until_drawn, until_gone, until_said};
 
-fn mess(home: &Household, count: &str) -> PathBuf {
+pub(crate) fn mess(home: &Household, count: &str) -> PathBuf {
     let folder = home.folder("mess");
     home.json([
         "sample",
@@ -42,7 +42,7 @@ fn picture(session: &UiSession, name: &str) -> Result<(), Failure> {
 }
 
 /// The pictures of the cards begin with `name`.
-fn answer_all_cards(session: &UiSession, name: &str) -> Result<(), Failure> {
+pub(crate) fn answer_all_cards(session: &UiSession, name: &str) -> Result<(), Failure> {
     let page = &session.page;
     loop {
         let top = page.wait(
@@ -99,11 +99,15 @@ fn a_mess_is_sorted_and_safe_within_thirty_clicks() -> Result<(), Failure> {
     assert!(is_safe());
     click(page, "import-disc")?;
     click(page, "import-close")?;
-    for name in ["albums", "years", "photos"] {
+    for name in ["albums", "photos"] {
         open_page(page, name)?;
         page.wait("main img")?;
         picture(&session, &format!("tidy-{name}"))?;
     }
+    click(page, "zoom-years")?;
+    page.wait("[data-testid=month-cover] img")?;
+    picture(&session, "tidy-years")?;
+    click(page, "zoom-days")?;
     session.household.json([
         Path::new("export"),
         Path::new("--keep-updated"),
@@ -135,7 +139,16 @@ fn proposals_and_folders_fit_every_screen() -> Result<(), Failure> {
     open_page(page, "tidy")?;
     page.wait(&named("proposal"))?;
     look_at_all_sizes(page, "tidy")?;
-    page.click(&page.wait("[data-card=folders] [data-testid=proposal-look]")?)?;
+    loop {
+        let card = page.wait("[data-testid=tidy-card]:has(header .button:enabled)")?;
+        let name = page.attribute(&card, "data-card")?;
+        if name == "folders" {
+            break;
+        }
+        click(page, "tidy-skip")?;
+        page.wait(&format!("[data-testid=tidy]:not(:has([data-card={name}]))"))?;
+    }
+    click(page, "proposal-look")?;
     page.click(&page.wait("[data-testid=proposed] input")?)?;
     look_at_all_sizes(page, "tidy-photos")?;
     click(page, "proposed-go")?;

@@ -21,13 +21,11 @@ fn a_phone_sends_its_photos_although_it_loses_its_connection() -> Result<(), Fai
     home.json(["import".as_ref(), files[0].as_os_str()]);
     let session = UiSession::at(Kind::Window, home, Preferences::default())?;
     let window = &session.page;
-    open_page(window, "settings")?;
-    window.wait(&named("phones-allow"))?;
-    window.eval("document.querySelector('[data-testid=settings-phones]').scrollIntoView()")?;
-    click(window, "phones-allow")?;
-    click(window, "phones-connect")?;
+    open_page(window, "household")?;
+    click(window, "add-device")?;
+    click(window, "add-phone")?;
     window.type_into(&window.wait(&named("phone-name"))?, "Kitchen")?;
-    click(window, "phone-go")?;
+    click(window, "phone-sender")?;
     window.wait(&named("phone-text"))?;
     session.picture("phone-code")?;
     let link = window.eval("return document.querySelector('[data-testid=phone-text]').value")?;
@@ -79,12 +77,12 @@ fn a_phone_sends_its_photos_although_it_loses_its_connection() -> Result<(), Fai
     click(&dark, "phone-apps")?;
     look_at_all_sizes(&dark, "phone-dark")?;
 
-    until_said(window, "settings-phones", "Last upload")?;
-    window.eval("document.querySelector('[data-testid=settings-phones]').scrollIntoView()")?;
+    until_said(window, "phone-card", "Last sent photos")?;
     session.picture("phone-settings")?;
+    click(window, "phone-menu")?;
     click(window, "phones-revoke")?;
     click(window, "phone-revoke-go")?;
-    until_gone(window, "phones-revoke")?;
+    until_gone(window, "phone-card")?;
     phone.type_into(&phone.wait(&named("phone-files"))?, &chosen[1])?;
     until_attribute(&phone, &named("phone"), "data-phase", "unknown").map(drop)
 }

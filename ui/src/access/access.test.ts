@@ -70,7 +70,12 @@ describe('the access settings', () => {
 
   it('offer non-admins only sign-in and sign-out', async () => {
     const backend = scriptedBackend({ photos: 0, desktop: false });
-    backend.access.session.mockResolvedValue({ scope: 'edit', signed_in: true, has_password: false });
+    backend.access.session.mockResolvedValue({
+      scope: 'edit',
+      signed_in: true,
+      has_password: false,
+      may: ['POST /api/v1/session/codes'],
+    });
     const expires_at = new Date(Date.now() + 300_000).toISOString();
     backend.access.signInCode.mockResolvedValue({
       code: 'c0de',

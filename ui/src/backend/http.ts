@@ -292,7 +292,7 @@ export class HttpClient {
   invite = ({ minutes, observer }: InvitationOptions, token?: string) =>
     data(
       api.POST('/api/v1/invitations', {
-        body: { for_minutes: minutes, observer, confirm: true },
+        body: { for_minutes: minutes, observer, confirm: true, nearby: true },
         headers: bearer(token),
       }),
     );

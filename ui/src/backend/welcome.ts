@@ -3,19 +3,41 @@ import { access } from './access';
 import { request } from './http';
 import type { Joined, Restored, RestoreProgress, RestoreSource } from './types';
 
+/** A computer in this network that is inviting. Nothing proves its names. */
+export interface NearbyDevice {
+  id: string;
+  name: string;
+  household: string;
+}
+
+/** The text of an invitation, or the id of a computer nearby. */
+export type Inviter = { invitation: string } | { nearby: string };
+
+export interface Joining {
+  /** Joined by hyphens, while someone has to compare them before this device can join. */
+  check_words: string | null;
+  /** Whether the person at this device still has to say that they are the same. */
+  to_confirm: boolean;
+}
+
 export const welcome = {
   /** Creates a household with a new library on this device, and opens it. */
   startHousehold: async (household: string, device: string) => {
     await make('/api/v1/household', { household, device });
   },
 
-  /** Joins the household of the invitation. Waits until someone accepts this device there. */
-  joinHousehold: (invitation: string, device: string) =>
-    make<Joined>('/api/v1/household/join', { invitation, device }),
+  /** Searches for about two seconds. */
+  nearby: async () => (await request<{ devices: NearbyDevice[] }>('GET', '/api/v1/household/nearby')).devices,
 
-  /** The check words, joined by hyphens, while someone has to compare them before this device can join. */
-  wordsToCompare: async () =>
-    (await request<{ check_words: string | null }>('GET', '/api/v1/household/join')).check_words,
+  /** Joins the inviter's household. Waits until the check words are confirmed. */
+  joinHousehold: (inviter: Inviter, device: string) =>
+    make<Joined>('/api/v1/household/join', { ...inviter, device }),
+
+  joining: () => request<Joining>('GET', '/api/v1/household/join'),
+
+  /** Says that the inviting device shows these words too. */
+  confirmWords: (check_words: string) =>
+    request<undefined>('POST', '/api/v1/household/join/confirm', { check_words }),
 
   stopJoining: () => request<undefined>('DELETE', '/api/v1/household/join'),
 

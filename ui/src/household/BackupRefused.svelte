@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getHousehold } from '../app/parts';
+  import { getConnection, getHousehold } from '../app/parts';
   import type { BackupDisk, BucketState, HouseholdSettingsChange } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
   import { t } from '../i18n/i18n';
@@ -15,14 +15,16 @@
 
   const { bucket, refused, onreplace }: Props = $props();
 
+  const { may } = getConnection();
   const household = getHousehold();
   const starting = new AsyncAction();
 
   let asking = $state(false);
 
   const disks = $derived(bucket.disks ?? []);
+  const canAnswer = $derived(may('PATCH /api/v1/household'));
   /** Another household's backup is never overwritten. */
-  const canStart = $derived(refused !== 'other_household');
+  const canStart = $derived(canAnswer && refused !== 'other_household');
 
   function start(change: HouseholdSettingsChange) {
     void starting.run(
@@ -50,23 +52,25 @@
 <div class="refused">
   {#if isNewDisk(bucket)}
     <p role="alert" data-testid="disk-new">{t('disk.new')}</p>
-    <div class="ends">
-      {#if disks.length > 1}
-        {#each disks as old (old.disk)}
-          {@render replaces(old, t('disk.new.replaces.one', { disk: diskName(old) }))}
-        {/each}
-      {:else}
-        {@render replaces(disks[0], t('disk.new.replaces'))}
-      {/if}
-      <button
-        class="button"
-        data-testid="disk-turns"
-        disabled={starting.busy}
-        onclick={() => start({ add_disk: true })}
-      >
-        {t('disk.new.turns')}
-      </button>
-    </div>
+    {#if canAnswer}
+      <div class="ends">
+        {#if disks.length > 1}
+          {#each disks as old (old.disk)}
+            {@render replaces(old, t('disk.new.replaces.one', { disk: diskName(old) }))}
+          {/each}
+        {:else}
+          {@render replaces(disks[0], t('disk.new.replaces'))}
+        {/if}
+        <button
+          class="button"
+          data-testid="disk-turns"
+          disabled={starting.busy}
+          onclick={() => start({ add_disk: true })}
+        >
+          {t('disk.new.turns')}
+        </button>
+      </div>
+    {/if}
   {:else}
     <p role="alert" data-testid="disk-refused">{t(`disk.refused.${refused}`)}</p>
     {#if canStart && !asking}

@@ -1,8 +1,9 @@
 <script lang="ts">
-  import { getHousehold } from '../app/parts';
+  import { getConnection, getHousehold } from '../app/parts';
   import type { BackupDisk, BucketState, HouseholdSettings } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
+  import Fold from '../settings/Fold.svelte';
   import BackupDisks from './BackupDisks.svelte';
   import BackupRefused from './BackupRefused.svelte';
   import BackupTest from './BackupTest.svelte';
@@ -23,6 +24,7 @@
 
   const { shared, bucket, isWriter, oncredentials }: Props = $props();
 
+  const { may } = getConnection();
   const household = getHousehold();
 
   let replacing = $state.raw<BackupDisk | null>(null);
@@ -41,8 +43,19 @@
     Boolean(bucket.archived || bucket.remarks?.some(({ text }) => text === bucket.trouble)),
   );
 
+  const hasCredentials = $derived(
+    kindOf(bucket.bucket ?? '') !== 'file' && may('POST /api/v1/backup/prepare'),
+  );
+  const asksCredentials = $derived(stands === 'trouble' || Boolean(bucket.lacks_credentials));
+
   const onreplace = (old: BackupDisk) => (replacing = old);
 </script>
+
+{#snippet credentials()}
+  <button class="button" data-testid="bucket-credentials" onclick={oncredentials}
+    >{t('credentials.open')}</button
+  >
+{/snippet}
 
 <article class="household-card is-{shown}" data-testid="bucket-card" data-standing={stands}>
   <div class="head">
@@ -52,12 +65,6 @@
       <p class="presence">
         <span class="dot"></span>
         {t(`bucket.stands.${shown}`)}
-      </p>
-      <p class="address" dir="ltr" title={bucket.bucket}>{shownAddress(bucket.bucket ?? t('bucket.none'))}</p>
-      <p class="address" data-testid="bucket-kind">
-        {t(bucket.encrypted ? 'bucket.encrypted' : 'bucket.encrypted.not')}{bucket.votes
-          ? ` · ${t('bucket.vote.on')}`
-          : ''}
       </p>
       {#if bucket.lacks_credentials}
         <p class="trouble" role="alert" data-testid="bucket-no-credentials">{t('credentials.missing')}</p>
@@ -84,52 +91,57 @@
     {#if bucket.refused}<BackupRefused {bucket} refused={bucket.refused} {onreplace} />{/if}
     {#if isShared(bucket)}<p class="trouble" data-testid="bucket-shared">{t('bucket.shared')}</p>{/if}
     <CloudRemarks remarks={bucket.remarks} archived={bucket.archived} />
-    <!-- These facts are about the old disk until a new one is in use. -->
-    {#if !isNewDisk(bucket)}<dl>
-        <dt>{t('bucket.changes')}</dt>
-        <dd data-testid="bucket-ledger">
-          {#if bucket.blocks === null || bucket.blocks === undefined || isUnchecked}
-            {t('device.unheard')}
-          {:else if lacksChanges}
-            <span class="behind">{t('bucket.changes.behind')}</span>
-          {:else}
-            <span class="current">{t('device.current')}</span>
-          {/if}
-        </dd>
-        <dt>{t('device.placement')}</dt>
-        <dd data-testid="bucket-originals">
-          {bucket.originals === null || bucket.originals === undefined
-            ? t('device.unheard')
-            : texts.number(bucket.originals)}
-        </dd>
-        <dt>{t('bucket.waiting')}</dt>
-        <dd class:behind={waiting > 0} data-testid="bucket-waiting">
-          {#if bucket.waiting === null || bucket.waiting === undefined}
-            {t('device.unheard')}
-          {:else}
-            {waiting > 0 ? texts.number(waiting) : t('device.pending.none')}
-          {/if}
-        </dd>
-        {#if bucket.failed > 0}
-          <dt>{t('bucket.failed')}</dt>
-          <dd class="behind">{texts.number(bucket.failed)}</dd>
-        {/if}
-        {#if isWriter}
-          <dt>{t('bucket.tested')}</dt>
-          <dd data-testid="bucket-tested">
-            {bucket.rehearsed_at ? ago(bucket.rehearsed_at, household.now) : t('bucket.tested.never')}
+    {#if hasCredentials && asksCredentials}{@render credentials()}{/if}
+    <Fold testid="bucket-details" title={t('device.details')}>
+      <p class="address" data-testid="bucket-kind">
+        <bdi dir="ltr">{shownAddress(bucket.bucket ?? t('bucket.none'))}</bdi>
+        · {t(bucket.encrypted ? 'bucket.encrypted' : 'bucket.encrypted.not')}{bucket.votes
+          ? ` · ${t('bucket.vote.on')}`
+          : ''}
+      </p>
+      <!-- These facts are about the old disk until a new one is in use. -->
+      {#if !isNewDisk(bucket)}<dl>
+          <dt>{t('bucket.changes')}</dt>
+          <dd data-testid="bucket-ledger">
+            {#if bucket.blocks === null || bucket.blocks === undefined || isUnchecked}
+              {t('device.unheard')}
+            {:else if lacksChanges}
+              <span class="behind">{t('bucket.changes.behind')}</span>
+            {:else}
+              <span class="current">{t('device.current')}</span>
+            {/if}
           </dd>
-        {/if}
-      </dl>{/if}
-    {#if isWriter && !bucket.refused}<BackupTest {bucket} />{/if}
-    {#if disks.length > 1}
-      <BackupDisks {disks} onreplace={isWriter && disks.some(({ here }) => here) ? onreplace : null} />
-    {/if}
-    {#if kindOf(bucket.bucket ?? '') !== 'file'}
-      <button class="button" data-testid="bucket-credentials" onclick={oncredentials}
-        >{t('credentials.open')}</button
-      >
-    {/if}
+          <dt>{t('device.placement')}</dt>
+          <dd data-testid="bucket-originals">
+            {bucket.originals === null || bucket.originals === undefined
+              ? t('device.unheard')
+              : texts.number(bucket.originals)}
+          </dd>
+          <dt>{t('bucket.waiting')}</dt>
+          <dd class:behind={waiting > 0} data-testid="bucket-waiting">
+            {#if bucket.waiting === null || bucket.waiting === undefined}
+              {t('device.unheard')}
+            {:else}
+              {waiting > 0 ? texts.number(waiting) : t('device.pending.none')}
+            {/if}
+          </dd>
+          {#if bucket.failed > 0}
+            <dt>{t('bucket.failed')}</dt>
+            <dd class="behind">{texts.number(bucket.failed)}</dd>
+          {/if}
+          {#if isWriter}
+            <dt>{t('bucket.tested')}</dt>
+            <dd data-testid="bucket-tested">
+              {bucket.rehearsed_at ? ago(bucket.rehearsed_at, household.now) : t('bucket.tested.never')}
+            </dd>
+          {/if}
+        </dl>{/if}
+      {#if isWriter && !bucket.refused}<BackupTest {bucket} />{/if}
+      {#if disks.length > 1}
+        <BackupDisks {disks} onreplace={isWriter && disks.some(({ here }) => here) ? onreplace : null} />
+      {/if}
+      {#if hasCredentials && !asksCredentials}{@render credentials()}{/if}
+    </Fold>
   </div>
 </article>
 {#if replacing}<ReplaceDisk old={replacing} onclose={() => (replacing = null)} />{/if}

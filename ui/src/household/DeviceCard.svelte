@@ -7,11 +7,11 @@
   import Icon from '../design/Icon.svelte';
   import Menu, { type MenuItem } from '../design/Menu.svelte';
   import { t, texts } from '../i18n/i18n';
+  import Fold from '../settings/Fold.svelte';
   import AddressDialog from './AddressDialog.svelte';
   import './card.css';
   import { isSecondCopy } from './copies';
   import {
-    ago,
     clock,
     isLastVoter,
     isTight,
@@ -24,6 +24,7 @@
     RECENT_DAYS,
     shortName,
     silence,
+    summary,
   } from './device';
   import { mayChange, whyNot } from './household-state.svelte';
   import LongName from './LongName.svelte';
@@ -37,7 +38,7 @@
 
   const { member, members, ledger, onremove }: Props = $props();
 
-  const { status } = getConnection();
+  const { backend, status, may } = getConnection();
   const household = getHousehold();
   const shell = getShell();
   const id = $props.id();
@@ -53,6 +54,8 @@
   let field = $state<HTMLInputElement>();
   let title: HTMLElement;
 
+  const canChange = $derived(mayChange(ledger) && may('PATCH /api/v1/devices/{id}'));
+  const last = $derived(isLastVoter(member, members));
   const where = $derived(presence(member, ledger.device.id));
   const stands = $derived(progress(member, members, status.settled));
   /** For this device, the ledger's own count is more recent. */
@@ -75,24 +78,8 @@
   );
 
   const items = $derived.by(() => {
-    const last = isLastVoter(member, members);
-    const role: MenuItem = voter
-      ? {
-          label: t('device.observe'),
-          hint: last ? t('device.last.voter') : t('device.observe.hint'),
-          testid: 'device-observe',
-          disabled: last,
-          choose: () => void change({ role: 'observer' }),
-        }
-      : {
-          label: t('device.vote'),
-          hint: t('device.vote.hint'),
-          testid: 'device-vote',
-          choose: () => void change({ role: 'voter' }),
-        };
     const entries: MenuItem[] = [
       { label: t('device.rename'), testid: 'device-rename', choose: () => void rename() },
-      role,
       ...keeping(),
     ];
     if (where !== 'here') {
@@ -199,7 +186,7 @@
     <div bind:this={title} class="title">
       {#if typed === null}
         <h3>
-          {#if mayChange(ledger)}
+          {#if canChange}
             <button title={t('device.rename')} data-testid="device-name" onclick={rename}>
               <span dir="auto" title={member.name}>{member.name}</span>
             </button>
@@ -224,21 +211,10 @@
         />
         <LongName id="{id}-long" name={typed} />
       {/if}
-      <p class="presence">
+      <p class="presence" data-testid="device-summary">
         <span class="dot"></span>
-        {#if where === 'here'}
-          {t('device.here')}
-        {:else if where === 'online'}
-          {t('device.online')}
-        {:else if member.last_seen}
-          <time datetime={member.last_seen}
-            >{t('device.seen', { when: ago(member.last_seen, household.now) })}</time
-          >
-        {:else}
-          {t('device.never')}
-        {/if}
+        {summary(member, where === 'here' && backend.desktop !== null, household.now)}
       </p>
-      {#if quiet}<p class="trouble" role="status" data-testid="device-silent">{quiet}</p>{/if}
       {#if member.disk_full}<p class="trouble" role="alert" data-testid="device-full">
           {t('device.full')}
         </p>{/if}
@@ -250,60 +226,74 @@
         <p class="trouble" role="alert" dir="auto">{texts.trouble(member)}</p>
       {/if}
     </div>
-    {#if mayChange(ledger)}
+    {#if canChange}
       <Menu testid="device-menu" label={t('device.more', { device: short })} look="icon-button" {items}>
         <Icon name="more" />
       </Menu>
     {/if}
   </div>
   <div class="body">
-    <dl>
-      <dt>{t('device.ledger')}</dt>
-      <dd>
-        <!-- Which pending changes an offline device has taken from the backup is not known. -->
-        {#if stands.is === 'unheard' || (stands.is === 'current' && !member.reachable && ledger.pending > 0)}
-          {t('device.unheard')}
-        {:else}
-          <span class={stands.is}>
-            {t(`device.${stands.is}`)}
-          </span>
-        {/if}
-      </dd>
-      <dt>{t('device.pending')}</dt>
-      <dd data-testid="device-pending">
-        {#if pending > 0}
-          {t('device.pending.some')}
-        {:else}
-          {t(stands.is === 'unheard' ? 'device.unheard' : 'device.pending.none')}
-        {/if}
-      </dd>
-      <dt>{t('device.placement')}</dt>
-      <dd>
-        {#if member.originals !== null && member.originals !== undefined}
-          <span data-testid="device-originals" data-count={member.originals}>
-            {texts.number(member.originals)}
-          </span>
-          ·
-        {/if}
-        <span data-testid="device-placement">{t(`device.placement.${placed(member.placement)}`)}</span>
-      </dd>
-      <dt>{t('device.free')}</dt>
-      <dd class:behind={isTight(member)} data-testid="device-free">
-        {member.free_bytes === null || member.free_bytes === undefined
-          ? t('device.unheard')
-          : texts.bytes(member.free_bytes)}
-      </dd>
-      <dt>{t('device.role')}</dt>
-      <dd>{t(`device.role.${voice}`)}</dd>
-      {#if address}<dt>{t('device.address')}</dt>
-        <dd class="address">{address}</dd>{/if}
-    </dl>
-    {#if behind}<p class="note" data-testid="device-behind">{t(`device.behind.${behind}`)}</p>{/if}
-    {#if behind === 'unreachable' && shell && SYSTEM !== 'linux'}<p class="note">
-        {t(`firewall.${SYSTEM}`)}
-      </p>{/if}
     {#if waits}<p class="note" role="status">{t('device.waits')}</p>{/if}
     {#if fault}<p class="fault" role="alert">{fault}</p>{/if}
+    <Fold testid="device-details" title={t('device.details')}>
+      <dl>
+        <dt>{t('device.ledger')}</dt>
+        <dd>
+          <!-- Which pending changes an offline device has taken from the backup is not known. -->
+          {#if stands.is === 'unheard' || (stands.is === 'current' && !member.reachable && ledger.pending > 0)}
+            {t('device.unheard')}
+          {:else}
+            <span class={stands.is}>
+              {t(`device.${stands.is}`)}
+            </span>
+          {/if}
+        </dd>
+        <dt>{t('device.pending')}</dt>
+        <dd data-testid="device-pending">
+          {#if pending > 0}
+            {t('device.pending.some')}
+          {:else}
+            {t(stands.is === 'unheard' ? 'device.unheard' : 'device.pending.none')}
+          {/if}
+        </dd>
+        <dt>{t('device.placement')}</dt>
+        <dd>
+          {#if member.originals !== null && member.originals !== undefined}
+            <span data-testid="device-originals" data-count={member.originals}>
+              {texts.number(member.originals)}
+            </span>
+            ·
+          {/if}
+          <span data-testid="device-placement">{t(`device.placement.${placed(member.placement)}`)}</span>
+        </dd>
+        <dt>{t('device.free')}</dt>
+        <dd class:behind={isTight(member)} data-testid="device-free">
+          {member.free_bytes === null || member.free_bytes === undefined
+            ? t('device.unheard')
+            : texts.bytes(member.free_bytes)}
+        </dd>
+        <dt>{t('device.role')}</dt>
+        <dd>{t(`device.role.${voice}`)}</dd>
+        {#if address}<dt>{t('device.address')}</dt>
+          <dd class="address">{address}</dd>{/if}
+      </dl>
+      {#if quiet}<p class="note" data-testid="device-silent">{quiet}</p>{/if}
+      {#if behind}<p class="note" data-testid="device-behind">{t(`device.behind.${behind}`)}</p>{/if}
+      {#if behind === 'unreachable' && shell && SYSTEM !== 'linux'}<p class="note">
+          {t(`firewall.${SYSTEM}`)}
+        </p>{/if}
+      {#if canChange && !(voter && last)}
+        {@const action = voter ? 'observe' : 'vote'}
+        <button
+          class="button"
+          data-testid="device-{action}"
+          onclick={() => change({ role: voter ? 'observer' : 'voter' })}
+        >
+          {t(`device.${action}`)}
+        </button>
+        <p class="note">{t(`device.${action}.hint`)}</p>
+      {/if}
+    </Fold>
   </div>
 </article>
 {#if asksAddress}<AddressDialog {member} onclose={() => (asksAddress = false)} />{/if}
@@ -344,10 +334,6 @@
 
   .away .picture {
     color: var(--ink-faint);
-  }
-
-  .head > :global(.place) {
-    margin: -4px -8px 0 0;
   }
 
   h3 button {
@@ -411,11 +397,6 @@
     border-radius: var(--radius-control);
     background: var(--danger-soft);
     color: var(--ink);
-  }
-
-  .note {
-    color: var(--ink-soft);
-    font-size: var(--text-small);
   }
 
   .fault {

@@ -19,7 +19,7 @@
   /** The third option is for emergencies and is set apart. */
   const CHOICES: { door: Choice; icon: IconName; title: string; lead: string }[] = [
     { door: 'start', icon: 'home', title: t('start.door'), lead: t('start.door.lead') },
-    { door: 'join', icon: 'ticket', title: t('join.door'), lead: t('join.door.lead') },
+    { door: 'join', icon: 'devices', title: t('join.door'), lead: t('join.door.lead') },
   ];
 
   let door = $state<Choice>(connection.halfRestored ? 'restore' : 'start');

@@ -1,7 +1,9 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import { getConnection, getHousehold } from '../app/parts';
+  import PhoneCard from '../arrivals/PhoneCard.svelte';
   import { messageOf } from '../backend/backend';
+  import { Live } from '../backend/live.svelte';
   import type { Member } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import Page from '../design/Page.svelte';
@@ -23,7 +25,7 @@
   import { mayChange, newcomer } from './household-state.svelte';
   import { countdown } from './invitation';
   import RecoveryKeyDialog from './RecoveryKeyDialog.svelte';
-  import { aboutLostFile, isLoneCopy, majority, missed, TONE_ICONS } from './status-text';
+  import { aboutLostFile, isLoneCopy, missed, TONE_ICONS } from './status-text';
   import LateChanges from './LateChanges.svelte';
   import Newcomer from './Newcomer.svelte';
   import NewVersions from './NewVersions.svelte';
@@ -39,13 +41,18 @@
   const connection = getConnection();
   const household = getHousehold();
   const { settings } = household;
+  const { may } = connection;
+  const phones = new Live(connection, connection.backend.arrivals.phones);
 
-  let adding = $state(false);
+  let adding = $state<'new' | 'resumed' | null>(null);
   let removing = $state.raw<Member | null>(null);
   let backup = $state<HTMLElement>();
   let asking = $state<'bucket' | 'credentials' | 'key' | 'recover' | null>(null);
 
   const ledger = $derived(connection.ledger);
+  const isMember = $derived(ledger !== null && mayChange(ledger));
+  const isAdmin = $derived(may('PATCH /api/v1/household'));
+  const canAdd = $derived(isMember && may('POST /api/v1/invitations'));
   const heard = $derived(connection.status.line);
   /** Null while the library does not respond: the status may be out of date. */
   const line = $derived(
@@ -56,7 +63,12 @@
   const members = $derived(ledger ? inOrder(ledger.members, ledger.device.id) : []);
   /** A voting bucket has its own card. */
   const devices = $derived(members.filter((member) => member.role !== 'bucket'));
-  const rule = $derived(majority(members));
+  const transfers = $derived(
+    may('PATCH /api/v1/transfers') && (devices.length > 1 || ledger?.bucket || ledger?.transfers?.paused)
+      ? ledger?.transfers
+      : null,
+  );
+  const isCopying = $derived(Boolean(transfers?.paused || transfers?.sending || transfers?.receiving));
   /** Those that the heading does not tell of. */
   const risks = $derived(connection.status.risks.filter(({ query }) => query !== line?.risk?.query));
   const lostFiles = $derived(
@@ -93,6 +105,16 @@
     return () => household.close();
   });
 
+  // A browser may learn what it may do after the page has opened.
+  $effect(() => (may('GET /api/v1/phones') ? phones.follow() : undefined));
+  $effect(() => {
+    if (canAdd) untrack(() => household.onDevices());
+  });
+
+  function recover() {
+    [removing, asking] = [null, 'recover'];
+  }
+
   const showBackup = () => backup?.scrollIntoView({ block: 'center' });
 
   async function withdraw(id: string) {
@@ -106,18 +128,13 @@
 </script>
 
 {#snippet remedies(risk: Risk)}
-  <RiskActions
-    {risk}
-    may={ledger !== null && mayChange(ledger)}
-    onchoose={() => (asking = 'bucket')}
-    onshow={showBackup}
-  />
+  <RiskActions {risk} may={isMember && isAdmin} onchoose={() => (asking = 'bucket')} onshow={showBackup} />
 {/snippet}
 
-<Page testid="household" title={ledger?.household ?? t('household.label')} column={1080}>
+<Page testid="household" title={ledger?.household ?? t('household.label')} column={760}>
   {#snippet actions()}
-    {#if ledger && mayChange(ledger)}
-      <button class="button primary" data-testid="add-device" onclick={() => (adding = true)}>
+    {#if canAdd}
+      <button class="button primary" data-testid="add-device" onclick={() => (adding = 'new')}>
         <Icon name="plus" size={18} />
         {t('invite.button')}
       </button>
@@ -134,26 +151,22 @@
         {#if ledger.restored && !ledger.read_only}<p class="advice">{t('restored.note')}</p>{/if}
       </div>
       {#if line.risk}<div class="remedies">{@render remedies(line.risk)}</div>{/if}
-      <p class="facts">
-        {#if rule.voters > 1 && ledger.standing === 'good'}
-          <span>
-            {rule.voters === 2 ? t('household.majority.both') : t('household.majority', rule)}
-          </span>
-        {/if}
-      </p>
     </section>
 
-    {#if !mayChange(ledger) && connection.backend.desktop}<StartOver />{/if}
-    {#if ledger.access_paused && mayChange(ledger)}<AccessPaused />{/if}
-    {#if ledger.deleted_files && mayChange(ledger)}
+    {#if !isMember && connection.backend.desktop}<StartOver />{/if}
+    {#if ledger.access_paused && isMember && may('POST /api/v1/backup/resume-access')}<AccessPaused />{/if}
+    {#if ledger.deleted_files && isMember && may('POST /api/v1/deleted-files')}
       {#key ledger.deleted_files}<DeletedFiles />{/key}
     {/if}
-    {#if ledger.bucket?.new_versions && mayChange(ledger)}
+    {#if ledger.bucket?.new_versions && isMember && isAdmin}
       <NewVersions count={ledger.bucket.new_versions} bytes={ledger.bucket.new_version_bytes ?? 0} />
     {/if}
     {#each lostFiles as file (file.name)}<Attention testid="lost-file" text={aboutLostFile(file)} />{/each}
 
-    {#if mayChange(ledger)}<Theft {ledger} oncredentials={() => (asking = 'credentials')} />{/if}
+    {#if isMember && may('DELETE /api/v1/household/theft')}<Theft
+        {ledger}
+        oncredentials={() => (asking = 'credentials')}
+      />{/if}
 
     <!-- Risks of losing photos come before the devices. -->
     {#if settings.bucket && standing(settings.bucket) === 'trouble' && !leadsToBackup}
@@ -168,9 +181,13 @@
         {@render remedies(risk)}
       </Attention>
     {/each}
-    {#each ledger.bucket?.late ?? [] as late (late.device)}<LateChanges {late} />{/each}
+    {#if may('POST /api/v1/devices/{id}/late-changes')}
+      {#each ledger.bucket?.late ?? [] as late (late.device)}<LateChanges {late} />{/each}
+    {/if}
     <ConflictsLine />
-    {#if settings.shared}<SettingConflicts conflicts={settings.shared.conflicts} />{/if}
+    {#if settings.shared && may('POST /api/v1/household/conflicts')}<SettingConflicts
+        conflicts={settings.shared.conflicts}
+      />{/if}
 
     <!-- The open dialog shows its own invitation. -->
     {#each adding ? [] : uncompared as given (given.id)}
@@ -183,40 +200,31 @@
           <DeviceCard {member} {members} {ledger} onremove={() => (removing = member)} />
         </li>
       {/each}
+      {#each phones.value?.phones ?? [] as phone, index (`${index} ${phone.name}`)}
+        <li><PhoneCard {phone} allowed={phones.value?.allowed ?? true} onremoved={() => phones.load()} /></li>
+      {/each}
       {#if settings.shared && settings.bucket}
         <li bind:this={backup}>
           <BucketCard
             shared={settings.shared}
             bucket={settings.bucket}
-            isWriter={mayChange(ledger) && !ledger.restored}
+            isWriter={isMember && !ledger.restored && may('POST /api/v1/backup/rehearsal')}
             oncredentials={() => (asking = 'credentials')}
           />
         </li>
       {/if}
-      {#if devices.length === 1 && mayChange(ledger)}
-        <li class="alone">
-          <Icon name="devices" size={32} />
-          <h3>{t('household.alone.title')}</h3>
-          <p>{t('household.alone')}</p>
-          <button class="button" data-testid="add-first-device" onclick={() => (adding = true)}>
-            {t('invite.button')}
-          </button>
-        </li>
-      {/if}
     </ul>
 
-    {#if ledger.transfers && (devices.length > 1 || ledger.bucket || ledger.transfers.paused)}<Transfers
-        transfers={ledger.transfers}
-      />{/if}
+    {#if transfers && isCopying}<Transfers {transfers} />{/if}
     {#each household.open as given (given.id)}
       <section class="invitation" data-testid="open-invitation">
         <Icon name="ticket" />
         <p>
-          {t(given.role === 'observer' ? 'invite.open.observer' : 'invite.open')}
+          {t('invite.open')}
           <span>{t('invite.left', { time: countdown(given.leftMs) })}</span>
         </p>
         {#if given.id === household.made?.id}
-          <button class="button" onclick={() => (adding = true)}>{t('invite.show')}</button>
+          <button class="button" onclick={() => (adding = 'resumed')}>{t('invite.show')}</button>
         {/if}
         <button class="button" data-testid="withdraw" onclick={() => withdraw(given.id)}>
           {t('invite.withdraw')}
@@ -235,19 +243,21 @@
       </p>
     {/if}
 
-    {#if lost || copied}
-      <button class="quiet" data-testid="recover-open" onclick={() => (asking = 'recover')}>
-        {t(copied ? 'recover.open.copied' : 'recover.open')}
+    {#if copied && may('POST /api/v1/devices/recover')}
+      <button class="button recover" data-testid="recover-open" onclick={recover}>
+        {t('recover.open.copied')}
       </button>
     {/if}
 
-    {#if settings.shared}
+    {#if settings.shared && isAdmin}
       <SharedSettings
         shared={settings.shared}
-        may={mayChange(ledger)}
+        may={isMember}
         onbucket={() => (asking = 'bucket')}
         onkey={() => (asking = 'key')}
-      />
+      >
+        {#if transfers && !isCopying}<Transfers {transfers} />{/if}
+      </SharedSettings>
     {/if}
     {#if settings.fault && connection.online}
       <p class="fault" role="alert" data-testid="settings-fault">
@@ -258,7 +268,7 @@
 </Page>
 
 {#if adding}
-  <AddDevice onclose={() => (adding = false)} />
+  <AddDevice resumes={adding === 'resumed'} {phones} onclose={() => (adding = null)} />
 {/if}
 {#if asking === 'bucket' && settings.shared}
   <BucketDialog shared={settings.shared} onclose={() => (asking = null)} />
@@ -273,7 +283,12 @@
   <Recover {ledger} onclose={() => (asking = null)} />
 {/if}
 {#if removing && ledger}
-  <RemoveDevice member={removing} {ledger} onclose={() => (removing = null)} />
+  <RemoveDevice
+    member={removing}
+    {ledger}
+    onrecover={lost && !removing.reachable ? recover : null}
+    onclose={() => (removing = null)}
+  />
 {/if}
 <!-- Last, so that it opens above the dialog whose button needs the token. -->
 {#if household.token.question}
@@ -334,68 +349,23 @@
     margin-block: var(--space-2);
   }
 
-  .facts {
-    grid-column: 2;
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1) var(--space-5);
-    color: var(--ink-soft);
-    font-size: var(--text-small);
-    font-variant-numeric: tabular-nums;
-  }
-
   .cards {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(320px, 100%), 1fr));
-    gap: var(--space-4);
-  }
-
-  /* All card headers of a row are as tall as the tallest name, so that the details line up. */
-  .cards > li {
-    display: grid;
-    grid-row: span 2;
-    grid-template-rows: subgrid;
-    min-width: 0;
-  }
-
-  .cards > .alone {
-    grid-template-rows: none;
-    align-content: center;
-    justify-items: center;
-    gap: var(--space-2);
-    padding: var(--space-5);
     border-radius: var(--radius-card);
-    border: 2px dashed var(--line-strong);
-    color: var(--ink-soft);
-    text-align: center;
-    text-wrap: balance;
+    border: 1px solid var(--line);
+    background: var(--paper-raised);
   }
 
-  .alone h3 {
-    color: var(--ink);
-    font-size: var(--text-large);
-    font-weight: 600;
+  .cards > li + li {
+    border-top: 1px solid var(--line);
   }
 
-  .alone .button {
-    margin-top: var(--space-2);
-    color: var(--ink);
-  }
-
-  .quiet {
+  .recover {
     justify-self: start;
-    border-radius: 4px;
-    color: var(--ink-soft);
-    text-decoration: underline;
-    text-underline-offset: 3px;
-  }
-
-  .quiet:hover {
-    color: var(--ink);
   }
 
   .invitation {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
     gap: var(--space-3);
     padding: var(--space-3) var(--space-3) var(--space-3) var(--space-4);
@@ -410,7 +380,7 @@
   }
 
   .invitation p {
-    flex: 1;
+    flex: 1 1 200px;
   }
 
   .invitation span {

@@ -3,17 +3,21 @@
   import { getConnection, getNotices } from '../app/parts';
   import { codeOf, messageOf } from '../backend/backend';
   import type { Joined } from '../backend/types';
+  import type { Inviter } from '../backend/welcome';
+  import { ClickGuard } from '../design/click-guard.svelte';
   import IndefiniteProgress from '../design/IndefiniteProgress.svelte';
   import { t } from '../i18n/i18n';
+  import Fold from '../settings/Fold.svelte';
   import { isTooLong } from './device';
   import DeviceField from './DeviceField.svelte';
   import { looksLikeOne, pasted } from './invitation';
   import CheckWords from './CheckWords.svelte';
+  import Nearby from './Nearby.svelte';
 
   interface Props {
     device: string;
     busy: boolean;
-    /** The check words, joined by hyphens, while someone has to compare them on the other device. */
+    /** The check words, joined by hyphens, while someone has to compare them. */
     words: string | null;
     onjoined: (joined: Joined) => void;
   }
@@ -26,17 +30,24 @@
   const LOOK_MS = 500;
   const ABOUT_NAME = ['bad_name', 'name_taken'];
 
+  type Part = 'nearby' | 'invitation' | 'device';
+
   let text = $state('');
-  let fault = $state<{ at: 'invitation' | 'device'; message: string } | null>(null);
+  let pasting = $state(false);
+  let fault = $state<{ at: Part; message: string } | null>(null);
   let invitationField = $state<HTMLTextAreaElement>();
   let deviceField = $state<DeviceField>();
 
   let stopping = $state(false);
+  /** Whether the words have to be confirmed here too. */
+  let asks = $state(false);
+  /** The words that were confirmed here. An answer from before that may still ask for them. */
+  let confirmed = $state<string | null>(null);
+  const steady = new ClickGuard();
+
+  const isNamed = $derived(device.trim() !== '' && !isTooLong(device));
 
   onMount(() => {
-    invitationField?.focus();
-    // A click on the option moves the focus to its radio button afterwards.
-    setTimeout(() => invitationField?.focus());
     const looking = setInterval(() => {
       if (busy && !stopping) void look();
     }, LOOK_MS);
@@ -44,39 +55,46 @@
   });
 
   async function look() {
-    try {
-      words = await connection.backend.welcome.wordsToCompare();
-    } catch {
-      // The library is open now, and the join request returns the result itself.
-      words = null;
-    }
+    // This fails once the library is open, and the join request returns the result itself.
+    const joining = await connection.backend.welcome.joining().catch(() => null);
+    if (!busy) return;
+    if (joining?.check_words && joining.check_words !== words) steady.moved();
+    [words, asks] = [joining?.check_words ?? null, joining?.to_confirm ?? false];
   }
 
-  const complete = $derived(text.trim() !== '' && device.trim() !== '' && !isTooLong(device));
-
-  async function join(event: SubmitEvent) {
+  function onsubmit(event: SubmitEvent) {
     event.preventDefault();
-    if (!complete || busy) return;
-    fault = null;
+    if (text.trim() === '' || !isNamed || busy) return;
     const invitation = pasted(text);
-    if (!looksLikeOne(invitation)) {
-      void fail('invitation', t('join.wrong.beginning'));
-      return;
-    }
-    busy = true;
-    stopping = false;
+    if (looksLikeOne(invitation)) void join({ invitation });
+    else void fail('invitation', t('join.wrong.beginning'));
+  }
+
+  async function join(inviter: Inviter) {
+    const at = 'nearby' in inviter ? 'nearby' : 'invitation';
+    [busy, stopping, fault, confirmed] = [true, false, null, null];
     try {
-      const joined = await connection.backend.welcome.joinHousehold(invitation, device.trim());
+      const joined = await connection.backend.welcome.joinHousehold(inviter, device.trim());
       if (joined.compared) await connection.check();
       else onjoined(joined);
     } catch (error) {
       const code = codeOf(error);
       words = null;
       busy = false;
-      if (code === 'joining_stopped') await fail('invitation', null);
-      else await fail(ABOUT_NAME.includes(code) ? 'device' : 'invitation', why(error));
+      if (code === 'joining_stopped') await fail(at, null);
+      else await fail(ABOUT_NAME.includes(code) ? 'device' : at, why(error));
     } finally {
       busy = false;
+    }
+  }
+
+  async function confirm(shown: string) {
+    confirmed = shown;
+    try {
+      await connection.backend.welcome.confirmWords(shown);
+    } catch (error) {
+      confirmed = null;
+      notices.notify(t('join.failed', { reason: messageOf(error) }));
     }
   }
 
@@ -97,6 +115,7 @@
       case 'invitation_refused':
       case 'joining_declined':
       case 'inviter_unreachable':
+      case 'nearby_gone':
       case 'no_quorum':
       case 'bad_name':
       case 'name_taken':
@@ -106,50 +125,43 @@
     }
   }
 
-  async function fail(at: 'invitation' | 'device', message: string | null) {
+  async function fail(at: Part, message: string | null) {
     fault = message === null ? null : { at, message };
+    if (at === 'invitation') pasting = true;
     await tick();
-    (at === 'device' ? deviceField : invitationField)?.focus();
+    (at === 'invitation' ? invitationField : deviceField)?.focus();
   }
 </script>
 
 {#if words}
+  {@const shown = words}
   <div class="waiting" data-testid="join-waiting">
     <div role="status"><CheckWords {words} /></div>
-    <p>{t('join.compare.differ')}</p>
-    <IndefiniteProgress label={t('join.going')} />
-    <button class="button" data-testid="join-stop" disabled={stopping} onclick={stop}>
-      {t(stopping ? 'join.stopping' : 'join.stop')}
-    </button>
+    {#if asks && confirmed !== words}
+      <div class="answers">
+        <button class="button" data-testid="join-stop" disabled={stopping || steady.moving} onclick={stop}>
+          {t('joined.differ')}
+        </button>
+        <button
+          class="button primary"
+          data-testid="join-same"
+          disabled={stopping || steady.moving}
+          onclick={() => confirm(shown)}
+        >
+          {t('joined.same')}
+        </button>
+      </div>
+    {:else}
+      <p role="status" data-testid="join-there">{t('join.compare.there')}</p>
+      <IndefiniteProgress label={t('join.going')} />
+      <button class="button" data-testid="join-stop" disabled={stopping} onclick={stop}>
+        {t(stopping ? 'join.stopping' : 'join.stop')}
+      </button>
+    {/if}
+    <p class="small">{t('join.compare.differ')}</p>
   </div>
 {:else}
-  <form class="sheet" onsubmit={join} aria-busy={busy}>
-    <label class="field">
-      <span>{t('join.invitation')}</span>
-      <textarea
-        bind:this={invitationField}
-        bind:value={text}
-        class="input"
-        name="invitation"
-        rows="3"
-        placeholder={t('join.invitation.hint')}
-        maxlength="5000"
-        autocomplete="off"
-        autocapitalize="off"
-        spellcheck="false"
-        readonly={busy}
-        aria-invalid={fault?.at === 'invitation'}
-        aria-describedby="{id}-invitation"
-        required
-        oninput={() => (fault = null)}></textarea>
-    </label>
-    <p class="beneath" id="{id}-invitation">
-      {#if fault?.at === 'invitation'}
-        <span class="fault" role="alert" data-testid="join-fault">{fault.message}</span>
-      {:else}
-        {t('join.invitation.how')}
-      {/if}
-    </p>
+  <form class="sheet" novalidate {onsubmit} aria-busy={busy}>
     <DeviceField
       bind:this={deviceField}
       bind:device
@@ -157,9 +169,40 @@
       fault={fault?.at === 'device' ? fault.message : null}
       testid="join-fault"
     />
-    <button class="button primary" type="submit" disabled={!complete || busy}>
-      {busy ? t('join.going') : t('join.go')}
-    </button>
+    {#if fault?.at === 'nearby'}<p class="fault" role="alert" data-testid="join-fault">
+        {fault.message}
+      </p>{/if}
+    {#if !busy}<Nearby disabled={!isNamed} onchoose={(nearby) => void join({ nearby })} />{/if}
+    <Fold testid="join-paste" title={t('join.paste')} bind:open={pasting}>
+      <label class="field">
+        <span>{t('join.invitation')}</span>
+        <textarea
+          bind:this={invitationField}
+          bind:value={text}
+          class="input"
+          name="invitation"
+          rows="3"
+          placeholder={t('join.invitation.hint')}
+          maxlength="5000"
+          autocomplete="off"
+          autocapitalize="off"
+          spellcheck="false"
+          readonly={busy}
+          aria-invalid={fault?.at === 'invitation'}
+          aria-describedby="{id}-invitation"
+          oninput={() => (fault = null)}></textarea>
+      </label>
+      <p class="beneath" id="{id}-invitation">
+        {#if fault?.at === 'invitation'}
+          <span class="fault" role="alert" data-testid="join-fault">{fault.message}</span>
+        {:else}
+          {t('join.invitation.how')}
+        {/if}
+      </p>
+      <button class="button primary" type="submit" disabled={text.trim() === '' || !isNamed || busy}>
+        {busy ? t('join.going') : t('join.go')}
+      </button>
+    </Fold>
     {#if busy}
       <div class="progress" role="status" data-testid="join-progress">
         <IndefiniteProgress label={t('join.going')} />
@@ -190,6 +233,17 @@
     max-width: 440px;
     color: var(--ink-soft);
     text-wrap: balance;
+  }
+
+  .answers {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: center;
+    gap: var(--space-2);
+  }
+
+  .small {
+    font-size: var(--text-small);
   }
 
   .progress {

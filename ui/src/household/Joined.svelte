@@ -50,7 +50,7 @@
     {#if differ}
       {t('joined.differ.advice', { inviter, device })}
     {:else}
-      {t(welcome.role === 'observer' ? 'joined.observer' : 'joined.voter', { device })}
+      {t('joined.member', { device })}
     {/if}
   </p>
 </LogoPage>

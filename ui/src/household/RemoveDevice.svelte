@@ -12,10 +12,12 @@
   interface Props {
     member: Member;
     ledger: Ledger;
+    /** Goes on without all devices that are off. Null while enough of them are on. */
+    onrecover: (() => void) | null;
     onclose: () => void;
   }
 
-  const { member, ledger, onclose }: Props = $props();
+  const { member, ledger, onrecover, onclose }: Props = $props();
 
   const notices = getNotices();
   const household = getHousehold();
@@ -74,6 +76,13 @@
         </label>
       </li>
     {/if}
+    {#if onrecover}
+      <li>
+        <button class="link" type="button" data-testid="recover-open" onclick={onrecover}
+          >{t('recover.open')}</button
+        >
+      </li>
+    {/if}
   </ul>
 </Confirm>
 
@@ -81,6 +90,13 @@
   ul {
     display: grid;
     gap: var(--space-3);
+  }
+
+  .link {
+    min-height: 24px;
+    text-align: start;
+    text-decoration: underline;
+    text-underline-offset: 3px;
   }
 
   .choice {

@@ -1,11 +1,15 @@
 <script lang="ts">
-  import { getHousehold } from '../app/parts';
+  import type { Snippet } from 'svelte';
+  import { getConnection, getHousehold } from '../app/parts';
   import type { HouseholdSettings } from '../backend/types';
-  import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
+  import Fold from '../settings/Fold.svelte';
+  import Row from '../settings/Row.svelte';
+  import Section from '../settings/Section.svelte';
   import { interval, intervals, NEVER, offlineLimits, timeZones } from './bucket';
   import { whyNot } from './household-state.svelte';
   import { shownAddress } from './location.svelte';
+  import { majority } from './status-text';
 
   interface Props {
     shared: HouseholdSettings;
@@ -13,10 +17,13 @@
     may: boolean;
     onbucket: () => void;
     onkey: () => void;
+    /** More under “Advanced”. */
+    children: Snippet;
   }
 
-  const { shared, may, onbucket, onkey }: Props = $props();
+  const { shared, may, onbucket, onkey, children }: Props = $props();
 
+  const connection = getConnection();
   const household = getHousehold();
   const { settings } = household;
   const id = $props.id();
@@ -39,6 +46,12 @@
   const voteWaits = $derived(pendingVote !== null && pendingVote !== shared.bucket_voter);
   /** A folder cannot vote, only cloud storage can. */
   const canVote = $derived(shared.bucket && !shared.bucket.startsWith('file:'));
+
+  const rule = $derived.by(() => {
+    const { needed, voters } = majority(connection.ledger?.members ?? []);
+    if (voters < 2 || connection.ledger?.standing !== 'good') return '';
+    return voters === 2 ? t('household.majority.both') : t('household.majority', { needed, voters });
+  });
 
   async function vote() {
     const votes = !shared.bucket_voter;
@@ -85,174 +98,109 @@
   function after(span: string): string {
     // German says "7 Tage", but "nach 7 Tagen".
     if (/^\d+d$/.test(span)) return t('settings.after.days', { count: parseInt(span) });
-    return span === NEVER
-      ? t('settings.never')
-      : t('settings.after', { time: texts.isolated(interval(span)) });
+    if (span === NEVER) return t('settings.never');
+    // German declines the days after this word, but not the hours.
+    if (/^\d+d$/.test(span)) return t('settings.after.days', { count: Number.parseInt(span) });
+    return t('settings.after', { time: texts.isolated(interval(span)) });
   }
 </script>
 
-{#snippet about(what: Chosen, title: string, lead: string)}
-  <div>
-    <h3 id="{id}-{what}">{title}</h3>
-    <p>{lead}</p>
-    {#if waits(what)}<p role="status">{t('device.waits')}</p>{/if}
-    {#if faults[what]}<p class="fault" role="alert">{faults[what]}</p>{/if}
-  </div>
+{#snippet waiting(isWaiting: boolean)}
+  {#if isWaiting}<p role="status">{t('device.waits')}</p>{/if}
 {/snippet}
 
-{#snippet choice(what: Chosen, testid: string, choices: string[], told: (value: string) => string)}
-  <select
-    class="input"
-    data-testid={testid}
-    aria-labelledby="{id}-{what}"
-    value={shared[what] ?? ''}
-    disabled={!may || busy !== null}
-    onpointerdown={() => (listsZones = true)}
-    onfocus={() => (listsZones = true)}
-    onchange={(event) => choose(what, event.currentTarget)}
+{#snippet choice(
+  what: Chosen,
+  name: 'scrub' | 'prune' | 'zone',
+  choices: string[],
+  told: (value: string) => string,
+)}
+  <Row
+    id="{id}-{what}"
+    title={t(`settings.${name}`)}
+    lead={t(`settings.${name}.lead`)}
+    fault={faults[what] ?? null}
   >
-    {#each choices as value (value)}
-      <option {value}>{told(value)}</option>
-    {/each}
-  </select>
+    {#snippet below()}{@render waiting(waits(what))}{/snippet}
+    <select
+      class="input"
+      data-testid={what.replace('_', '-')}
+      aria-labelledby="{id}-{what}"
+      value={shared[what] ?? ''}
+      disabled={!may || busy !== null}
+      onpointerdown={() => (listsZones = true)}
+      onfocus={() => (listsZones = true)}
+      onchange={(event) => choose(what, event.currentTarget)}
+    >
+      {#each choices as value (value)}
+        <option {value}>{told(value)}</option>
+      {/each}
+    </select>
+  </Row>
 {/snippet}
 
-<section data-testid="household-settings" aria-labelledby="{id}-title">
-  <h2 id="{id}-title">{t('settings.title')}</h2>
-  <p class="lead">{t('settings.lead')}</p>
-  <ul>
-    <li>
-      <span class="sign"><Icon name="cloud" size={22} /></span>
-      <div>
-        <h3>{t('bucket.title')}</h3>
-        {#if shared.bucket}
-          <p data-testid="agreed-bucket">
+<div class="settings" data-testid="household-settings">
+  <Section testid="household-safety" title={t('settings.title')}>
+    <Row title={t('bucket.title')}>
+      {#snippet below()}
+        <p data-testid="agreed-bucket">
+          {#if shared.bucket}
             <bdi dir="ltr">{shownAddress(shared.bucket)}</bdi>
             · {t(shared.bucket_encrypted ? 'bucket.encrypted' : 'bucket.encrypted.not')}
-          </p>
-        {:else}
-          <p data-testid="agreed-bucket">{t('settings.bucket.none')}</p>
-        {/if}
-      </div>
+          {:else}
+            {t('settings.bucket.none')}
+          {/if}
+        </p>
+      {/snippet}
       {#if may}
         <button class="button" data-testid="change-bucket" onclick={onbucket}>
           {t(shared.bucket ? 'settings.change' : 'settings.bucket.set')}
         </button>
       {/if}
-    </li>
-    {#if canVote || shared.bucket_voter}
-      <li>
-        <span class="sign"><Icon name="device" size={22} /></span>
-        <div>
-          <h3>{t(shared.bucket_voter ? 'bucket.vote.on' : 'bucket.vote.off')}</h3>
-          <p>{t('bucket.vote.lead')}</p>
-          {#if voteWaits}<p role="status">{t('device.waits')}</p>{/if}
-          {#if voteFault}<p class="fault" role="alert">{voteFault}</p>{/if}
-        </div>
-        {#if may}
-          <button
-            class="button"
-            data-testid="bucket-vote"
-            disabled={voting}
-            aria-busy={voting}
-            onclick={vote}
-          >
-            {t(shared.bucket_voter ? 'bucket.vote.end' : 'bucket.vote.give')}
-          </button>
-        {/if}
-      </li>
-    {/if}
-    <li>
-      <span class="sign"><Icon name="check" size={22} /></span>
-      {@render about('scrub_every', t('settings.scrub'), t('settings.scrub.lead'))}
-      {@render choice('scrub_every', 'scrub-every', intervals(shared.scrub_every), every)}
-    </li>
-    <li>
-      <span class="sign"><Icon name="clock" size={22} /></span>
-      {@render about('prune_after', t('settings.prune'), t('settings.prune.lead'))}
-      {@render choice('prune_after', 'prune-after', offlineLimits(shared.prune_after), after)}
-    </li>
-    <li>
-      <span class="sign"><Icon name="map" size={22} /></span>
-      {@render about('time_zone', t('settings.zone'), t('settings.zone.lead'))}
-      {@render choice('time_zone', 'time-zone', [...new Set(['', ...zones])], zone)}
-    </li>
-    <li>
-      <span class="sign"><Icon name="key" size={22} /></span>
-      <div>
-        <h3>{t('key.title')}</h3>
-        <p>{t('key.lead')}</p>
-      </div>
+    </Row>
+    <Row title={t('key.title')} lead={t('key.lead')}>
       <button class="button" data-testid="show-key" onclick={onkey}>{t('key.open')}</button>
-    </li>
-  </ul>
-</section>
+    </Row>
+  </Section>
+  <Fold testid="household-advanced" title={t('prefs.advanced')} large>
+    <Section testid="household-rules" title={t('settings.all')} lead={rule}>
+      {#if canVote || shared.bucket_voter}
+        <Row
+          title="{t('bucket.title')}: {t(shared.bucket_voter ? 'bucket.vote.on' : 'bucket.vote.off')}"
+          lead={t('bucket.vote.lead')}
+          fault={voteFault}
+        >
+          {#snippet below()}{@render waiting(voteWaits)}{/snippet}
+          {#if may}
+            <button
+              class="button"
+              data-testid="bucket-vote"
+              disabled={voting}
+              aria-busy={voting}
+              onclick={vote}
+            >
+              {t(shared.bucket_voter ? 'bucket.vote.end' : 'bucket.vote.give')}
+            </button>
+          {/if}
+        </Row>
+      {/if}
+      {@render choice('scrub_every', 'scrub', intervals(shared.scrub_every), every)}
+      {@render choice('prune_after', 'prune', offlineLimits(shared.prune_after), after)}
+      {@render choice('time_zone', 'zone', [...new Set(['', ...zones])], zone)}
+    </Section>
+    {@render children()}
+  </Fold>
+</div>
 
 <style>
-  h2 {
-    font-size: var(--text-large);
-    font-weight: 600;
-  }
-
-  .lead {
-    color: var(--ink-soft);
-  }
-
-  ul {
-    margin-top: var(--space-3);
-    border-radius: var(--radius-card);
-    border: 1px solid var(--line);
-    background: var(--paper-raised);
-  }
-
-  li {
+  .settings {
     display: grid;
-    grid-template-columns: auto minmax(0, 1fr) auto;
-    align-items: center;
-    gap: var(--space-4);
-    padding: var(--space-4);
-  }
-
-  li + li {
-    border-top: 1px solid var(--line);
-  }
-
-  .sign {
-    align-self: start;
-    height: 1.45em;
-    color: var(--ink-soft);
-  }
-
-  h3 {
-    font-size: var(--text-body);
-    font-weight: 600;
-    hyphens: auto;
-    overflow-wrap: anywhere;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-5);
   }
 
   p {
     color: var(--ink-soft);
     overflow-wrap: anywhere;
-    text-wrap: pretty;
-  }
-
-  p.fault {
-    color: var(--danger);
-  }
-
-  select.input {
-    width: auto;
-    min-height: 36px;
-  }
-
-  @media (max-width: 620px) {
-    li {
-      grid-template-columns: auto minmax(0, 1fr);
-    }
-
-    li > :global(:last-child) {
-      grid-column: 2;
-      justify-self: start;
-    }
   }
 </style>

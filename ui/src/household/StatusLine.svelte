@@ -8,10 +8,15 @@
   const browsing = getBrowsing();
 
   const line = $derived(connection.status.line);
+  /** A warning also counts the archive and the trash. A smaller total beside it would contradict it. */
+  const isOutnumbered = $derived.by(() => {
+    const { one_copy = 0, photos = 0 } = connection.ledger?.safety ?? {};
+    return Boolean(line?.risk) && one_copy > browsing.timeline.total && one_copy < photos;
+  });
 </script>
 
 <footer>
-  <span data-testid="photo-count" data-count={browsing.timeline.total}>
+  <span class:outnumbered={isOutnumbered} data-testid="photo-count" data-count={browsing.timeline.total}>
     {t('app.photos', { count: browsing.timeline.total })}
   </span>
   {#if connection.ledger && line}
@@ -44,6 +49,10 @@
     font-variant-numeric: tabular-nums;
     white-space: nowrap;
     z-index: 5;
+  }
+
+  .outnumbered {
+    visibility: hidden;
   }
 
   .ledger {

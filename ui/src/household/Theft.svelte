@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import PasswordDialog from '../access/PasswordDialog.svelte';
   import { getConnection } from '../app/parts';
-  import { codeOf, messageOf } from '../backend/backend';
+  import { messageOf } from '../backend/backend';
   import type { Ledger, TheftSteps } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
   import CopyField from '../design/CopyField.svelte';
@@ -22,7 +22,6 @@
 
   let steps = $state.raw<TheftSteps | null>(null);
   let asking = $state<'key' | 'password' | null>(null);
-  let isAdmin = true;
 
   const names = (all: string[]) =>
     texts.list(
@@ -31,12 +30,8 @@
     );
 
   async function load() {
-    try {
-      if (isAdmin) steps = await backend.theftSteps();
-    } catch (error) {
-      // The page shows if the library does not respond.
-      isAdmin = codeOf(error) !== 'insufficient_scope';
-    }
+    // The page shows if the library does not respond.
+    steps = await backend.theftSteps().catch(() => steps);
   }
 
   // Whenever the page has read the ledger again, or a dialog has closed.

@@ -75,6 +75,22 @@ export function ago(then: string, now: number, words: Texts = texts): string {
   return seconds < JUST_NOW_S ? words.t('device.now') : words.ago(1, 'minute');
 }
 
+/** The one sentence about a device. `isThisComputer` is false in a browser, which may run anywhere. */
+export function summary(member: Member, isThisComputer: boolean, now: number, words: Texts = texts): string {
+  if (!isThisComputer && !member.reachable)
+    return member.last_seen
+      ? words.t('device.seen', { when: ago(member.last_seen, now, words) })
+      : words.t('device.never');
+  const does = words.t(`device.does.${activity(member)}`);
+  return words.t(isThisComputer ? 'device.here' : 'device.online', { does });
+}
+
+function activity(member: Member) {
+  if (member.behind === 'paused') return 'paused';
+  if (member.behind === 'copying' || member.behind === 'paused_elsewhere') return 'copying';
+  return isTight(member) ? 'tight' : placed(member.placement);
+}
+
 /** How long a device has been offline and what follows from it. Null if it is not worth mentioning. */
 export function silence(member: Member, words: Texts = texts): string | null {
   if (member.pruned) {

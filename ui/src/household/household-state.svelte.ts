@@ -1,4 +1,5 @@
 /** The household page: its devices, and the invitations of this device. */
+import type { Permissions } from '../access/permissions.svelte';
 import { codeOf, messageOf, type Backend } from '../backend/backend';
 import type {
   DeviceChange,
@@ -28,6 +29,7 @@ const COMPARED_MAX = 100;
 export interface CreatedInvitation extends Invitation {
   /** By this window's clock, which may differ from the library's. */
   until: number;
+  options: InvitationOptions;
 }
 
 export class HouseholdState {
@@ -42,6 +44,7 @@ export class HouseholdState {
   private compared = $state.raw<readonly string[]>(readCompared());
 
   private readonly backend: Backend;
+  private readonly may: Permissions['may'];
   private readonly trouble: (error: unknown) => void;
   /** Reads the ledger again. */
   private readonly look: () => Promise<void>;
@@ -55,12 +58,14 @@ export class HouseholdState {
     trouble: (error: unknown) => void,
     look: () => Promise<void>,
     asks: (newcomer: InvitationEntry) => () => void,
+    may: Permissions['may'],
   ) {
     this.settings = new SettingsState(backend, trouble, this.token);
     this.backend = backend;
     this.trouble = trouble;
     this.look = look;
     this.asks = asks;
+    this.may = may;
   }
 
   show(): void {
@@ -161,13 +166,15 @@ export class HouseholdState {
     return recovered;
   }
 
+  /** Replaces this window's invitation if that is still open. */
   async invite(options: InvitationOptions): Promise<void> {
+    const replaced = this.outcome?.stage === 'open' ? this.made : null;
     const invitation = await this.reportErrors(
       this.token.with((token) => this.backend.invite(options, token)),
     );
     this.now = Date.now();
-    this.made = { ...invitation, until: this.now + options.minutes * 60_000 };
-    await this.follow();
+    this.made = { ...invitation, options, until: this.now + options.minutes * 60_000 };
+    await (replaced ? this.withdraw(replaced.id) : this.follow());
   }
 
   /** Accepts a device after the user has compared its check words. */
@@ -232,13 +239,13 @@ export class HouseholdState {
   }
 
   private async follow(): Promise<void> {
+    if (!this.may('GET /api/v1/invitations')) return;
     try {
       this.given = await this.backend.invitations();
       this.fault = null;
       this.tell(this.given.filter((one) => one.state === 'asking'));
     } catch (error) {
-      // Only admins have invitations.
-      this.fault = codeOf(error) === 'insufficient_scope' ? null : messageOf(error);
+      this.fault = messageOf(error);
       this.trouble(error);
     }
   }

@@ -70,6 +70,7 @@ describe('joining', () => {
 
   async function join(invitation: string): Promise<void> {
     await fireEvent.click(await screen.findByTestId('door-join'));
+    await fireEvent.click(screen.getByTestId('join-paste'));
     await fireEvent.input(screen.getByLabelText('Invitation'), { target: { value: invitation } });
     await fireEvent.click(screen.getByRole('button', { name: 'Join' }));
   }
@@ -78,7 +79,7 @@ describe('joining', () => {
   async function openWaiting() {
     const backend = await open({ library: false, devices: 2 });
     let refusal: string | undefined;
-    backend.welcome.wordsToCompare.mockResolvedValue(CHECK_WORDS);
+    backend.welcome.joining.mockResolvedValue({ check_words: CHECK_WORDS, to_confirm: false });
     backend.welcome.joinHousehold.mockImplementation(async () => {
       if (refusal) throw new BackendError(refusal, 'It was not let in.', { status: 409 });
       backend.hasLibrary = true;
@@ -86,7 +87,11 @@ describe('joining', () => {
     });
     const release = holdNext(backend.welcome.joinHousehold);
     await join(INVITATION);
-    await expectSent(backend.welcome.joinHousehold, INVITATION.replaceAll('\n', ''), 'Study PC');
+    await expectSent(
+      backend.welcome.joinHousehold,
+      { invitation: INVITATION.replaceAll('\n', '') },
+      'Study PC',
+    );
     const answer = (code?: string) => {
       refusal = code;
       release();
@@ -259,9 +264,9 @@ describe('the household', () => {
   it('lets a device observe, but not the last voter', async () => {
     const backend = await openHousehold({ devices: 2 });
     onNext(backend.changeDevice, () => backend.setDevice(1, { role: 'observer' }));
-    await choose(1, 'device-observe');
+    await fireEvent.click(within(card(1)).getByTestId('device-observe'));
     await waitFor(() => expect(card(1).dataset['role']).toBe('observer'));
-    await choose(0, 'device-observe');
+    expect(within(card(0)).queryByTestId('device-observe')).toBeNull();
     expect(backend.changeDevice).toHaveBeenCalledExactlyOnceWith(deviceId(1), { role: 'observer' });
   });
 
@@ -269,7 +274,7 @@ describe('the household', () => {
     const backend = await openHousehold({ devices: 2 });
     turnOff(backend);
     backend.changeDevice.mockResolvedValue('pending');
-    await choose(1, 'device-observe');
+    await fireEvent.click(within(card(1)).getByTestId('device-observe'));
     expect((await within(card(1)).findByRole('status')).textContent).toContain('takes effect once');
   });
 
@@ -330,20 +335,20 @@ describe('an invitation', () => {
 
   async function invite(): Promise<ScriptedBackend> {
     const backend = await openHousehold({ devices: 1 });
-    onNext(backend.invite, () => backend.invitations.mockResolvedValue([anInvitation()]));
+    onNext(backend.invite, () => backend.invitations.mockResolvedValue([anInvitation({ nearby: true })]));
     onNext(backend.letIn, () => reportJoined(backend, true));
     onNext(backend.withdraw, () => backend.invitations.mockResolvedValue([]));
-    await fireEvent.click(screen.getByTestId('add-first-device'));
-    await fireEvent.click(await screen.findByTestId('invite'));
+    await fireEvent.click(screen.getByTestId('add-device'));
+    await fireEvent.click(await screen.findByTestId('add-computer'));
     await screen.findByTestId('invitation-open');
     return backend;
   }
 
-  it('is shown as text and as an inert image', async () => {
+  it('says what to choose on the other computer, and folds its text away', async () => {
     await invite();
     expect(screen.getByTestId<HTMLTextAreaElement>('invitation-text').value).toMatch(/^kinfolio1/);
-    const picture = screen.getByAltText('The invitation as a QR code');
-    expect(picture.getAttribute('src')).toMatch(/^data:image\/svg\+xml;/);
+    expect(screen.getByTestId('invitation-text').closest('details')?.open).toBe(false);
+    expect(screen.getByTestId('invitation-open').textContent).toMatch(/Join a household.*The Millers/s);
     expect(screen.getByTestId('invitation-left').textContent).toMatch(/(10:00|9:5\d) left/);
     expect(await faults()).toEqual([]);
   });
@@ -458,7 +463,7 @@ describe('an invitation', () => {
     await screen.findByTestId('invitation-expired');
     vi.restoreAllMocks();
     await fireEvent.click(screen.getByTestId('invite-again'));
-    expect(await screen.findByTestId('invite')).toBeTruthy();
+    expect(await screen.findByTestId('invitation-open')).toBeTruthy();
   });
 
   it('stays open when its dialog is closed', async () => {
@@ -475,7 +480,6 @@ describe('an invitation', () => {
     onNext(backend.withdraw, () => backend.invitations.mockResolvedValue([]));
     await fireEvent.click(await screen.findByTestId('ledger-line'));
     const invitation = await screen.findByTestId('open-invitation');
-    expect(invitation.textContent).toMatch(/invitation for a device that changes don’t wait for/);
     expect(invitation.textContent).toMatch(/left/);
     expect(within(invitation).queryByRole('button', { name: 'Show' })).toBeNull();
     expect(await faults()).toEqual([]);
@@ -488,7 +492,7 @@ describe('an invitation', () => {
     const backend = await openHousehold({ devices: 1 });
     backend.invite.mockRejectedValue(new BackendError('too_many_invitations', 'full', { status: 409 }));
     await fireEvent.click(screen.getByTestId('add-device'));
-    await fireEvent.click(await screen.findByTestId('invite'));
+    await fireEvent.click(await screen.findByTestId('add-computer'));
     await waitFor(() =>
       expect(screen.getByTestId('add-device-dialog').textContent).toContain('too many open invitations'),
     );

@@ -1,5 +1,6 @@
 /** Parses invitations and formats their remaining time and state. Pure. */
 import type { InvitationEntry } from '../backend/types';
+import type { NearbyDevice } from '../backend/welcome';
 import { texts, type Texts } from '../i18n/i18n';
 
 const BEGINNING = 'kinfolio1';
@@ -21,6 +22,12 @@ export function pasted(text: string): string {
 
 export function looksLikeOne(invitation: string): boolean {
   return invitation.toLowerCase().startsWith(BEGINNING);
+}
+
+/** Each computer once, in an order that does not change between searches. */
+export function listed(found: readonly NearbyDevice[]): NearbyDevice[] {
+  const once = [...new Map(found.map((one) => [one.id, one])).values()];
+  return once.sort((a, b) => a.household.localeCompare(b.household) || a.id.localeCompare(b.id));
 }
 
 /** `9:41` within the last hour, otherwise the two largest units. */

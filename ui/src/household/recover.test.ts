@@ -22,12 +22,20 @@ async function open(reachable: boolean): Promise<ScriptedBackend> {
   return backend;
 }
 
-/** Turns the other devices off for long enough, and opens the recovery page. */
+async function askToRemove(): Promise<void> {
+  await fireEvent.click(screen.getAllByTestId('device-menu')[1] as HTMLElement);
+  await fireEvent.click(await screen.findByTestId('device-remove'));
+  await screen.findByTestId('remove-device');
+}
+
+/** Turns the other devices off for long enough, and opens the recovery page. Only removing a device leads there. */
 async function openRecover(): Promise<ScriptedBackend> {
   const backend = await open(false);
-  expect(screen.queryByTestId('recover-open')).toBeNull();
   const later = Date.now() + 60_000;
   vi.spyOn(Date, 'now').mockReturnValue(later);
+  await waitFor(() => expect(app?.household.now).toBe(later));
+  expect(screen.queryByTestId('recover-open')).toBeNull();
+  await askToRemove();
   await fireEvent.click(await screen.findByTestId('recover-open'));
   await screen.findByTestId('recover');
   return backend;
@@ -79,6 +87,7 @@ describe('a lost majority', () => {
     await open(true);
     vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 60_000);
     await app?.connection.check();
+    await askToRemove();
     expect(screen.queryByTestId('recover-open')).toBeNull();
   });
 });

@@ -184,9 +184,9 @@ describe('restoring a household', () => {
 });
 
 describe('the join form', () => {
-  it('begins with the invitation', async () => {
+  it('begins with the computers nearby', async () => {
     await openRestore();
     await fireEvent.click(screen.getByTestId('door-join'));
-    expect(document.activeElement).toBe(screen.getByLabelText('Invitation'));
+    expect((await screen.findByTestId('nearby')).textContent).toContain('Add a device');
   });
 });

@@ -83,6 +83,11 @@ describe('photos that are not safe', () => {
     await waitFor(() => expect(text('ledger-line')).toContain(sentence));
   });
 
+  it('get no number if they are the whole library, which includes the archive and the trash', async () => {
+    await open({ photos: 14, safe: 0, one_copy: 14, lost: 0 });
+    expect(text('ledger-line')).toContain('Your photos are only on this PC');
+  });
+
   it('become safe in the status line without an event', async () => {
     const backend = await open(counts(7));
     await click('page-photos');

@@ -45,18 +45,27 @@ export function risks(ledger: Ledger, words: Texts, isRemote: boolean): Risk[] {
   };
   const filesInPlace = ledger.other_files_in_place ?? 0;
   if (one_copy > 0) {
-    const subject = subjectOf(one_copy, (ledger.other_files ?? 0) - filesInPlace, words);
+    const subject = subjectOf(ledger, one_copy, (ledger.other_files ?? 0) - filesInPlace, words);
     add(byDevice(ledger, words) ?? byBackup(ledger, words), sayWhere(ledger, subject, words, isRemote));
   } else if (inPlace > (ledger.in_place_backed_up ?? 0)) {
     const count = inPlace - (ledger.in_place_backed_up ?? 0);
-    const subject = subjectOf(count, count === inPlace ? filesInPlace : 0, words);
-    add(forInPlace(ledger, words), words.t('safety.in.place', subject));
+    const subject = subjectOf(ledger, count, count === inPlace ? filesInPlace : 0, words);
+    add(
+      forInPlace(ledger, words),
+      isAll(ledger, count) ? words.t('safety.in.place.all') : words.t('safety.in.place', subject),
+    );
   }
   return found;
 }
 
+/** The whole library gets no number. With the archive and the trash, it would differ from the total beside it. */
+function isAll({ safety }: Ledger, count: number): boolean {
+  return count > 1 && count === safety?.photos;
+}
+
 /** `files` of them are no photos or videos. */
-function subjectOf(count: number, files: number, words: Texts): Subject {
+function subjectOf(ledger: Ledger, count: number, files: number, words: Texts): Subject {
+  if (files < count && isAll(ledger, count)) return { count, what: words.t('safety.all') };
   if (files === count) return { count, what: words.t('app.files', { count }) };
   const photos = words.t('app.photos', { count: count - files });
   const others = files > 0 ? [words.t('app.other.files', { count: files })] : [];

@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, it, vi, type Mock } from 'vitest';
 import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
@@ -55,8 +55,8 @@ afterEach(() => {
 describe('a browser that is signed in', () => {
   it('gives the token once to invite a device and to let it in', async () => {
     const backend = await openHousehold();
-    await fireEvent.click(screen.getByTestId('add-device'));
-    await fireEvent.click(await screen.findByTestId('invite'));
+    await fireEvent.click(await screen.findByTestId('add-device'));
+    await fireEvent.click(await screen.findByTestId('add-computer'));
     await give('something else');
     expect((await screen.findByTestId('token-fault')).textContent).toContain('access code is wrong');
     expect(app?.connection.phase).toBe('ready');
@@ -67,7 +67,9 @@ describe('a browser that is signed in', () => {
     expect(screen.queryByTestId('token-dialog')).toBeNull();
 
     backend.invitations.mockResolvedValue([aNewcomer('asking')]);
-    await fireEvent.click(await screen.findByTestId('invite-same'));
+    const same = await screen.findByTestId<HTMLButtonElement>('invite-same');
+    await waitFor(() => expect(same.disabled).toBe(false));
+    await fireEvent.click(same);
     await expectSent(backend.letIn, anInvitation().id, CHECK_WORDS, TOKEN);
     backend.invitations.mockResolvedValue([aNewcomer('joined')]);
     await screen.findByTestId('invitation-joined');

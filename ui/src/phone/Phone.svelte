@@ -75,8 +75,18 @@
       <form class="choose" onsubmit={connect}>
         <label class="field">
           <span>{t('unknown.paste')}</span>
-          <input class="input" data-testid="phone-paste" autocomplete="off" required bind:value={pasted} />
+          <input
+            class="input"
+            data-testid="phone-paste"
+            aria-describedby="paste-hint"
+            autocomplete="off"
+            autocapitalize="off"
+            spellcheck="false"
+            required
+            bind:value={pasted}
+          />
         </label>
+        <p class="soft" id="paste-hint">{t('unknown.paste.hint')}</p>
         <button class="button" data-testid="phone-connect">{t('unknown.connect')}</button>
       </form>
     {/if}

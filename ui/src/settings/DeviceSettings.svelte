@@ -44,7 +44,7 @@
 </script>
 
 <Section testid="settings-device" title={t('prefs.device')}>
-  {#if !connection.phone.about}
+  {#if connection.may('PATCH /api/v1/devices/{id}')}
     <Row
       title={t('prefs.name')}
       id="{id}-name"

@@ -1,24 +1,29 @@
 <script lang="ts">
   import { version } from '../../package.json';
   import AccessSettings from '../access/AccessSettings.svelte';
-  import { getBrowsing, getConnection, getShell } from '../app/parts';
+  import AdminSettings from '../access/AdminSettings.svelte';
+  import TokenSettings from '../access/TokenSettings.svelte';
+  import { getBrowsing, getConnection, getHousehold, getShell } from '../app/parts';
   import MovingIn from '../arrivals/MovingIn.svelte';
   import PhoneSettings from '../arrivals/PhoneSettings.svelte';
   import WatchedSettings from '../arrivals/WatchedSettings.svelte';
   import UpdatedSettings from '../export/UpdatedSettings.svelte';
   import Icon from '../design/Icon.svelte';
   import Page from '../design/Page.svelte';
+  import TokenDialog from '../household/TokenDialog.svelte';
   import { t } from '../i18n/i18n';
   import RecognitionSettings from '../people/RecognitionSettings.svelte';
   import ShellSettings from '../shell/ShellSettings.svelte';
   import DeviceSettings from './DeviceSettings.svelte';
   import FieldsSettings from './FieldsSettings.svelte';
+  import Fold from './Fold.svelte';
   import LibraryFolderSettings from './LibraryFolderSettings.svelte';
   import Row from './Row.svelte';
   import Section from './Section.svelte';
   import StreetSettings from './StreetSettings.svelte';
 
-  const { backend } = getConnection();
+  const { backend, may } = getConnection();
+  const { token } = getHousehold();
   const browsing = getBrowsing();
   const shell = getShell();
 
@@ -37,32 +42,27 @@
   {/if}
   <PhoneSettings />
   {#if backend.desktop}
-    <LibraryFolderSettings desktop={backend.desktop} />
     <WatchedSettings />
     <UpdatedSettings />
     <MovingIn />
   {/if}
   <RecognitionSettings />
-  <FieldsSettings />
   <StreetSettings />
   <AccessSettings />
-  <Section testid="settings-more" title={t('prefs.more')}>
-    <Row title={t('prefs.storage')} lead={t('prefs.storage.lead')}>
-      <button
-        class="button"
-        data-testid="settings-household"
-        onclick={() => browsing.show({ name: 'household' })}
-      >
-        <Icon name="devices" size={18} />{t('prefs.storage.open')}
-      </button>
-    </Row>
+  {#if may('POST /api/v1/fields')}
+    <Fold testid="settings-advanced" title={t('prefs.advanced')} large>
+      {#if backend.desktop}<LibraryFolderSettings desktop={backend.desktop} />{/if}
+      <FieldsSettings />
+      {#if may('POST /api/v1/admin-token')}<AdminSettings />{/if}
+      {#if may('POST /api/v1/tokens')}<TokenSettings />{/if}
+    </Fold>
+  {/if}
+  <Section testid="settings-about" title={t('prefs.about')}>
     <Row title={t('keys.title')} lead={t('prefs.keys.lead')}>
       <button class="button" data-testid="settings-keys" onclick={() => (browsing.keysShown = true)}>
         <Icon name="keyboard" size={18} />{t('prefs.keys.open')}
       </button>
     </Row>
-  </Section>
-  <Section testid="settings-about" title={t('prefs.about')}>
     <Row title={t('app.name')} lead={t('prefs.about.version', { version })}>
       <p class="soft">{t('prefs.about.licence')}: MIT OR Apache-2.0</p>
     </Row>
@@ -77,6 +77,8 @@
     </div>
   </Section>
 </Page>
+<!-- Last, so that it opens above the dialog whose button needs the token. -->
+{#if token.question}<TokenDialog question={token.question} />{/if}
 
 <style>
   .soft {

@@ -161,12 +161,10 @@ describe("the household's own fields", () => {
 });
 
 describe('the rest of the settings', () => {
-  it('links to the household and the shortcuts, and credits data sources', async () => {
+  it('links to the shortcuts, and credits data sources', async () => {
     await open();
     expect(screen.getByTestId('settings-about').textContent).toMatch(/Natural Earth.*GeoNames.*ODbL/s);
     await fireEvent.click(screen.getByTestId('settings-keys'));
     expect(app?.browsing.keysShown).toBe(true);
-    await fireEvent.click(screen.getByTestId('settings-household'));
-    expect(app?.browsing.navigation.page).toEqual({ name: 'household' });
   });
 });

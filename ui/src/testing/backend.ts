@@ -337,7 +337,9 @@ function settingsRequests({ outage }: Script) {
     welcome: mockRequests<Backend['welcome']>(outage, {
       startHousehold: undefined,
       joinHousehold: sample.JOINED,
-      wordsToCompare: null,
+      nearby: [],
+      joining: { check_words: null, to_confirm: false },
+      confirmWords: undefined,
       stopJoining: undefined,
       restoreHousehold: unscripted,
       restoring: { running: false, blocks: null },

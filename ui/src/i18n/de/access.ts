@@ -13,7 +13,7 @@ export const access: In<typeof english> = {
   'access.signout': 'Abmelden',
   'access.code': 'Weiteren Browser anmelden',
   'access.code.here':
-    'Diese Adresse gilt nur auf diesem Computer, einmal und fünf Minuten lang. Wählen Sie für ein Handy in den Einstellungen „Ein Handy verbinden“.',
+    'Diese Adresse gilt nur auf diesem Computer, einmal und fünf Minuten lang. Wählen Sie für ein Handy unter „Haushalt“ „Gerät hinzufügen“.',
   'access.code.lead':
     'Scannen Sie diesen Code mit dem anderen Gerät, oder öffnen Sie dort die Adresse. Er gilt einmal und fünf Minuten lang.',
   'access.code.qr': 'QR-Code zum Anmelden',
@@ -33,6 +33,7 @@ export const access: In<typeof english> = {
     'Mindestens {min} Zeichen. Browser, die mit einem früheren Passwort angemeldet sind, werden abgemeldet.',
   'access.password.differs': 'Die beiden Passwörter sind verschieden.',
   'access.password.save': 'Speichern',
+  'access.browsers': 'Zugangscode und Browser',
   'access.admin': 'Zugangscode dieses PCs',
   'access.admin.lead': 'Er erlaubt alles. Sie finden ihn in der Datei „api-token“ im Ordner der Bibliothek.',
   'access.admin.renew': 'Erneuern',

@@ -26,18 +26,16 @@ export const arrivals: In<typeof english> = {
   'phones.title': 'Handys',
   'phones.allow': 'Handys im Netzwerk erlauben',
   'phones.allow.lead':
-    'Verbundene Handys können jeden Ihrer Computer nutzen, der gerade läuft. Sie wählen für jedes, ob es Ihre Fotos sieht.',
+    'Ihre Handys können jeden Ihrer Computer nutzen, der gerade läuft. Unter „Haushalt“ können Sie sie hinzufügen und entfernen.',
   'phones.outdated':
     'Das Zertifikat des Haushalts wurde an einem Datum erstellt, das nicht zur Uhr dieses PCs passt. Prüfen Sie die Uhr und installieren Sie das Zertifikat erneut auf Handys, die sich nicht verbinden.',
   'phones.trouble': 'Handys erreichen dieses Gerät nicht: {reason}',
-  'phones.connect': 'Ein Handy verbinden',
-  'phones.connect.lead':
-    'Ein Code zum Ansehen und zum Senden von Fotos, im Browser oder mit einer Sicherungs-App.',
-  'phones.connect.go': 'Verbinden …',
   'phones.free':
     'Für Backup-Apps wie Immich ist ein Foto gesichert, sobald ein Computer es hat. Lassen Sie sie nur dann Platz auf dem Handy freigeben, wenn Kinfolio sagt, dass alle Fotos sicher sind.',
   'phones.name': 'Wessen Handy ist es?',
-  'phones.kind': 'Was es darf',
+  'phones.name.default': 'Handy',
+  'phones.off': 'Handys sind in den Einstellungen ausgeschaltet.',
+  'phones.switches.on': 'Damit erreichen Handys, die Sie hinzufügen, Ihre Computer in Ihrem Netzwerk.',
   'phones.sender': 'Nur senden',
   'phones.sender.lead': 'Es sendet Fotos und sieht die Bibliothek nicht.',
   'phones.family': 'Familienmitglied',
@@ -58,16 +56,16 @@ export const arrivals: In<typeof english> = {
     'Es kann Links zu {albums} erstellt haben. Sie gelten weiter, bis Sie sie im Album widerrufen.',
   'phones.other': 'Weiter mit {device}',
   'phones.scan.family':
-    'Das Handy muss in Ihrem WLAN sein. Sein Browser warnt, dass er das Zertifikat Ihres Haushalts nicht kennt: Fahren Sie fort. Wer diesen Code hat, sieht Ihre Fotos, bis Sie das Handy widerrufen.',
-  'phones.code': 'Code anzeigen',
-  'phones.scan': 'Mit dem Handy scannen',
+    'Das Handy muss in Ihrem WLAN sein. Sein Browser warnt, dass er das Zertifikat Ihres Haushalts nicht kennt: Fahren Sie fort. Wer diesen Code hat, sieht Ihre Fotos, bis Sie das Handy entfernen.',
+  'phones.scan': 'Mit der Kamera des Handys scannen',
+  'phones.link': 'Link und Backup-Apps',
   'phones.scan.lead':
     'Das Handy muss in Ihrem WLAN sein. Sein Browser warnt, dass er das Zertifikat Ihres Haushalts nicht kennt: Fahren Sie fort, die Seite erklärt die Installation.',
   'phones.by.address': 'Die Seite öffnet sich nicht: Adresse dieses Computers verwenden',
   'phones.no.address':
     'Kein Gerät hat eine Adresse in einem Heimnetz, deshalb gibt es keinen Code. Dies ist das Token des Handys für Apps.',
-  'phones.uploaded': 'Zuletzt hochgeladen {when}',
-  'phones.unused': 'Noch nichts hochgeladen',
+  'phones.uploaded': 'Hat zuletzt {when} Fotos gesendet',
+  'phones.unused': 'Hat noch keine Fotos gesendet',
   'phones.revoke.lead': 'Es kann keine Fotos mehr senden oder ansehen. Die gesendeten bleiben.',
   'moving.title': 'Umzug zu Kinfolio',
   'moving.go': 'Importieren …',

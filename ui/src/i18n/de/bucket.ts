@@ -56,8 +56,7 @@ export const bucket: In<typeof english> = {
     'Wenn auch das Backup Änderungen bestätigt, werden sie auf einem von zwei Geräten endgültig, während das andere aus ist.',
   'bucket.vote.offer':
     'Bei zwei Geräten ist eine Änderung erst endgültig, wenn beide eingeschaltet sind. Diese Cloud kann Änderungen anstelle des ausgeschalteten Geräts bestätigen.',
-  'bucket.vote.both':
-    'Schalten Sie dafür das andere Gerät ein. Das geht auch später, in den Einstellungen des Haushalts.',
+  'bucket.vote.both': 'Schalten Sie dazu das andere Gerät ein. Das geht auch später, unter „Erweitert“.',
   'bucket.vote.given': 'Das Backup bestätigt jetzt Änderungen.',
   'bucket.vote.give': 'Änderungen bestätigen lassen',
   'bucket.vote.end': 'Nicht mehr bestätigen lassen',
@@ -180,8 +179,8 @@ export const bucket: In<typeof english> = {
   'disk.seen': 'Zuletzt angeschlossen {when}',
   'disk.never': 'Noch nie an dieses Gerät angeschlossen',
   'disk.holds': { one: '{count} Original', other: '{count} Originale' },
-  'settings.title': 'Einstellungen des Haushalts',
-  'settings.lead': 'Diese Einstellungen gelten für alle Geräte.',
+  'settings.title': 'Wenn etwas kaputtgeht',
+  'settings.all': 'Für alle Geräte',
   'settings.bucket.none': 'Keines. Ihre Fotos liegen nur auf den Geräten des Haushalts.',
   'settings.bucket.set': 'Einrichten …',
   'settings.change': 'Ändern …',
@@ -193,6 +192,7 @@ export const bucket: In<typeof english> = {
   'settings.prune.lead':
     'Ist ein Gerät so lange offline, warten Änderungen nicht mehr darauf. Sobald es zurück ist, zählt es wieder mit.',
   'settings.after': 'Nach {time}',
+  'settings.after.days': { one: 'Nach {count} Tag', other: 'Nach {count} Tagen' },
   'settings.after.days': { one: 'Nach {count} Tag', other: 'Nach {count} Tagen' },
   'settings.never': 'Nie',
   'settings.zone': 'Zeitzone zu Hause',

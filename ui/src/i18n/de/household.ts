@@ -5,9 +5,6 @@ import type { In } from '../i18n';
 export const household: In<typeof english> = {
   'household.label': 'Haushalt',
   'household.devices': 'Geräte',
-  'household.alone.title': 'Ihr Haushalt hat ein Gerät',
-  'household.alone':
-    'Fügen Sie ein weiteres hinzu. Jedes Gerät kann Ihre ganze Bibliothek enthalten, und alle sind gleichberechtigt.',
   'household.majority':
     'Eine Änderung ist endgültig, sobald {needed} der {voters} Geräte, die Änderungen bestätigen, sie haben.',
   'household.majority.both':
@@ -29,8 +26,15 @@ export const household: In<typeof english> = {
   'settings.apart.scrub': 'Zwei Geräte haben geändert, wie oft Originale geprüft werden',
   'settings.apart.prune': 'Zwei Geräte haben geändert, wie lange auf Geräte gewartet wird, die offline sind',
   'settings.apart.zone': 'Zwei Geräte haben die Zeitzone geändert',
-  'device.here': 'Dieses Gerät',
-  'device.online': 'Online',
+  'device.here': 'Dieser Computer {does}',
+  'device.online': 'Ist an und {does}',
+  'device.does.all': 'behält alle Fotos',
+  'device.does.recent': 'behält Favoriten und neuere Fotos',
+  'device.does.on-demand': 'holt Fotos, wenn Sie sie öffnen',
+  'device.does.copying': 'muss noch Fotos holen',
+  'device.does.paused': 'hat das Kopieren pausiert',
+  'device.does.tight': 'hat kaum noch Platz',
+  'device.details': 'Einzelheiten',
   'device.seen': 'Zuletzt online {when}',
   'device.never': 'Noch nicht verbunden',
   'device.now': 'gerade eben',
@@ -57,7 +61,7 @@ export const household: In<typeof english> = {
   'device.address.enter': 'Adresse eingeben …',
   'device.address.title': 'Adresse von {device}',
   'device.address.lead':
-    'Öffnen Sie diese Seite auf dem anderen PC: Seine eigene Karte zeigt die Adresse. Lassen Sie das Feld leer, um automatisch zu suchen.',
+    'Öffnen Sie diese Seite auf dem anderen PC: Seine „Einzelheiten“ zeigen die Adresse. Lassen Sie das Feld leer, um automatisch zu suchen.',
   'device.address.save': 'Speichern',
   'transfers.title': 'Kopieren auf diesem Gerät',
   'transfers.idle': 'Über das Netzwerk wird gerade nichts kopiert.',
@@ -80,7 +84,7 @@ export const household: In<typeof english> = {
     'Die Uhr geht {far} nach, verglichen mit den anderen Geräten. Prüfen Sie, welche Uhr falsch geht, und stellen Sie sie richtig.',
   'device.outdated':
     'Dieses Gerät verwendet eine ältere Version von Kinfolio. Aktualisieren Sie es: Einige neue Funktionen gibt es erst, wenn alle Geräte auf dem neuesten Stand sind.',
-  'device.placement': 'Originale',
+  'device.placement': 'Dateien, mit Archiv und Papierkorb',
   'device.placement.all': 'Alle',
   'device.placement.recent': 'Favoriten und neuere',
   'device.placement.on-demand': 'Bei Bedarf',
@@ -108,7 +112,7 @@ export const household: In<typeof english> = {
   'device.vote.hint':
     'Änderungen sind endgültig, sobald mehr als die Hälfte dieser Geräte sie hat. Gut für ein Gerät, das oft an ist.',
   'device.last.voter':
-    'Mindestens ein Gerät muss Änderungen bestätigen. Wählen Sie zuerst bei einem anderen „Auf dieses Gerät warten“.',
+    'Mindestens ein Gerät muss Änderungen bestätigen. Wählen Sie zuerst in den Einzelheiten eines anderen „Auf dieses Gerät warten“.',
   'device.remove': 'Entfernen …',
   'device.waits': 'Diese Änderung gilt, sobald genug Geräte online sind.',
   'device.failed': '{device} wurde nicht geändert: {reason}',

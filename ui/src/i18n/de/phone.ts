@@ -26,8 +26,10 @@ export const phone: In<typeof english> = {
   others: 'Oder versuchen Sie eine andere Adresse:',
   unknown: 'Dieses Handy ist nicht verbunden',
   'unknown.how':
-    'Öffnen Sie am Computer die Einstellungen von Kinfolio, wählen Sie „Ein Handy verbinden“ und scannen Sie den Code.',
-  'unknown.paste': 'Oder fügen Sie den Link des Codes oder das App-Passwort dieses Handys ein',
+    'Öffnen Sie am Computer in Kinfolio „Haushalt“, wählen Sie „Gerät hinzufügen“ und scannen Sie den Code.',
+  'unknown.paste': 'Link des QR-Codes',
+  'unknown.paste.hint':
+    'Können Sie den Code nicht scannen, fügen Sie seinen Link ein. Das App-Passwort dieses Handys geht auch, das Passwort des Haushalts aber nicht.',
   'unknown.connect': 'Verbinden',
   library: 'Alle Fotos',
   icon: 'Ein Symbol auf dem Startbildschirm',

@@ -14,14 +14,23 @@ export const start: In<typeof english> = {
   'start.going': 'Wird angelegt …',
   'start.failed': 'Der Haushalt konnte nicht angelegt werden: {reason}',
   'start.door.lead': 'Auf diesem Gerät eine neue Bibliothek beginnen',
-  'join.door': 'Mit Einladung beitreten',
-  'join.door.lead': 'Dieses Gerät mit einem Haushalt verbinden, der Kinfolio schon verwendet',
+  'join.door': 'Einem Haushalt beitreten',
+  'join.door.lead': 'Ein anderer Ihrer Computer hat Kinfolio schon',
   'start.doors': 'So können Sie beginnen',
   'name.long': 'Verwenden Sie höchstens {max} Zeichen.',
+  'join.nearby': 'Wählen Sie Ihren Haushalt:',
+  'join.nearby.at': 'Einladung von {device}',
+  'join.nearby.none':
+    'Öffnen Sie auf Ihrem anderen Computer „Haushalt“, und wählen Sie „Gerät hinzufügen“. Dann erscheint er hier.',
+  'join.nearby.looking': 'Computer in der Nähe werden gesucht …',
+  'join.nearby.alike':
+    'Einige heißen gleich. Versuchen Sie einen: Zeigt Ihr anderer Computer keine Wörter, brechen Sie ab, und versuchen Sie den nächsten.',
+  'join.nearby.failed': 'Kinfolio kann nicht nach Computern in der Nähe suchen: {reason}',
+  'join.paste': 'Stattdessen eine Einladung einfügen',
   'join.invitation': 'Einladung',
   'join.invitation.hint': 'kinfolio1…',
   'join.invitation.how':
-    'Öffnen Sie auf einem anderen Gerät des Haushalts „Haushalt“, und wählen Sie „Gerät hinzufügen“.',
+    'Der andere Computer zeigt sie unter „Nicht in der Liste oder in einem anderen Netzwerk?“.',
   'join.go': 'Beitreten',
   'join.going': 'Beitritt läuft …',
   'join.progress':
@@ -33,6 +42,8 @@ export const start: In<typeof english> = {
     'Diese Einladung ist abgelaufen oder wurde schon verwendet. Bitten Sie um eine neue.',
   'join.wrong.inviter_unreachable':
     'Das Gerät, das die Einladung erstellt hat, antwortet nicht. Prüfen Sie, ob es an ist, ob Kinfolio dort läuft und ob beide Geräte im selben Netzwerk sind. Seine Firewall muss Kinfolio erlauben. Ein Mac muss es auch unter „Datenschutz & Sicherheit“, „Lokales Netzwerk“ erlauben.',
+  'join.wrong.nearby_gone':
+    'Dieser Computer lädt nicht mehr ein. Wählen Sie dort noch einmal „Gerät hinzufügen“.',
   'join.wrong.no_quorum':
     'Zu wenige Geräte dieses Haushalts sind online. Schalten Sie ein weiteres ein, und versuchen Sie es noch einmal. Die Einladung bleibt gültig.',
   'join.wrong.bad_name':
@@ -41,11 +52,11 @@ export const start: In<typeof english> = {
     'Ein anderes Gerät in diesem Haushalt heißt schon so. Wählen Sie einen anderen Namen.',
   'join.wrong.joining_declined':
     'Dieses Gerät wurde auf dem anderen Gerät abgelehnt. Waren die Wörter verschieden, bitten Sie um eine neue Einladung in einem Netzwerk, dem Sie vertrauen.',
-  'join.compare': 'Sind diese Wörter auf beiden Geräten gleich?',
-  'join.compare.where':
-    'Vergleichen Sie sie mit den Wörtern auf dem Gerät, das die Einladung erstellt hat, und bestätigen Sie dort.',
+  'join.compare': 'Sind diese Wörter auf beiden Computern gleich?',
+  'join.compare.where': 'Sehen Sie am anderen Computer nach. Er muss genau diese drei zeigen.',
+  'join.compare.there': 'Bestätigen Sie sie jetzt am anderen Computer.',
   'join.compare.differ':
-    'Vorher wird nichts geteilt. Wenn die Wörter nicht übereinstimmen, hört vielleicht jemand die Verbindung ab. Brechen Sie hier ab, und lehnen Sie dieses Gerät auf dem anderen ab.',
+    'Vor der Bestätigung wird nichts geteilt. Sind sie verschieden, ist das ein anderer Haushalt, oder jemand hört die Verbindung ab.',
   'join.stop': 'Abbrechen',
   'join.stopping': 'Wird abgebrochen …',
   'join.failed': 'Der Beitritt ist fehlgeschlagen: {reason}',
@@ -56,9 +67,7 @@ export const start: In<typeof english> = {
   'joined.differ.advice':
     'Vielleicht hört jemand die Verbindung ab. Entfernen Sie {device} sofort auf {inviter}, und laden Sie es in einem Netzwerk, dem Sie vertrauen, neu ein.',
   'joined.anyway': 'Bibliothek trotzdem öffnen',
-  'joined.voter':
-    '{device} gehört jetzt zu diesem Haushalt. Änderungen warten auf das Gerät, sobald es auf dem neuesten Stand ist.',
-  'joined.observer': '{device} gehört jetzt zu diesem Haushalt. Änderungen warten nicht auf das Gerät.',
+  'joined.member': '{device} gehört jetzt zu diesem Haushalt.',
   'checkwords.label': 'Wörter zum Vergleichen',
   'library.disk.title': 'Ordner der Bibliothek',
   'library.disk.lead': 'Hier bewahrt Kinfolio seine Kopien Ihrer Fotos auf.',

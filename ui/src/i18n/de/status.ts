@@ -73,8 +73,7 @@ export const status: In<typeof english> = {
   'status.new.disk.advice':
     'Auf die angeschlossene Festplatte wird erst gesichert, wenn Sie unter „Backup“ angeben, wofür sie ist.',
   'status.overdue.device': 'Schalten Sie {name} ein',
-  'status.overdue.device.advice':
-    'Die Kopien dort zählen wieder, sobald Kinfolio dort läuft. Gibt es das Gerät nicht mehr, entfernen Sie es unten.',
+  'status.overdue.device.advice': 'Die Kopien dort zählen wieder, sobald Kinfolio dort läuft.',
   'status.overdue.disk': 'Schließen Sie {name} an',
   'status.overdue.disk.advice':
     'Die Kopien darauf zählen wieder, sobald sie angeschlossen ist. Gibt es sie nicht mehr, schließen Sie an ihrer Stelle eine andere an, und geben Sie das unter „Backup“ an.',
@@ -87,6 +86,7 @@ export const status: In<typeof english> = {
   'absent.seen': 'Kinfolio hat {name} zuletzt am {date} gesehen.',
   'absent.never': 'Kinfolio hat {name} von diesem PC aus noch nie gesehen.',
   'indexing.lead': 'Danach füllt sich diese Seite. Bis dahin können Sie unter „Fotos“ alles ansehen.',
+  'safety.all': 'Ihre Fotos',
   'safety.here': { one: '{what} ist nur auf diesem PC', other: '{what} sind nur auf diesem PC' },
   'safety.on': { one: '{what} ist nur auf {device}', other: '{what} sind nur auf {device}' },
   'safety.once': { one: '{what} gibt es nur einmal', other: '{what} gibt es nur einmal' },
@@ -111,6 +111,7 @@ export const status: In<typeof english> = {
     one: '{what} in Ihren eigenen Ordnern ist noch nicht sicher',
     other: '{what} in Ihren eigenen Ordnern sind noch nicht sicher',
   },
+  'safety.in.place.all': 'Die Fotos in Ihren eigenen Ordnern sind noch nicht sicher',
   'safety.in.place.set.up':
     'Ihre eigenen Ordner können sich jederzeit ändern und zählen deshalb nicht als Kopie. Richten Sie ein Backup ein.',
   'safety.in.place.backing.up':

@@ -10,7 +10,7 @@ export const access = {
   'access.signout': 'Sign out',
   'access.code': 'Sign in another browser',
   'access.code.here':
-    'This address works only on this computer, once, for five minutes. For a phone, choose “Connect a phone” in the settings.',
+    'This address works only on this computer, once, for five minutes. For a phone, choose “Add a device” under “Household”.',
   'access.code.lead':
     'Scan this code with the other device, or open the address on it. It works once, for five minutes.',
   'access.code.qr': 'QR code for signing in',
@@ -29,6 +29,7 @@ export const access = {
     'At least {min} characters. Browsers that signed in with an earlier password are signed out.',
   'access.password.differs': 'The two passwords differ.',
   'access.password.save': 'Save',
+  'access.browsers': 'Access code and browsers',
   'access.admin': 'Access code of this PC',
   'access.admin.lead':
     'It allows everything. You’ll find it in the file “api-token” in the library’s folder.',

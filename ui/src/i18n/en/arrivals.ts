@@ -19,18 +19,16 @@ export const arrivals = {
   'phones.title': 'Phones',
   'phones.allow': 'Allow phones on the network',
   'phones.allow.lead':
-    'Phones that you connect can use any of your computers that is on. You choose for each one whether it sees your photos.',
+    'Your phones can use any of your computers that is on. Add and remove them under “Household”.',
   'phones.outdated':
     'The household’s certificate was made at a date that does not fit this PC’s clock. Check the clock, and install the certificate again on phones that refuse to connect.',
   'phones.trouble': 'Phones cannot reach this device: {reason}',
-  'phones.connect': 'Connect a phone',
-  'phones.connect.lead':
-    'One code for looking at photos and for sending them, in the browser or with a backup app.',
-  'phones.connect.go': 'Connect…',
   'phones.free':
     'Backup apps such as Immich count a photo as backed up as soon as one computer has it. Let them free up space on the phone only while Kinfolio says that all photos are safe.',
   'phones.name': 'Whose phone is it?',
-  'phones.kind': 'What it may do',
+  'phones.name.default': 'Phone',
+  'phones.off': 'Phones are switched off in the settings.',
+  'phones.switches.on': 'This lets the phones that you add reach your computers in your network.',
   'phones.sender': 'Send only',
   'phones.sender.lead': 'It sends photos, and cannot see the library.',
   'phones.family': 'Family member',
@@ -50,16 +48,16 @@ export const arrivals = {
     'It may have made links to {albums}. They keep working until you revoke them in the album.',
   'phones.other': 'Continue with {device}',
   'phones.scan.family':
-    'The phone has to be in your Wi-Fi. Its browser warns that it does not know your household’s certificate: continue. Anybody with this code can see your photos until you revoke the phone.',
-  'phones.code': 'Show the code',
-  'phones.scan': 'Scan this with the phone',
+    'The phone has to be in your Wi-Fi. Its browser warns that it does not know your household’s certificate: continue. Anybody with this code can see your photos until you remove the phone.',
+  'phones.scan': 'Scan this with the phone’s camera',
+  'phones.link': 'Link, and backup apps',
   'phones.scan.lead':
     'The phone has to be in your Wi-Fi. Its browser warns that it does not know your household’s certificate: continue, and the page says how to install it.',
   'phones.by.address': 'The page does not open: use this computer’s address',
   'phones.no.address':
     'No device has an address in a home network, so there is no code. This is the phone’s token for apps.',
-  'phones.uploaded': 'Last upload {when}',
-  'phones.unused': 'No uploads yet',
+  'phones.uploaded': 'Last sent photos {when}',
+  'phones.unused': 'Has not sent photos yet',
   'phones.revoke.lead': 'It can no longer send or see photos. Those that it has sent stay.',
   'moving.title': 'Moving in',
   'moving.go': 'Import…',

@@ -53,8 +53,7 @@ export const bucket = {
     'If the backup confirms changes too, they become final on one of two devices while the other one is off.',
   'bucket.vote.offer':
     'With two devices, a change is final only once both are on. This cloud can confirm changes in place of the one that is off.',
-  'bucket.vote.both':
-    'Turn on the other device to set this up. You can also do it later, in the household settings.',
+  'bucket.vote.both': 'Turn on the other device to set this up. You can also do it later, under “Advanced”.',
   'bucket.vote.given': 'The backup now confirms changes.',
   'bucket.vote.give': 'Let it confirm changes',
   'bucket.vote.end': 'Stop confirming changes',
@@ -170,8 +169,8 @@ export const bucket = {
   'disk.seen': 'Last connected {when}',
   'disk.never': 'Never connected to this device',
   'disk.holds': { one: '{count} original', other: '{count} originals' },
-  'settings.title': 'Household settings',
-  'settings.lead': 'These settings apply to every device.',
+  'settings.title': 'If something breaks',
+  'settings.all': 'For all devices',
   'settings.bucket.none': 'None. Your photos are only on the household’s devices.',
   'settings.bucket.set': 'Set up…',
   'settings.change': 'Change…',
@@ -182,6 +181,7 @@ export const bucket = {
   'settings.prune.lead':
     'Changes stop waiting for a device that has been offline this long. It counts again once it is back.',
   'settings.after': 'After {time}',
+  'settings.after.days': { one: 'After {count} day', other: 'After {count} days' },
   'settings.after.days': { one: 'After {count} day', other: 'After {count} days' },
   'settings.never': 'Never',
   'settings.zone': 'Time zone at home',

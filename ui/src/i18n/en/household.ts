@@ -2,9 +2,6 @@
 export const household = {
   'household.label': 'Household',
   'household.devices': 'Devices',
-  'household.alone.title': 'Your household has one device',
-  'household.alone':
-    'Add another one. Each device can hold your whole library, and none of them is in charge.',
   'household.majority':
     'A change is final once {needed} of the {voters} devices that confirm changes have it.',
   'household.majority.both': 'A change is final once both devices that confirm changes have it.',
@@ -25,8 +22,15 @@ export const household = {
   'settings.apart.scrub': 'Two devices changed how often originals are checked',
   'settings.apart.prune': 'Two devices changed how long changes wait for offline devices',
   'settings.apart.zone': 'Two devices changed the time zone',
-  'device.here': 'This device',
-  'device.online': 'Online',
+  'device.here': 'This computer {does}',
+  'device.online': 'Is on and {does}',
+  'device.does.all': 'keeps all photos',
+  'device.does.recent': 'keeps favourites and recent photos',
+  'device.does.on-demand': 'fetches photos when you open them',
+  'device.does.copying': 'has photos left to fetch',
+  'device.does.paused': 'has paused copying',
+  'device.does.tight': 'is running out of space',
+  'device.details': 'Details',
   'device.seen': 'Last seen {when}',
   'device.never': 'Not connected yet',
   'device.now': 'just now',
@@ -53,7 +57,7 @@ export const household = {
   'device.address.enter': 'Enter address…',
   'device.address.title': 'Address of {device}',
   'device.address.lead':
-    'Open this page on that PC: its own card shows its address. Leave the field empty to search automatically.',
+    'Open this page on that PC: its “Details” show its address. Leave the field empty to search automatically.',
   'device.address.save': 'Save',
   'transfers.title': 'Copying on this device',
   'transfers.idle': 'Nothing is being copied over the network.',
@@ -76,7 +80,7 @@ export const household = {
     'Its clock is {far} behind the other devices. Check which clock is wrong and correct it.',
   'device.outdated':
     'It runs an older version of Kinfolio. Update it, because some new features only work once all devices are up to date.',
-  'device.placement': 'Originals',
+  'device.placement': 'Files, with archive and trash',
   'device.placement.all': 'All',
   'device.placement.recent': 'Favourites and recent',
   'device.placement.on-demand': 'On demand',
@@ -103,7 +107,7 @@ export const household = {
   'device.vote.hint':
     'Changes are final once more than half of these devices have them. Good for a device that is often on.',
   'device.last.voter':
-    'At least one device has to confirm changes. Choose “Wait for this device” on another one first.',
+    'At least one device has to confirm changes. Choose “Wait for this device” in the details of another one first.',
   'device.remove': 'Remove…',
   'device.waits': 'This change takes effect once enough devices are online.',
   'device.failed': '{device} was not changed: {reason}',

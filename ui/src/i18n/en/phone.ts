@@ -22,8 +22,10 @@ export const phone = {
     'No computer answers. Check that one is on, that it allows phones, and that this phone is in your Wi-Fi. Sending continues by itself.',
   others: 'Or try another address:',
   unknown: 'This phone is not connected',
-  'unknown.how': 'On a computer, open Kinfolio’s settings, choose “Connect a phone” and scan the code.',
-  'unknown.paste': 'Or paste the code’s link, or this phone’s password for apps',
+  'unknown.how': 'On a computer, open “Household” in Kinfolio, choose “Add a device” and scan the code.',
+  'unknown.paste': 'Link of the QR code',
+  'unknown.paste.hint':
+    'If you cannot scan the code, paste its link. This phone’s password for apps works too, but the household’s password does not.',
   'unknown.connect': 'Connect',
   library: 'All photos',
   icon: 'An icon on the home screen',

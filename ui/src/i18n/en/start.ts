@@ -11,13 +11,22 @@ export const start = {
   'start.going': 'Creating…',
   'start.failed': 'The household could not be created: {reason}',
   'start.door.lead': 'Start a new library on this device',
-  'join.door': 'Join with an invitation',
-  'join.door.lead': 'Connect this device to a household that already uses Kinfolio',
+  'join.door': 'Join a household',
+  'join.door.lead': 'Another of your computers already has Kinfolio',
   'start.doors': 'How to start',
   'name.long': 'Use {max} characters at most.',
+  'join.nearby': 'Choose your household:',
+  'join.nearby.at': 'Invitation from {device}',
+  'join.nearby.none':
+    'On your other computer, open “Household” and choose “Add a device”. It then appears here.',
+  'join.nearby.looking': 'Looking for computers nearby…',
+  'join.nearby.alike':
+    'Some have the same name. Try one: if your other computer shows no words, cancel and try the next.',
+  'join.nearby.failed': 'Kinfolio cannot look for computers nearby: {reason}',
+  'join.paste': 'Paste an invitation instead',
   'join.invitation': 'Invitation',
   'join.invitation.hint': 'kinfolio1…',
-  'join.invitation.how': 'On another device of the household, open “Household” and choose “Add a device”.',
+  'join.invitation.how': 'The other computer shows it under “Not in the list, or in another network?”.',
   'join.go': 'Join',
   'join.going': 'Joining…',
   'join.progress': 'Connecting to the device that created the invitation. This can take up to a minute.',
@@ -27,17 +36,18 @@ export const start = {
   'join.wrong.invitation_refused': 'This invitation has expired or was already used. Ask for a new one.',
   'join.wrong.inviter_unreachable':
     'The device that created the invitation is not responding. Check that it is on, that Kinfolio is running there, and that both devices are on the same network. Its firewall must allow Kinfolio. A Mac must also allow it under “Privacy & Security”, “Local Network”.',
+  'join.wrong.nearby_gone': 'That computer is no longer inviting. Choose “Add a device” there again.',
   'join.wrong.no_quorum':
     'Too few devices of this household are online. Turn another one on and try again. The invitation stays valid.',
   'join.wrong.bad_name': 'This name cannot be used. Enter at least one letter and 100 characters at most.',
   'join.wrong.name_taken': 'Another device in this household already has this name. Choose another one.',
   'join.wrong.joining_declined':
     'This device was rejected on the other device. If the words differed, ask for a new invitation on a network you trust.',
-  'join.compare': 'Are these words the same on both devices?',
-  'join.compare.where':
-    'Compare them with the words on the device that created the invitation, and confirm there.',
+  'join.compare': 'Are these words the same on both computers?',
+  'join.compare.where': 'Go and look at the other computer. It has to show exactly these three.',
+  'join.compare.there': 'Now confirm them on the other computer.',
   'join.compare.differ':
-    'Nothing is shared before that. If the words differ, someone may be intercepting the connection. Cancel here, and reject this device on the other one.',
+    'Nothing is shared before they are confirmed. If they differ, this is another household, or someone is intercepting the connection.',
   'join.stop': 'Cancel',
   'join.stopping': 'Cancelling…',
   'join.failed': 'Joining failed: {reason}',
@@ -48,8 +58,7 @@ export const start = {
   'joined.differ.advice':
     'Someone may be intercepting the connection. On {inviter}, remove {device} now, and invite it again on a network you trust.',
   'joined.anyway': 'Open the library anyway',
-  'joined.voter': '{device} is now part of this household. Changes will wait for it once it has caught up.',
-  'joined.observer': '{device} is now part of this household. Changes don’t wait for it.',
+  'joined.member': '{device} is now part of this household.',
   'checkwords.label': 'Words to compare',
   'library.disk.title': 'The library’s folder',
   'library.disk.lead': 'Kinfolio keeps its copies of your photos here.',

@@ -70,8 +70,7 @@ export const status = {
   'status.new.disk.advice':
     'Nothing is backed up to the connected disk until you say under “Backup” what it is for.',
   'status.overdue.device': 'Turn on {name}',
-  'status.overdue.device.advice':
-    'Its copies count again once Kinfolio runs there. If it is gone for good, remove it below.',
+  'status.overdue.device.advice': 'Its copies count again once Kinfolio runs there.',
   'status.overdue.disk': 'Connect {name}',
   'status.overdue.disk.advice':
     'Its copies count again once it is connected. If it is gone for good, connect another disk in its place and say so under “Backup”.',
@@ -85,6 +84,7 @@ export const status = {
   'absent.never': 'Kinfolio has never seen {name} from this PC.',
   'indexing.lead':
     'This page fills in when that is done. Until then, you can look at everything under “Photos”.',
+  'safety.all': 'Your photos',
   'safety.here': { one: '{what} is only on this PC', other: '{what} are only on this PC' },
   'safety.on': { one: '{what} is only on {device}', other: '{what} are only on {device}' },
   'safety.once': { one: '{what} has only one copy', other: '{what} have only one copy' },
@@ -105,6 +105,7 @@ export const status = {
     one: '{what} in your own folders is not safe yet',
     other: '{what} in your own folders are not safe yet',
   },
+  'safety.in.place.all': 'The photos in your own folders are not safe yet',
   'safety.in.place.set.up':
     'Your own folders can change at any time, so they do not count as a copy. Set up a backup.',
   'safety.in.place.backing.up':
