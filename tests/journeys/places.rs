@@ -77,7 +77,8 @@ fn a_place_is_named_and_found_on_the_second_device(kind: Kind) -> Result<(), Fai
         .is(201);
     let enter = |path: &str| page.click(&page.wait(&format!("[data-path='{path}'] a:has(img)"))?);
 
-    open_page(page, "places")?;
+    open_page(page, "map")?;
+    click(page, "tab-places")?;
     click(page, "places-name")?;
     until_said(page, "own-place-hint", "2 photos get this name")?;
     page.type_into(&page.wait(&named("own-place-name"))?, "The cabin")?;

@@ -43,6 +43,7 @@ fn a_zoomed_in_map_shows_towns_or_streets(kind: Kind) -> Result<(), Failure> {
     let page = &session.page;
     zoom_in(page)?;
     until_said(page, "map-scale", "m")?;
+    page.wait(&named("streets-show"))?;
     session.picture("map-close")?;
 
     let damaged = session.household.folder("damaged.pmtiles");

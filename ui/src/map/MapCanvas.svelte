@@ -3,13 +3,15 @@
   import { getBrowsing, getConnection } from '../app/parts';
   import type { Bounds } from '../backend/types';
   import { commandOf, keyName, type CommandId } from '../commands/keymap';
-  import { t, texts } from '../i18n/i18n';
+  import { t } from '../i18n/i18n';
   import { base } from './base.svelte';
   import { Gestures } from './gestures.svelte';
   import { Painter, type Colours } from './paint';
-  import { boundsBetween, boundsOf, positionAt, type Point, type Position } from './projection';
+  import { boundsBetween, boundsOf, positionAt, type Point, type Position, type View } from './projection';
   import Scale from './Scale.svelte';
   import { StreetTiles } from './street-tiles.svelte';
+  import StreetNote from './StreetNote.svelte';
+  import { SERVER } from './streets';
   import { CLOSE_FROM } from './surroundings';
   import type { Viewport } from './viewport.svelte';
   import type { Disc } from './name-placement';
@@ -32,6 +34,8 @@
     children?: Snippet;
   }
 
+  const REST_MS = 120;
+  const OSM = '© OpenStreetMap';
   const NOTHING: readonly Disc[] = [];
   const {
     viewport,
@@ -54,6 +58,8 @@
   let looks = $state(0);
   /** Whether the keyboard is moving a crosshair in the centre. */
   let aiming = $state(false);
+  /** The last view that stood still for a moment. */
+  let rested = $state.raw<View>();
 
   // The properties do not change while the map is shown.
   // svelte-ignore state_referenced_locally
@@ -68,6 +74,11 @@
   const view = $derived(viewport.view);
   const atlas = $derived(base.at(view.zoom));
   const streets = $derived(tiles.within(view));
+  const credit = $derived.by(() => {
+    const ofServer = tiles.server?.attribution || OSM;
+    const sources = new Set(streets.map(({ map }) => (map === SERVER ? ofServer : OSM)));
+    return [...sources, t('map.credit')].join(' · ');
+  });
 
   /** A canvas cannot read CSS variables, so take their computed values. */
   const colours = $derived.by((): Colours => {
@@ -116,7 +127,13 @@
   });
 
   $effect(() => void base.need(view.zoom));
-  $effect(() => tiles.need(view));
+  $effect(() => tiles.need(view, view === rested));
+
+  $effect(() => {
+    const now = view;
+    const timer = setTimeout(() => (rested = now), REST_MS);
+    return () => clearTimeout(timer);
+  });
 
   $effect(() => {
     if (connection.online && !still) void tiles.open();
@@ -254,14 +271,11 @@
         </button>
       {/if}
     </p>
-  {:else if tiles.damaged !== null}
-    <p class="failed" role="alert" data-on-map data-testid="streets-damaged">
-      <span>{t('streets.damaged', { name: texts.isolated(tiles.damaged) })}</span>
-      <button class="button" type="button" onclick={() => (tiles.damaged = null)}>{t('app.close')}</button>
-    </p>
+  {:else if !still && !draws}
+    <StreetNote {tiles} {view} />
   {/if}
   {#if !still}<Scale {view} towns={view.zoom >= CLOSE_FROM && streets.length === 0} />{/if}
-  <p class="credit">{streets.length > 0 ? '© OpenStreetMap · ' : ''}{t('map.credit')}</p>
+  <p class="credit" data-testid="map-credit">{credit}</p>
 </div>
 
 <style>
@@ -348,6 +362,14 @@
     color: var(--ink-soft);
     font-size: 11px;
     line-height: 16px;
+    overflow-wrap: anywhere;
     pointer-events: none;
+  }
+
+  @media (max-width: 699px) {
+    .credit {
+      font-size: 9px;
+      line-height: 11px;
+    }
   }
 </style>

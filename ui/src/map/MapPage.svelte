@@ -4,6 +4,7 @@
   import { commandOf, keyName } from '../commands/keymap';
   import Icon from '../design/Icon.svelte';
   import Page from '../design/Page.svelte';
+  import PageTabs from '../design/PageTabs.svelte';
   import { isUnfocused } from '../design/focus';
   import { t } from '../i18n/i18n';
   import { dropTarget } from '../selection/drag.svelte';
@@ -47,6 +48,7 @@
     }
   });
 
+  const mayPlace = $derived(connection.may('POST /api/v1/edits'));
   const note = $derived(map.total ? t('map.note', { count: map.total }) : undefined);
 
   /** The box that the user drew, if it is in view. */
@@ -112,6 +114,7 @@
 <svelte:window onkeydown={onWindowKey} />
 
 <Page testid="map-page" title={t('page.map')} {note}>
+  {#snippet tabs()}<PageTabs names={['map', 'places']} />{/snippet}
   {#snippet actions()}
     <div class="find">
       <PlaceField
@@ -123,13 +126,14 @@
       />
     </div>
     <button
-      class="button"
+      class="icon-button"
       data-testid="map-draw"
+      aria-label={t('map.draw')}
       aria-pressed={map.drawing}
       title={t('map.draw.hint')}
       onclick={() => startDrawing()}
     >
-      <Icon name="box" size={18} />{t('map.draw')}
+      <Icon name="box" />
     </button>
     <button
       class="button"
@@ -141,7 +145,11 @@
     </button>
   {/snippet}
   <div class="room">
-    <div class="world" bind:this={room} use:dropTarget={{ accepts: true, drop: (x, y) => void place(x, y) }}>
+    <div
+      class="world"
+      bind:this={room}
+      use:dropTarget={{ accepts: mayPlace, drop: (x, y) => void place(x, y) }}
+    >
       <MapCanvas
         bind:this={canvas}
         {viewport}
@@ -175,10 +183,12 @@
       <div class="card empty" data-testid="map-empty">
         <Icon name="map" size={36} />
         <h3>{t('map.empty')}</h3>
-        <p>{t('map.empty.hint')}</p>
-        <button class="button primary" data-testid="map-empty-go" onclick={() => map.openUnplaced()}>
-          {t('map.empty.go')}
-        </button>
+        {#if mayPlace}
+          <p>{t('map.empty.hint')}</p>
+          <button class="button primary" data-testid="map-empty-go" onclick={() => map.openUnplaced()}>
+            {t('map.empty.go')}
+          </button>
+        {/if}
       </div>
     {/if}
     {#if map.panel}
@@ -210,7 +220,7 @@
 
   @media (max-width: 700px) {
     .find {
-      flex: 1 1 200px;
+      flex: 1 1 150px;
     }
   }
 
@@ -220,7 +230,7 @@
     min-height: 36px;
   }
 
-  .button[aria-pressed='true'] {
+  button[aria-pressed='true'] {
     border-color: var(--accent);
     background: var(--accent-soft);
   }

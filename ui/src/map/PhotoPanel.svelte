@@ -1,10 +1,11 @@
 <script lang="ts">
-  import { getBrowsing } from '../app/parts';
+  import { getBrowsing, getConnection } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import Icon from '../design/Icon.svelte';
   import { t, type Key } from '../i18n/i18n';
   import Lazy from '../design/Lazy.svelte';
   import { lazyPages } from '../lazy-pages';
+  import { shownName } from '../organise/shown-name';
   import Grid from '../timeline/Grid.svelte';
   import type { Panel } from './map.svelte';
 
@@ -15,6 +16,7 @@
 
   const { panel, onclose }: Props = $props();
   const { map, search } = getBrowsing();
+  const { may } = getConnection();
   const { found } = map;
 
   const TITLES: Record<Panel['kind'], Key> = {
@@ -26,9 +28,11 @@
   /** The place that all photos share. */
   const shared = $derived.by(() => {
     const [place] = found.facets?.places ?? [];
-    return place && found.total > 0 && place.count === found.total ? place.name : null;
+    return place && found.total > 0 && place.count === found.total ? shownName(place.name) : null;
   });
   const title = $derived(shared ?? t(TITLES[panel.kind]));
+  /** Whether its photos can be dragged to their place. */
+  const places = $derived(panel.kind === 'unplaced' && may('POST /api/v1/edits'));
   const answered = $derived(found.answered === panel.query);
 
   let isNaming = $state(false);
@@ -52,12 +56,12 @@
     <p role="status" data-testid="map-side-count" data-count={answered ? found.total : undefined}>
       {answered ? t('app.photos', { count: found.total }) : t('search.busy')}
     </p>
-    {#if panel.kind === 'unplaced'}<p class="hint">{t('map.side.unplaced.hint')}</p>{/if}
+    {#if places}<p class="hint">{t('map.side.unplaced.hint')}</p>{/if}
     {#if panel.kind === 'box'}
       <button class="button" data-testid="map-side-search" onclick={() => search.type(panel.query)}>
         <Icon name="search" size={17} />{t('map.side.search')}
       </button>
-    {:else if panel.kind === 'group'}
+    {:else if panel.kind === 'group' && may('POST /api/v1/own-places')}
       <button class="button" data-testid="map-side-name" onclick={() => (isNaming = true)}>
         <Icon name="pin" size={17} />{t('places.name')}
       </button>
@@ -89,7 +93,7 @@
         label={title}
         query={panel.query}
         total={found.total}
-        carries={panel.kind === 'unplaced'}
+        carries={places}
       />
     </div>
   {/if}

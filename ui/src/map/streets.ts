@@ -42,9 +42,23 @@ export interface Tile<P extends Pen> {
 }
 
 export interface TileAddress extends Point {
+  /** The name of a file, or `SERVER`. */
   map: string;
   zoom: number;
 }
+
+/** Stands for the map server. No file has this name. */
+export const SERVER = '';
+
+/** Its north-west and south-east corners, in world coordinates. */
+type Box = readonly [Point, Point];
+
+const WORLD: Box = [
+  { x: 0, y: 0 },
+  { x: 1, y: 1 },
+];
+/** A few centimetres. The corner of a tile would otherwise count as part of the next one. */
+const INSET = 1e-9;
 
 const LINE = 2;
 const POLYGON = 3;
@@ -124,34 +138,62 @@ function nameAlong(points: readonly Point[], text: string): StreetName {
 
 /** The tiles in a view, each of the smallest map that has it. They are made for a width of 512 pixels. */
 export function tilesFor(maps: readonly StreetMap[], view: View): TileAddress[] {
+  if (view.zoom < STREETS_FROM) return [];
   const tiles = new Map<string, TileAddress>();
-  const size = worldSize(view.zoom);
   const area = ({ bbox }: StreetMap) =>
     ((bbox?.[2] ?? 0) - (bbox?.[0] ?? 0)) * ((bbox?.[3] ?? 0) - (bbox?.[1] ?? 0));
-  for (const { name, bbox, zooms } of view.zoom < STREETS_FROM
-    ? []
-    : maps.toSorted((a, b) => area(b) - area(a))) {
-    const [[south = 0, west = 0, north = 0, east = 0], [lowest = Infinity, highest = 0]] = [
-      bbox ?? [],
-      zooms ?? [],
-    ];
-    const zoom = Math.min(highest, Math.floor(view.zoom - 0.5));
+  for (const { name, bbox, zooms } of maps.toSorted((a, b) => area(b) - area(a))) {
+    const [south = 0, west = 0, north = 0, east = 0] = bbox ?? [];
+    const [lowest = Infinity, highest = 0] = zooms ?? [];
+    const zoom = tileZoom(view, highest);
     if (zoom < lowest) continue;
-    const [first, last] = [toWorld([north, west]), toWorld([south, east])];
-    const span = (centre: number, pixels: number, from: number, to: number) => {
-      const [start, end] = [
-        Math.max(from, centre - pixels / size / 2),
-        Math.min(to, centre + pixels / size / 2),
-      ];
-      const begin = Math.floor(start * 2 ** zoom);
-      return Array.from(
-        { length: start < end ? Math.ceil(end * 2 ** zoom) - begin : 0 },
-        (_, at) => begin + at,
-      );
-    };
-    for (const y of span(view.y, view.height, first.y, last.y))
-      for (const x of span(view.x, view.width, first.x, last.x))
-        tiles.set(`${zoom}/${x}/${y}`, { map: name, zoom, x, y });
+    const box = visiblePart(view, [toWorld([north, west]), toWorld([south, east])]);
+    for (const { x, y } of tilesIn(box, zoom)) tiles.set(`${zoom}/${x}/${y}`, { map: name, zoom, x, y });
   }
   return [...tiles.values()];
+}
+
+/** The tiles of the map server for what `ofFiles` leave free of a view, from its centre outwards. */
+export function servedTilesFor(zoomMax: number, ofFiles: readonly TileAddress[], view: View): TileAddress[] {
+  if (view.zoom < STREETS_FROM) return [];
+  const zoom = tileZoom(view, zoomMax);
+  const count = 2 ** zoom;
+  const isInFile = (x: number, y: number) =>
+    ofFiles.some(
+      (tile) => Math.floor(x * 2 ** tile.zoom) === tile.x && Math.floor(y * 2 ** tile.zoom) === tile.y,
+    );
+  const isCovered = ({ x, y }: Point) => {
+    const [from, to] = visiblePart(view, [
+      { x: x / count, y: y / count },
+      { x: (x + 1) / count, y: (y + 1) / count },
+    ]);
+    return [from.x + INSET, to.x - INSET].every(
+      (at) => isInFile(at, from.y + INSET) && isInFile(at, to.y - INSET),
+    );
+  };
+  const distance = ({ x, y }: Point) => Math.hypot(x + 0.5 - view.x * count, y + 0.5 - view.y * count);
+  return tilesIn(visiblePart(view, WORLD), zoom)
+    .filter((tile) => !isCovered(tile))
+    .sort((a, b) => distance(a) - distance(b))
+    .map(({ x, y }) => ({ map: SERVER, zoom, x, y }));
+}
+
+const tileZoom = (view: View, highest: number) => Math.min(highest, Math.floor(view.zoom - 0.5));
+
+function visiblePart(view: View, [from, to]: Box): Box {
+  const size = worldSize(view.zoom);
+  const [across, down] = [view.width / size / 2, view.height / size / 2];
+  return [
+    { x: Math.max(from.x, view.x - across), y: Math.max(from.y, view.y - down) },
+    { x: Math.min(to.x, view.x + across), y: Math.min(to.y, view.y + down) },
+  ];
+}
+
+function tilesIn([from, to]: Box, zoom: number): Point[] {
+  const span = (start: number, end: number) => {
+    const first = Math.floor(start * 2 ** zoom);
+    const length = start < end ? Math.ceil(end * 2 ** zoom) - first : 0;
+    return Array.from({ length }, (_, at) => first + at);
+  };
+  return span(from.y, to.y).flatMap((y) => span(from.x, to.x).map((x) => ({ x, y })));
 }

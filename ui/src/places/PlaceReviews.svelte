@@ -3,6 +3,7 @@
   import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import type { PlaceReview } from '../backend/types';
   import { t, texts } from '../i18n/i18n';
+  import { shownName } from '../organise/shown-name';
 
   const connection = getConnection();
   const browsing = getBrowsing();
@@ -41,12 +42,12 @@
 </script>
 
 <!-- The smart albums that may have other photos since names of places have changed. -->
-{#if reviews.length > 0}
+{#if reviews.length > 0 && connection.may('PATCH /api/v1/albums/{name}/settings')}
   <ul data-testid="place-reviews">
     {#each reviews as { name, waiting } (name)}
       <li>
         <p>
-          {t('places.review', { name: texts.isolated(name) })}
+          {t('places.review', { name: texts.isolated(shownName(name)) })}
           {#if waiting > 0}{t('places.review.waiting', { count: waiting })}{/if}
         </p>
         <button class="button" onclick={() => browsing.show({ name: 'album', label: name })}

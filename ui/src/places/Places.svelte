@@ -6,6 +6,7 @@
   import Icon from '../design/Icon.svelte';
   import Lazy from '../design/Lazy.svelte';
   import Page from '../design/Page.svelte';
+  import PageTabs from '../design/PageTabs.svelte';
   import { t, texts } from '../i18n/i18n';
   import { lazyPages } from '../lazy-pages';
   import { addressOf, quoted, type PathPage } from '../navigation/pages';
@@ -46,6 +47,8 @@
   }
 </script>
 
+{#snippet tabs()}<PageTabs names={['map', 'places']} />{/snippet}
+
 {#snippet before()}
   {#if path}
     <a
@@ -65,18 +68,20 @@
       >{t('map.all')}</button
     >
   {/if}
-  <button class="button" data-testid="places-name" onclick={() => (naming = { query })}>
-    <Icon name="pin" size={17} />{t('places.name')}
-  </button>
+  {#if connection.may('POST /api/v1/own-places')}
+    <button class="button" data-testid="places-name" onclick={() => (naming = { query })}>
+      <Icon name="pin" size={17} />{t('places.name')}
+    </button>
+  {/if}
 {/snippet}
 
 {#snippet empty()}
   <Empty testid="places-empty" icon="pin" title={t(path ? 'places.gone' : 'map.empty')}>
-    {#if !path}<p>{t('map.empty.hint')}</p>{/if}
+    {#if !path && connection.may('POST /api/v1/edits')}<p>{t('map.empty.hint')}</p>{/if}
   </Empty>
 {/snippet}
 
-<Page testid="places" {title} {note} {before} {actions}>
+<Page testid="places" {title} {note} {before} tabs={path ? undefined : tabs} {actions}>
   {#if places.fault}
     <Empty testid="places-fault" icon="warning" title={t('places.failed', { reason: places.fault })}>
       <button class="button" onclick={() => void places.load()}>{t('app.retry')}</button>
@@ -100,13 +105,15 @@
                   dir="auto"
                   onclick={() => browsing.search.type(`place:${quoted(place.name)}`)}>{place.name}</button
                 >
-                <button
-                  class="icon-button"
-                  data-testid="own-place-change"
-                  aria-label={label}
-                  title={label}
-                  onclick={() => (naming = { place })}><Icon name="edit" size={17} /></button
-                >
+                {#if connection.may('PATCH /api/v1/own-places/{name}')}
+                  <button
+                    class="icon-button"
+                    data-testid="own-place-change"
+                    aria-label={label}
+                    title={label}
+                    onclick={() => (naming = { place })}><Icon name="edit" size={17} /></button
+                  >
+                {/if}
               </li>
             {/each}
           </ul>
@@ -134,7 +141,7 @@
   }
 
   ul {
-    margin: var(--space-4);
+    margin: var(--space-4) var(--gutter);
     padding: 0;
     list-style: none;
   }
@@ -160,7 +167,8 @@
 
   .name {
     align-self: stretch;
-    padding-inline: var(--space-3) var(--space-1);
+    padding-inline: var(--space-3);
+    min-height: 36px;
     font-weight: 600;
     overflow-wrap: anywhere;
   }

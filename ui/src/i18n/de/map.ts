@@ -55,6 +55,19 @@ export const map: In<typeof english> = {
   'place.fault.longitude': 'Die Länge muss zwischen 180° West und 180° Ost liegen.',
   'map.nearest': 'Nächste Orte',
   'streets.title': 'Straßen auf der Karte',
+  'streets.show': 'Straßen anzeigen',
+  'streets.offer':
+    'Die Straßen kommen von {server}. Dieser Kartenserver erfährt dann, welche Gegenden Sie ansehen.',
+  'streets.off': 'Straßen sind ausgeschaltet. Sie lassen sich in den Einstellungen an Ihrem PC einschalten.',
+  'streets.missing': 'Hier fehlen Straßen.',
+  'streets.unreadable':
+    'Der Kartenserver hat eine beschädigte Karte gesendet. Prüfen Sie seine Adresse in den Einstellungen.',
+  'streets.server.lead':
+    'Sie kommen von einem Kartenserver, der dann erfährt, welche Gegenden Sie ansehen. Fotos bekommt er nicht.',
+  'streets.cached':
+    'Gegenden, die Sie angesehen haben, funktionieren offline und belegen {size}. Ausschalten löscht sie.',
+  'streets.server': 'Anderen Kartenserver verwenden',
+  'streets.address': 'Adresse seines TileJSON, oder leer für OpenFreeMap',
   'streets.add': 'Straßenkarte hinzufügen',
   'streets.lead':
     'Eine .pmtiles-Datei einer Region, zum Beispiel von Protomaps. Sie bleibt auf diesem Gerät und funktioniert offline.',

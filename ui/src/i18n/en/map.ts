@@ -48,6 +48,16 @@ export const map = {
   'place.fault.longitude': 'The longitude must be between 180° west and 180° east.',
   'map.nearest': 'Nearest towns',
   'streets.title': 'Streets on the map',
+  'streets.show': 'Show streets',
+  'streets.offer': 'Streets come from {server}. This map server then learns which areas you look at.',
+  'streets.off': 'Streets are switched off. They can be switched on in the settings on your PC.',
+  'streets.missing': 'Streets are missing here.',
+  'streets.unreadable': 'The map server has sent a damaged map. Check its address in the settings.',
+  'streets.server.lead':
+    'They come from a map server, which then learns which areas you look at. It gets no photos.',
+  'streets.cached': 'Areas that you have seen work offline and take {size}. Switching off deletes them.',
+  'streets.server': 'Use another map server',
+  'streets.address': 'Address of its TileJSON, or empty for OpenFreeMap',
   'streets.add': 'Add a street map',
   'streets.lead':
     'A .pmtiles file of a region, for example from Protomaps. It stays on this device and works offline.',
