@@ -19,7 +19,6 @@
 
   let isOpen = $state(false);
   let needsPassword = $state(false);
-  let isRefused = $state(false);
   let password = $state('');
   let isLeft = false;
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -56,10 +55,7 @@
   }
 
   onMount(() => {
-    access.session().then(({ has_password, scope }) => {
-      needsPassword = has_password;
-      isRefused = scope !== 'admin' && scope !== 'edit';
-    }, trouble);
+    access.session().then(({ has_password }) => (needsPassword = has_password), trouble);
     return () => {
       isLeft = true;
       lock();
@@ -69,12 +65,6 @@
 
 {#if isOpen}
   <HiddenPhotos lock={close} />
-{:else if isRefused}
-  <Page testid="hidden" title={t('page.hidden')}>
-    <Empty testid="hidden-refused" icon="hidden" title={t('hidden.locked')}
-      ><p>{t('hidden.refused')}</p></Empty
-    >
-  </Page>
 {:else}
   <Page testid="hidden" title={t('page.hidden')}>
     <Empty testid="hidden-locked" icon="hidden" title={t('hidden.locked')}>

@@ -60,7 +60,11 @@
   );
 
   function carriesFiles(event: DragEvent): boolean {
-    return !desktop && (event.dataTransfer?.types.includes('Files') ?? false);
+    return (
+      !desktop &&
+      connection.may('POST /api/v1/files') &&
+      (event.dataTransfer?.types.includes('Files') ?? false)
+    );
   }
 
   function onEnter(event: DragEvent) {

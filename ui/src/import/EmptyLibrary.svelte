@@ -26,17 +26,25 @@
         <circle cx="90" cy="70" r="7" />
       </g>
     </svg>
-    <h2>{t('empty.title')}</h2>
-    <p>{t('empty.lead', { household: connection.ledger?.household ?? t('app.name') })}</p>
-    <div class="doors">
-      <button class="button primary" data-testid="choose-folder" onclick={() => void imports.chooseFolder()}>
-        <Icon name="folder" size={18} />
-        {t('empty.folder')}
-      </button>
-      <button class="button" data-testid="choose-files" onclick={() => void imports.chooseFiles()}
-        >{t('empty.files')}</button
-      >
-    </div>
+    {#if connection.may('POST /api/v1/files')}
+      <h2>{t('empty.title')}</h2>
+      <p>{t('empty.lead', { household: connection.ledger?.household ?? t('app.name') })}</p>
+      <div class="doors">
+        <button
+          class="button primary"
+          data-testid="choose-folder"
+          onclick={() => void imports.chooseFolder()}
+        >
+          <Icon name="folder" size={18} />
+          {t('empty.folder')}
+        </button>
+        <button class="button" data-testid="choose-files" onclick={() => void imports.chooseFiles()}
+          >{t('empty.files')}</button
+        >
+      </div>
+    {:else}
+      <h2>{t('import.nothing.yet')}</h2>
+    {/if}
   </div>
 </div>
 

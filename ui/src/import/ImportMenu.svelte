@@ -4,7 +4,7 @@
   import Menu, { type MenuItem } from '../design/Menu.svelte';
   import { t } from '../i18n/i18n';
 
-  const { backend } = getConnection();
+  const { backend, may } = getConnection();
   const imports = getImports();
 
   const items: MenuItem[] = [
@@ -38,10 +38,12 @@
     );
 </script>
 
-<Menu testid="import-button" label={t('import.button')} look="button" {items}>
-  <Icon name="import" size={18} />
-  <span>{t('import.button')}</span>
-</Menu>
+{#if may('POST /api/v1/files')}
+  <Menu testid="import-button" label={t('import.button')} look="button" {items}>
+    <Icon name="import" size={18} />
+    <span>{t('import.button')}</span>
+  </Menu>
+{/if}
 
 <style>
   @media (max-width: 760px) {

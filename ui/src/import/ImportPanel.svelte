@@ -11,7 +11,7 @@
   import ReceiptSafety from './ReceiptSafety.svelte';
   import RoomDialog from './RoomDialog.svelte';
 
-  const { backend } = getConnection();
+  const { backend, may } = getConnection();
   const browsing = getBrowsing();
   const imports = getImports();
   const { desktop } = backend;
@@ -196,7 +196,7 @@
       {#key job.id}<Outcome {job} added={imports.added} />{/key}
     {/if}
     {#if over}<footer>
-        {#if photos > 0}<button
+        {#if photos > 0 && may('POST /api/v1/tidy')}<button
             class="button primary"
             data-testid="import-tidy"
             onclick={() => {

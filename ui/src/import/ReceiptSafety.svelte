@@ -50,7 +50,7 @@
     {#if isKnown && risk}{risk.sentence}.{/if}
     {t(job.in_place && verdict !== 'safe' ? 'import.safety.in-place' : `import.safety.${verdict}`)}
     {#if verdict === 'safe' && job.trashed > 0}{t('import.safety.trash')}{/if}
-    {#if verdict === 'unsafe'}
+    {#if verdict === 'unsafe' && connection.may('PATCH /api/v1/household')}
       <button data-testid="import-remedy" onclick={showRemedy}>{t('import.safety.go')}</button>
     {/if}
   </p>

@@ -30,18 +30,20 @@
     <h3>{t('recognition.off')}</h3>
     <p>{t('recognition.off.lead')}</p>
     {#if acting.fault}<p class="fault" role="alert">{acting.fault}</p>{/if}
-    <button
-      class="button primary"
-      data-testid="people-switch-on"
-      disabled={acting.busy}
-      onclick={() => void acting.run(switchOn, reason)}>{t('recognition.on')}</button
-    >
+    {#if connection.may('PATCH /api/v1/recognition')}
+      <button
+        class="button primary"
+        data-testid="people-switch-on"
+        disabled={acting.busy}
+        onclick={() => void acting.run(switchOn, reason)}>{t('recognition.on')}</button
+      >
+    {/if}
   </div>
 {:else if job && status.value && (job.problem || job.done < job.total || job.other_models.length > 0)}
   <div data-testid="people-status">
     {#if job.problem}<h3>{t('recognition.problem')}</h3>{/if}
     <JobState {job} status={status.value} />
-    {#if status.value.download?.jobs.includes('faces')}
+    {#if status.value.download?.jobs.includes('faces') && connection.may('POST /api/v1/recognition/download')}
       <ModelDownload download={status.value.download} reload={() => status.load()} />
     {/if}
   </div>

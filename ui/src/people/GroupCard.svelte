@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getBrowsing } from '../app/parts';
+  import { getBrowsing, getConnection } from '../app/parts';
   import type { FaceGroup } from '../backend/types';
   import { t } from '../i18n/i18n';
   import { addressOf, type PersonPage } from '../navigation/pages';
@@ -19,9 +19,11 @@
   }
 
   const { group, selected, selecting, ontoggle, onname, ontyping }: Props = $props();
+  const { may } = getConnection();
   const browsing = getBrowsing();
 
   const page = $derived<PersonPage>({ name: 'person', group: group.id });
+  const mayDecide = $derived(may('POST /api/v1/face-decisions'));
   const photos = $derived(t('app.photos', { count: group.photos }));
   const label = $derived(t('people.card', { name: titleOf(group), photos }));
 
@@ -38,12 +40,12 @@
       <Face face={group.cover} />
       <strong class:visually-hidden={!group.name} dir="auto" title={group.name}>{titleOf(group)}</strong>
       <small>{photos}</small>
-      {#if group.name && group.suggestions > 0}
+      {#if group.name && group.suggestions > 0 && mayDecide}
         <small class="check">{t('people.to.check', { count: group.suggestions })}</small>
       {/if}
     </a>
   </Selectable>
-  {#if !group.name}<AddName {onname} {ontyping} />{/if}
+  {#if !group.name && mayDecide}<AddName {onname} {ontyping} />{/if}
 </li>
 
 <style>

@@ -119,7 +119,7 @@
       {#if unnamed.length > 0}
         <section data-testid="people-unnamed">
           <h3>{t('people.unnamed')}</h3>
-          <p>{t('people.unnamed.lead')}</p>
+          {#if connection.may('POST /api/v1/face-decisions')}<p>{t('people.unnamed.lead')}</p>{/if}
           {@render cards(unnamed.slice(0, limit))}
         </section>
       {/if}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { getBrowsing, getEditing } from '../app/parts';
+  import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import type { FaceBody, FaceDecision } from '../backend/types';
   import Choices from '../design/Choices.svelte';
   import Empty from '../design/Empty.svelte';
@@ -30,6 +30,7 @@
   }
 
   const { id }: Props = $props();
+  const { may } = getConnection();
   const browsing = getBrowsing();
   const editing = getEditing();
 
@@ -42,13 +43,15 @@
 
   const group = $derived(live.value?.group);
   const name = $derived(group?.name ?? undefined);
-  const isSuggested = (face: FaceBody) => name !== undefined && !face.person;
+  const mayDecide = $derived(may('POST /api/v1/face-decisions'));
+  const isSuggested = (face: FaceBody) => mayDecide && name !== undefined && !face.person;
   const suggested = $derived(shown.faces.filter(isSuggested));
   const others = $derived(shown.faces.filter((face) => !isSuggested(face)));
   /** A group without a name is shown by its faces, because it is about who that is. */
   const showsPhotos = $derived(view === 'photos' && name !== undefined && shown.faces.length > 0);
   const views = $derived.by(() => {
-    const toCheck = group?.suggestions ? ` · ${t('people.to.check', { count: group.suggestions })}` : '';
+    const toCheck =
+      mayDecide && group?.suggestions ? ` · ${t('people.to.check', { count: group.suggestions })}` : '';
     return [
       { value: 'photos', text: t('person.photos') },
       { value: 'faces', text: t('person.faces') + toCheck },
@@ -123,7 +126,7 @@
 {/snippet}
 
 {#snippet actions()}
-  {#if group && selected.length === 0}
+  {#if group && selected.length === 0 && mayDecide}
     <Menu testid="person-menu" label={t('person.menu')} look="icon-button" items={menu}
       ><Icon name="more" /></Menu
     >
@@ -154,13 +157,15 @@
             >
               <Icon name="photo" size={17} />{t('people.photos')}
             </button>
-            <button class="button" data-testid="person-birthday" onclick={() => (asking = 'birthday')}>
-              <Icon name="cake" size={17} />
-              {group.birthday
-                ? t('birthday.is', { date: texts.date(group.birthday, { dateStyle: 'medium' }) })
-                : t('birthday.add')}
-            </button>
-          {:else}
+            {#if may('PUT /api/v1/people/{name}/birthday')}
+              <button class="button" data-testid="person-birthday" onclick={() => (asking = 'birthday')}>
+                <Icon name="cake" size={17} />
+                {group.birthday
+                  ? t('birthday.is', { date: texts.date(group.birthday, { dateStyle: 'medium' }) })
+                  : t('birthday.add')}
+              </button>
+            {/if}
+          {:else if mayDecide}
             <div class="name"><AddName onname={(name) => decideAll('name', name)} /></div>
             {#if group.hidden}<p>{t('person.is.hidden')}</p>{/if}
           {/if}

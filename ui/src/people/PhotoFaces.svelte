@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getBrowsing, getEditing } from '../app/parts';
+  import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import type { FaceBody, Photo } from '../backend/types';
   import { restoreFocus } from '../design/focus';
   import { t, texts } from '../i18n/i18n';
@@ -17,6 +17,7 @@
   }
 
   const { record, photo }: Props = $props();
+  const { may } = getConnection();
   const browsing = getBrowsing();
   const editing = getEditing();
 
@@ -25,6 +26,7 @@
 
   let all = $state(false);
 
+  const mayDecide = $derived(may('POST /api/v1/face-decisions'));
   const faces = $derived(photo.faces ?? []);
   /** Of a crowd, those with a name and the first few. */
   const shown = $derived(
@@ -62,13 +64,13 @@
             <span class="visually-hidden">{t('people.nameless')}</span>
           {/if}
         </a>
-        {#if name}
+        {#if name && mayDecide}
           <Verdict
             {name}
             onyes={face.person ? undefined : () => void decide(face, name)}
             onno={() => void decide(face)}
           />
-        {:else}
+        {:else if mayDecide}
           <div class="name"><AddName onname={(name) => decide(face, name)} /></div>
         {/if}
       </li>

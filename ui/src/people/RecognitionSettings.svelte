@@ -34,7 +34,7 @@
   }
 </script>
 
-{#if status.value}
+{#if status.value && connection.may('PATCH /api/v1/recognition')}
   <Section testid="settings-recognition" title={t('recognition.title')} lead={t('recognition.lead')}>
     {#each status.value.jobs.filter(({ job, enabled }) => job !== 'scenes' || enabled) as job (job.job)}
       {@const what = job.job}
@@ -55,7 +55,7 @@
         {#if job.enabled}<div class="state"><JobState {job} status={status.value} /></div>{/if}
       </div>
     {/each}
-    {#if status.value.download}
+    {#if status.value.download && connection.may('POST /api/v1/recognition/download')}
       <div class="job download">
         <ModelDownload download={status.value.download} reload={() => status.load()} />
       </div>

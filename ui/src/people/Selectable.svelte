@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onDestroy, type Snippet } from 'svelte';
+  import { getConnection } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { afterLongPress } from '../design/long-press';
 
@@ -14,6 +15,10 @@
   }
 
   const { label, selected, selecting, ontoggle, children }: Props = $props();
+  const { may } = getConnection();
+
+  /** Faces are selected in order to decide about them. */
+  const maySelect = $derived(may('POST /api/v1/face-decisions'));
 
   let stopWaiting: (() => void) | undefined;
   /** Whether the next click only ends a long press. */
@@ -22,7 +27,7 @@
   function onPointerDown(event: PointerEvent) {
     wasHeld = false;
     stopWaiting?.();
-    if (event.pointerType !== 'touch') return;
+    if (event.pointerType !== 'touch' || !maySelect) return;
     stopWaiting = afterLongPress(() => {
       wasHeld = true;
       ontoggle(event);
@@ -48,15 +53,17 @@
   onclickcapture={onClick}
 >
   {@render children()}
-  <button
-    role="checkbox"
-    aria-checked={selected}
-    aria-label={label}
-    data-testid="face-tick"
-    onclick={ontoggle}
-  >
-    <span><Icon name="check" size={14} /></span>
-  </button>
+  {#if maySelect}
+    <button
+      role="checkbox"
+      aria-checked={selected}
+      aria-label={label}
+      data-testid="face-tick"
+      onclick={ontoggle}
+    >
+      <span><Icon name="check" size={14} /></span>
+    </button>
+  {/if}
 </div>
 
 <style>

@@ -3,6 +3,7 @@
   import { getEditing } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
+  import { shownName } from '../organise/shown-name';
   import { dropTarget } from './drag.svelte';
 
   const { organise, actions } = getEditing();
@@ -32,8 +33,8 @@
     <Icon name="plus" size={20} /><span>{t('shelf.new')}</span>
   </li>
   {#each albums as album (album)}
-    <li data-testid="shelf-album" data-album={album} title={album} use:dropTarget={into(album)}>
-      <Icon name="album" size={20} /><span dir="auto">{album}</span>
+    <li data-testid="shelf-album" data-album={album} title={shownName(album)} use:dropTarget={into(album)}>
+      <Icon name="album" size={20} /><span dir="auto">{shownName(album)}</span>
     </li>
   {/each}
 </ul>

@@ -1,19 +1,21 @@
 <script lang="ts">
-  import { getBrowsing, getEditing } from '../app/parts';
+  import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import Icon, { type IconName } from '../design/Icon.svelte';
   import Menu, { type MenuItem } from '../design/Menu.svelte';
   import { phone } from '../design/screen';
   import { visibilityItems } from '../hidden/menu';
   import { t } from '../i18n/i18n';
   import { albumItems } from '../organise/album-items';
-  import type { Question } from './actions.svelte';
+  import { requestOf, type Question } from './actions.svelte';
 
+  const { may } = getConnection();
   const browsing = getBrowsing();
   const { selection } = browsing;
   const editing = getEditing();
   const { actions } = editing;
 
   const page = $derived(browsing.search.active ? null : browsing.navigation.page);
+  const mayEdit = $derived(may('POST /api/v1/edits'));
   const busy = $derived(actions.changing > 0);
 
   const QUESTIONS: { question: Question; icon: IconName; label: string }[] = [
@@ -107,17 +109,30 @@
   >
   <div class="tools" role="toolbar" aria-label={t('bulk.label')}>
     {#if browsing.showsTrash}
-      <button class="tool" data-testid="bulk-restore" disabled={busy} onclick={() => void actions.restore()}>
-        <Icon name="restore" size={19} /><span>{t('bulk.restore')}</span>
-      </button>
-      <button
-        class="tool danger"
-        data-testid="bulk-purge"
-        disabled={busy}
-        onclick={() => actions.ask('purge')}
-      >
-        <Icon name="trash" size={19} /><span>{t('bulk.purge')}</span>
-      </button>
+      {#if mayEdit}
+        <button
+          class="tool"
+          data-testid="bulk-restore"
+          disabled={busy}
+          onclick={() => void actions.restore()}
+        >
+          <Icon name="restore" size={19} /><span>{t('bulk.restore')}</span>
+        </button>
+      {/if}
+      {#if may(requestOf('purge'))}
+        <button
+          class="tool danger"
+          data-testid="bulk-purge"
+          disabled={busy}
+          onclick={() => actions.ask('purge')}
+        >
+          <Icon name="trash" size={19} /><span>{t('bulk.purge')}</span>
+        </button>
+      {/if}
+    {:else if !mayEdit}
+      {#each [...QUESTIONS, ...LATER] as question (question.question)}
+        {#if may(requestOf(question.question))}{@render ask(question)}{/if}
+      {/each}
     {:else}
       {#each QUESTIONS as question (question.question)}{@render ask(question)}{/each}
       <Menu testid="bulk-favorite" label={t('bulk.favorite')} look="tool" items={favorites} disabled={busy}>

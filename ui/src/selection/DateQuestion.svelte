@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { getEditing } from '../app/parts';
+  import { getBrowsing, getEditing } from '../app/parts';
   import Choices from '../design/Choices.svelte';
   import FormDialog from '../design/FormDialog.svelte';
   import { t, texts, type CaptureTime } from '../i18n/i18n';
   import { whyUnchanged, type Subject } from './actions.svelte';
   import DatePreview from './DatePreview.svelte';
-  import { localDateTimeOf, shifted, takenAtOf } from './local-date-time';
+  import { lacksDay, localDateTimeOf, shifted, takenAtOf } from './local-date-time';
 
   interface Props {
     subject: Subject;
@@ -13,10 +13,14 @@
 
   const { subject }: Props = $props();
   const { actions } = getEditing();
+  const { selection } = getBrowsing();
 
   // For a single photo, the form starts with its current date.
   // svelte-ignore state_referenced_locally
-  const begun = localDateTimeOf(subject.row ?? { taken_at: '' });
+  const { row, isRough } = subject;
+  const begun = localDateTimeOf(row ?? { taken_at: '' });
+  const rows = row ? [row] : selection.sample;
+  const startsAtYear = isRough ?? (rows.length > 0 && rows.every(lacksDay));
   let day = $state(begun.day);
   let time = $state(begun.time);
   let offset = $state(begun.offset);
@@ -29,9 +33,10 @@
     { name: 'minutes', seconds: 60, max: 999 },
   ] as const;
 
-  let mode = $state<(typeof MODES)[number]>('exact');
-  let year = $state(begun.day.slice(0, 4));
-  let month = $state('');
+  let mode = $state<(typeof MODES)[number]>(startsAtYear ? 'period' : 'exact');
+  // The time of an undated photo is only that of its file.
+  let year = $state(row?.undated ? '' : begun.day.slice(0, 4));
+  let month = $state(row?.taken_precision === 'month' ? begun.day.slice(5, 7) : '');
   let sign = $state(1);
   const amounts = $state<Record<string, number | null>>({});
 
@@ -124,7 +129,15 @@
     <div class="fields">
       <label class="field">
         <span>{t('ask.period.year')}</span>
-        <input class="input" data-testid="ask-year" inputmode="numeric" maxlength="4" bind:value={year} />
+        <!-- svelte-ignore a11y_autofocus -->
+        <input
+          class="input"
+          data-testid="ask-year"
+          inputmode="numeric"
+          maxlength="4"
+          autofocus={startsAtYear}
+          bind:value={year}
+        />
       </label>
       <label class="field">
         <span>{t('ask.period.month')}</span>

@@ -1,15 +1,23 @@
 <script lang="ts">
-  import { getEditing, getNotices } from '../app/parts';
+  import { getConnection, getEditing, getNotices } from '../app/parts';
   import Lazy from '../design/Lazy.svelte';
   import { t } from '../i18n/i18n';
   import { lazyPages } from '../lazy-pages';
   import ConsentDialog from '../links/ConsentDialog.svelte';
+  import { requestOf } from './actions.svelte';
 
+  const { may } = getConnection();
   const notices = getNotices();
   const { actions } = getEditing();
 
   const question = $derived(actions.asking?.question);
   const subject = $derived(actions.asked);
+  const isAllowed = $derived(question !== undefined && may(requestOf(question)));
+
+  // A key can lead to a question that has no button, as Delete does in the trash.
+  $effect(() => {
+    if (question && !isAllowed) actions.dismiss();
+  });
 
   // Close a dialog when all of its photos are gone.
   $effect(() => {
@@ -25,7 +33,7 @@
   }
 </script>
 
-{#if question && subject}
+{#if question && subject && isAllowed}
   {#key question}
     {#if question === 'place'}
       <Lazy component={lazyPages.place} props={{ subject }} {withdraw} />

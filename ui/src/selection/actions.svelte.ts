@@ -1,4 +1,5 @@
 /** Actions on the selected photos or on the open one. Each is a single edit with progress, a notice and an undo. */
+import type { Request } from '../access/permissions.svelte';
 import { codeOf, messageOf, type Backend } from '../backend/backend';
 import type { Bulk, Change, EditState, Row, PhotoSelection } from '../backend/types';
 import type { CommandId } from '../commands/keymap';
@@ -11,12 +12,22 @@ import type { SelectionState } from './selection.svelte';
 export type Question =
   'tag' | 'album' | 'person' | 'date' | 'place' | 'edit' | 'share' | 'export' | 'purge' | 'hide';
 
+/** The request that a caller must be allowed to send for a question. */
+export function requestOf(question: Question): Request {
+  if (question === 'share' || question === 'export') return 'POST /api/v1/downloads';
+  if (question === 'purge') return 'POST /api/v1/purge';
+  // Those who cannot see hidden photos cannot hide any.
+  return question === 'hide' ? 'POST /api/v1/hidden/unlock' : 'POST /api/v1/edits';
+}
+
 /** The photos of an action. */
 export interface Subject {
   which: PhotoSelection;
   count: number;
   /** Null if there are several. */
   row: Row | null;
+  /** Whether their date is probably known only by its year, like that of scans. */
+  isRough?: boolean;
 }
 
 export interface Asking {

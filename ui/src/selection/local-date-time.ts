@@ -17,6 +17,14 @@ export function localDateTimeOf({ taken_at, taken_precision = 'time' }: CaptureT
   return { day, time, offset: offset === '-00:00' ? '' : offset.replace('Z', '+00:00') };
 }
 
+/** Whether a photo has no date, or only a year or a month. */
+export function lacksDay({
+  undated,
+  taken_precision,
+}: CaptureTime & { undated?: boolean | undefined }): boolean {
+  return undated === true || taken_precision === 'year' || taken_precision === 'month';
+}
+
 /** The date for the API. Null if a part is missing or invalid. */
 export function takenAtOf({ day, time, offset }: LocalDateTime): string | null {
   const clock = /^\d{2}:\d{2}$/.test(time) ? `${time}:00` : time;

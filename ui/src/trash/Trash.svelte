@@ -9,7 +9,7 @@
   import FoundGrid from '../search/FoundGrid.svelte';
   import type { Subject } from '../selection/actions.svelte';
 
-  const { backend, trouble } = getConnection();
+  const { backend, trouble, may } = getConnection();
   const { actions } = getEditing();
 
   const QUERY = 'is:trashed';
@@ -22,7 +22,7 @@
 </script>
 
 {#snippet buttons()}
-  {#if some}
+  {#if some && may('POST /api/v1/edits')}
     <button
       class="button"
       data-testid="trash-restore-all"
@@ -32,6 +32,8 @@
     >
       <Icon name="restore" size={18} /><span>{t('trash.restore.all')}</span>
     </button>
+  {/if}
+  {#if some && may('POST /api/v1/purge')}
     <button
       class="button purge"
       data-testid="trash-purge-all"

@@ -80,6 +80,7 @@ export const importing: In<typeof english> = {
   'import.show.failed': 'Der Ordner von {name} konnte nicht geöffnet werden: {reason}',
   'import.rejected.none': 'Alle Dateien wurden importiert.',
   'import.receipt.others': { one: 'und {count} andere Datei', other: 'und {count} andere Dateien' },
+  'import.nothing.yet': 'Es gibt noch keine Fotos',
   'import.tidy': 'Weiter: Aufräumen',
   'import.receipt.versions': {
     one: '{count} Foto aus seiner geänderten Datei aktualisiert',

@@ -71,6 +71,7 @@ export const importing = {
   'import.show.failed': 'The folder of {name} could not be opened: {reason}',
   'import.rejected.none': 'All files were imported.',
   'import.receipt.others': { one: 'and {count} other file', other: 'and {count} other files' },
+  'import.nothing.yet': 'There are no photos yet',
   'import.tidy': 'Next: Tidy up',
   'import.receipt.versions': {
     one: '{count} photo updated from its changed file',
