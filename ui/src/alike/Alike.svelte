@@ -5,6 +5,7 @@
   import Empty from '../design/Empty.svelte';
   import { nearViewport } from '../design/near-viewport';
   import Page from '../design/Page.svelte';
+  import PageTabs from '../design/PageTabs.svelte';
   import { t, texts } from '../i18n/i18n';
   import { AlikeState, type Group } from './alike-state.svelte';
   import AlikeGroup from './AlikeGroup.svelte';
@@ -51,6 +52,7 @@
 </script>
 
 <Page testid="alike" title={t('page.alike')} {note}>
+  {#snippet tabs()}<PageTabs names={['tidy', 'alike']} />{/snippet}
   {#if nothing}
     <Empty testid="alike-empty" icon="alike" title={t('alike.empty')}>
       <p>{t('alike.empty.lead')}</p>
@@ -62,7 +64,9 @@
     </Empty>
   {:else}
     <div bind:this={list} class="groups" aria-busy={alike.busy}>
-      {#if groups.length > 0}<p class="lead">{t('alike.lead')}</p>{/if}
+      {#if groups.length > 0}<p class="lead">
+          {t('alike.lead')}
+        </p>{/if}
       {#each groups as group, index (group.key)}
         <AlikeGroup
           {group}
@@ -90,7 +94,7 @@
     display: grid;
     align-content: start;
     gap: var(--space-4);
-    padding: 0 var(--gutter) var(--space-7);
+    padding: var(--space-2) var(--gutter) var(--space-7);
     overflow: auto;
   }
 

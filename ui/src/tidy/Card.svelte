@@ -2,8 +2,9 @@
   import type { TidyAnswer, TidyCard } from '../backend/types';
   import { restoreFocus } from '../design/focus';
   import { t, texts } from '../i18n/i18n';
+  import { linesOf } from './lines';
   import Proposal from './Proposal.svelte';
-  import { STEP, unitOf, type TidyState } from './tidy-state.svelte';
+  import { unitOf, type TidyState } from './tidy-state.svelte';
 
   interface Props {
     card: TidyCard;
@@ -12,8 +13,14 @@
 
   const { card, tidy }: Props = $props();
 
+  /** Lines that are shown at first, and with each request for more. */
+  const STEP = 12;
+
+  let limit = $state(STEP);
+
   const name = $derived(card.card);
-  const rest = $derived(card.total - card.proposals.length);
+  const lines = $derived(linesOf(card));
+  const rest = $derived(lines.length - limit);
 
   /** The second half of a double click would answer the card that has moved into this one's place. */
   function answerAll(event: MouseEvent, answer: TidyAnswer) {
@@ -38,17 +45,22 @@
       <h3 id="tidy-{name}">
         {t(`tidy.${name}`)} <span>{t(`app.${unitOf(name)}`, { count: card.photos })}</span>
       </h3>
-      {#if card.acceptable > 0}<p>{t(`tidy.${name}.effect`, { size: texts.bytes(card.bytes) })}</p>{/if}
+      <p>
+        {#if card.acceptable > 0}{t(`tidy.${name}.effect`, { size: texts.bytes(card.bytes) })}{/if}
+        {t('tidy.lead')}
+      </p>
     </div>
     {@render button('dismiss')}
     {#if name === 'clutter'}{@render button('trash')}{/if}
     {#if card.acceptable > 0}{@render button('accept')}{/if}
   </header>
-  <ul>
-    {#each card.proposals as proposal (proposal.id)}<Proposal card={name} {proposal} {tidy} />{/each}
+  <ul class:many={lines.length > 4}>
+    {#each lines.slice(0, limit) as line (line.key)}
+      <Proposal card={name} {line} isOnly={lines.length === 1} {tidy} />
+    {/each}
   </ul>
   {#if rest > 0}
-    <button class="button" data-testid="tidy-more" onclick={() => void tidy.more(name)}
+    <button class="button" data-testid="tidy-more" onclick={() => (limit += STEP)}
       >{t('tidy.more', { count: Math.min(STEP, rest) })}</button
     >
   {/if}
@@ -56,11 +68,14 @@
 
 <style>
   section {
+    display: grid;
+    gap: var(--space-4);
     min-width: 0;
-    padding: var(--space-4);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-card);
-    background: var(--paper-raised);
+    margin-top: var(--space-2);
+  }
+
+  section > .button {
+    justify-self: center;
   }
 
   header {
@@ -68,7 +83,6 @@
     flex-wrap: wrap;
     align-items: start;
     gap: var(--space-2);
-    margin-bottom: var(--space-3);
   }
 
   header div {
@@ -76,14 +90,46 @@
   }
 
   h3 {
-    font-size: var(--text-large);
+    font-size: var(--text-display);
     font-weight: 600;
+    letter-spacing: -0.02em;
+    line-height: 1.2;
+  }
+
+  p {
+    margin-top: var(--space-1);
+  }
+
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 420px), 1fr));
+    gap: var(--space-5);
+  }
+
+  .many {
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 340px), 1fr));
+  }
+
+  @media (max-width: 699px) {
+    h3 {
+      font-size: 24px;
+    }
+
+    header div {
+      flex-basis: 100%;
+    }
+
+    header .button {
+      flex: auto;
+    }
   }
 
   span {
     margin-inline-start: var(--space-2);
     font-size: var(--text-body);
     font-weight: 400;
+    letter-spacing: 0;
+    white-space: nowrap;
   }
 
   span,

@@ -1,99 +1,122 @@
 <script lang="ts">
   import { getEditing } from '../app/parts';
-  import type { CardName, ProposalBody, ProposedPhoto, TidyAnswer } from '../backend/types';
+  import type { CardName, ProposedPhoto, TidyAnswer } from '../backend/types';
   import { restoreFocus } from '../design/focus';
   import { t, texts } from '../i18n/i18n';
+  import { shownName } from '../organise/shown-name';
   import { periodName } from '../timeline/period';
+  import type { Line } from './lines';
+  import Pictures from './Pictures.svelte';
   import ProposalPhotos from './ProposalPhotos.svelte';
-  import Thumbnail from '../design/Thumbnail.svelte';
   import { unitOf, type TidyState } from './tidy-state.svelte';
 
   interface Props {
     card: CardName;
-    proposal: ProposalBody;
+    line: Line;
+    /** Whether the card has no other line, so that its buttons answer this one. */
+    isOnly: boolean;
     tidy: TidyState;
   }
 
-  const { card, proposal, tidy }: Props = $props();
+  const { card, line, isOnly, tidy }: Props = $props();
   const { actions } = getEditing();
 
-  /** The photos in the dialog, which is open while there are any. */
-  let photos = $state.raw<readonly ProposedPhoto[]>([]);
+  const NAMES_MAX = 3;
+
+  /** What the dialog shows. The line may get more proposals while it is open, which it must not answer. */
+  let opened = $state.raw<{ ids: string[]; photos: readonly ProposedPhoto[] } | null>(null);
 
   const time = $derived.by(() => {
-    const hours = Math.abs(proposal.shift_seconds ?? 0) / 3600;
+    const hours = Math.abs(line.shift_seconds ?? 0) / 3600;
     return hours < 48
       ? texts.unit(Math.round(hours * 10) / 10, 'hour')
       : texts.unit(Math.round(hours / 24), 'day');
   });
-  const reason = $derived(t(`tidy.reason.${proposal.reason}`, { time }));
-  const needsName = $derived(proposal.reason === 'busy_day');
-  const title = $derived(proposal.title || (card === 'dates' ? t('tidy.no.folder') : reason));
+  const reason = $derived(t(`tidy.reason.${line.reason}`, { time }));
+  const needsName = $derived(line.reason === 'busy_day');
+  const title = $derived.by(() => {
+    const isTranslated = card === 'trips' || card === 'places';
+    const names = line.names.slice(0, NAMES_MAX).map((name) => (isTranslated ? shownName(name) : name));
+    return [...names, ...(line.names.length > NAMES_MAX ? ['…'] : [])].join(' · ') || reason;
+  });
   /** Both ends are only as exact as the less exact one. */
   const period = $derived.by(() => {
-    const ends = [proposal.first ?? '', proposal.last ?? ''];
-    const length = Math.min(...ends.map((end) => end.length));
-    return new Set(ends.map((end) => periodName(end.slice(0, length), 'short')));
+    const length = Math.min(...line.period.map((end) => end.length));
+    return new Set(line.period.map((end) => periodName(end.slice(0, length), 'short')));
   });
   const facts = $derived(
     [
       title !== reason && reason,
-      t(`app.${unitOf(card)}`, { count: proposal.count }),
+      !isOnly && t(`app.${unitOf(card)}`, { count: line.count }),
       [...period].join(' – '),
     ].filter(Boolean),
   );
+  const go = $derived(t(line.acceptable ? 'tidy.accept' : 'tidy.set.date'));
 
-  async function answer(answer: TidyAnswer, except: string[] = [], name = '') {
-    await tidy.answer({ card, answer, proposals: [proposal.id], except, ...(name && { name }) });
+  $effect(() => {
+    if (!opened) return;
+    tidy.hold(card);
+    return () => tidy.hold(null);
+  });
+
+  async function answer(answer: TidyAnswer, proposals = line.ids, except: string[] = [], name = '') {
+    await tidy.answer({ card, answer, proposals, except, ...(name && { name }) });
     await restoreFocus();
   }
 
   async function askForDate(ids: string[]) {
-    if (ids.length > 0) actions.ask('date', { which: { ids }, count: ids.length, row: null });
+    // Of a scan, people know the year at best. A camera's clock can be shifted exactly.
+    const isRough = ['scanned', 'undated', 'other_year'].includes(line.reason);
+    if (ids.length > 0) actions.ask('date', { which: { ids }, count: ids.length, row: null, isRough });
+  }
+
+  async function look() {
+    const { ids } = line;
+    const photos = await tidy.photosOf(card, line);
+    opened = photos.length > 0 ? { ids, photos } : null;
   }
 
   async function accept() {
-    if (needsName) photos = await tidy.photosOf(card, proposal);
-    else if (proposal.acceptable) await answer('accept');
-    else await askForDate((await tidy.photosOf(card, proposal)).map(({ id }) => id));
+    if (needsName) await look();
+    else if (line.acceptable) await answer('accept');
+    else await askForDate((await tidy.photosOf(card, line)).map(({ id }) => id));
   }
-
-  const go = $derived(t(proposal.acceptable ? 'tidy.accept' : 'tidy.set.date'));
 </script>
 
 <li data-testid="proposal">
-  <button
-    class="about"
-    data-testid="proposal-look"
-    title={t('tidy.look', { title })}
-    onclick={async () => (photos = await tidy.photosOf(card, proposal))}
-  >
-    <span class="pictures"
-      >{#each proposal.photos as { id } (id)}<Thumbnail {id} />{/each}</span
-    >
-    <span class="words"><strong dir="auto">{title}</strong> <span>{facts.join(' · ')}</span></span>
+  <button class="look" data-testid="proposal-look" aria-label={t('tidy.look', { title })} onclick={look}>
+    <Pictures photos={line.photos} count={line.count} large={isOnly} />
   </button>
-  <button
-    class="button"
-    data-testid="proposal-dismiss"
-    disabled={tidy.busy}
-    onclick={({ detail }) => detail < 2 && answer('dismiss')}>{t('tidy.dismiss')}</button
-  >
-  <button
-    class="button"
-    data-testid="proposal-accept"
-    disabled={tidy.busy}
-    onclick={({ detail }) => detail < 2 && accept()}>{needsName ? t('tidy.give.name') : go}</button
-  >
-  {#if photos.length > 0}
+  <p><strong dir="auto" {title}>{title}</strong> <span>{facts.join(' · ')}</span></p>
+  {#if !isOnly || needsName || !line.acceptable}
+    <div>
+      {#if !isOnly}
+        <button
+          class="button"
+          data-testid="proposal-dismiss"
+          disabled={tidy.busy}
+          onclick={({ detail }) => detail < 2 && answer('dismiss')}>{t('tidy.dismiss')}</button
+        >
+      {/if}
+      <button
+        class="button"
+        class:primary={isOnly && !line.acceptable}
+        data-testid="proposal-accept"
+        disabled={tidy.busy}
+        onclick={({ detail }) => detail < 2 && accept()}>{needsName ? t('tidy.give.name') : go}</button
+      >
+    </div>
+  {/if}
+  {#if opened}
+    {@const { ids, photos } = opened}
     <ProposalPhotos
       {title}
       {photos}
       {go}
       {needsName}
       act={(chosen, except, name) =>
-        proposal.acceptable ? answer('accept', except, name) : askForDate(chosen)}
-      onclose={() => (photos = [])}
+        line.acceptable ? answer('accept', ids, except, name) : askForDate(chosen)}
+      onclose={() => (opened = null)}
     />
   {/if}
 </li>
@@ -102,41 +125,37 @@
   li {
     display: flex;
     flex-wrap: wrap;
-    align-items: center;
-    justify-content: end;
+    align-content: start;
+    align-items: start;
     gap: var(--space-2);
-    padding-block: var(--space-2);
-    border-top: 1px solid var(--line);
+    min-width: 0;
   }
 
-  .about {
-    display: flex;
-    flex: 1 1 320px;
-    align-items: center;
-    gap: var(--space-3);
-    min-height: 44px;
-    text-align: start;
+  .look {
+    width: 100%;
+    border-radius: var(--radius-card);
+    cursor: pointer;
   }
 
-  .about:hover strong {
-    text-decoration: underline;
-  }
-
-  .pictures {
-    display: grid;
-    flex: 0 0 min(172px, 40%);
-    grid-template-columns: repeat(3, 1fr);
-    gap: 2px;
-  }
-
-  .words {
-    display: grid;
+  p {
+    flex: 1 1 240px;
     color: var(--ink-soft);
     overflow-wrap: anywhere;
   }
 
   strong {
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+    overflow: hidden;
     color: var(--ink);
+    font-size: var(--text-large);
     font-weight: 600;
+  }
+
+  div {
+    display: flex;
+    gap: var(--space-2);
   }
 </style>

@@ -29,7 +29,6 @@
   let name = $state('');
 
   const chosen = $derived(photos.map(({ id }) => id).filter((id) => !except.has(id)));
-  const kept = $derived(photos[0]?.keep);
 </script>
 
 <FormDialog
@@ -59,9 +58,8 @@
   {/if}
   <p>{t('tidy.look.hint')}</p>
   <ul>
-    {#if kept}<li><Thumbnail id={kept} />{t('tidy.kept')}</li>{/if}
-    {#each photos.slice(0, limit) as { id, taken_at }, index (id)}
-      <li>
+    {#each photos.slice(0, limit) as { id, keep, taken_at }, index (id)}
+      <li class:pair={keep}>
         <label>
           <Thumbnail {id} />
           <input
@@ -70,8 +68,9 @@
             checked={!except.has(id)}
             onchange={() => except.delete(id) || except.add(id)}
           />
-          {periodName(taken_at ?? '', 'short')}
+          {keep ? t('tidy.copy') : periodName(taken_at ?? '', 'short')}
         </label>
+        {#if keep}<div><Thumbnail id={keep} />{t('tidy.kept')}</div>{/if}
       </li>
     {/each}
   </ul>
@@ -91,6 +90,13 @@
     max-height: 55vh;
     overflow-y: auto;
     font-size: var(--text-small);
+  }
+
+  .pair {
+    display: grid;
+    grid-column: span 2;
+    grid-template-columns: 1fr 1fr;
+    gap: 2px;
   }
 
   li label {

@@ -2,32 +2,64 @@
   import { onMount } from 'svelte';
   import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import Empty from '../design/Empty.svelte';
+  import { restoreFocus } from '../design/focus';
+  import Icon from '../design/Icon.svelte';
   import Page from '../design/Page.svelte';
+  import PageTabs from '../design/PageTabs.svelte';
   import { t } from '../i18n/i18n';
   import Card from './Card.svelte';
   import { TidyState } from './tidy-state.svelte';
 
-  const { status } = getConnection();
+  const { status, may } = getConnection();
   const browsing = getBrowsing();
-  const editing = getEditing();
-  const tidy = new TidyState(editing);
-  const { cards } = tidy;
+  const tidy = new TidyState(getEditing());
+  const { progress } = tidy;
 
-  onMount(() => cards.follow());
+  const card = $derived(progress.fault ? null : progress.value?.card);
+
+  onMount(() => progress.follow());
 </script>
 
-<Page testid="tidy" title={t('page.tidy')} column={cards.value?.length ? 920 : undefined}>
-  {#if cards.fault}
-    <Empty testid="tidy-fault" icon="warning" title={cards.fault}>
-      <button class="button" onclick={() => void cards.load()}>{t('app.retry')}</button>
+<Page testid="tidy" title={t('page.tidy')} column={card ? 1180 : undefined}>
+  {#snippet tabs()}<PageTabs names={['tidy', 'alike']} />{/snippet}
+  {#snippet actions()}
+    {#if card}
+      <p role="status" data-testid="tidy-left">{t('tidy.left', { count: progress.value?.left ?? 0 })}</p>
+      <button
+        class="button"
+        data-testid="tidy-skip"
+        disabled={tidy.busy}
+        onclick={() => void tidy.skip(card.card).then(restoreFocus)}
+      >
+        {t('tidy.skip')}<Icon name="forward" size={16} />
+      </button>
+    {/if}
+  {/snippet}
+  {#if progress.fault}
+    <Empty testid="tidy-fault" icon="warning" title={progress.fault}>
+      <button class="button" onclick={() => void progress.load()}>{t('app.retry')}</button>
     </Empty>
-  {:else if !cards.value}
+  {:else if !progress.value}
     <Empty testid="tidy-loading" icon="improve" title={t('tidy.loading')} />
-  {:else if cards.value.length === 0}
-    <Empty testid="tidy-empty" icon="check" title={t('tidy.empty')}>
-      <p>{t('tidy.empty.hint')}</p>
-      <button class="button" onclick={() => browsing.show({ name: 'alike' })}>{t('tidy.alike')}</button>
-      {#if status.risks.some(({ tone }) => tone !== 'waiting')}
+  {:else if card}
+    {#key card.card}<Card {card} {tidy} />{/key}
+  {:else}
+    {@const skipped = progress.value.total}
+    <Empty
+      testid="tidy-empty"
+      icon="check"
+      title={skipped > 0 ? t('tidy.skipped', { count: skipped }) : t('tidy.empty')}
+    >
+      {#if skipped > 0}
+        <button
+          class="button"
+          data-testid="tidy-again"
+          onclick={() => void tidy.showSkipped().then(restoreFocus)}>{t('tidy.again')}</button
+        >
+      {:else}
+        <p>{t('tidy.empty.hint')}</p>
+      {/if}
+      {#if may('PATCH /api/v1/household') && status.risks.some(({ tone }) => tone !== 'waiting')}
         <button
           class="button primary"
           data-testid="tidy-make-safe"
@@ -35,14 +67,12 @@
         >
       {/if}
     </Empty>
-  {:else}
-    <p>{t('tidy.lead')}</p>
-    {#each cards.value as card (card.card)}<Card {card} {tidy} />{/each}
   {/if}
 </Page>
 
 <style>
   p {
+    align-self: center;
     color: var(--ink-soft);
   }
 </style>

@@ -2,54 +2,65 @@
 import type { Editing } from '../app/editing';
 import { codeOf, messageOf } from '../backend/backend';
 import { Live } from '../backend/live.svelte';
-import type { CardName, ProposalBody, ProposedPhoto, TidyBody, TidyCard } from '../backend/types';
+import type { CardName, ProposedPhoto, TidyBody, TidyCard } from '../backend/types';
 import { t } from '../i18n/i18n';
 import { whyUnchanged } from '../selection/actions.svelte';
+import { PICTURES, type Line } from './lines';
 
-/** Proposals of a card that are shown at first, and with each request for more. */
-const FIRST = 3;
-export const STEP = 30;
-
-/** Photos beside a proposal. */
-const PREVIEWS = 3;
+/** A limit that no card reaches. */
+const ALL = 2 ** 31 - 1;
 
 /** Clutter includes documents, so it is counted in files. */
 export function unitOf(card: CardName): 'files' | 'photos' {
   return card === 'clutter' ? 'files' : 'photos';
 }
 
+interface Progress {
+  /** The number of cards that have proposals, with the skipped ones. */
+  total: number;
+  /** The number of those that were not skipped. */
+  left: number;
+  /** The first of them, with its proposals. */
+  card: TidyCard | null;
+}
+
 export class TidyState {
-  readonly cards: Live<TidyCard[]>;
-  /** Set until the cards show the result of an answer, so that nobody answers what is already gone. */
+  readonly progress: Live<Progress>;
+  /** Set until the page shows the result of an answer, so that nobody answers what is already gone. */
   busy = $state(false);
 
   private readonly editing: Editing;
-  private readonly limits: Partial<Record<CardName, number>> = {};
+  private held: CardName | null = null;
+  private skipped: readonly CardName[] = [];
 
   constructor(editing: Editing) {
     this.editing = editing;
-    this.cards = new Live(editing.connection, async () => {
-      const cards = await editing.connection.backend.proposals({
-        limit: Math.max(FIRST, ...Object.values(this.limits)),
-        photos: PREVIEWS,
-      });
-      return cards.map((one) => ({
-        ...one,
-        proposals: one.proposals.slice(0, this.limits[one.card] ?? FIRST),
-      }));
-    });
+    this.progress = new Live(editing.connection, () => this.read());
   }
 
-  more(card: CardName): Promise<void> {
-    this.limits[card] = (this.limits[card] ?? FIRST) + STEP;
-    return this.cards.load();
+  /** Keeps a card on the page while its photos are open in a dialog, even if an earlier card appears. */
+  hold(card: CardName | null): void {
+    this.held = card;
   }
 
-  /** All photos of a proposal. There are none if it has changed, or after an error, which a notice shows. */
-  async photosOf(card: CardName, { id, count }: ProposalBody): Promise<ProposedPhoto[]> {
+  /** Leaves a card unanswered until the page is opened again. */
+  skip(card: CardName): Promise<void> {
+    return this.showWithout([...this.skipped, card]);
+  }
+
+  showSkipped(): Promise<void> {
+    return this.showWithout([]);
+  }
+
+  /** All photos of a line. There are none if it has changed, or after an error, which a notice shows. */
+  async photosOf(card: CardName, { ids, count }: Line): Promise<ProposedPhoto[]> {
+    const only = ids.length === 1 && card !== 'copies' ? { proposal: ids[0] } : { limit: ALL };
     try {
-      const [found] = await this.editing.connection.backend.proposals({ card, proposal: id, photos: count });
-      return found?.proposals[0]?.photos ?? [];
+      const [found] = await this.editing.connection.backend.proposals({ card, photos: count, ...only });
+      if (!found) return [];
+      const wanted = new Set(ids);
+      const proposals = found.proposals.filter(({ id }) => wanted.has(id) || wanted.has(found.version));
+      return [...new Map(proposals.flatMap(({ photos }) => photos).map((one) => [one.id, one])).values()];
     } catch (error) {
       this.editing.notices.notify(messageOf(error));
       return [];
@@ -78,7 +89,29 @@ export class TidyState {
       );
       this.editing.connection.trouble(error);
     }
-    await this.cards.load();
+    this.held = null;
+    await this.progress.load();
     this.busy = false;
+  }
+
+  private async showWithout(skipped: readonly CardName[]): Promise<void> {
+    if (this.busy) return;
+    this.busy = true;
+    this.skipped = skipped;
+    await this.progress.load();
+    this.busy = false;
+  }
+
+  private async read(): Promise<Progress> {
+    const { backend } = this.editing.connection;
+    const all = (await backend.proposals({ limit: 0 })).map(({ card }) => card);
+    const left = all.filter((name) => !this.skipped.includes(name));
+    const name = left.find((one) => one === this.held) ?? left[0];
+    if (!name) return { total: all.length, left: 0, card: null };
+    const limit = name === 'copies' ? PICTURES : ALL;
+    const found = await backend.proposals({ card: name, limit, photos: PICTURES });
+    const card = found.find((one) => one.card === name);
+    // Another device may have answered it between the two requests.
+    return card ? { total: all.length, left: left.length, card } : this.read();
   }
 }

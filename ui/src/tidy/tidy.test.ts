@@ -1,10 +1,11 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
-import { afterEach, it } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
 import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
-import type { ProposalBody } from '../backend/types';
+import type { CardName, ProposalBody, TidyCard } from '../backend/types';
 import Root from '../Root.svelte';
 import { scriptedBackend } from '../testing/backend';
+import { faults } from '../testing/accessibility';
 import { expectSent } from '../testing/requests';
 
 let app: App;
@@ -30,6 +31,38 @@ async function openTidyUp(acceptable = true, reason: ProposalBody['reason'] = 'c
   app.browsing.show({ name: 'tidy' });
   await screen.findByTestId('proposal');
   return { backend, ids };
+}
+
+function aCard(card: CardName, ...proposals: Partial<ProposalBody>[]): TidyCard {
+  const total = proposals.length;
+  return {
+    card,
+    version: `all ${card}`,
+    total,
+    acceptable: total,
+    photos: total,
+    bytes: 9,
+    proposals: proposals.map((proposal, at) => ({
+      id: String(at),
+      reason: 'neighbours',
+      title: '',
+      acceptable: true,
+      count: 1,
+      photos: [{ id: `photo${at}` }],
+      ...proposal,
+    })),
+  };
+}
+
+async function openWith(cards: TidyCard[]) {
+  const backend = scriptedBackend();
+  backend.proposals.mockResolvedValue(cards);
+  app = new App(backend);
+  render(Root, { app });
+  await app.connection.check();
+  app.browsing.show({ name: 'tidy' });
+  await screen.findByTestId('tidy-card');
+  return backend;
 }
 
 afterEach(() => {
@@ -93,4 +126,61 @@ it('shifts all photos of a reset clock by the true time of one', async () => {
   await fireEvent.input(screen.getByTestId('ask-really'), { target: { value: '2000-01-03T01:15' } });
   await fireEvent.click(screen.getByTestId('ask-go'));
   await expectSent(backend.shift, { ids }, (49 * 60 + 5) * 60);
+});
+
+it('shows one card at a time, and comes back to the skipped ones', async () => {
+  const backend = await openWith([aCard('dates', {}), aCard('places', {})]);
+  const shown = () => screen.queryAllByTestId('tidy-card').map(({ dataset }) => dataset['card']);
+  expect(shown()).toEqual(['dates']);
+  expect(screen.getByTestId('tidy-left').textContent).toBe('2 steps left');
+  expect(await faults()).toEqual([]);
+  await fireEvent.click(screen.getByTestId('tidy-skip'));
+  await screen.findByText('1 step left');
+  expect(shown()).toEqual(['places']);
+  await fireEvent.click(screen.getByTestId('tidy-skip'));
+  await screen.findByText('You have skipped 2 steps');
+  await fireEvent.click(screen.getByTestId('tidy-again'));
+  await screen.findByText('2 steps left');
+  expect(backend.answerProposals).not.toHaveBeenCalled();
+});
+
+it('answers like proposals as one line, and names folders without their paths', async () => {
+  const backend = await openWith([
+    aCard('dates', { title: 'Photos/Old/Alps' }, { reason: 'folder_name' }, { title: 'Photos/Sea' }),
+  ]);
+  expect(screen.getAllByTestId('proposal')).toHaveLength(2);
+  expect(screen.getByText('Alps · Sea')).toBeTruthy();
+  await fireEvent.click(screen.getAllByTestId('proposal-accept')[0] as HTMLElement);
+  await expectSent(backend.answerProposals, {
+    card: 'dates',
+    answer: 'accept',
+    proposals: ['0', '2'],
+    except: [],
+  });
+});
+
+it('shows all copies in one line, each beside the photo that stays', async () => {
+  const copy = (id: string): Partial<ProposalBody> => ({
+    reason: 'copy',
+    photos: [{ id, keep: `better-${id}` }],
+  });
+  const backend = await openWith([aCard('copies', copy('a'), copy('b'))]);
+  await fireEvent.click(screen.getByTestId('proposal-look'));
+  expect(await screen.findAllByText('This one stays')).toHaveLength(2);
+  await fireEvent.click(screen.getByLabelText('Photo 2'));
+  await fireEvent.click(screen.getByTestId('proposed-go'));
+  await expectSent(backend.answerProposals, {
+    card: 'copies',
+    answer: 'accept',
+    proposals: ['all copies'],
+    except: ['b'],
+  });
+});
+
+it('asks for the year of scans', async () => {
+  const backend = await openWith([aCard('clocks', { reason: 'scanned', acceptable: false })]);
+  await fireEvent.click(screen.getByTestId('proposal-accept'));
+  await fireEvent.input(await screen.findByTestId('ask-year'), { target: { value: '1974' } });
+  await fireEvent.click(screen.getByTestId('ask-go'));
+  await expectSent(backend.editMany, { ids: ['photo0'] }, { taken_at: '1974' });
 });

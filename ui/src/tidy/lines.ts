@@ -1,0 +1,63 @@
+/** Joins the like proposals of a card into lines, each of which gets one answer. Pure. */
+import type { CardName, ProposalBody, TidyCard } from '../backend/types';
+
+/** One proposal, or several for the same reason. */
+export interface Line extends Pick<
+  ProposalBody,
+  'reason' | 'acceptable' | 'count' | 'photos' | 'shift_seconds'
+> {
+  /** Stays the same while the proposals of a joined line change. */
+  key: string;
+  /** What an answer names: the ids of the proposals, or the version of the card. */
+  ids: string[];
+  /** The albums, places, cameras, captions or last names of the folders that it is about. */
+  names: string[];
+  /** The earliest and the latest capture time afterwards. Empty if they are not known. */
+  period: string[];
+}
+
+/** The pictures that a line shows. */
+export const PICTURES = 5;
+
+export function linesOf(card: TidyCard): Line[] {
+  const groups = new Map<string, [ProposalBody, ...ProposalBody[]]>();
+  for (const proposal of card.proposals) {
+    const key = standsAlone(proposal) ? proposal.id : proposal.reason;
+    const group = groups.get(key);
+    if (group) group.push(proposal);
+    else groups.set(key, [proposal]);
+  }
+  const lines = [...groups].map(([key, group]) => joined(card.card, key, group));
+  if (card.card !== 'copies') return lines;
+  // There can be thousands of copies, so only the first are loaded.
+  return lines.map((line) => ({ ...line, ids: [card.version], count: card.photos, names: [], period: [] }));
+}
+
+/** Each album, clock and question needs a decision of its own. */
+function standsAlone({ reason, acceptable, shift_seconds }: ProposalBody): boolean {
+  return (
+    !acceptable || Boolean(shift_seconds) || ['new_album', 'existing_album', 'busy_day'].includes(reason)
+  );
+}
+
+function joined(card: CardName, key: string, group: [ProposalBody, ...ProposalBody[]]): Line {
+  const [{ reason, acceptable, shift_seconds = null }] = group;
+  const times = group.flatMap(({ first, last }) => (first && last ? [first, last] : [])).sort();
+  // The first photo of each proposal comes before the second of any.
+  const photos = Array.from({ length: PICTURES }, (_, at) =>
+    group.slice(0, PICTURES).flatMap(({ photos }) => photos[at] ?? []),
+  );
+  const nameOf = ({ title }: ProposalBody) =>
+    card === 'dates' || card === 'clocks' ? title.slice(title.lastIndexOf('/') + 1) : title;
+  return {
+    key,
+    ids: group.map(({ id }) => id),
+    reason,
+    acceptable,
+    shift_seconds,
+    count: group.reduce((sum, { count }) => sum + count, 0),
+    photos: [...new Map(photos.flat().map((photo) => [photo.id, photo])).values()].slice(0, PICTURES),
+    names: [...new Set(group.map(nameOf))].filter(Boolean),
+    period: [...times.slice(0, 1), ...times.slice(-1)],
+  };
+}
