@@ -41,7 +41,7 @@ fn german_and_dark(kind: Kind) -> Result<(), Failure> {
     }
     session.page.until("German words", || {
         let said = said(&session.page, &named("page-albums"))?;
-        Ok((said == "Alben & Tags").then_some(()))
+        Ok((said == "Alben").then_some(()))
     })?;
     until_background(&session.page, DARK)?;
     for_each_page(&session.page, |name| {
@@ -138,12 +138,13 @@ fn every_page_renders_in_light_and_dark_themes() -> Result<(), Failure> {
     Ok(())
 }
 
-/// Opens every page in the sidebar, and calls `then` as soon as its content is shown.
+/// Opens every page in the sidebar and the header, and calls `then` as soon as its content is shown.
 pub(crate) fn for_each_page(
     page: &Page,
     mut then: impl FnMut(&str) -> Result<(), Failure>,
 ) -> Result<(), Failure> {
-    for link in page.all("nav [data-testid^=page-]")? {
+    crate::steps::unfold_links(page)?;
+    for link in page.all("nav [data-testid^=page-], header a[data-testid^=page-]")? {
         let id = page.attribute(&link, "data-testid")?;
         let name = id.trim_start_matches("page-");
         page.click(&link)?;

@@ -16,7 +16,7 @@ const PAGES: [&str; 12] = [
     "favorites",
     "videos",
     "albums",
-    "alike",
+    "tags",
     "archive",
     "hidden",
     "trash",
@@ -56,8 +56,9 @@ fn every_page_is_reachable_by_touch() -> Result<(), Failure> {
             page.wait(&named(if width == PHONE.0 {
                 "more-pages"
             } else {
-                "page-trash"
+                "more-links"
             }))?;
+            crate::steps::unfold_links(page)?;
             for name in PAGES {
                 if page.all(&named(&format!("page-{name}")))?.is_empty() {
                     click(page, "more-pages")?;

@@ -29,11 +29,22 @@ pub(crate) fn click(page: &Page, testid: &str) -> Result<(), Failure> {
     page.click(&page.wait(&named(testid))?)
 }
 
-/// Opens a page by the bar at the side.
+/// Opens the sidebar's folded group, unless it is open.
+pub(crate) fn unfold_links(page: &Page) -> Result<(), Failure> {
+    for button in page.all("[data-testid=more-links][aria-expanded=false]")? {
+        page.click(&button)?;
+    }
+    Ok(())
+}
+
+/// Opens a page by its link in the sidebar or the header.
 pub(crate) fn open_page(page: &Page, name: &str) -> Result<(), Failure> {
     let link = format!("page-{name}");
     // While a new window takes its size, the lower links move and a click can miss.
     page.until(&format!("the page {name}"), || {
+        if !page.all(&format!("[hidden] {}", named(&link)))?.is_empty() {
+            unfold_links(page)?;
+        }
         click(page, &link)?;
         Ok(page
             .all(&format!("{}[aria-current]", named(&link)))?

@@ -5,35 +5,62 @@
   import Mark from './design/Mark.svelte';
   import ImportMenu from './import/ImportMenu.svelte';
   import { t } from './i18n/i18n';
+  import { phone } from './design/screen';
+  import { addressOf, linksIn } from './navigation/pages';
   import SearchBox from './search/SearchBox.svelte';
 
   const connection = getConnection();
+  const { may } = connection;
   const browsing = getBrowsing();
+  const { navigation, search } = browsing;
 </script>
+
+{#snippet household()}
+  <Mark size={30} />
+  <span dir="auto">{connection.ledger?.household ?? t('app.name')}</span>
+{/snippet}
 
 <header>
   <h1>
-    <button
-      data-testid="open-household"
-      title={t('status.open')}
-      onclick={() => browsing.show({ name: 'household' })}
-    >
-      <Mark size={30} />
-      <span dir="auto">{connection.ledger?.household ?? t('app.name')}</span>
-    </button>
+    {#if may('GET /api/v1/devices')}
+      <button
+        class="name"
+        data-testid="open-household"
+        title={t('status.open')}
+        onclick={() => browsing.show({ name: 'household' })}
+      >
+        {@render household()}
+      </button>
+    {:else}
+      <div class="name">{@render household()}</div>
+    {/if}
   </h1>
   <SearchBox />
-  {#if connection.phone.about}
-    <button
-      class="button"
-      data-testid="phone-add"
-      aria-label={t('phones.add')}
-      title={t('phones.add')}
-      onclick={() => location.assign(SEND_PAGE)}><Icon name="plus" size={18} /></button
-    >
-  {:else}
-    <ImportMenu />
-  {/if}
+  <div class="tools">
+    {#if connection.phone.about}
+      <button
+        class="button"
+        data-testid="phone-add"
+        aria-label={t('phones.add')}
+        title={t('phones.add')}
+        onclick={() => location.assign(SEND_PAGE)}><Icon name="plus" size={18} /></button
+      >
+    {:else if may('POST /api/v1/files')}
+      <ImportMenu />
+    {/if}
+    <!-- A phone has these links in the menu of its bottom bar. -->
+    {#each phone.current ? [] : linksIn(['header'], may) as { name, icon } (name)}
+      <a
+        class="icon-button"
+        href={addressOf({ name })}
+        data-testid="page-{name}"
+        aria-label={t(`page.${name}`)}
+        aria-current={navigation.page.name === name && !search.active ? 'page' : undefined}
+        title={t(`page.${name}`)}
+        onclick={(event) => browsing.follow(event, { name })}><Icon name={icon} size={20} /></a
+      >
+    {/each}
+  </div>
 </header>
 
 <style>
@@ -56,7 +83,7 @@
     letter-spacing: -0.01em;
   }
 
-  h1 button {
+  .name {
     display: flex;
     align-items: center;
     gap: var(--space-3);
@@ -78,8 +105,16 @@
     white-space: nowrap;
   }
 
-  header > :global(:last-child) {
+  .tools {
+    display: flex;
+    align-items: center;
     justify-self: end;
+    gap: var(--space-2);
+  }
+
+  a[aria-current='page'] {
+    background: var(--accent-soft);
+    color: var(--accent);
   }
 
   /* A narrow window shows the logo instead of the household's name, to leave space for the search. */

@@ -2,15 +2,19 @@
   import { getBrowsing, getConnection } from './app/parts';
   import Lazy from './design/Lazy.svelte';
   import { preloadWhenIdle } from './design/lazy-component';
+  import Empty from './design/Empty.svelte';
+  import Page from './design/Page.svelte';
   import { phone } from './design/screen';
   import DropOverlay from './import/DropOverlay.svelte';
   import EmptyLibrary from './import/EmptyLibrary.svelte';
   import ImportPanel from './import/ImportPanel.svelte';
   import Header from './Header.svelte';
   import StatusLine from './household/StatusLine.svelte';
+  import { t } from './i18n/i18n';
   import BottomBar from './navigation/BottomBar.svelte';
-  import { addressOf, PAGES } from './navigation/pages';
+  import { addressOf, linkOf, PAGES } from './navigation/pages';
   import Sidebar from './navigation/Sidebar.svelte';
+  import SkipLink from './navigation/SkipLink.svelte';
   import { lazyPages, preloaded } from './lazy-pages';
   import BulkBar from './selection/BulkBar.svelte';
   import DragPreview from './selection/DragPreview.svelte';
@@ -20,6 +24,7 @@
   import Timeline from './timeline/Timeline.svelte';
 
   const connection = getConnection();
+  const { may } = connection;
   const browsing = getBrowsing();
   const { navigation, timeline, search, viewer, selection, drag } = browsing;
 
@@ -29,11 +34,11 @@
   const page = $derived(navigation.page);
   /** The other pages also show archived photos. */
   const empty = $derived(
-    timeline.ready && timeline.total === 0 && (page.name === 'photos' || !connection.ledger?.photos),
+    timeline.ready && timeline.total === 0 && (linkOf(page) === 'photos' || !connection.ledger?.photos),
   );
   const plain = $derived(PAGES.find(({ name }) => name === page.name));
   /** Photos in the trash cannot be added to albums. */
-  const shelved = $derived(drag.carried !== null && !browsing.showsTrash);
+  const shelved = $derived(drag.carried !== null && !browsing.showsTrash && may('POST /api/v1/edits'));
 
   // Load the other pages only after the photos.
   $effect(() => {
@@ -52,6 +57,7 @@
 </script>
 
 <div class="library" inert={!ready || viewer.row !== null}>
+  <SkipLink />
   {#if selection.count > 0}
     <BulkBar />
   {:else}
@@ -63,7 +69,7 @@
     <Sidebar />
   {/if}
   <!-- Takes the focus when no element on the page has it. -->
-  <main tabindex="-1">
+  <main id="content" tabindex="-1">
     {#if !ready && page.name !== 'photos'}
       <!-- The other pages query the library. -->
     {:else if search.active}
@@ -72,6 +78,13 @@
       {#key addressOf(page)}<Lazy component={lazyPages.label} props={{ page }} />{/key}
     {:else if 'group' in page}
       {#key page.group}<Lazy component={lazyPages.person} props={{ id: page.group }} />{/key}
+    {:else if plain?.needs && !may(plain.needs)}
+      <!-- Everybody may read the timeline, so this waits for the list of permissions. -->
+      {#if may('GET /api/v1/timeline')}
+        <Page testid="not-allowed" title={t(`page.${plain.name}`)}>
+          <Empty testid="not-allowed-reason" icon="key" title={t('page.not.allowed')} />
+        </Page>
+      {/if}
     {:else if empty && plain?.needsPhotos}
       <EmptyLibrary />
     {:else if plain?.component}
@@ -104,7 +117,8 @@
     user-select: none;
   }
 
-  .library > :global(:first-child) {
+  /* The header or the bar for selected photos, after the skip link. */
+  .library > :global(:nth-child(2)) {
     grid-area: header;
   }
 

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { getShell } from '../app/parts';
+  import { getConnection, getShell } from '../app/parts';
   import Dialog from '../design/Dialog.svelte';
   import { t } from '../i18n/i18n';
-  import { KEYMAP, nameOf, type Scope } from './keymap';
+  import { isAllowed, KEYMAP, nameOf, type Scope } from './keymap';
   import { keyLabels } from './key-labels';
 
   interface Props {
@@ -10,6 +10,9 @@
   }
 
   const { onclose }: Props = $props();
+
+  const { may } = getConnection();
+  const allowed = $derived(KEYMAP.filter(({ id }) => isAllowed(id, may)));
 
   const window: Scope[] = getShell() ? ['window'] : [];
   const scopes: Scope[] = ['everywhere', ...window, 'grid', 'photo', 'viewer', 'slideshow', 'map'];
@@ -21,7 +24,7 @@
       <section>
         <h3>{t(`keys.scope.${scope}`)}</h3>
         <dl>
-          {#each KEYMAP.filter((entry) => entry.scope === scope) as { id, keys } (id)}
+          {#each allowed.filter((entry) => entry.scope === scope) as { id, keys } (id)}
             <div>
               <dt>{t(nameOf(id))}</dt>
               <dd>

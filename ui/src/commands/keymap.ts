@@ -2,6 +2,7 @@
  * All keyboard shortcuts of the app in one table. Key handlers, the list of shortcuts and the desktop's menu use it, so
  * that they always agree. Pure.
  */
+import type { Permissions, Request } from '../access/permissions.svelte';
 import type { Key } from '../i18n/i18n';
 import { PAGES, type PlainName } from '../navigation/pages';
 
@@ -87,6 +88,23 @@ export const KEYMAP = [
 ] as const satisfies readonly Entry[];
 
 export type CommandId = (typeof KEYMAP)[number]['id'];
+
+/** The request that a command ends in. Other commands for photos end in an edit. */
+const NEEDS: Partial<Record<CommandId, Request>> = {
+  'import.folder': 'POST /api/v1/files',
+  'import.files': 'POST /api/v1/files',
+  undo: 'POST /api/v1/undo',
+  redo: 'POST /api/v1/redo',
+  'photo.share': 'POST /api/v1/links',
+  'photo.export': 'POST /api/v1/downloads',
+};
+
+/** Whether the caller may do what a command does. */
+export function isAllowed(id: CommandId, may: Permissions['may']): boolean {
+  const ofPage = PAGES.find(({ name }) => id === `go.${name}`)?.needs;
+  const needs = ofPage ?? NEEDS[id] ?? (id.startsWith('photo.') ? 'POST /api/v1/edits' : null);
+  return needs === null || may(needs);
+}
 
 /** Whether the command opens a page. */
 const opens = (id: CommandId): id is `go.${PlainName}` => id.startsWith('go.');

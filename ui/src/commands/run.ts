@@ -1,7 +1,7 @@
 /** Runs commands that work everywhere. The grid, the viewer and the map run their own. */
 import type { App } from '../app/app';
 import { PAGES } from '../navigation/pages';
-import type { CommandId } from './keymap';
+import { isAllowed, type CommandId } from './keymap';
 
 const EVERYWHERE: Partial<Record<CommandId, (app: App) => unknown>> = {
   search: (app) => app.browsing.search.focus(),
@@ -15,8 +15,9 @@ const EVERYWHERE: Partial<Record<CommandId, (app: App) => unknown>> = {
   'window.quit': (app) => app.shell?.desktop.quit(),
 };
 
-/** Returns false if the command is not one of these. */
+/** Returns false if the command is not one of these, or if the caller may not run it. */
 export function runEverywhere(app: App, command: CommandId): boolean {
+  if (!isAllowed(command, app.connection.may)) return false;
   const page = PAGES.find(({ name }) => command === `go.${name}`);
   const run = page ? () => app.browsing.show({ name: page.name }) : EVERYWHERE[command];
   if (run) void run(app);

@@ -1,19 +1,26 @@
 <script lang="ts">
-  import { getBrowsing, getEditing } from '../app/parts';
+  import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import Menu, { type MenuItem } from '../design/Menu.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { addressOf, linkOf, LINKED } from './pages';
+  import { addressOf, linkOf, linksIn } from './pages';
 
+  const { may } = getConnection();
   const browsing = getBrowsing();
   const { search, saved, selection } = browsing;
   const editing = getEditing();
   const { conflicts } = editing;
 
-  const shown = LINKED.filter(({ inBar }) => inBar);
-  const others = LINKED.filter(({ inBar }) => !inBar);
+  const shown = $derived(linksIn(['look'], may));
+  const others = $derived(linksIn(['sort', 'more', 'below', 'header'], may));
   const here = $derived(search.active ? null : linkOf(browsing.navigation.page));
 
+  const undo = $derived<MenuItem>({
+    label: t('command.undo'),
+    icon: 'restore',
+    testid: 'more-undo',
+    choose: () => void editing.undo(),
+  });
   const more = $derived<MenuItem[]>([
     ...others.map(({ name, icon }) => ({
       label: t(`page.${name}`),
@@ -24,7 +31,7 @@
       testid: `page-${name}`,
       choose: () => browsing.show({ name }),
     })),
-    { label: t('command.undo'), icon: 'restore', testid: 'more-undo', choose: () => void editing.undo() },
+    ...(may('POST /api/v1/undo') ? [undo] : []),
     ...saved.list.map(({ name, query }) => ({
       label: name,
       icon: 'bookmark' as const,
@@ -49,7 +56,7 @@
       onclick={(event) => browsing.follow(event, { name })}
     >
       <Icon name={icon} size={22} />
-      <span>{t(name === 'albums' ? 'organise.albums' : `page.${name}`)}</span>
+      <span>{t(`page.${name}`)}</span>
     </a>
   {/each}
   <Menu testid="more-pages" label={t('page.more')} look="tool" items={more} above>

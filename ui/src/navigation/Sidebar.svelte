@@ -1,18 +1,26 @@
 <script lang="ts">
-  import { getBrowsing, getEditing } from '../app/parts';
+  import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { dropTarget } from '../selection/drag.svelte';
   import { t, texts } from '../i18n/i18n';
   import SavedList from '../search/SavedList.svelte';
-  import { addressOf, linkOf, LINKED } from './pages';
+  import { addressOf, linkOf, linksIn, type PAGES } from './pages';
 
+  const { may } = getConnection();
   const browsing = getBrowsing();
   const { actions, conflicts } = getEditing();
 
+  const id = $props.id();
+  let unfolded = $state(false);
+
   const here = $derived(linkOf(browsing.navigation.page));
+  const more = $derived(linksIn(['more'], may));
+  /** Dragged photos can be dropped on the folded links too. */
+  const isOpen = $derived(unfolded || browsing.drag.carried !== null);
+  const hidesCurrent = $derived(!isOpen && !browsing.search.active && more.some(({ name }) => name === here));
 </script>
 
-{#snippet entry({ name, icon, drop }: (typeof LINKED)[number])}
+{#snippet entry({ name, icon, drop }: (typeof PAGES)[number])}
   <li>
     <a
       href={addressOf({ name })}
@@ -22,7 +30,7 @@
       draggable="false"
       use:dropTarget={{
         // Photos on the map can get another place.
-        accepts: drop !== undefined && (name === 'map' || here !== name),
+        accepts: drop !== undefined && may('POST /api/v1/edits') && (name === 'map' || here !== name),
         drop: () => void drop?.(actions),
       }}
       onclick={(event) => browsing.follow(event, { name })}
@@ -39,11 +47,32 @@
 
 <nav aria-label={t('page.navigation')} data-keys-of-grid>
   <ul>
-    {#each LINKED.filter(({ below }) => !below) as page (page.name)}{@render entry(page)}{/each}
+    {#each linksIn(['look'], may) as page (page.name)}{@render entry(page)}{/each}
   </ul>
-  <SavedList />
+  <ul class="sort">
+    {#each linksIn(['sort'], may) as page (page.name)}{@render entry(page)}{/each}
+    <li>
+      <button
+        class:current={hidesCurrent}
+        data-testid="more-links"
+        aria-expanded={isOpen}
+        aria-controls={id}
+        title={t('page.more')}
+        onclick={() => (unfolded = !unfolded)}
+      >
+        <Icon name={isOpen ? 'down' : 'forward'} size={20} />
+        <span>{t('page.more')}</span>
+      </button>
+    </li>
+  </ul>
+  <div {id} hidden={!isOpen}>
+    <ul>
+      {#each more as page (page.name)}{@render entry(page)}{/each}
+    </ul>
+    <SavedList />
+  </div>
   <ul class="below">
-    {#each LINKED.filter(({ below }) => below) as page (page.name)}{@render entry(page)}{/each}
+    {#each linksIn(['below'], may) as page (page.name)}{@render entry(page)}{/each}
   </ul>
 </nav>
 
@@ -51,8 +80,7 @@
   nav {
     display: flex;
     flex-direction: column;
-    justify-content: space-between;
-    gap: var(--space-4);
+    gap: 2px;
     min-height: 0;
     padding: var(--space-3) var(--space-2);
     overflow-y: auto;
@@ -62,11 +90,25 @@
 
   ul {
     display: grid;
+    grid-template-columns: minmax(0, 1fr);
     gap: 2px;
   }
 
-  a {
+  .sort {
+    margin-top: var(--space-3);
+    padding-top: var(--space-3);
+    border-top: 1px solid var(--line);
+  }
+
+  .below {
+    margin-top: auto;
+    padding-top: var(--space-3);
+  }
+
+  a,
+  button {
     display: flex;
+    width: 100%;
     align-items: center;
     gap: var(--space-3);
     min-height: 38px;
@@ -77,12 +119,12 @@
     transition: background var(--quick);
   }
 
-  a :global(svg) {
+  li :global(svg) {
     flex: none;
     color: var(--ink-soft);
   }
 
-  a span {
+  span {
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
@@ -100,11 +142,13 @@
     line-height: 20px;
   }
 
-  a:hover {
+  a:hover,
+  button:hover {
     background: var(--hover);
   }
 
-  a[aria-current='page'] {
+  a[aria-current='page'],
+  button.current {
     background: var(--accent-soft);
     font-weight: 600;
   }
@@ -113,7 +157,7 @@
     color: var(--accent);
   }
 
-  a:focus-visible {
+  :is(a, button):focus-visible {
     outline-offset: -2px;
   }
 
@@ -123,13 +167,15 @@
   }
 
   @media (pointer: coarse) {
-    a {
+    a,
+    button {
       min-height: 44px;
     }
   }
 
   @media (max-width: 1000px) {
-    a {
+    a,
+    button {
       position: relative;
       justify-content: center;
       padding: 0;
@@ -144,7 +190,7 @@
       line-height: 16px;
     }
 
-    a span {
+    span {
       position: absolute;
       width: 1px;
       height: 1px;

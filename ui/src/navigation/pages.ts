@@ -1,8 +1,15 @@
 /** All pages of the app in one table, and the part of the URL after `#` for each. Pure. */
 import type { Component } from 'svelte';
+import type { Permissions, Request } from '../access/permissions.svelte';
 import type { IconName } from '../design/Icon.svelte';
 import { LazyComponent } from '../design/lazy-component';
 import type { PhotoActions } from '../selection/actions.svelte';
+
+/**
+ * Where the link to a page is. The sidebar has the first four groups, with `more` folded, and shows at most nine links.
+ * A phone has `look` in its bottom bar, and all others in a menu.
+ */
+export type LinkGroup = 'look' | 'sort' | 'more' | 'below' | 'header';
 
 interface Entry<Name extends string> {
   /** The page's URL is `#/NAME`. Its title is the text `page.NAME`, also in the menu and the list of shortcuts. */
@@ -13,12 +20,11 @@ interface Entry<Name extends string> {
   load?: () => Promise<{ default: Component<Record<string, never>> }>;
   /** Whether the page needs photos. An empty library shows how to import some instead. */
   needsPhotos?: true;
-  /** Whether the link is at the bottom of the sidebar. */
-  below?: true;
+  /** The request without which the page is of no use. Callers who may not send it get no link and no shortcut. */
+  needs?: Request;
+  group?: LinkGroup;
   /** The page that links to this one, instead of the sidebar. */
   within?: NoInfer<Name>;
-  /** Whether a phone has the link in its bottom bar. The others are in a menu. */
-  inBar?: true;
   /** The action on photos that are dropped on the link. */
   drop?: (actions: PhotoActions) => unknown;
 }
@@ -28,14 +34,43 @@ const table = <Name extends string>(pages: readonly Entry<Name>[]) =>
 
 /** In the order of the sidebar, the menu and the list of shortcuts. */
 export const PAGES = table([
-  { name: 'photos', icon: 'photo', keys: 'g p', needsPhotos: true, inBar: true },
+  {
+    name: 'photos',
+    icon: 'photo',
+    keys: 'g p',
+    needsPhotos: true,
+    group: 'look',
+  },
+  {
+    name: 'years',
+    icon: 'calendar',
+    keys: 'g y',
+    load: () => import('../timeline/Overview.svelte'),
+    needsPhotos: true,
+    within: 'photos',
+  },
+  {
+    name: 'albums',
+    icon: 'album',
+    keys: 'g a',
+    load: () => import('../organise/OrganisePage.svelte'),
+    group: 'look',
+  },
+  {
+    name: 'people',
+    icon: 'people',
+    keys: 'g e',
+    load: () => import('../people/People.svelte'),
+    needsPhotos: true,
+    group: 'look',
+  },
   {
     name: 'map',
     icon: 'map',
     keys: 'g m',
     load: () => import('../map/MapPage.svelte'),
     needsPhotos: true,
-    inBar: true,
+    group: 'look',
     drop: (actions) => actions.ask('place'),
   },
   {
@@ -44,14 +79,7 @@ export const PAGES = table([
     keys: 'g o',
     load: () => import('../places/Places.svelte'),
     needsPhotos: true,
-  },
-  {
-    name: 'people',
-    icon: 'people',
-    keys: 'g e',
-    load: () => import('../people/People.svelte'),
-    needsPhotos: true,
-    inBar: true,
+    within: 'map',
   },
   {
     name: 'favorites',
@@ -59,8 +87,32 @@ export const PAGES = table([
     keys: 'g f',
     load: () => import('../organise/Favorites.svelte'),
     needsPhotos: true,
-    inBar: true,
+    group: 'look',
     drop: (actions) => actions.change({ favorite: true }),
+  },
+  {
+    name: 'tags',
+    icon: 'tag',
+    keys: 'g k',
+    load: () => import('../organise/TagsPage.svelte'),
+    group: 'sort',
+  },
+  {
+    name: 'tidy',
+    icon: 'improve',
+    keys: 'g u',
+    load: () => import('../tidy/Tidy.svelte'),
+    needsPhotos: true,
+    needs: 'POST /api/v1/tidy',
+    group: 'sort',
+  },
+  {
+    name: 'alike',
+    icon: 'alike',
+    keys: 'g l',
+    load: () => import('../alike/Alike.svelte'),
+    needs: 'POST /api/v1/alike/keep',
+    within: 'tidy',
   },
   {
     name: 'videos',
@@ -68,22 +120,15 @@ export const PAGES = table([
     keys: 'g v',
     load: () => import('../organise/Videos.svelte'),
     needsPhotos: true,
+    group: 'more',
   },
   {
-    name: 'albums',
-    icon: 'album',
-    keys: 'g a',
-    inBar: true,
-    load: () => import('../organise/OrganisePage.svelte'),
+    name: 'folders',
+    icon: 'folder',
+    keys: 'g d',
+    load: () => import('../folders/Folders.svelte'),
+    group: 'more',
   },
-  {
-    name: 'years',
-    icon: 'calendar',
-    keys: 'g y',
-    load: () => import('../timeline/Years.svelte'),
-    needsPhotos: true,
-  },
-  { name: 'folders', icon: 'folder', keys: 'g d', load: () => import('../folders/Folders.svelte') },
   {
     name: 'files',
     icon: 'files',
@@ -92,18 +137,11 @@ export const PAGES = table([
     within: 'folders',
   },
   {
-    name: 'tidy',
-    icon: 'improve',
-    keys: 'g u',
-    load: () => import('../tidy/Tidy.svelte'),
-    needsPhotos: true,
-  },
-  { name: 'alike', icon: 'alike', keys: 'g l', load: () => import('../alike/Alike.svelte') },
-  {
     name: 'archive',
     icon: 'box',
     keys: 'g r',
     load: () => import('../hidden/Archive.svelte'),
+    group: 'more',
     drop: (actions) => actions.archive(true),
   },
   {
@@ -111,6 +149,8 @@ export const PAGES = table([
     icon: 'hidden',
     keys: 'g i',
     load: () => import('../hidden/Hidden.svelte'),
+    needs: 'POST /api/v1/hidden/unlock',
+    group: 'more',
     drop: (actions) => actions.ask('hide'),
   },
   {
@@ -118,6 +158,7 @@ export const PAGES = table([
     icon: 'trash',
     keys: 'g t',
     load: () => import('../trash/Trash.svelte'),
+    group: 'more',
     drop: (actions) => actions.trash(),
   },
   {
@@ -125,19 +166,22 @@ export const PAGES = table([
     icon: 'devices',
     keys: 'g h',
     load: () => import('../household/Household.svelte'),
-    below: true,
+    needs: 'GET /api/v1/devices',
+    group: 'below',
   },
   {
     name: 'settings',
     icon: 'settings',
     keys: 'g s',
     load: () => import('../settings/Settings.svelte'),
-    below: true,
+    group: 'header',
   },
 ]);
 
-/** The pages that have a link in the sidebar. */
-export const LINKED = PAGES.filter(({ within }) => !within);
+/** The pages of these groups that the caller can use. */
+export function linksIn(groups: readonly LinkGroup[], may: Permissions['may']): typeof PAGES {
+  return PAGES.filter(({ group, needs }) => group && groups.includes(group) && (!needs || may(needs)));
+}
 
 /** Pages of a single album or tag. */
 const LABELLED = ['album', 'tag'] as const;
@@ -200,7 +244,8 @@ export function pageOfPerson(name: string): PersonPage {
 /** The link that is marked while a page is open. */
 export function linkOf(page: Page): PlainName {
   if ('group' in page) return 'people';
-  return 'label' in page ? 'albums' : (PAGES.find(({ name }) => name === page.name)?.within ?? page.name);
+  if ('label' in page) return page.name === 'tag' ? 'tags' : 'albums';
+  return PAGES.find(({ name }) => name === page.name)?.within ?? page.name;
 }
 
 export function samePage(a: Page, b: Page): boolean {

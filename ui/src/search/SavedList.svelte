@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getBrowsing, getEditing } from '../app/parts';
+  import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import type { SavedSearch } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import Lazy from '../design/Lazy.svelte';
@@ -9,6 +9,7 @@
   import { makeSmartAlbum } from '../organise/smart-album';
   import { normalised } from './tokens';
 
+  const { may } = getConnection();
   const browsing = getBrowsing();
   const { saved, search, selection } = browsing;
   const editing = getEditing();
@@ -71,17 +72,18 @@
             <Icon name="bookmark" size={18} />
             <span dir="auto">{one.name}</span>
           </button>
-          <div class="more">
-            <Menu
-              testid="saved-menu"
-              label={t('saved.menu', { name: one.name })}
-              items={itemsOf(one)}
-              look="icon-button"
-              above
-            >
-              <Icon name="more" size={16} />
-            </Menu>
-          </div>
+          {#if may('POST /api/v1/searches')}
+            <div class="more">
+              <Menu
+                testid="saved-menu"
+                label={t('saved.menu', { name: one.name })}
+                items={itemsOf(one)}
+                look="icon-button"
+                above
+              >
+                <Icon name="more" size={16} />
+              </Menu>
+            </div>{/if}
         </li>
       {/each}
     </ul>
@@ -113,20 +115,11 @@
 
 <style>
   section {
-    flex: 0 1 auto;
-    min-height: 110px;
-    margin-bottom: auto;
-    overflow-y: auto;
-    scrollbar-width: thin;
-    scrollbar-color: var(--line-strong) transparent;
+    margin-top: var(--space-4);
   }
 
   h2 {
-    position: sticky;
-    top: 0;
-    z-index: 1;
     padding: 0 var(--space-3) var(--space-1);
-    background: var(--paper-sunken);
     color: var(--ink-soft);
     font-size: var(--text-small);
     font-weight: 600;

@@ -33,6 +33,7 @@
 
   const query = $derived(normalised(search.text));
   const kept = $derived(saved.list.find((one) => normalised(one.query) === query) ?? null);
+  const hint = $derived(phone.current ? 'search.hint.short' : 'search.hint');
   const fault = $derived(search.fault?.kind === 'query' ? search.fault : null);
 
   /** Updates the text field and sets the caret. */
@@ -223,7 +224,7 @@
         aria-activedescendant={suggestions.open && suggestions.chosen >= 0
           ? `${id}-list-${suggestions.chosen}`
           : undefined}
-        placeholder={t(search.chips.length > 0 ? 'search.more' : 'search.hint')}
+        placeholder={t(search.chips.length > 0 ? 'search.more' : hint)}
         autocomplete="off"
         autocapitalize="off"
         spellcheck="false"
@@ -237,7 +238,7 @@
     </div>
     <!-- A phone has no room here, and shows them above the results. -->
     {#if !phone.current}<PhraseChips />{/if}
-    {#if search.active}
+    {#if search.active && connection.may('POST /api/v1/searches')}
       <button
         class="act"
         class:kept

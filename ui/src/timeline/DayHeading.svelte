@@ -2,6 +2,7 @@
   import { getBrowsing } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
+  import { shownName } from '../organise/shown-name';
   import type { GridState } from './grid-state.svelte';
   import { DAY_HEADING, type DayBox } from './layout';
   import { isDay, periodName } from './period';
@@ -13,35 +14,46 @@
     grid: GridState;
     /** The key of the section with this day. */
     section: string;
+    /** Whether no heading of a month stands above this one. */
+    gathered: boolean;
   }
 
-  const { day, place, grid, section }: Props = $props();
+  const { day, place, grid, section, gathered }: Props = $props();
   const { selection } = getBrowsing();
 
+  /** A narrower heading would show only the first letters of the place. */
+  const PLACE_WIDTH_MIN = 170;
+
   const date = $derived(
-    isDay(day.day)
+    isDay(day.day) && !gathered
       ? texts.date(day.day, { weekday: 'short', day: 'numeric', month: 'short' })
       : periodName(day.day, 'short'),
   );
   const full = $derived(isDay(day.day) ? texts.date(day.day, { dateStyle: 'full' }) : periodName(day.day));
+  const where = $derived(place === null ? null : shownName(place));
   /** Shortened to the town. The tooltip has the full name. */
-  const town = $derived(place?.split(', ')[0]);
+  const town = $derived(where?.split(', ')[0]);
   const taken = $derived.by(() => {
     const photos = selection.count > 0 ? grid.photosOn(section, day.day) : [];
     return photos.length > 0 && photos.every(({ id }) => selection.has(id));
   });
 </script>
 
-<h3
+<svelte:element
+  this={gathered ? 'h2' : 'h3'}
+  class="heading"
+  class:gathered
   data-testid="day-heading"
   style:left="{day.left}px"
   style:top="{day.top}px"
   style:width="{day.width}px"
   style:height="{DAY_HEADING}px"
-  title={place ? t('timeline.day.at', { day: full, place }) : full}
+  title={where ? t('timeline.day.at', { day: full, place: where }) : full}
 >
   <span class="date">{date}</span>
-  {#if place}<span class="place" dir="auto" data-testid="day-place">{town}</span>{/if}
+  {#if place && day.width >= PLACE_WIDTH_MIN}<span class="place" dir="auto" data-testid="day-place"
+      >{town}</span
+    >{/if}
   <button
     data-testid="day-tick"
     class:taken
@@ -52,10 +64,10 @@
   >
     <Icon name="check" size={12} />
   </button>
-</h3>
+</svelte:element>
 
 <style>
-  h3 {
+  .heading {
     position: absolute;
     display: flex;
     align-items: center;
@@ -66,6 +78,17 @@
     font-size: 13px;
     font-weight: 500;
     white-space: nowrap;
+  }
+
+  .gathered .date {
+    color: var(--ink);
+    font-weight: 600;
+  }
+
+  @media (max-width: 699px) {
+    .gathered {
+      font-size: var(--text-small);
+    }
   }
 
   .date,
@@ -89,7 +112,11 @@
     margin-inline-end: 6px;
   }
 
+  /* It takes no room from the text, and covers its end if necessary. */
   button {
+    position: sticky;
+    right: 0;
+    margin-right: -26px;
     display: grid;
     flex: none;
     place-items: center;
@@ -97,12 +124,13 @@
     height: 20px;
     border: 1.5px solid var(--line-strong);
     border-radius: 50%;
+    background: var(--paper);
     color: transparent;
     opacity: 0;
     transition: opacity var(--quick);
   }
 
-  h3:hover button,
+  .heading:hover button,
   button:focus-visible,
   button.taken,
   :global(.selecting) button {

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
-  import { getBrowsing, getEditing } from '../app/parts';
+  import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import type { Row } from '../backend/types';
   import { onMenuCommand } from '../commands/menu-commands';
-  import { commandOf, isTyping, keyName, type CommandId } from '../commands/keymap';
+  import { commandOf, isAllowed, isTyping, keyName, type CommandId } from '../commands/keymap';
   import { isUnfocused, restoreFocus } from '../design/focus';
   import { t } from '../i18n/i18n';
   import { headingOf } from './render-budget';
@@ -28,10 +28,23 @@
     carries?: boolean;
     /** The typical place of a day. */
     placeOf?: (day: string) => string | null;
+    /** Called when the user zooms out although the photos have their smallest size. */
+    onzoomout?: () => void;
   }
 
-  const { grid, testid, label, query, total, dated = false, carries = false, placeOf }: Props = $props();
+  const {
+    grid,
+    testid,
+    label,
+    query,
+    total,
+    dated = false,
+    carries = false,
+    placeOf,
+    onzoomout,
+  }: Props = $props();
   const { viewer, selection, drag, zoom } = getBrowsing();
+  const { may } = getConnection();
   const { actions } = getEditing();
 
   let scroller: HTMLElement;
@@ -93,7 +106,7 @@
     const command = commandOf(keyName(event), ['grid', 'photo']);
     if (!command || (event.repeat && !(command in MOVES))) return;
     if (command.startsWith('photo.')) {
-      if (actions.run(command)) event.preventDefault();
+      if (isAllowed(command, may) && actions.run(command)) event.preventDefault();
       return;
     }
     if (command === 'select.none' && selection.count === 0) return;
@@ -111,8 +124,14 @@
     else if (command === 'select.none') selection.clear();
     else if (command === 'select.toggle' && from !== null) selection.toggle(grid, grid.photosOf(from));
     else if (command === 'burst' && from !== null) await toggleBurst(from);
-    else if (command === 'grid.larger') zoom.step(1);
-    else if (command === 'grid.smaller') zoom.step(-1);
+    else if (command === 'grid.larger') zoomBy(1);
+    else if (command === 'grid.smaller') zoomBy(-1);
+  }
+
+  function zoomBy(step: -1 | 1) {
+    if (step === 1 || zoom.size > 0) zoom.step(step);
+    // Leaving the grid would end the selection.
+    else if (selection.count === 0) onzoomout?.();
   }
 
   $effect(() => selection.offerAll(grid, () => selection.selectAll(grid, query, total)));
@@ -170,7 +189,8 @@
   function onWheel(event: WheelEvent) {
     if (!event.ctrlKey && !event.metaKey) return;
     event.preventDefault();
-    zoom.turn(-event.deltaY);
+    const step = zoom.turn(-event.deltaY);
+    if (step) zoomBy(step);
   }
 
   // A passive listener could not stop the wheel from zooming the page.
@@ -244,11 +264,22 @@
           <h2 class="guessed" data-testid="guesses-heading">{section.guessed}</h2>
         {/if}
         {#if !section.loaded}
-          <div class="unloaded" style:--row="{grid.measures.rowHeight}px" aria-busy="true"></div>
+          <div
+            class="unloaded"
+            class:headed={section.heading}
+            style:--row="{grid.measures.rowHeight}px"
+            aria-busy="true"
+          ></div>
         {/if}
         {#each section.days as day (day.day + day.first)}
           {#if grid.whole.has(headingOf(section.key, day))}
-            <DayHeading {day} place={placeOf?.(day.day) ?? null} {grid} section={section.key} />
+            <DayHeading
+              {day}
+              place={placeOf?.(day.day) ?? null}
+              {grid}
+              section={section.key}
+              gathered={section.gathered}
+            />
           {/if}
         {/each}
         {#each section.tiles as { row, stack, box } (row.id)}
@@ -324,7 +355,7 @@
     }
 
     .dated .space {
-      margin-right: 48px;
+      margin-right: 24px;
     }
   }
 
@@ -356,9 +387,15 @@
     z-index: 2;
   }
 
+  @media (max-width: 699px) {
+    .passing {
+      right: 24px;
+    }
+  }
+
   .unloaded {
     position: absolute;
-    inset: 84px 0 24px;
+    inset: 32px 0 12px;
     background:
       repeating-linear-gradient(to right, transparent 0 344px, var(--paper) 344px 348px),
       repeating-linear-gradient(
@@ -367,6 +404,10 @@
       );
     border-radius: var(--radius-tile);
     opacity: 0.7;
+  }
+
+  .unloaded.headed {
+    top: 80px;
   }
 
   .sketch {

@@ -19,16 +19,17 @@
   let dragging = $state(false);
   let asked = 0;
 
-  const track = $derived(new Track(timeline.parts));
+  const track = $derived(new Track(timeline.groups));
+  /** The same track, divided into months, for its labels. */
+  const months = $derived(new Track(timeline.months));
   const room = $derived(Math.max(1, height - 2 * MARGIN));
   const position = $derived(track.fraction(timeline.grid.spot));
-  const years = $derived(track.years(room, 22));
-  const ticks = $derived(track.ticks(room));
-  const hovered = $derived(pointer === null ? null : track.spot(pointer));
-  const here = $derived(monthName(timeline.grid.spot.section));
+  const years = $derived(months.years(room, 22));
+  const ticks = $derived(months.ticks(room));
+  const here = $derived(monthName(position));
 
-  function monthName(index: number): string {
-    const month = timeline.parts[index]?.month;
+  function monthName(fraction: number): string {
+    const month = months.monthAt(fraction);
     return month ? periodName(month, 'short') : '';
   }
 
@@ -67,13 +68,13 @@
 
   function onKey(event: KeyboardEvent) {
     const { grid } = timeline;
-    const parts = timeline.parts.length;
+    const sections = timeline.groups.length;
     const { section, within } = grid.spot;
     const page = grid.viewport * 0.9;
     const moves: Record<string, () => void> = {
       ArrowDown: () => grid.jumpTo(grid.virtualTop + grid.measures.rowHeight),
       ArrowUp: () => grid.jumpTo(grid.virtualTop - grid.measures.rowHeight),
-      PageDown: () => grid.jumpToSpot({ section: Math.min(parts - 1, section + 1), within: 0 }),
+      PageDown: () => grid.jumpToSpot({ section: Math.min(sections - 1, section + 1), within: 0 }),
       PageUp: () =>
         grid.jumpToSpot({ section: within > 0.01 ? section : Math.max(0, section - 1), within: 0 }),
       Home: () => grid.jumpTo(0),
@@ -116,8 +117,8 @@
     <span class="year" style:top="{MARGIN + at * room}px">{year}</span>
   {/each}
   <div class="thumb" style:top="{MARGIN + position * room}px"></div>
-  {#if hovered && pointer !== null}
-    <div class="label" style:top="{MARGIN + pointer * room}px">{monthName(hovered.section)}</div>
+  {#if pointer !== null && track.total > 0}
+    <div class="label" style:top="{MARGIN + pointer * room}px">{monthName(pointer)}</div>
   {/if}
 </div>
 
@@ -193,20 +194,28 @@
 
   @media (max-width: 699px) {
     .scrubber {
-      width: 44px;
+      width: 24px;
     }
 
+    /* The years lie over the photos, so they appear only while the scrubber is used. */
     .year {
-      right: 10px;
+      right: 20px;
+    }
+
+    .scrubber:not(.dragging, :focus-visible) .year {
+      display: none;
     }
 
     i {
-      right: 6px;
+      right: 10px;
     }
 
     .thumb {
-      right: 2px;
-      width: 10px;
+      right: 8px;
+      width: 7px;
+      height: 28px;
+      margin-top: -12px;
+      border-radius: 4px;
     }
   }
 

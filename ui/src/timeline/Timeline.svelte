@@ -5,9 +5,11 @@
   import Grid from './Grid.svelte';
   import OnThisDayStrip from './OnThisDayStrip.svelte';
   import Scrubber from './Scrubber.svelte';
+  import ZoomLevels from './ZoomLevels.svelte';
 
   const connection = getConnection();
-  const { timeline, onThisDay } = getBrowsing();
+  const browsing = getBrowsing();
+  const { timeline, onThisDay, selection } = browsing;
 </script>
 
 <div class="page">
@@ -24,8 +26,10 @@
         total={timeline.total}
         dated
         placeOf={(day) => timeline.placeOf(day)}
+        onzoomout={() => browsing.show({ name: 'years' })}
       />
       <Scrubber {timeline} />
+      {#if timeline.total > 1 && selection.count === 0}<ZoomLevels />{/if}
     {:else}
       <p class="fault" role="alert">{t('timeline.failed', { reason: timeline.fault })}</p>
     {/if}

@@ -4,7 +4,7 @@
  */
 import type { Row } from '../backend/types';
 import { build, pace } from './render-budget';
-import { measuresFor, nearestTo, neighbourAcross, type Measures, type Rect } from './layout';
+import { DAY_HEADING, measuresFor, nearestTo, neighbourAcross, type Measures, type Rect } from './layout';
 import { anchorAt, findPhoto, photosInRect, topFor, type Anchor } from './positions';
 import {
   drawn,
@@ -136,8 +136,9 @@ export class GridState {
     this.draw();
   }
 
-  setRows(key: string, rows: readonly Row[]): void {
-    this.change(key, (section) => placed({ ...section, count: rows.length, rows }, section, this.measures));
+  /** `count` is larger while some rows are missing. */
+  setRows(key: string, rows: readonly Row[], count = rows.length): void {
+    this.change(key, (section) => placed({ ...section, count, rows }, section, this.measures));
   }
 
   /** Removes the rows of a distant section. Its height is known and stays. */
@@ -202,16 +203,17 @@ export class GridState {
     this.build(0);
   }
 
-  /** Scrolls the tile of a photo into view if necessary. */
-  reveal(id: string): void {
+  /** Scrolls the tile of a photo into view if necessary, or else to the top. */
+  reveal(id: string, toTop = false): void {
     const at = findPhoto(this.sections, id);
     const box = at && tileBox(this.sections[at.section], at.tile);
     if (!at || !box) return;
     const start = this.starts[at.section] ?? 0;
-    const headings = this.measures.sectionHeading + this.measures.dayHeading;
+    const { sectionHeading, dayHeading } = this.measures;
+    const headings = this.sections[at.section]?.gathered ? DAY_HEADING : sectionHeading + dayHeading;
     const top = start + box.top - headings;
     const bottom = start + box.top + box.height + this.measures.gap;
-    if (top < this.virtualTop) this.jumpTo(top);
+    if (toTop || top < this.virtualTop) this.jumpTo(top);
     else if (bottom > this.virtualTop + this.viewport) this.jumpTo(bottom - this.viewport);
   }
 
@@ -318,7 +320,8 @@ export class GridState {
 
   private async loaded(index: number): Promise<Placed | undefined> {
     const section = this.sections[index];
-    if (!section || section.rows) return section;
+    const lacksMonths = section?.gathered && (section.rows?.length ?? 0) < section.count;
+    if (!section || (section.rows && !lacksMonths)) return section;
     await this.options.load(section.key);
     return this.sections.find((candidate) => candidate.key === section.key);
   }
@@ -440,7 +443,7 @@ export class GridState {
     const section = this.sections[index];
     const past = virtual - (this.starts[index] ?? 0);
     this.spot = { section: index, within: section && section.height > 0 ? past / section.height : 0 };
-    const headed = section?.of?.first && past < this.measures.sectionHeading / 2;
+    const headed = section?.gathered || (section?.of?.first && past < this.measures.sectionHeading / 2);
     this.passing = headed ? null : (section?.of?.month ?? null);
   }
 }

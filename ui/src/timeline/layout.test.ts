@@ -91,8 +91,14 @@ describe('a section', () => {
   it('leaves a heading the room up to the next one, and the last one the rest of the line', () => {
     const { bands } = layoutSection(cells([1, 1], [0.5]), MEASURES);
     const [first, last] = bands[0]?.days ?? [];
-    expect((first?.left ?? 0) + (first?.width ?? 0)).toBe((last?.left ?? 0) - 8);
+    expect((first?.left ?? 0) + (first?.width ?? 0)).toBeCloseTo((last?.left ?? 0) - MEASURES.dayGap);
     expect((last?.left ?? 0) + (last?.width ?? 0)).toBe(MEASURES.width);
+  });
+
+  it('fills every row with short days, the last one too', () => {
+    const { bands } = layoutSection(cells([1, 2, 1, 2, 2, 1, 1], [1.5]), MEASURES);
+    const ends = bands.map(({ boxes }) => Math.round((boxes.at(-1)?.left ?? 0) + (boxes.at(-1)?.width ?? 0)));
+    expect(ends).toEqual([1200, 1200, 1200]);
   });
 
   it('counts the photos of a day, not its tiles', () => {

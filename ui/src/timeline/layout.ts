@@ -1,7 +1,7 @@
 /**
- * Justified layout of a section (a month, or a page of search results). Pure: it calculates in CSS pixels without the
- * DOM. Photos are arranged in rows of about the desired height. Days that do not fill a row share one with their
- * neighbours.
+ * Justified layout of a section (a month, several short months, or search results). Pure: it calculates in CSS pixels
+ * without the DOM. Photos are arranged in rows of about the desired height. Days that do not fill a row follow each
+ * other like the words of a text.
  */
 
 /** The dimensions of a grid in CSS pixels. */
@@ -20,6 +20,8 @@ export interface Measures {
   sectionHeading: number;
   /** Below the last row of the section. */
   sectionGap: number;
+  /** Whether long days share rows with their neighbours too. */
+  flows?: boolean;
 }
 
 export interface Rect {
@@ -75,8 +77,12 @@ const RATIO_MIN = 0.5;
 const RATIO_MAX = 3.2;
 /** The maximum stretch of a row, relative to the desired height. */
 const STRETCH_MAX = 1.35;
-/** Between the headings of two days. */
-const HEADING_GAP = 8;
+/** The last rows of a day share their photos evenly, so that the very last one is full too. */
+const BALANCED_ROWS = 3;
+/** A single photo under a heading is cropped to at least this width, so that the date can be read. */
+const HEADED_WIDTH_MIN = 120;
+/** On a phone that width is less: the width of a row, divided by this. */
+const HEADED_PER_ROW = 3.7;
 /** Used until the real ratios are known. */
 const RATIO_TYPICAL = 1.35;
 
@@ -87,34 +93,24 @@ interface Run {
   photos: number;
 }
 
+/** A tile before it has a place. */
+interface Item {
+  index: number;
+  ratio: number;
+  /** The day that starts with this tile. */
+  starts: Run | null;
+}
+
 export function layoutSection(cells: readonly Cell[], m: Measures): SectionLayout {
   const bands: Band[] = [];
   let top = m.sectionHeading;
-  let shelf: Run[] = [];
-  const flush = () => {
-    if (shelf.length === 0) return;
-    const band = shelfBand(cells, shelf, top, m);
-    bands.push(band);
-    top = band.bottom + m.gap;
-    shelf = [];
-  };
-  let shelfWidth = 0;
-  for (const run of runsByDay(cells)) {
-    const natural = naturalWidth(cells, run, m);
-    if (natural > m.width) {
-      flush();
-      shelfWidth = 0;
-      top = fullDay(cells, run, top, m, bands);
-      continue;
+  for (const block of blocksOf(cells, m)) {
+    for (const row of rowsOf(block, m)) {
+      const band = bandOf(row, top, m);
+      bands.push(band);
+      top = band.bottom + m.gap;
     }
-    if (shelf.length > 0 && shelfWidth + m.dayGap + natural > m.width) {
-      flush();
-      shelfWidth = 0;
-    }
-    shelfWidth += natural + (shelf.length > 0 ? m.dayGap : 0);
-    shelf.push(run);
   }
-  flush();
   const bottom = bands.at(-1)?.bottom ?? m.sectionHeading;
   return { height: Math.ceil(bottom + m.sectionGap), bands };
 }
@@ -198,125 +194,109 @@ function ratioOf(cell: Cell | undefined): number {
   return Math.min(RATIO_MAX, Math.max(RATIO_MIN, ratio));
 }
 
-function naturalWidth(cells: readonly Cell[], run: Run, m: Measures): number {
-  let width = -m.gap;
-  for (let i = run.first; i < run.end; i += 1) {
-    width += ratioOf(cells[i]) * m.rowHeight + m.gap;
-    if (width > m.width) break;
+/** Tiles that share rows: those of one long day, or of the short days between two long ones. */
+function blocksOf(cells: readonly Cell[], m: Measures): Item[][] {
+  const blocks: Item[][] = [];
+  const headedWidth = Math.min(HEADED_WIDTH_MIN, m.width / HEADED_PER_ROW);
+  let shared: Item[] | null = null;
+  for (const run of runsByDay(cells)) {
+    const isAlone = m.dayHeading > 0 && run.end - run.first === 1;
+    const ratioMin = isAlone ? Math.min(RATIO_TYPICAL, headedWidth / m.rowHeight) : 0;
+    const items = cells.slice(run.first, run.end).map((cell, at) => ({
+      index: run.first + at,
+      ratio: Math.max(ratioMin, ratioOf(cell)),
+      starts: at === 0 ? run : null,
+    }));
+    if (!m.flows && naturalWidth(items, m) > m.width) {
+      blocks.push(items);
+      shared = null;
+    } else if (shared) shared.push(...items);
+    else {
+      shared = items;
+      blocks.push(shared);
+    }
   }
-  return width;
+  return blocks;
 }
 
-/** The height at which photos of these ratios fill `width`. `fixed` is the total space between them. */
-function justified(ratios: number, fixed: number, width: number): number {
-  return (width - fixed) / ratios;
+function gapBefore(item: Item, m: Measures): number {
+  return item.starts ? m.dayGap : m.gap;
 }
 
-/** A row for several short days. It is stretched to the full width if it does not become too high. */
-function shelfBand(cells: readonly Cell[], runs: Run[], top: number, m: Measures): Band {
-  let ratios = 0;
-  let fixed = m.dayGap * (runs.length - 1);
-  for (const run of runs) {
-    for (let i = run.first; i < run.end; i += 1) ratios += ratioOf(cells[i]);
-    fixed += m.gap * (run.end - run.first - 1);
+/** The width of tiles at the desired height, each with the gap before it. */
+function naturalWidth(items: readonly Item[], m: Measures): number {
+  return items.reduce((sum, item) => sum + item.ratio * m.rowHeight + gapBefore(item, m), 0);
+}
+
+/** Breaks each row where its natural width is closest to the wanted one. */
+function rowsOf(block: readonly Item[], m: Measures): Item[][] {
+  const rows: Item[][] = [];
+  let rest = naturalWidth(block, m);
+  let row: Item[] = [];
+  let width = 0;
+  for (const item of block) {
+    const rowsLeft = Math.max(1, Math.round(rest / m.width));
+    const wanted = rowsLeft <= BALANCED_ROWS ? rest / rowsLeft : m.width;
+    const own = naturalWidth([item], m);
+    if (row.length > 0 && width + own / 2 > wanted) {
+      rows.push(row);
+      rest -= width;
+      row = [];
+      width = 0;
+    }
+    row.push(item);
+    width += own;
   }
-  const full = justified(ratios, fixed, m.width);
+  return [...rows, row];
+}
+
+/** Places a row with its headings. It is stretched to the full width if it does not become too high. */
+function bandOf(row: readonly Item[], top: number, m: Measures): Band {
+  const ratios = row.reduce((sum, { ratio }) => sum + ratio, 0);
+  const gaps = row.slice(1).reduce((sum, item) => sum + gapBefore(item, m), 0);
+  const full = (m.width - gaps) / ratios;
   const height = full <= m.rowHeight * STRETCH_MAX ? full : m.rowHeight;
-  const rowTop = top + m.dayHeading;
+  const rowTop = row.some(({ starts }) => starts) ? top + m.dayHeading : top;
   const band: Band = { top, bottom: rowTop + height, boxes: [], days: [] };
   let left = 0;
-  for (const run of runs) {
-    const start = left;
-    left = setRow(cells, run.first, run.end, start, rowTop, height, m.gap, band.boxes) + m.dayGap;
-    const end = run === runs.at(-1) ? m.width : left - HEADING_GAP;
-    if (m.dayHeading > 0) {
+  for (const item of row) {
+    const { index, ratio, starts } = item;
+    if (band.boxes.length > 0) left += gapBefore(item, m);
+    if (starts && m.dayHeading > 0) {
+      const before = band.days.at(-1);
+      if (before) before.width = left - m.dayGap - before.left;
       band.days.push({
-        day: run.day,
-        first: run.first,
-        count: run.photos,
-        left: start,
+        day: starts.day,
+        first: index,
+        count: starts.photos,
+        left,
         top,
-        width: end - start,
+        width: m.width - left,
       });
     }
+    band.boxes.push({ index, left, top: rowTop, width: ratio * height, height });
+    left += ratio * height;
   }
   return band;
 }
 
-/** A day with several rows. Returns the position below it. */
-function fullDay(cells: readonly Cell[], run: Run, top: number, m: Measures, bands: Band[]): number {
-  let first = run.first;
-  let bandTop = top;
-  while (first < run.end) {
-    const heading = first === run.first ? m.dayHeading : 0;
-    const { end, height } = nextRow(cells, first, run.end, m);
-    const rowTop = bandTop + heading;
-    const band: Band = { top: bandTop, bottom: rowTop + height, boxes: [], days: [] };
-    setRow(cells, first, end, 0, rowTop, height, m.gap, band.boxes);
-    if (heading > 0) {
-      band.days.push({ day: run.day, first, count: run.photos, left: 0, top: bandTop, width: m.width });
-    }
-    bands.push(band);
-    bandTop = band.bottom + m.gap;
-    first = end;
-  }
-  return bandTop;
-}
-
-/** Breaks where the row height is closest to the desired one. A short last row is not stretched. */
-function nextRow(
-  cells: readonly Cell[],
-  first: number,
-  end: number,
-  m: Measures,
-): { end: number; height: number } {
-  let ratios = 0;
-  let before = Infinity;
-  for (let i = first; i < end; i += 1) {
-    ratios += ratioOf(cells[i]);
-    const height = justified(ratios, m.gap * (i - first), m.width);
-    if (height <= m.rowHeight) {
-      const keepOneLess = i > first && before - m.rowHeight < m.rowHeight - height;
-      return keepOneLess ? { end: i, height: before } : { end: i + 1, height };
-    }
-    before = height;
-  }
-  return { end, height: before <= m.rowHeight * STRETCH_MAX ? before : m.rowHeight };
-}
-
-/** Places photos side by side from `left`. Returns the right edge. */
-function setRow(
-  cells: readonly Cell[],
-  first: number,
-  end: number,
-  left: number,
-  top: number,
-  height: number,
-  gap: number,
-  boxes: Box[],
-): number {
-  let x = left;
-  for (let index = first; index < end; index += 1) {
-    const width = ratioOf(cells[index]) * height;
-    boxes.push({ index, left: x, top, width, height });
-    x += width + gap;
-  }
-  return x - gap;
-}
-
 /** Rows are about 235 px high by default and lower in a narrow window. `scale` is the user's choice. */
 export function measuresFor(width: number, dated: boolean, scale: number): Measures {
+  const isPhone = width < 450;
+  const usual = width < 700 ? 150 : 235;
   return {
     width,
-    rowHeight: Math.round((width < 700 ? 150 : 235) * scale),
-    gap: 4,
-    dayGap: 20,
-    dayHeading: dated ? DAY_HEADING : 0,
+    rowHeight: Math.round((isPhone ? 115 : usual) * scale),
+    gap: isPhone ? 2 : 4,
+    dayGap: isPhone ? 6 : 12,
+    dayHeading: dated && scale >= DAYS_SCALE_MIN ? DAY_HEADING : 0,
     sectionHeading: dated ? SECTION_HEADING : 8,
-    sectionGap: dated ? 20 : 32,
+    sectionGap: dated ? 12 : 32,
   };
 }
 
+/** With smaller photos, the timeline has headings only for months. */
+export const DAYS_SCALE_MIN = 0.75;
 /** The height of the heading of a day, in CSS pixels. */
-export const DAY_HEADING = 36;
+export const DAY_HEADING = 32;
 export const SECTION_HEADING = 48;

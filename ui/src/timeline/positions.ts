@@ -49,7 +49,10 @@ export function anchorAt(
   virtual: number,
   viewport: number,
 ): Anchor | null {
-  const index = sectionAt(starts, virtual);
+  const top = sectionAt(starts, virtual);
+  // While the section at the top is loading, the photos below it are what the user sees.
+  const isNextSeen = Boolean(sections[top + 1]?.layout) && (starts[top + 1] ?? 0) < virtual + viewport;
+  const index = !sections[top]?.layout && isNextSeen ? top + 1 : top;
   const section = sections[index];
   if (!section) return null;
   const within = virtual - (starts[index] ?? 0);
@@ -64,9 +67,14 @@ export function anchorAt(
 export function topFor(sections: readonly Placed[], starts: Float64Array, anchor: Anchor): number | null {
   const index = sections.findIndex((section) => section.key === anchor.key);
   const section = sections[index];
-  if (!section) return null;
-  const start = starts[index] ?? 0;
-  const at = anchor.id === null ? -1 : (section.rows?.findIndex((row) => row.id === anchor.id) ?? -1);
-  const box = tileBox(section, section.stacked?.standsAt[at] ?? -1);
-  return box ? start + box.top + anchor.offset : start + Math.min(anchor.offset, section.height);
+  if (anchor.id !== null) {
+    // When short months are gathered differently, the photo moves to a neighbour, or its section is gone. A photo that
+    // is further away has got another date, and the viewport must not follow it.
+    const from = Math.max(0, index - 1);
+    const at = findPhoto(section ? sections.slice(from, index + 2) : sections, anchor.id);
+    const now = at ? sections[from + at.section] : undefined;
+    const box = at && (now === section || now?.gathered) ? tileBox(now, at.tile) : null;
+    if (at && box) return (starts[from + at.section] ?? 0) + box.top + anchor.offset;
+  }
+  return section ? (starts[index] ?? 0) + Math.min(anchor.offset, section.height) : null;
 }

@@ -2,7 +2,7 @@
  * The arithmetic of the scrubber: a track from the newest photo (0) to the oldest (1). Each month's length is
  * proportional to its number of photos, not to its height, so that the track does not change while months load.
  */
-/** A month, or a part of one. */
+/** A month, a part of one, or several short ones. */
 export interface MonthSection {
   month: string;
   count: number;
@@ -59,6 +59,13 @@ export class Track {
     const count = this.months[low]?.count ?? 0;
     const within = count === 0 ? 0 : clamp((photos - (this.before[low] as number)) / count);
     return { section: low, within };
+  }
+
+  /** Null if the track is empty. */
+  monthAt(fraction: number): string | null {
+    // Rounding must not turn the start of a month into the end of the one before.
+    const spot = this.spot(fraction + Number.EPSILON);
+    return spot && (this.months[spot.section]?.month ?? null);
   }
 
   /** The years whose labels fit on a track of `height` pixels without touching. */

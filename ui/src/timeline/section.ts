@@ -17,13 +17,17 @@ import {
 } from './layout';
 import { stack, stackOf, stillOpen, toggled, type Stack, type Stacked } from './stacks';
 
-/** A part of a month, or search results. `rows` is null until they are loaded. */
+/** A part of a month, several short months, or search results. `rows` is null until they are loaded. */
 export interface Section {
   key: string;
   count: number;
   rows: readonly Row[] | null;
   /** The section's month, and whether this is its first and last part. Absent for search results. */
   of?: { month: string; first: boolean; last: boolean };
+  /** Whether these are several short months. They have no common heading, so each date says its year. */
+  gathered?: boolean;
+  /** Whether the timeline ends here. */
+  final?: boolean;
   /** Whether search results have a heading for each month. */
   byMonth?: boolean;
   /** The heading of search results that a model has guessed. The grid's query does not find them. */
@@ -51,6 +55,7 @@ export interface DrawnSection {
   /** The month that starts here. */
   heading: string | null;
   guessed: string | null;
+  gathered: boolean;
   count: number;
   /** The position in the scrolled element and the height, in CSS pixels. */
   top: number;
@@ -70,6 +75,11 @@ export interface View {
   from: number;
   to: number;
 }
+
+/** Short months have lower rows, so that a screen shows about a year of them. */
+const GATHERED_SCALE = 0.68;
+/** Lets the last photos scroll out from under the buttons for years, months and days. */
+const FINAL_GAP = 64;
 
 const NONE: ReadonlySet<string> = new Set();
 
@@ -95,6 +105,7 @@ export function laid(section: Placed, all: Measures): Placed {
   const m = measuresOf(section, all);
   const { stacked } = section;
   if (!stacked) return { ...section, layout: null, height: estimateHeight(section.count, m) };
+  const byMonth = section.gathered ? all.dayHeading === 0 : section.byMonth === true;
   let day = '';
   const cells = stacked.shown.map((row): Cell => {
     const own = stackOf(stacked, row);
@@ -102,7 +113,7 @@ export function laid(section: Placed, all: Measures): Placed {
     // alternate.
     const filed = own && !own.open ? own.newest : row;
     const photos = own && !own.open ? own.photos.length : 1;
-    if (m.dayHeading > 0) day = periodOf(filed, day, section);
+    if (m.dayHeading > 0) day = periodOf(filed, day, byMonth);
     return { ratio: row.ratio, day, photos };
   });
   const layout = layoutSection(cells, m);
@@ -110,21 +121,27 @@ export function laid(section: Placed, all: Measures): Placed {
 }
 
 /** The heading of a photo, as exact as its date. Each run of undated search results has one of its own. */
-function periodOf(row: Row, previous: string, { byMonth }: Section): string {
+function periodOf(row: Row, previous: string, byMonth: boolean): string {
   if (row.undated) return previous.startsWith(UNDATED) ? previous : UNDATED + row.id;
   if (row.taken_precision === 'year') return row.taken_at.slice(0, 4);
   return row.taken_at.slice(0, byMonth || row.taken_precision === 'month' ? 7 : 10);
 }
 
 /** A section has space for a heading only at the start of a month, and a gap only at its end. */
-function measuresOf({ of, byMonth, guessed }: Section, m: Measures): Measures {
+function measuresOf({ of, byMonth, guessed, gathered, final }: Section, m: Measures): Measures {
   if (guessed) return { ...m, sectionHeading: SECTION_HEADING };
   if (!of) return byMonth ? { ...m, dayHeading: DAY_HEADING } : m;
+  if (gathered) {
+    const rowHeight = Math.round(m.rowHeight * (m.dayHeading > 0 ? GATHERED_SCALE : 1));
+    const sectionGap = final ? FINAL_GAP : m.gap;
+    return { ...m, rowHeight, dayHeading: DAY_HEADING, sectionHeading: m.gap, sectionGap, flows: true };
+  }
+  const gapAtEnd = final ? FINAL_GAP : m.sectionGap;
   return {
     ...m,
     dayHeading: of.month === UNDATED ? 0 : m.dayHeading,
     sectionHeading: of.first ? m.sectionHeading : 0,
-    sectionGap: of.last ? m.sectionGap : m.gap,
+    sectionGap: of.last ? gapAtEnd : m.gap,
   };
 }
 
@@ -223,8 +240,9 @@ export function drawn(section: Placed, { start, base, from, to }: View): DrawnSe
   }
   return {
     key: section.key,
-    heading: section.of?.first ? section.of.month : null,
+    heading: section.of?.first && !section.gathered ? section.of.month : null,
     guessed: section.guessed ?? null,
+    gathered: section.gathered ?? false,
     count: section.count,
     top: start - base,
     height: section.height,

@@ -8,9 +8,10 @@ import type { BackendEvent, MonthCount, Row, Timeline } from '../backend/types';
 import { UNDATED } from '../backend/row';
 import { GridState } from './grid-state.svelte';
 import { COUNTED, markOnce, photosFirst, ROWS } from './marks';
-import { PART_PHOTOS, partsOf, type Part } from './parts';
+import { groupsOf, PART_PHOTOS, partsOf, type Group, type Part } from './parts';
+import type { Section } from './section';
 
-/** Parallel requests: enough to fill a screen of small months, few enough to skip months that were scrolled past. */
+/** With this many requests running, no further group starts, so that months that were scrolled past are skipped. */
 const LOADING_MAX = 3;
 /** The maximum number of rows in memory. Parts far from the viewport are removed first. */
 const ROWS_MAX = 60_000;
@@ -23,6 +24,8 @@ export class TimelineState {
   months = $state.raw<readonly MonthCount[]>([]);
   /** Newest first. */
   parts = $state.raw<readonly Part[]>([]);
+  /** The sections of the grid. */
+  groups = $state.raw<readonly Group[]>([]);
   total = $state(0);
   /** Whether the counts were loaded at least once. */
   ready = $state(false);
@@ -37,8 +40,8 @@ export class TimelineState {
   private readonly failed = new Set<string>();
   private readonly loading = new Map<string, Promise<void>>();
   private wanted: string[] = [];
-  /** The keys of all parts. */
-  private known: ReadonlySet<string> = new Set();
+  /** The group of each part, by the part's key. */
+  private known: ReadonlyMap<string, Group> = new Map();
   private refreshing: ReturnType<typeof setTimeout> | undefined;
   private refreshed = 0;
   /** The running request for the counts, and whether its result is already out of date. */
@@ -51,7 +54,7 @@ export class TimelineState {
     this.grid = new GridState({
       dated: true,
       onWant: (keys) => this.want(keys),
-      load: (key) => this.loadPart(key),
+      load: (key) => this.loadGroup(key),
     });
   }
 
@@ -94,8 +97,20 @@ export class TimelineState {
   async bring({ id, taken_at, undated }: Row): Promise<void> {
     for (const { key, month } of this.parts) {
       if (this.grid.has(id)) return;
-      if (undated ? month === UNDATED : taken_at.startsWith(month)) await this.loadPart(key);
+      if (undated ? month === UNDATED : taken_at.startsWith(month)) await this.loadGroup(key);
     }
+  }
+
+  /** Scrolls to the newest photo of a month, and makes it the tile that gets the focus. */
+  async showMonth(month: string): Promise<void> {
+    const group = this.known.get(month);
+    if (!group) return;
+    this.grid.jumpToSpot({ section: this.groups.indexOf(group), within: 0 });
+    await this.loadGroup(month);
+    const newest = this.rows.get(month)?.[0];
+    if (!newest) return;
+    this.grid.reveal(newest.id, true);
+    this.grid.focusOn(newest.id);
   }
 
   /** Reloads everything, for example after a reconnect. */
@@ -121,22 +136,33 @@ export class TimelineState {
     this.months = months;
     this.parts = partsOf(months);
     const counts = new Map(months.map(({ month, count }) => [month, count]));
-    this.known = new Set(this.parts.map(({ key }) => key));
+    this.groups = groupsOf(this.parts);
+    this.known = new Map(this.groups.flatMap((group) => group.parts.map(({ key }) => [key, group] as const)));
     for (const key of [...this.rows.keys(), ...this.loading.keys()]) {
       const [month = ''] = key.split('+');
       if (!this.known.has(key)) this.rows.delete(key);
       else if (before.get(month) !== counts.get(month)) this.stale.add(key);
     }
     // A part that is being reloaded keeps its photos and its height.
-    this.grid.setSections(
-      this.parts.map(({ key, month, count, first, last }) => {
-        const rows = this.rows.get(key) ?? null;
-        return { key, count: rows?.length ?? count, rows, of: { month, first, last } };
-      }),
-    );
+    this.grid.setSections(this.groups.map((group) => this.sectionOf(group)));
     // Before the grid is rendered, load the newest photos.
     const first = this.parts.slice(0, 1).map(({ key }) => key);
     this.want(this.wanted.length > 0 ? this.wanted : first);
+  }
+
+  private sectionOf(group: Group): Section {
+    const { key, month, parts } = group;
+    const { first = true, last = true } = parts[0] ?? {};
+    const count = parts.reduce((sum, part) => sum + (this.rows.get(part.key)?.length ?? part.count), 0);
+    const gathered = parts.length > 1;
+    const rows = gathered ? this.gather(parts) : (this.rows.get(key) ?? null);
+    return { key, count, rows, of: { month, first, last }, gathered, final: group === this.groups.at(-1) };
+  }
+
+  /** The loaded rows of several months. A photo with a new date can be in two of them for a moment. */
+  private gather(parts: readonly Part[]): readonly Row[] | null {
+    const rows = parts.flatMap(({ key }) => this.rows.get(key) ?? []);
+    return rows.length > 0 ? [...new Map(rows.map((row) => [row.id, row])).values()] : null;
   }
 
   private refreshSoon(): void {
@@ -159,11 +185,25 @@ export class TimelineState {
     const onScreen = this.grid.drawn.map((section) => section.key);
     for (const key of [...this.wanted, ...onScreen]) {
       if (this.loading.size >= LOADING_MAX) return;
-      // The part may be gone by now.
-      if (!this.known.has(key) || this.failed.has(key) || this.loading.has(key)) continue;
-      if (this.rows.has(key) && !this.stale.has(key)) continue;
-      void this.loadPart(key);
+      // The group may be gone by now.
+      const parts = this.known.get(key)?.parts ?? [];
+      // Its months are asked for together. Otherwise one of them might always be loading during an import.
+      if (parts.some((part) => this.loading.has(part.key))) continue;
+      for (const part of parts) {
+        if (!this.failed.has(part.key) && this.lacks(part)) void this.loadPart(part.key);
+      }
     }
+  }
+
+  private lacks({ key }: Part): boolean {
+    return !this.rows.has(key) || this.stale.has(key);
+  }
+
+  /** Loads the group with this part. */
+  private async loadGroup(key: string): Promise<void> {
+    const parts = this.known.get(key)?.parts ?? [];
+    const awaited = parts.filter((part) => this.lacks(part) || this.loading.has(part.key));
+    await Promise.all(awaited.map((part) => this.loadPart(part.key)));
   }
 
   private loadPart(key: string): Promise<void> {
@@ -171,10 +211,21 @@ export class TimelineState {
     if (underWay) return underWay;
     const loading = this.fetchPart(key).finally(() => {
       this.loading.delete(key);
+      this.show(key);
       this.pump();
     });
     this.loading.set(key, loading);
     return loading;
+  }
+
+  /** Shows the group of a part once all its months have answered. They share rows, which would otherwise change. */
+  private show(key: string): void {
+    const group = this.known.get(key);
+    if (!group || group.parts.some((part) => this.loading.has(part.key))) return;
+    const { rows, count } = this.sectionOf(group);
+    if (!rows) return;
+    this.grid.setRows(group.key, rows, count);
+    this.evict();
   }
 
   private async fetchPart(key: string): Promise<void> {
@@ -186,8 +237,6 @@ export class TimelineState {
       markOnce(ROWS);
       if (!this.known.has(key)) return;
       this.rows.set(key, rows);
-      this.grid.setRows(key, rows);
-      this.evict();
       if (part.month !== UNDATED) void this.fetchPlaces(part, rows);
     } catch (error) {
       this.failed.add(key);
@@ -226,18 +275,17 @@ export class TimelineState {
     for (const rows of this.rows.values()) kept += rows.length;
     if (kept <= ROWS_MAX) return;
     const here = this.grid.spot.section;
-    const position = new Map(this.parts.map(({ key }, index) => [key, index]));
-    const far = [...this.rows.keys()].sort(
-      (a, b) => Math.abs((position.get(b) ?? 0) - here) - Math.abs((position.get(a) ?? 0) - here),
-    );
+    const far = [...this.groups.entries()].sort(([a], [b]) => Math.abs(b - here) - Math.abs(a - here));
     const drawn = new Set(this.grid.drawn.map((section) => section.key));
-    for (const key of far) {
+    for (const [, group] of far) {
       if (kept <= ROWS_MAX) return;
-      if (drawn.has(key)) continue;
-      kept -= this.rows.get(key)?.length ?? 0;
-      this.rows.delete(key);
-      this.stale.delete(key);
-      this.grid.forget(key);
+      if (drawn.has(group.key) || !group.parts.some(({ key }) => this.rows.has(key))) continue;
+      for (const { key } of group.parts) {
+        kept -= this.rows.get(key)?.length ?? 0;
+        this.rows.delete(key);
+        this.stale.delete(key);
+      }
+      this.grid.forget(group.key);
     }
   }
 

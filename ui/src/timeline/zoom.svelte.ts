@@ -1,9 +1,11 @@
 /** The size of the photos in all grids. Stored on this device. */
+import { DAYS_SCALE_MIN } from './layout';
 
 const KEY = 'kinfolio.grid.scale';
 /** Factors for the usual row height. */
 const SCALES = [0.4, 0.55, 0.75, 1, 1.35, 1.8, 2.4] as const;
 const USUAL = SCALES.indexOf(1);
+const MONTHS = SCALES.indexOf(0.55);
 /** Pixels of the wheel per step. */
 const TURN = 60;
 
@@ -21,6 +23,15 @@ export class GridZoom {
     return this.at;
   }
 
+  /** What the headings of the timeline are for at this size. */
+  get level(): 'months' | 'days' {
+    return this.scale < DAYS_SCALE_MIN ? 'months' : 'days';
+  }
+
+  chooseLevel(level: 'months' | 'days'): void {
+    if (level !== this.level) this.choose(level === 'months' ? MONTHS : USUAL);
+  }
+
   step(by: -1 | 1): void {
     this.choose(this.at + by);
   }
@@ -34,12 +45,13 @@ export class GridZoom {
     }
   }
 
-  /** `pixels` is the movement of the wheel. Positive values make photos larger. */
-  turn(pixels: number): void {
+  /** Adds a movement of the wheel. Returns the step that it completes: 1 for larger photos. */
+  turn(pixels: number): -1 | 1 | null {
     this.turned += pixels;
-    if (Math.abs(this.turned) < TURN) return;
-    this.step(this.turned > 0 ? 1 : -1);
+    if (Math.abs(this.turned) < TURN) return null;
+    const step = this.turned > 0 ? 1 : -1;
     this.turned = 0;
+    return step;
   }
 }
 

@@ -4,7 +4,8 @@ import type { In } from '../i18n';
 
 export const search: In<typeof english> = {
   'search.label': 'Fotos suchen',
-  'search.hint': 'Nach Namen, Tags, Beschreibungen, Kameras oder Datum suchen',
+  'search.hint': 'Nach Personen, Orten, Datum oder Bildinhalt suchen',
+  'search.hint.short': 'Personen, Orte, Dinge',
   'search.more': 'Suche verfeinern',
   'search.clear': 'Suche löschen',
   'search.busy': 'Suche läuft …',

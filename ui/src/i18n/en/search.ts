@@ -1,7 +1,8 @@
 /** Texts of search, in English. */
 export const search = {
   'search.label': 'Search photos',
-  'search.hint': 'Search names, tags, captions, cameras, dates',
+  'search.hint': 'Search people, places, dates or what is in a photo',
+  'search.hint.short': 'People, places, things',
   'search.more': 'Refine search',
   'search.clear': 'Clear search',
   'search.busy': 'Searching…',
