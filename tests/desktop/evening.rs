@@ -137,6 +137,7 @@ fn tag_one(page: &Page) -> Result<String, Failure> {
     page.click(&tiles[3])?;
     let viewer = page.wait("[data-testid=viewer]")?;
     page.wait("[data-testid=viewer-image][data-loaded=true]")?;
+    page.click(&page.wait("[data-testid=viewer-info]")?)?;
     let input = page.wait("[data-testid=info-panel] [data-testid=tag-input]")?;
     page.click(&input)?;
     page.type_into(&input, &format!("{TAG}{ENTER}"))?;

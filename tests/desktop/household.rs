@@ -60,6 +60,7 @@ fn the_app_joins_by_invitation_and_changes_reach_all_devices() -> Result<(), Fai
     );
     page.click(&tiles[2])?;
     page.wait("[data-testid=viewer-image][data-loaded=true]")?;
+    page.click(&page.wait("[data-testid=viewer-info]")?)?;
     let input = page.wait("[data-testid=info-panel] [data-testid=tag-input]")?;
     page.click(&input)?;
     page.type_into(&input, &format!("{TAG}{ENTER}"))?;

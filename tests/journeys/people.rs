@@ -61,6 +61,7 @@ fn people_are_named_merged_and_found_together(kind: Kind) -> Result<(), Failure>
     click(page, "people-together")?;
     until_attribute(page, &named("search-summary"), "data-total", "1")?;
     click(page, "photo-tile")?;
+    click(page, "viewer-info")?;
     for name in ["Anna", "Ben"] {
         until_attribute(page, &named("info-face"), "data-person", name)?;
     }
@@ -78,6 +79,7 @@ fn suggestions_are_confirmed_at_every_size() -> Result<(), Failure> {
         resize(page, 1440, 900)?;
         click_in(page, &card_of(8), "a")?;
         click(page, "face-open")?;
+        click(page, "viewer-info")?;
         give_name(page, &named("info-face"), "Anna")?;
         until_attribute(page, &named("info-face"), "data-person", "Anna")?;
         until_faces_drawn(page)?;

@@ -125,6 +125,7 @@ fn a_backend_that_restarts_is_waited_for_and_nothing_is_lost() -> Result<(), Fai
     until_drawn(&session.page)?;
     let photos = ids(&session.household);
     open(&session.page, &photos[0])?;
+    click(&session.page, "viewer-info")?;
     let caption = session.page.wait(&named("caption-input"))?;
     session.without_backend(|page| {
         page.wait(&named("offline-banner"))?;

@@ -1,4 +1,5 @@
 /** Stubs for jsdom: a fixed window of 1200 × 800, and no scrolling into view. */
+import { beforeEach } from 'vitest';
 import { loadTexts } from './i18n/i18n';
 import { runTimersUntil } from './testing/timers';
 import { delays } from './timeline/on-this-day.svelte';
@@ -94,6 +95,9 @@ sawThumbnail();
 
 // Otherwise the page would depend on today's date.
 delays.searchMs = Infinity;
+
+// Most tests of the viewer are about its panel.
+beforeEach(() => localStorage.setItem('kinfolio.viewer.info', 'open'));
 
 // Render all tiles at once.
 pace.perFrame = Infinity;

@@ -1,6 +1,7 @@
 /** Short texts for changes, values and undo results. */
 import type { Adjustments, Change, Label, Undone, Written } from '../backend/types';
 import { t, texts, type Key } from '../i18n/i18n';
+import { shownName } from '../organise/shown-name';
 import { position } from '../viewer/facts';
 
 const FIELDS = [
@@ -24,8 +25,8 @@ export function changeLine(change: Change): string {
   const lists: [string[] | undefined, (names: string) => string][] = [
     [change.add_tags, (tags) => t('change.tags.add', { tags })],
     [change.remove_tags, (tags) => t('change.tags.remove', { tags })],
-    [change.add_albums, (albums) => t('change.albums.add', { albums })],
-    [change.remove_albums, (albums) => t('change.albums.remove', { albums })],
+    [change.add_albums?.map(shownName), (albums) => t('change.albums.add', { albums })],
+    [change.remove_albums?.map(shownName), (albums) => t('change.albums.remove', { albums })],
     [change.add_people, (people) => t('change.people.add', { people })],
     [change.remove_people, (people) => t('change.people.remove', { people })],
   ];
@@ -185,7 +186,8 @@ export function changedLine(change: Change, count: number): string {
 function singleChange(key: string, change: Change, count: number): string | null {
   const names = change[key as keyof Change];
   if (isListKey(key) && Array.isArray(names)) {
-    const quoted = names.map((name) => t('value.text', { text: String(name) }));
+    const shown = key.endsWith('albums') ? shownName : String;
+    const quoted = names.map((name) => t('value.text', { text: shown(String(name)) }));
     return t(`did.${key}`, { count, names: texts.list(quoted, 'conjunction') });
   }
   if (key === 'favorite') return t(change.favorite ? 'did.favorite' : 'did.favorite.not', { count });

@@ -107,6 +107,22 @@ describe('in the viewer', () => {
     backend.setPhotos([openId()], { block: 1 + changes.length });
   }
 
+  it('the history names the phone on which a change was made', async () => {
+    setHistory([{ favorite: true }]);
+    const items = await backend.history(openId());
+    backend.history.mockResolvedValue(
+      items.map((item) => (item.change ? { ...item, phone: 'Pixel' } : item)),
+    );
+    const details = screen.getByTestId<HTMLDetailsElement>('history');
+    details.open = true;
+    await fireEvent(details, new Event('toggle'));
+    const lines = await screen.findAllByTestId('history-item');
+    expect(lines.map((line) => line.textContent?.match(/Pixel|Study PC/g))).toEqual([
+      ['Pixel'],
+      ['Study PC'],
+    ]);
+  });
+
   it('Ctrl+Z takes back the last edit, then the one before, and says what it was', async () => {
     backend.undo
       .mockResolvedValueOnce({ ...UNDONE, change: { caption: 'At the sea' } })

@@ -1,11 +1,12 @@
 <script lang="ts">
-  import { getBrowsing, getEditing } from '../app/parts';
+  import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import type { Question } from '../selection/actions.svelte';
   import Icon, { type IconName } from '../design/Icon.svelte';
   import Conflict from '../history/Conflict.svelte';
   import History from '../history/History.svelte';
   import { t, texts } from '../i18n/i18n';
   import SmallMap from '../map/SmallMap.svelte';
+  import { shownName } from '../organise/shown-name';
   import { ageText } from '../people/faces';
   import Findings from '../people/Findings.svelte';
   import PhotoFaces from '../people/PhotoFaces.svelte';
@@ -23,9 +24,11 @@
   }
 
   const { record }: Props = $props();
+  const { may } = getConnection();
   const { viewer } = getBrowsing();
   const { actions } = getEditing();
 
+  const editable = $derived(may('PATCH /api/v1/photos/{id}'));
   const photo = $derived(record.photo);
   const withFace = $derived(photo?.faces?.flatMap(({ person }) => person ?? []) ?? []);
   const zone = $derived(photo ? offset(photo.taken_at) : '');
@@ -35,15 +38,15 @@
 </script>
 
 {#snippet change(question: Question, icon: IconName, label: string)}
-  <button
-    class="icon-button change"
-    data-testid="info-{question}-edit"
-    aria-label={label}
-    title={label}
-    onclick={() => actions.ask(question)}
-  >
-    <Icon name={icon} size={16} />
-  </button>
+  {#if editable}<button
+      class="icon-button change"
+      data-testid="info-{question}-edit"
+      aria-label={label}
+      title={label}
+      onclick={() => actions.ask(question)}
+    >
+      <Icon name={icon} size={16} />
+    </button>{/if}
 {/snippet}
 
 <aside data-testid="info-panel" aria-label={t('info.label')}>
@@ -55,24 +58,29 @@
           <Icon name="warning" size={16} />{texts.messages(photo.warning_said, photo.warning)}
         </p>
       {/if}
-      <PhotoText {record} name="title" />
-      <PhotoText {record} name="caption" />
-      <div class="marks">
-        <Stars rating={record.rating} onrate={(rating) => void record.setRating(rating)} />
-        <button
-          class="icon-button"
-          data-testid="info-favorite"
-          aria-label={t('bulk.favorite')}
-          title={t('bulk.favorite')}
-          aria-pressed={record.favorite}
-          onclick={() => void record.setFavorite(!record.favorite)}
-        >
-          <Icon name="heart" size={22} filled={record.favorite} />
-        </button>
-      </div>
+      {#if editable}
+        <PhotoText {record} name="title" />
+        <PhotoText {record} name="caption" />
+        <div class="marks">
+          <Stars rating={record.rating} onrate={(rating) => void record.setRating(rating)} />
+          <button
+            class="icon-button"
+            data-testid="info-favorite"
+            aria-label={t('bulk.favorite')}
+            title={t('bulk.favorite')}
+            aria-pressed={record.favorite}
+            onclick={() => void record.setFavorite(!record.favorite)}
+          >
+            <Icon name="heart" size={22} filled={record.favorite} />
+          </button>
+        </div>
+      {:else}
+        {#if photo.title}<p dir="auto"><strong>{photo.title}</strong></p>{/if}
+        {#if photo.caption}<p dir="auto" data-testid="info-caption">{photo.caption}</p>{/if}
+      {/if}
       {#if record.markFault}<p class="fault small" role="alert">{record.markFault}</p>{/if}
     </div>
-    {#each photo.conflicts as conflict (conflict.field)}
+    {#each editable ? photo.conflicts : [] as conflict (conflict.field)}
       <Conflict {conflict} fault={record.settleFault} use={(written) => void record.use(written)} />
     {/each}
     <dl>
@@ -90,7 +98,7 @@
         <dd data-testid="info-position">
           {#if photo.position}
             {#if photo.place}
-              <span data-testid="info-place">{photo.place}</span>
+              <span data-testid="info-place">{shownName(photo.place)}</span>
               <span class="soft line">{position(photo.position)}</span>
             {:else}
               {position(photo.position)}
@@ -100,7 +108,7 @@
             {/if}
             <SmallMap position={[photo.position[0] ?? 0, photo.position[1] ?? 0]} />
           {:else if photo.place}
-            <span data-testid="info-place" dir="auto">{photo.place}</span>
+            <span data-testid="info-place" dir="auto">{shownName(photo.place)}</span>
           {:else}
             <span class="soft">{t('info.position.none')}</span>
           {/if}
@@ -132,7 +140,7 @@
       </div>
     </dl>
     {#if photo.files?.length}<OtherFiles {photo} />{/if}
-    <OwnFields {record} fields={viewer.fields} />
+    <OwnFields {record} fields={editable ? viewer.fields : []} />
     <Labels {record} list="people" except={withFace} note={(name) => ageText(photo.ages?.[name])}>
       <PhotoFaces {record} {photo} />
     </Labels>

@@ -12,6 +12,7 @@
   import Combobox from '../design/Combobox.svelte';
   import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
+  import { shownName } from '../organise/shown-name';
   import type { PhotoRecord } from './record.svelte';
 
   interface Props {
@@ -28,12 +29,13 @@
   }
 
   const { record, list, open = false, except = [], note, children }: Props = $props();
-  const { backend } = getConnection();
+  const { backend, may } = getConnection();
 
   let known = $state.raw<readonly Counted[]>([]);
   let finding = $state(false);
   let section: HTMLElement;
 
+  const editable = $derived(may('PATCH /api/v1/photos/{id}'));
   const chips = $derived(record.labels[list].filter(({ name }) => !except.includes(name)));
   const present = $derived(record.labels[list].map((chip) => chip.name));
   const fault = $derived(record.labelFaults[list]);
@@ -58,29 +60,36 @@
   }
 </script>
 
-<section bind:this={section} aria-label={t(`info.${list}`)} onfocusout={onFocusOut}>
+<section
+  bind:this={section}
+  hidden={!editable && present.length === 0}
+  aria-label={t(`info.${list}`)}
+  onfocusout={onFocusOut}
+>
   <h4>{t(`info.${list}`)}</h4>
   {@render children?.()}
   <ul class="chips">
     {#each chips as chip (chip.name)}
+      {@const name = list === 'albums' ? shownName(chip.name) : chip.name}
       <li
         class="chip"
         data-testid="{testid}-chip"
         data-tag={chip.name}
         data-state={chip.state}
-        title={chip.name}
+        title={name}
+        class:fixed={!editable}
       >
-        <span dir="auto">{chip.name}</span>
+        <span dir="auto">{name}</span>
         {#if note?.(chip.name)}<small>{note(chip.name)}</small>{/if}
-        <button
-          aria-label={t(`info.${list}.remove`, { name: chip.name })}
-          onclick={() => void record.removeLabel(list, chip.name)}
-        >
-          <Icon name="close" size={12} />
-        </button>
+        {#if editable}<button
+            aria-label={t(`info.${list}.remove`, { name })}
+            onclick={() => void record.removeLabel(list, chip.name)}
+          >
+            <Icon name="close" size={12} />
+          </button>{/if}
       </li>
     {/each}
-    {#if !open && !finding}
+    {#if editable && !open && !finding}
       <li>
         <button
           class="more"
@@ -97,7 +106,7 @@
   </ul>
   {#if open && chips.length === 0}<p class="none">{t('info.tags.none')}</p>{/if}
   {#if fault}<p class="fault" role="alert">{fault}</p>{/if}
-  {#if open || finding}
+  {#if editable && (open || finding)}
     <div class="find">
       <Combobox
         testid="{testid}-input"
@@ -113,6 +122,14 @@
 </section>
 
 <style>
+  section[hidden] {
+    display: none;
+  }
+
+  .fixed {
+    padding-inline-end: 11px;
+  }
+
   section {
     margin: 0 var(--space-4);
     padding: var(--space-3) 0 var(--space-4);

@@ -8,7 +8,7 @@
   }
 
   const { photo }: Props = $props();
-  const { backend } = getConnection();
+  const { backend, may } = getConnection();
   const { actions } = getEditing();
 
   const withoutPreview = $state<string[]>([]);
@@ -39,7 +39,7 @@
       </li>
     {/each}
   </ul>
-  {#if others.length > 0 && !photo.trashed}
+  {#if others.length > 0 && !photo.trashed && may('POST /api/v1/edits')}
     <button class="button" data-testid="separate" onclick={() => void actions.separate(others)}>
       {t('info.separate')}
     </button>

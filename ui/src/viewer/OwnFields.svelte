@@ -16,7 +16,7 @@
   let drafts = $state.raw<Readonly<Record<string, string>>>({});
 
   const values = $derived(record.photo?.fields ?? {});
-  /** Values of fields that were removed, or that only other versions know. */
+  /** Values of fields that were removed, that only other versions know, or that the caller may not change. */
   const strays = $derived(
     Object.entries(values).filter(([name]) => !fields.some((field) => field.name === name)),
   );

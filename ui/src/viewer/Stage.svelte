@@ -277,9 +277,11 @@
       <Pill role="status" data-testid="viewer-trashed">
         <Icon name="trash" size={20} />
         <p>{t('viewer.trashed')}</p>
-        <button class="button" data-testid="viewer-trashed-restore" onclick={() => void actions.restore()}>
-          {t('bulk.restore')}
-        </button>
+        {#if connection.may('POST /api/v1/edits')}
+          <button class="button" data-testid="viewer-trashed-restore" onclick={() => void actions.restore()}>
+            {t('bulk.restore')}
+          </button>
+        {/if}
       </Pill>
     {:else if photo}
       <Fetching {photo} {original} />

@@ -65,7 +65,7 @@
           <Icon name={holder.is === 'bucket' ? 'cloud' : 'device'} size={18} />
           <span class="name" dir="auto" title={name}>{name}</span>
           <span class="soft">
-            {#if holder.is === 'here'}{t('device.here')} ·{/if}
+            {#if holder.is === 'here'}{t('where.here')} ·{/if}
             {#if !holder.reachable && holder.seen_at}
               <span data-testid="where-seen" title={moment(holder.seen_at)}>
                 {t('device.seen', { when: ago(holder.seen_at, Date.now()) })}</span

@@ -1,17 +1,22 @@
 <script lang="ts">
-  import { getBrowsing, getEditing } from '../app/parts';
+  import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import { withKey } from '../commands/key-labels';
   import type { CommandId } from '../commands/keymap';
   import Icon, { type IconName } from '../design/Icon.svelte';
   import Menu, { type MenuItem } from '../design/Menu.svelte';
+  import { phone } from '../design/screen';
   import { visibilityItems } from '../hidden/menu';
-  import { t, texts } from '../i18n/i18n';
+  import { t, texts, type Key } from '../i18n/i18n';
+  import { shownName } from '../organise/shown-name';
 
   interface Props {
+    /** Whether the caller may run a command on this photo. */
+    allows: (command: CommandId) => boolean;
     run: (command: CommandId) => void;
   }
 
-  const { run }: Props = $props();
+  const { allows, run }: Props = $props();
+  const { may } = getConnection();
   const browsing = getBrowsing();
   const { viewer } = browsing;
   const { actions } = getEditing();
@@ -19,124 +24,112 @@
   const row = $derived(viewer.row);
   const record = $derived(viewer.record);
   const photo = $derived(record?.photo ?? null);
-  const gone = $derived(record?.gone ?? false);
-  const title = $derived(row ? texts.taken(row, { dateStyle: 'full' }) : '');
-  const short = $derived(row ? texts.taken(row, { dateStyle: 'medium' }) : '');
+  /** A deleted photo cannot be exported, moved to the trash or restored. */
+  const exists = $derived(!record?.gone);
+  const date = $derived(row ? texts.taken(row, { dateStyle: phone.current ? 'long' : 'full' }) : '');
   const time = $derived(row ? texts.taken(row, { timeStyle: 'short' }) : '');
+  const place = $derived(photo?.place ? shownName(photo.place) : '');
   const rating = $derived(record?.rating ?? 0);
   const pictured = $derived(row?.kind === 'photo' || row?.kind === 'raw');
+  const changeable = $derived(exists && !photo?.trashed && may('POST /api/v1/edits'));
 
-  const slideshow: MenuItem = {
-    label: t('command.viewer.slideshow'),
-    icon: 'play',
-    testid: 'viewer-more-slideshow',
-    choose: () => run('viewer.slideshow'),
-  };
-  const more = $derived([...visibilityItems(actions, browsing), slideshow]);
+  function item(command: CommandId, icon: IconName, label: Key, testid: string): MenuItem[] {
+    return allows(command) ? [{ label: t(label), icon, testid, choose: () => run(command) }] : [];
+  }
 
-  const ratings: MenuItem[] = [5, 4, 3, 2, 1, 0].map((count) => ({
-    label: count === 0 ? t('bulk.rating.none') : t('value.stars', { count }),
-    testid: `viewer-rating-${count}`,
-    choose: () => void record?.setRating(count),
-  }));
+  const more = $derived([
+    ...(changeable ? item('photo.album', 'album', 'command.photo.album', 'viewer-album') : []),
+    ...item('viewer.slideshow', 'play', 'command.viewer.slideshow', 'viewer-slideshow'),
+    ...item('photo.export', 'export', 'bulk.export', 'viewer-export'),
+    ...(pictured
+      ? [
+          ...item('photo.rotate.right', 'rotate', 'command.photo.rotate.right', 'viewer-rotate'),
+          ...item('viewer.zoom.in', 'plus', 'viewer.zoom.in', 'viewer-zoom-in'),
+          ...item('viewer.zoom.fit', 'fit', 'viewer.zoom.reset', 'viewer-zoom-fit'),
+        ]
+      : []),
+    ...(changeable ? visibilityItems(actions, browsing) : []),
+  ]);
 </script>
 
-{#snippet tool(command: CommandId, icon: IconName, label: string, testid: string)}
-  <button
-    class="icon-button"
-    data-testid={testid}
-    aria-label={label}
-    title={withKey(label, command)}
-    onclick={() => run(command)}><Icon name={icon} /></button
-  >
+{#snippet tool(command: CommandId, icon: IconName, label: string, testid: string, pressed?: boolean)}
+  {#if allows(command)}
+    <button
+      class="icon-button"
+      data-testid={testid}
+      aria-label={label}
+      aria-pressed={pressed}
+      title={withKey(label, command)}
+      onclick={() => run(command)}><Icon name={icon} size={22} filled={icon === 'heart' && pressed} /></button
+    >
+  {/if}
 {/snippet}
 
 <div class="bar" class:busy={actions.changing > 0} aria-busy={actions.changing > 0}>
   {@render tool('viewer.close', 'back', t('viewer.close'), 'viewer-close')}
-  <h2 title={time ? `${title}, ${time}` : title}>
-    <span class="long">{title}</span><span class="short">{short}</span>
-    <small>{time}</small>
-  </h2>
+  <div class="about">
+    <h2>{date}</h2>
+    <p data-testid="viewer-place" title={place}>{[time, place].filter(Boolean).join(' · ')}</p>
+  </div>
+  {#if rating > 0}
+    <span
+      class="rating"
+      data-testid="viewer-rating"
+      role="img"
+      aria-label={t('value.stars', { count: rating })}
+    >
+      <Icon name="star" size={15} filled />{texts.number(rating)}
+    </span>
+  {/if}
   <div class="tools" role="toolbar" aria-label={t('viewer.tools')}>
-    <button
-      class="icon-button"
-      data-testid="viewer-favorite"
-      aria-label={t('bulk.favorite')}
-      aria-pressed={record?.favorite ?? false}
-      title={withKey(t('bulk.favorite'), 'photo.favorite')}
-      onclick={() => run('photo.favorite')}><Icon name="heart" filled={record?.favorite ?? false} /></button
-    >
-    <Menu
-      testid="viewer-rating"
-      label={rating === 0
-        ? t('viewer.rate')
-        : t('viewer.rated', { stars: t('value.stars', { count: rating }) })}
-      look="icon-button"
-      items={ratings}
-    >
-      <span class="rating" class:given={rating > 0}>
-        <Icon name="star" size={rating > 0 ? 18 : 20} filled={rating > 0} />{#if rating > 0}<b
-            >{texts.number(rating)}</b
-          >{/if}
-      </span>
-    </Menu>
-    <!-- A deleted photo cannot be exported, moved to the trash or restored. -->
-    {#if !gone}
-      {#if pictured}{@render tool('photo.edit', 'crop', t('command.photo.edit'), 'viewer-edit')}{/if}
-      {@render tool('photo.share', 'share', t('bulk.share'), 'viewer-share')}
-      {@render tool('photo.export', 'export', t('bulk.export'), 'viewer-export')}
-      {#if photo?.trashed}
+    {#if exists}{@render tool('photo.share', 'share', t('bulk.share'), 'viewer-share')}{/if}
+    {@render tool(
+      'photo.favorite',
+      'heart',
+      t('bulk.favorite'),
+      'viewer-favorite',
+      record?.favorite ?? false,
+    )}
+    {@render tool('viewer.info', 'info', t('viewer.info'), 'viewer-info', viewer.info)}
+    {#if exists}
+      {#if !photo?.trashed}
+        {#if pictured}{@render tool('photo.edit', 'crop', t('command.photo.edit'), 'viewer-edit')}{/if}
+        {@render tool('photo.trash', 'trash', t('command.photo.trash'), 'viewer-trash')}
+      {:else if may('POST /api/v1/edits')}
         <button
           class="icon-button"
           data-testid="viewer-restore"
           aria-label={t('bulk.restore')}
           title={t('viewer.restore')}
-          onclick={() => void actions.restore()}><Icon name="restore" /></button
+          onclick={() => void actions.restore()}><Icon name="restore" size={22} /></button
         >
         {@render tool('photo.trash', 'trash', t('bulk.purge'), 'viewer-purge')}
-      {:else}
-        {@render tool('photo.trash', 'trash', t('command.photo.trash'), 'viewer-trash')}
-        <Menu testid="viewer-more" label={t('page.more')} look="icon-button" items={more}
-          ><Icon name="more" /></Menu
-        >
       {/if}
+      <Menu testid="viewer-more" label={t('page.more')} look="icon-button" items={more} above={phone.current}>
+        <Icon name="more" size={22} />
+      </Menu>
     {/if}
-    <span class="gap"></span>
-    {@render tool('viewer.slideshow', 'play', t('command.viewer.slideshow'), 'viewer-slideshow')}
-    {#if pictured}
-      {@render tool('viewer.zoom.out', 'minus', t('viewer.zoom.out'), 'viewer-zoom-out')}
-      {@render tool('viewer.zoom.fit', 'fit', t('viewer.zoom.reset'), 'viewer-zoom-fit')}
-      {@render tool('viewer.zoom.in', 'plus', t('viewer.zoom.in'), 'viewer-zoom-in')}
-    {/if}
-    <span class="gap"></span>
-    <button
-      class="icon-button"
-      data-testid="viewer-info"
-      aria-label={t('viewer.info')}
-      aria-pressed={viewer.info}
-      title={withKey(t('viewer.info'), 'viewer.info')}
-      onclick={() => run('viewer.info')}><Icon name="info" size={22} /></button
-    >
   </div>
 </div>
 
 <style>
   .bar {
     grid-area: bar;
-    display: grid;
-    grid-template-columns: auto minmax(0, 1fr) auto;
+    display: flex;
     align-items: center;
     gap: var(--space-2);
     padding: 0 var(--space-3);
-    background: var(--paper);
-    border-bottom: 1px solid var(--line);
     z-index: 3;
+  }
+
+  .bar :global(.icon-button:not([aria-pressed='true'])) {
+    color: var(--ink);
   }
 
   /* Shows that an action is running. */
   .busy::after {
     position: absolute;
-    inset: 50px 0 auto;
+    inset: 0 0 auto;
     height: 2px;
     background: linear-gradient(90deg, transparent, var(--accent), transparent);
     background-size: 40% 100%;
@@ -154,92 +147,52 @@
     }
   }
 
-  h2 {
+  .about {
+    flex: 1;
+    min-width: 0;
+    line-height: 1.3;
+  }
+
+  h2,
+  p {
     overflow: hidden;
-    font-size: var(--text-body);
-    font-weight: 600;
     text-overflow: ellipsis;
     white-space: nowrap;
   }
 
-  small {
-    margin-inline-start: var(--space-1);
+  h2 {
+    font-size: 15px;
+    font-weight: 600;
+  }
+
+  p {
     color: var(--ink-soft);
-    font-size: inherit;
-    font-weight: 400;
-    font-variant-numeric: tabular-nums;
-  }
-
-  .short {
-    display: none;
-  }
-
-  .tools {
-    display: flex;
-    align-items: center;
-    gap: 2px;
-  }
-
-  .gap {
-    width: 1px;
-    height: 20px;
-    margin: 0 var(--space-2);
-    background: var(--line);
-  }
-
-  .rating {
-    display: flex;
-    align-items: center;
-    gap: 2px;
-  }
-
-  .rating.given {
-    color: var(--accent);
-  }
-
-  b {
     font-size: 13px;
     font-variant-numeric: tabular-nums;
   }
 
-  @media (max-width: 860px) {
-    .long {
-      display: none;
-    }
+  .rating,
+  .tools {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+  }
 
-    .short {
-      display: inline;
-    }
+  .rating {
+    gap: 2px;
+    margin-inline-end: var(--space-2);
+    color: var(--accent);
+    font-weight: 600;
+  }
 
-    .gap {
-      margin: 0 2px;
-    }
-
+  /* Within reach of the thumb. The viewer leaves room for them. */
+  @media (max-width: 699px) {
     .tools {
-      gap: 0;
-    }
-  }
-
-  /* Fingers zoom by pinching and a mouse with its wheel. Sharing leads to the export, and the menu to the slideshow. */
-  @media (max-width: 560px) {
-    [data-testid='viewer-slideshow'],
-    [data-testid='viewer-export'],
-    [data-testid^='viewer-zoom'],
-    .gap {
-      display: none;
-    }
-  }
-
-  /* Too narrow for the date. It appears below the photo instead. */
-  @media (max-width: 560px) {
-    h2 {
       position: absolute;
-      width: 1px;
-      clip-path: inset(50%);
-    }
-
-    .tools {
-      grid-column: 3;
+      inset: auto 0 0;
+      justify-content: space-around;
+      gap: 0;
+      height: var(--bottom-bar);
     }
   }
 </style>

@@ -13,9 +13,10 @@
   import Toolbar from './Toolbar.svelte';
 
   const connection = getConnection();
-  const { backend } = connection;
+  const { backend, may } = connection;
   const notices = getNotices();
-  const { viewer } = getBrowsing();
+  const browsing = getBrowsing();
+  const { viewer } = browsing;
   const { actions } = getEditing();
 
   /** Commands that repeat while their key is held. */
@@ -62,7 +63,15 @@
     'photo.favorite': () => void mark((record) => record.setFavorite(!record.favorite)),
   };
 
+  /** Whether the caller may send the request in which a command ends. */
+  function allows(command: CommandId): boolean {
+    if (!command.startsWith('photo.') || command === 'photo.share' || command === 'photo.export') return true;
+    if (command === 'photo.trash' && browsing.inTrash) return may('POST /api/v1/purge');
+    return may(command.startsWith('photo.rotate.') ? 'POST /api/v1/rotate' : 'POST /api/v1/edits');
+  }
+
   function run(command: CommandId) {
+    if (!allows(command)) return;
     const own = COMMANDS[command];
     if (own) own();
     else if (command.startsWith('photo.rate.'))
@@ -112,7 +121,7 @@
 
 <div
   bind:this={dialog}
-  class="viewer"
+  class="viewer dark"
   class:informed={viewer.info}
   class:offline={!connection.online}
   data-testid="viewer"
@@ -123,7 +132,7 @@
   tabindex="-1"
   inert={viewer.slideshow !== null}
 >
-  <Toolbar {run} />
+  <Toolbar {allows} {run} />
   {#if row && viewer.record && viewer.original}
     {#key `${row.id} ${row.adjusted}`}
       <Stage {screens} bind:this={stage} {row} record={viewer.record} original={viewer.original} />
@@ -160,7 +169,9 @@
     position: fixed;
     inset: 0;
     display: grid;
-    grid-template: 'bar' 52px 'stage' minmax(0, 1fr) / minmax(0, 1fr);
+    grid-template: 'bar' 56px 'stage' minmax(0, 1fr) / minmax(0, 1fr);
+    /* A phone has the tools there. */
+    padding-bottom: var(--bottom-bar);
     background: var(--stage);
     animation: appear var(--quick);
     z-index: 40;
@@ -172,13 +183,13 @@
   }
 
   .viewer.informed {
-    grid-template: 'bar bar' 52px 'stage panel' minmax(0, 1fr) / minmax(0, 1fr) var(--panel);
+    grid-template: 'bar bar' 56px 'stage panel' minmax(0, 1fr) / minmax(0, 1fr) var(--panel);
   }
 
   /* In a narrow window, the photo is above the panel. */
   @media (max-width: 760px) {
     .viewer.informed {
-      grid-template: 'bar' 52px 'stage' minmax(0, 5fr) 'panel' minmax(0, 4fr) / minmax(0, 1fr);
+      grid-template: 'bar' 56px 'stage' minmax(0, 5fr) 'panel' minmax(0, 4fr) / minmax(0, 1fr);
     }
   }
 

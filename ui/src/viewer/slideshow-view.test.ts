@@ -53,7 +53,8 @@ describe('the slideshow', () => {
 
   it('shows the preview where the original cannot be drawn, and says where nothing can', async () => {
     await open();
-    await fireEvent.click(screen.getByTestId('viewer-slideshow'));
+    await fireEvent.click(screen.getByTestId('viewer-more'));
+    await fireEvent.click(await screen.findByTestId('viewer-slideshow'));
     vi.spyOn(backend, 'originalUrl').mockReturnValue('data:,original');
     app.browsing.viewer.slideshow?.toggle();
     await key('ArrowRight');
@@ -73,7 +74,8 @@ describe('the slideshow', () => {
     });
     HTMLElement.prototype.requestFullscreen = full;
     await open();
-    await fireEvent.click(screen.getByTestId('viewer-slideshow'));
+    await fireEvent.click(screen.getByTestId('viewer-more'));
+    await fireEvent.click(await screen.findByTestId('viewer-slideshow'));
     await screen.findByTestId('slideshow');
     app.notices.notify('Exported.');
     await waitFor(() => expect(full.mock.contexts[0]?.contains(screen.getByText('Exported.'))).toBe(true));

@@ -2,7 +2,6 @@
 import type { Backend } from '../backend/backend';
 import { rowOf } from '../backend/row';
 import type { BackendEvent, OwnField, Row } from '../backend/types';
-import { phone } from '../design/screen';
 import type { GridState } from '../timeline/grid-state.svelte';
 import { OriginalState } from './original.svelte';
 import { PhotoRecord } from './record.svelte';
@@ -228,10 +227,8 @@ export class ViewerState {
 
 function remembered(): boolean {
   try {
-    const kept = localStorage.getItem(INFO_KEY);
-    // On a phone, the panel takes half of the photo's space.
-    return kept === null ? !phone.current : kept !== 'closed';
+    return localStorage.getItem(INFO_KEY) === 'open';
   } catch {
-    return true;
+    return false;
   }
 }

@@ -325,7 +325,7 @@ describe('error handling in the viewer', () => {
       'viewer-restore',
       'viewer-trashed',
       'viewer-purge',
-      'viewer-export',
+      'viewer-more',
     ])
       expect(screen.queryByTestId(testid)).toBeNull();
     expect(await faults()).toEqual([]);

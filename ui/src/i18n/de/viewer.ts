@@ -69,8 +69,6 @@ export const viewer: In<typeof english> = {
   'info.megapixels': '{count} MP',
 
   'viewer.tools': 'Werkzeuge',
-  'viewer.rate': 'Bewerten (0 bis 5)',
-  'viewer.rated': 'Bewertet mit {stars} (0 bis 5)',
   'viewer.restore': 'Aus dem Papierkorb wiederherstellen',
   'viewer.save': 'Original speichern',
   'viewer.play': 'Video abspielen',
@@ -106,6 +104,7 @@ export const viewer: In<typeof english> = {
   'slideshow.seconds': '{count} s',
   'slideshow.lost': 'Dieses Foto konnte nicht angezeigt werden.',
   'where.title': 'Gespeichert auf',
+  'where.here': 'Dieses Gerät',
   'where.coming': 'Wird beim Öffnen geladen',
   'where.verified': 'geprüft {when}',
   'where.unverified': 'noch nicht geprüft',

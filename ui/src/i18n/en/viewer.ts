@@ -65,8 +65,6 @@ export const viewer = {
   'info.megapixels': '{count} MP',
 
   'viewer.tools': 'Tools',
-  'viewer.rate': 'Rate (0 to 5)',
-  'viewer.rated': 'Rated {stars} (0 to 5)',
   'viewer.restore': 'Restore from the trash',
   'viewer.save': 'Save original',
   'viewer.play': 'Play video',
@@ -101,6 +99,7 @@ export const viewer = {
   'slideshow.seconds': '{count} s',
   'slideshow.lost': 'This photo could not be displayed.',
   'where.title': 'Stored on',
+  'where.here': 'This device',
   'where.coming': 'Downloaded when you open it',
   'where.verified': 'checked {when}',
   'where.unverified': 'not checked yet',
