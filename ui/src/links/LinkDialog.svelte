@@ -8,6 +8,7 @@
   import Dialog from '../design/Dialog.svelte';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
+  import { shownName } from '../organise/shown-name';
   import LinkList from './LinkList.svelte';
 
   interface Props {
@@ -16,7 +17,7 @@
   }
 
   const { album, onclose }: Props = $props();
-  const { backend } = getConnection();
+  const { backend, may } = getConnection();
   const notices = getNotices();
   const { organise, actions } = getEditing();
 
@@ -74,7 +75,11 @@
   >
 {/snippet}
 
-<Dialog testid="link-dialog" title={t('link.title', { name: texts.isolated(album.name) })} {onclose}>
+<Dialog
+  testid="link-dialog"
+  title={t('link.title', { name: texts.isolated(shownName(album.name)) })}
+  {onclose}
+>
   <div class="parts" aria-busy={acting.busy}>
     {#if created}
       <p>{t('link.created')}</p>
@@ -130,32 +135,34 @@
     {#if acting.fault}<p class="fault" role="alert" data-testid="link-fault">{acting.fault}</p>{/if}
     {#if known && !created}
       <LinkList {links} onrevoke={(id) => act(() => backend.links.revoke(id))} />
-      <details>
-        <summary data-testid="link-address-open"
-          ><Icon name="forward" size={14} />{t(
-            known.public_address ? 'link.address' : 'link.address.have',
-          )}</summary
-        >
-        <form class="parts" onsubmit={setAddress}>
-          <p class="soft">{t('link.address.how')}</p>
-          <div class="address">
-            <input
-              class="input"
-              data-testid="link-address"
-              aria-label={t('link.address')}
-              dir="ltr"
-              inputmode="url"
-              autocapitalize="off"
-              spellcheck="false"
-              placeholder="https://photos.example.org"
-              bind:value={address}
-            />
-            <button class="button" data-testid="link-address-save" disabled={acting.busy}
-              >{t('prefs.save')}</button
-            >
-          </div>
-        </form>
-      </details>
+      {#if may('PATCH /api/v1/household')}
+        <details>
+          <summary data-testid="link-address-open"
+            ><Icon name="forward" size={14} />{t(
+              known.public_address ? 'link.address' : 'link.address.have',
+            )}</summary
+          >
+          <form class="parts" onsubmit={setAddress}>
+            <p class="soft">{t('link.address.how')}</p>
+            <div class="address">
+              <input
+                class="input"
+                data-testid="link-address"
+                aria-label={t('link.address')}
+                dir="ltr"
+                inputmode="url"
+                autocapitalize="off"
+                spellcheck="false"
+                placeholder="https://photos.example.org"
+                bind:value={address}
+              />
+              <button class="button" data-testid="link-address-save" disabled={acting.busy}
+                >{t('prefs.save')}</button
+              >
+            </div>
+          </form>
+        </details>
+      {/if}
     {/if}
   </div>
 </Dialog>

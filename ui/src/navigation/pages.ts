@@ -53,7 +53,7 @@ export const PAGES = table([
     name: 'albums',
     icon: 'album',
     keys: 'g a',
-    load: () => import('../organise/OrganisePage.svelte'),
+    load: () => import('../organise/Albums.svelte'),
     group: 'look',
   },
   {

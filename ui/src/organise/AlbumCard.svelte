@@ -4,11 +4,13 @@
   import Icon from '../design/Icon.svelte';
   import Menu from '../design/Menu.svelte';
   import { nearViewport } from '../design/near-viewport';
-  import { t, texts } from '../i18n/i18n';
+  import { t } from '../i18n/i18n';
   import type { Page } from '../navigation/pages';
   import { dropTarget } from '../selection/drag.svelte';
+  import { periodText } from './album-time';
   import CoverLink from './CoverLink.svelte';
   import { menuOf, type Ask } from './menu';
+  import { shownName } from './shown-name';
 
   interface Props {
     album: Album;
@@ -18,31 +20,36 @@
   const { album, onask }: Props = $props();
   const connection = getConnection();
   const { organise, actions } = getEditing();
-  const { glances } = organise;
+  const { overviews } = organise;
 
   let seen = $state(false);
 
   const page = $derived<Page & { label: string }>({ name: 'album', label: album.name });
-  const query = $derived(album.query);
-  const glance = $derived(glances.at(query));
-  const total = $derived(album.search ? (glance?.value.total ?? album.count) : album.count);
-  const cover = $derived(total > 0 ? (album.cover ?? glance?.value.row ?? null) : null);
+  const name = $derived(shownName(album.name));
+  const known = $derived(overviews.at(album.name));
+  /** The list says nothing about what the search of a smart album finds. */
+  const whole = $derived((album.search ? known?.value : null) ?? album);
+  const total = $derived(whole.count);
+  const cover = $derived(total > 0 ? (album.cover ?? known?.value.cover ?? null) : null);
+  const period = $derived(periodText(whole));
+  const items = $derived(menuOf('albums', album.name, onask, connection.may));
   const count = $derived(t('app.photos', { count: total }));
-  const marks = $derived([
-    ...(album.search ? [t('album.is.smart')] : []),
-    ...(album.shared ? [t('album.is.shared')] : []),
-  ]);
+  const facts = $derived(
+    [period, count, album.search && t('album.is.smart'), album.shared && t('album.is.shared')].filter(
+      Boolean,
+    ),
+  );
 
-  // Runs again when the preview becomes stale and after a reconnect.
+  // Runs again when the overview becomes stale and after a reconnect.
   $effect(() => {
-    const wanted =
-      seen && connection.online && (album.count > 0 || !!album.search) && (glance === null || glance.stale);
-    if (wanted) glances.want(query);
-    return () => glances.forgo(query);
+    const { name } = album;
+    const isNeeded = !!album.search || (album.count > 0 && !album.cover);
+    if (seen && connection.online && isNeeded && (known === null || known.stale)) overviews.want(name);
+    return () => overviews.forgo(name);
   });
 
   const onto = $derived({
-    accepts: true,
+    accepts: connection.may('POST /api/v1/edits'),
     drop: () => void actions.change({ add_albums: [album.name] }),
   });
 </script>
@@ -55,23 +62,20 @@
 >
   <CoverLink
     {page}
-    name={album.name}
-    label={t('organise.labelled', { name: album.name, count: [count, ...marks].join(', ') })}
-    note={[texts.number(total), ...marks].join(' · ')}
+    {name}
+    label={t('organise.labelled', { name, count: facts.join(', ') })}
+    note={facts.join(' · ')}
     {cover}
-    icon={glance || album.count === 0 ? 'album' : null}
+    icon={known || album.count === 0 ? 'album' : null}
     testid="album-cover"
   />
-  <div class="more">
-    <Menu
-      testid="album-menu"
-      label={t('organise.menu', { name: album.name })}
-      look="icon-button"
-      items={menuOf('albums', album.name, onask)}
-    >
-      <Icon name="more" />
-    </Menu>
-  </div>
+  {#if items.length > 0}
+    <div class="more">
+      <Menu testid="album-menu" label={t('organise.menu', { name })} look="icon-button" {items}>
+        <Icon name="more" />
+      </Menu>
+    </div>
+  {/if}
 </li>
 
 <style>
@@ -88,10 +92,17 @@
 
   .more {
     position: absolute;
-    inset-inline-end: 0;
-    bottom: 2px;
+    top: var(--space-2);
+    inset-inline-end: var(--space-2);
     opacity: 0;
     transition: opacity var(--quick);
+  }
+
+  .more :global(.icon-button),
+  .more :global(.icon-button:hover:not(:disabled)) {
+    border-radius: 50%;
+    background: var(--badge);
+    color: var(--badge-ink);
   }
 
   li:hover .more,
@@ -99,9 +110,11 @@
     opacity: 1;
   }
 
+  /* Fingers find the menu in the open album. */
   @media (hover: none) {
-    .more {
-      opacity: 1;
+    li:not(:focus-within) .more {
+      opacity: 0;
+      pointer-events: none;
     }
   }
 </style>

@@ -6,6 +6,7 @@
   import FormDialog from '../design/FormDialog.svelte';
   import { t, texts } from '../i18n/i18n';
   import { NAME_MAX } from './names';
+  import { shownName } from './shown-name';
 
   interface Props {
     album: Album;
@@ -38,7 +39,7 @@
 
 <FormDialog
   name="album"
-  title={t('album.settings.title', { name: texts.isolated(album.name) })}
+  title={t('album.settings.title', { name: texts.isolated(shownName(album.name)) })}
   go={t('prefs.save')}
   {act}
   why={(error) => t('organise.unchanged', { reason: messageOf(error) })}

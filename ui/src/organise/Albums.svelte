@@ -3,9 +3,11 @@
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
   import AlbumCard from './AlbumCard.svelte';
+  import { newestFirst } from './album-time';
   import Listing from './Listing.svelte';
   import type { Ask } from './menu';
   import { byName, collator } from './organise.svelte';
+  import { shownName } from './shown-name';
 
   const { organise } = getEditing();
 
@@ -20,12 +22,16 @@
   /** Albums without a folder come first. */
   const sorted = $derived(
     [...(organise.albums ?? [])].sort(
-      (a, b) => collator.compare(a.folder ?? '', b.folder ?? '') || byName(a, b),
+      (a, b) => collator.compare(a.folder ?? '', b.folder ?? '') || newestFirst(a, b) || byName(a, b),
     ),
   );
   const wanted = $derived(typed.trim().toLocaleLowerCase());
   const matching = $derived(
-    sorted.filter(({ name, folder = '' }) => `${folder}/${name}`.toLocaleLowerCase().includes(wanted)),
+    wanted === ''
+      ? sorted
+      : sorted.filter(({ name, folder = '' }) =>
+          `${folder}/${name}\n${shownName(name)}`.toLocaleLowerCase().includes(wanted),
+        ),
   );
   const isOpen = (folder = '') => wanted !== '' || !organise.closedFolders.has(folder);
   /** The albums, each with whether it is the first of its folder. A closed folder has only that one. */
@@ -92,7 +98,7 @@
 <style>
   ul {
     display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(190px, 100%), 1fr));
+    grid-template-columns: repeat(auto-fill, minmax(min(220px, 100%), 1fr));
     gap: var(--space-5) var(--space-4);
   }
 

@@ -26,6 +26,8 @@
   const browsing = getBrowsing();
 
   let failed = $state(false);
+  /** The photo whose small picture is loaded. A sharper one follows. */
+  let loaded = $state<string | null>(null);
 
   const id = $derived(cover?.id);
   const shown = $derived(failed ? null : cover);
@@ -56,8 +58,19 @@
         decoding="async"
         draggable="false"
         data-testid={testid}
+        onload={() => (loaded = id ?? null)}
         onerror={() => (failed = true)}
       />
+      {#if loaded === id}
+        <img
+          src={connection.backend.thumbnailUrl(shown.id, 1080, shown.adjusted)}
+          alt=""
+          loading="lazy"
+          decoding="async"
+          draggable="false"
+          onerror={() => (loaded = null)}
+        />
+      {/if}
     {:else if icon}
       <Icon name={shown ? 'files' : icon} size={34} />
     {/if}
@@ -78,9 +91,9 @@
     position: relative;
     display: grid;
     place-items: center;
-    aspect-ratio: 4 / 3;
+    aspect-ratio: 1;
     overflow: hidden;
-    border-radius: var(--radius-control);
+    border-radius: var(--radius-card);
     background: var(--paper-sunken) center / cover no-repeat;
     box-shadow: inset 0 0 0 1px var(--line);
     color: var(--ink-faint);
@@ -95,6 +108,11 @@
     transition: scale var(--calm);
   }
 
+  /* Clicks go to the picture below. */
+  img + img {
+    pointer-events: none;
+  }
+
   a:hover img {
     scale: 1.03;
   }
@@ -106,7 +124,6 @@
     -webkit-line-clamp: 2;
     line-clamp: 2;
     margin-top: var(--space-2);
-    margin-inline-end: 36px;
     overflow: hidden;
     font-weight: 600;
     line-height: 1.35;

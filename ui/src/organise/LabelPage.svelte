@@ -12,9 +12,11 @@
   import { Found } from '../search/found.svelte';
   import FoundGrid from '../search/FoundGrid.svelte';
   import { dropTarget } from '../selection/drag.svelte';
+  import AlbumCover from './AlbumCover.svelte';
   import LabelDialogs from './LabelDialogs.svelte';
   import { menuOf, type Ask } from './menu';
   import { collator } from './organise.svelte';
+  import { shownName } from './shown-name';
   import { above, branchAt, lastPart, treeOf } from './tree';
 
   interface Props {
@@ -24,6 +26,7 @@
 
   const { page }: Props = $props();
   const connection = getConnection();
+  const { may } = connection;
   const browsing = getBrowsing();
   const editing = getEditing();
   const { organise } = editing;
@@ -32,11 +35,13 @@
 
   const found = new Found({ search }, connection.trouble);
   let asking = $state.raw<Ask | null>(null);
+  let scrolled = $state(false);
 
   const list = $derived(page.name === 'album' ? 'albums' : 'tags');
   const label = $derived(page.label);
+  const name = $derived(page.name === 'album' ? shownName(label) : label);
   const album = $derived(
-    page.name === 'album' ? organise.albums?.find(({ name }) => name === label) : undefined,
+    page.name === 'album' ? organise.albums?.find((one) => one.name === label) : undefined,
   );
   const query = $derived(album?.search ? album.query : queryOf(page));
   const order = $derived(album?.order);
@@ -46,12 +51,18 @@
   const known = $derived(
     organise[list] === null ||
       branch !== null ||
-      organise.albums?.some(({ name }) => name === label) ||
+      organise.albums?.some((one) => one.name === label) ||
       found.total > 0,
   );
   const path = $derived(page.name === 'tag' ? above(label) : []);
   const note = $derived(
     found.answered === null || !known ? undefined : t('app.photos', { count: found.total }),
+  );
+
+  const total = $derived(found.answered === null ? (album?.count ?? 0) : found.total);
+  const hasCover = $derived(album !== undefined && total > 0);
+  const addPhotos = $derived(
+    album && may('POST /api/v1/edits') ? () => (asking = { what: 'add', list, name: label }) : undefined,
   );
 
   onMount(() => organise.show());
@@ -98,6 +109,28 @@
     choose: () => editing.actions.ask('export', { which: { query }, count: found.total, row: null }),
   });
 
+  const within: MenuItem = {
+    label: t('organise.within'),
+    icon: 'search',
+    testid: 'search-within',
+    choose: () => void searchWithin(),
+  };
+
+  async function play() {
+    const first = await found.grid.outermost(-1);
+    if (!first) return;
+    browsing.viewer.open(first, found.grid);
+    browsing.viewer.startSlideshow();
+  }
+
+  /** The cover makes room once the photos scroll. It stays if they would fit then, because that would bring it back. */
+  function onScroll({ target, currentTarget }: Event & { currentTarget: HTMLElement }) {
+    if (!(target instanceof HTMLElement)) return;
+    scrolled =
+      target.scrollTop > 0 &&
+      (scrolled || target.scrollHeight > (currentTarget.parentElement?.clientHeight ?? 0) + 1);
+  }
+
   /** Moves the selected photos next to the one on which they are dropped. */
   function moveTo(x: number, y: number) {
     const tile = document.elementFromPoint(x, y)?.closest<HTMLElement>('[data-photo-id]');
@@ -121,13 +154,13 @@
     if (box instanceof HTMLInputElement) box.setSelectionRange(box.value.length, box.value.length);
   }
 
-  function onDone({ what }: Ask, name: string | null) {
-    if (name === null) browsing.show({ name: 'albums' });
-    else if (what === 'rename' || page.name === 'tag') browsing.show({ name: page.name, label: name });
+  function onDone({ what }: Ask, now: string | null) {
+    if (now === null) browsing.show({ name: list });
+    else if (what === 'rename' || page.name === 'tag') browsing.show({ name: page.name, label: now });
   }
 
   const onto = (tag: string) => ({
-    accepts: true,
+    accepts: may('POST /api/v1/edits'),
     drop: () => void editing.actions.change({ add_tags: [tag] }),
   });
 </script>
@@ -136,10 +169,10 @@
   <a
     class="icon-button"
     data-testid="label-back"
-    href={addressOf({ name: 'albums' })}
-    aria-label={t('organise.back')}
-    title={t('organise.back')}
-    onclick={(event) => browsing.follow(event, { name: 'albums' })}><Icon name="back" size={22} /></a
+    href={addressOf({ name: list })}
+    aria-label={t(`organise.${list}.all`)}
+    title={t(`organise.${list}.all`)}
+    onclick={(event) => browsing.follow(event, { name: list })}><Icon name="back" size={22} /></a
   >
   {#if path.length > 0}
     <nav aria-label={t('organise.path')}>
@@ -158,7 +191,7 @@
 {/snippet}
 
 {#snippet actions()}
-  {#if album}
+  {#if album && may('POST /api/v1/links')}
     <button
       class="button"
       data-testid="album-share"
@@ -167,19 +200,18 @@
     >
       <Icon name="share" size={17} /><span>{t(album.shared ? 'album.is.shared' : 'bulk.share')}</span>
     </button>
+  {/if}
+  {#if album && may('PATCH /api/v1/albums/{name}/settings')}
     <Menu testid="album-order" label={t('album.order')} look="icon-button" items={orders}
       ><Icon name="sort" /></Menu
     >
   {/if}
   {#if known}
-    <button class="button" data-testid="search-within" title={t('organise.within')} onclick={searchWithin}>
-      <Icon name="search" size={17} /><span>{t('organise.within')}</span>
-    </button>
     <Menu
       testid="label-menu"
-      label={t('organise.menu', { name: label })}
+      label={t('organise.menu', { name })}
       look="icon-button"
-      items={[exportAll, ...menuOf(list, label, (ask) => (asking = ask))]}
+      items={[within, exportAll, ...menuOf(list, label, (ask) => (asking = ask), may)]}
     >
       <Icon name="more" />
     </Menu>
@@ -189,62 +221,80 @@
 {#snippet empty()}
   {#if known}
     <Empty testid="label-empty" icon={page.name} title={t(`organise.${page.name}.empty`)}>
-      <p>{t(`organise.${page.name}.how`)}</p>
-      <button class="button" onclick={() => browsing.show({ name: 'photos' })}
-        >{t('organise.to.photos')}</button
-      >
+      {#if may('POST /api/v1/edits')}<p>{t(`organise.${page.name}.how`)}</p>{/if}
+      {#if addPhotos}
+        <button class="button primary" data-testid="album-add-photos" onclick={addPhotos}
+          >{t('album.add')}</button
+        >
+      {:else}
+        <button class="button" onclick={() => browsing.show({ name: 'photos' })}
+          >{t('organise.to.photos')}</button
+        >
+      {/if}
     </Empty>
   {:else}
     <Empty
       testid="label-gone"
       icon={page.name}
-      title={t(`organise.${page.name}.gone`, { name: texts.isolated(label) })}
+      title={t(`organise.${page.name}.gone`, { name: texts.isolated(name) })}
     >
       <p>{t('organise.gone')}</p>
-      <button class="button" onclick={() => browsing.show({ name: 'albums' })}>{t('organise.back')}</button>
+      <button class="button" onclick={() => browsing.show({ name: list })}>{t(`organise.${list}.all`)}</button
+      >
     </Empty>
   {/if}
 {/snippet}
 
-<Page testid="label-page" title={lastPart(label)} {note} {before} {actions}>
-  <div class="under">
-    {#if branch && branch.below.length > 0}
-      <ul class="chips" aria-label={t('organise.below')}>
-        {#each branch.below as tag (tag.path)}
-          <li use:dropTarget={onto(tag.path)}>
-            <a
-              data-testid="tag-below"
-              href={addressOf({ name: 'tag', label: tag.path })}
-              dir="auto"
-              title={tag.path}
-              draggable="false"
-              onclick={(event) => browsing.follow(event, { name: 'tag', label: tag.path })}>{tag.name}</a
-            >
-          </li>
-        {/each}
-      </ul>
-    {/if}
-    <div class="grid" use:dropTarget={{ accepts: album !== undefined, drop: moveTo }}>
-      <FoundGrid
-        {found}
-        {query}
-        testid="label-photos"
-        label={t('organise.photos', { name: label })}
-        {empty}
-      />
+<div class:covered={hasCover && !scrolled}>
+  <Page testid="label-page" title={page.name === 'tag' ? lastPart(label) : name} {note} {before} {actions}>
+    <div class="under">
+      {#if album && hasCover}
+        <AlbumCover {album} {total} folded={scrolled} onplay={() => void play()} onadd={addPhotos} />
+      {/if}
+      {#if branch && branch.below.length > 0}
+        <ul class="chips" aria-label={t('organise.below')}>
+          {#each branch.below as tag (tag.path)}
+            <li use:dropTarget={onto(tag.path)}>
+              <a
+                data-testid="tag-below"
+                href={addressOf({ name: 'tag', label: tag.path })}
+                dir="auto"
+                title={tag.path}
+                draggable="false"
+                onclick={(event) => browsing.follow(event, { name: 'tag', label: tag.path })}>{tag.name}</a
+              >
+            </li>
+          {/each}
+        </ul>
+      {/if}
+      <div
+        class="grid"
+        onscrollcapture={onScroll}
+        use:dropTarget={{
+          accepts: album !== undefined && may('POST /api/v1/albums/{name}/reorder'),
+          drop: moveTo,
+        }}
+      >
+        <FoundGrid {found} {query} testid="label-photos" label={t('organise.photos', { name })} {empty} />
+      </div>
     </div>
-  </div>
-</Page>
+  </Page>
+</div>
 {#if asking}
   <LabelDialogs ask={asking} onclose={() => (asking = null)} ondone={onDone} />
 {/if}
 
 <style>
+  /* The cover shows the name and the count. */
+  .covered :global(.bar > :is(h2, .note)) {
+    opacity: 0;
+  }
+
   .under {
     position: absolute;
     inset: 0;
     display: grid;
-    grid-template-rows: auto minmax(0, 1fr);
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
   }
 
   .grid {

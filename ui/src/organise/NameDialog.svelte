@@ -5,6 +5,7 @@
   import FormDialog from '../design/FormDialog.svelte';
   import { t, texts } from '../i18n/i18n';
   import { faultOf, NAME_MAX, tidied, twinOf, type NameList } from './names';
+  import { shownName } from './shown-name';
 
   interface Props {
     list: NameList;
@@ -21,9 +22,11 @@
   const editing = getEditing();
   const { organise } = editing;
 
+  const shown = (label: string) => (list === 'albums' ? shownName(label) : label);
+
   // The field starts with this text. Later changes of the property do not affect it.
   // svelte-ignore state_referenced_locally
-  let typed = $state(begin);
+  let typed = $state(shown(begin));
   let left = $state(false);
   let input: HTMLInputElement;
 
@@ -31,7 +34,9 @@
   const wrong = $derived(faultOf(list, name));
   const twin = $derived(wrong ? null : twinOf(name, organise[list] ?? [], from));
   const title = $derived(
-    from === null ? t(`organise.${list}.new`) : t(`organise.${list}.rename`, { name: texts.isolated(from) }),
+    from === null
+      ? t(`organise.${list}.new`)
+      : t(`organise.${list}.rename`, { name: texts.isolated(shown(from)) }),
   );
   /** Errors appear only after typing. An empty field needs no message. */
   const said = $derived(wrong !== null && wrong !== 'empty' && (left || wrong === 'long') ? wrong : null);
@@ -48,7 +53,7 @@
   }
 
   async function act() {
-    if (name === from) return;
+    if (from !== null && (name === from || name === shown(from))) return;
     const target = twin?.name ?? name;
     if (from === null) {
       if (!twin) await organise.make(list, name);
@@ -58,7 +63,7 @@
       const done = await organise.rename(list, from, target);
       const text = isMerge
         ? t('organise.merged', { name: texts.isolated(target), count: done.photos })
-        : t('organise.renamed', { from: texts.isolated(from), name: texts.isolated(target) });
+        : t('organise.renamed', { from: texts.isolated(shown(from)), name: texts.isolated(target) });
       editing.undoable(text, done.state);
     }
     ondone(target);

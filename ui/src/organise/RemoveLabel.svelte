@@ -4,6 +4,7 @@
   import Confirm from '../design/Confirm.svelte';
   import { t, texts } from '../i18n/i18n';
   import type { NameList } from './names';
+  import { shownName } from './shown-name';
 
   interface Props {
     list: NameList;
@@ -16,6 +17,7 @@
   const editing = getEditing();
   const { organise } = editing;
 
+  const shown = $derived(texts.isolated(list === 'albums' ? shownName(name) : name));
   const count = $derived(organise[list]?.find((one) => one.name === name)?.count ?? 0);
   const below = $derived(
     list === 'tags' ? (organise.tags?.filter((tag) => tag.name.startsWith(`${name}/`)).length ?? 0) : 0,
@@ -23,14 +25,14 @@
 
   async function remove() {
     const done = await organise.remove(list, name);
-    editing.undoable(t(`organise.${list}.removed`, { name: texts.isolated(name) }), done.state);
+    editing.undoable(t(`organise.${list}.removed`, { name: shown }), done.state);
     ondone();
   }
 </script>
 
 <Confirm
   testid="remove-label"
-  title={t(`organise.${list}.remove.title`, { name: texts.isolated(name) })}
+  title={t(`organise.${list}.remove.title`, { name: shown })}
   go={t('organise.remove.go')}
   act={remove}
   why={(error) => t('organise.unchanged', { reason: messageOf(error) })}

@@ -28,6 +28,7 @@
   let hovered = $state(false);
 
   const branch = $derived(line.branch);
+  const items = $derived(menuOf('tags', branch.path, onask, connection.may));
   const query = $derived(queryOf({ name: 'tag', label: branch.path }));
   /** The count of a parent tag includes its nested tags, so it needs a search. */
   const asks = $derived(branch.below.length > 0);
@@ -40,7 +41,7 @@
   });
 
   const onto = $derived({
-    accepts: true,
+    accepts: connection.may('POST /api/v1/edits'),
     drop: () => void actions.change({ add_tags: [branch.path] }),
   });
 
@@ -87,13 +88,8 @@
   <span class="name" dir="auto">{branch.name}</span>
   <span class="count">{count === null ? '' : texts.number(count)}</span>
   <span class="more">
-    {#if hovered || reachable}
-      <Menu
-        testid="tag-menu"
-        label={t('organise.menu', { name: branch.path })}
-        look="icon-button"
-        items={menuOf('tags', branch.path, onask)}
-      >
+    {#if (hovered || reachable) && items.length > 0}
+      <Menu testid="tag-menu" label={t('organise.menu', { name: branch.path })} look="icon-button" {items}>
         <Icon name="more" size={18} />
       </Menu>
     {/if}

@@ -5,6 +5,7 @@ import { t } from '../i18n/i18n';
 import type { SelectionState } from '../selection/selection.svelte';
 
 export function albumItems(editing: Editing, selection: SelectionState, album: string): MenuItem[] {
+  if (!editing.connection.may('POST /api/v1/albums/{name}/reorder')) return [];
   const which = selection.which();
   const ids = 'ids' in which ? which.ids : [];
   const first = async () =>

@@ -1,7 +1,8 @@
 /** The household's albums and tags: loading, creating, renaming and removing them. */
 import { SvelteSet } from 'svelte/reactivity';
 import { messageOf, type Backend } from '../backend/backend';
-import type { Album, AlbumChange, BackendEvent, Bulk, Counted } from '../backend/types';
+import { RequestCache } from '../backend/request-cache.svelte';
+import type { Album, AlbumChange, AlbumOverview, BackendEvent, Bulk, Counted } from '../backend/types';
 import { texts } from '../i18n/i18n';
 import { queryOf } from '../navigation/pages';
 import { QueryPreviews } from './query-previews.svelte';
@@ -22,8 +23,6 @@ export function byName(a: Counted, b: Counted): number {
   return collator.compare(a.name, b.name);
 }
 
-const PAGE = { albums: 'album', tags: 'tag' } as const;
-
 export class Organise {
   /** Null until they are loaded. */
   albums = $state.raw<readonly Album[] | null>(null);
@@ -38,7 +37,10 @@ export class Organise {
   arranged = $state(0);
   /** Whether such a change, which has no undo, is the last thing that was done here. */
   isArrangedLast = false;
+  /** Of tags, by their query. */
   readonly glances: QueryPreviews;
+  /** Of albums, by their name. */
+  readonly overviews: RequestCache<AlbumOverview>;
 
   private readonly backend: Backend;
   private readonly trouble: (error: unknown) => void;
@@ -49,6 +51,7 @@ export class Organise {
     this.backend = backend;
     this.trouble = trouble;
     this.glances = new QueryPreviews(backend, trouble);
+    this.overviews = new RequestCache((name) => backend.albums.overview(name), trouble);
     placeNames.connect(backend);
   }
 
@@ -63,9 +66,9 @@ export class Organise {
 
   async load(): Promise<void> {
     try {
-      const [albums, tags] = await Promise.all([this.backend.albums.list(), this.backend.labels('tags')]);
-      this.touchChanged('albums', albums);
-      this.touchChanged('tags', tags);
+      const [albums, tags] = await Promise.all([this.backend.albums.list(true), this.backend.labels('tags')]);
+      this.touchAlbums(albums);
+      this.touchTags(tags);
       this.albums = albums;
       this.tags = tags;
       this.fault = null;
@@ -77,7 +80,11 @@ export class Organise {
 
   onEvent(event: BackendEvent): void {
     this.glances.onEvent(event);
-    if (event.type === 'photos') placeNames.refreshSoon();
+    if (event.type === 'photos') {
+      const ids = event.ids && new Set(event.ids);
+      this.overviews.touchWhere(({ cover }) => !ids || (cover !== undefined && ids.has(cover.id)));
+      placeNames.refreshSoon();
+    }
     if (event.type !== 'photos' && event.type !== 'block') return;
     if (this.shown === 0 || this.refreshing !== undefined) return;
     this.refreshing = setTimeout(() => {
@@ -130,14 +137,20 @@ export class Organise {
     }
   }
 
-  /** Marks the previews of labels with a changed count as stale, including the parents of a tag. */
-  private touchChanged(list: NameList, now: readonly Counted[]): void {
-    const before = new Map(this[list]?.map(({ name, count }) => [name, count]));
+  /** Marks the overviews of changed albums as stale. The list does not tell whether a smart album has changed. */
+  private touchAlbums(now: readonly Album[]): void {
+    const before = new Map(this.albums?.map((album) => [album.name, JSON.stringify(album)]));
+    for (const album of now)
+      if (album.search || before.get(album.name) !== JSON.stringify(album)) this.overviews.touch(album.name);
+  }
+
+  /** Marks the previews of tags with a changed count as stale, and those of their parents. */
+  private touchTags(now: readonly Counted[]): void {
+    const before = new Map(this.tags?.map(({ name, count }) => [name, count]));
     const after = new Map(now.map(({ name, count }) => [name, count]));
     for (const name of new Set([...before.keys(), ...after.keys()])) {
       if (before.get(name) === after.get(name)) continue;
-      const labels = list === 'tags' ? [...above(name), name] : [name];
-      for (const label of labels) this.glances.touch(queryOf({ name: PAGE[list], label }));
+      for (const label of [...above(name), name]) this.glances.touch(queryOf({ name: 'tag', label }));
     }
   }
 }

@@ -5,7 +5,7 @@ import type { Page } from '../navigation/pages';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
-import { anAlbum, aPage, DISK_FULL, photoId, somePhotos } from '../testing/fixtures';
+import { anAlbum, aPage, DISK_FULL, somePhotos } from '../testing/fixtures';
 import { expectSent, onNext } from '../testing/requests';
 import { QueryPreviews } from './query-previews.svelte';
 
@@ -39,7 +39,6 @@ async function open(page: Page, albums = ALBUMS, tags = TAGS): Promise<ScriptedB
   setTags(backend, tags);
   backend.cameras.mockResolvedValue([{ name: 'Nikon Z 6', count: 4 }]);
   backend.results = {
-    'album:"Summer 2023"': backend.photos.slice(2, 5),
     'tag:"holiday"': somePhotos(5),
     'tag:"holiday/greece"': somePhotos(3),
     'camera:"Nikon Z 6"': somePhotos(4),
@@ -70,20 +69,17 @@ async function cardOf(name: string): Promise<ReturnType<typeof within>> {
 const line = (tag: string) =>
   screen.queryAllByTestId('tag-line').find((one) => one.dataset['tag'] === tag) as HTMLElement;
 
-describe('the page of albums and tags', () => {
+describe('the pages of albums and tags', () => {
   it('explains both while there are none', async () => {
     await open({ name: 'albums' }, [], []);
     expect((await screen.findByTestId('albums-empty')).textContent).toContain('group photos');
-    expect(screen.getByTestId('tags-empty').textContent).toContain('holiday/greece');
+    app?.browsing.show({ name: 'tags' });
+    expect((await screen.findByTestId('tags-empty')).textContent).toContain('holiday/greece');
     expect(await faults()).toEqual([]);
   });
 
-  it('shows albums with their newest photo and tags as a tree', async () => {
-    const backend = await open({ name: 'albums' });
-    const card = await cardOf('Summer 2023');
-    await waitFor(() =>
-      expect(card.getByTestId('album-cover').getAttribute('src')).toBe(backend.thumbnailUrl(photoId(2), 256)),
-    );
+  it('shows tags as a tree', async () => {
+    await open({ name: 'tags' });
     await waitFor(() => expect(line('holiday').dataset['count']).toBe('5'));
     expect(line('holiday/greece')).toBeUndefined();
     line('holiday').focus();
@@ -97,7 +93,7 @@ describe('the page of albums and tags', () => {
   });
 
   it('lists the cameras and finds the photos of each', async () => {
-    const backend = await open({ name: 'albums' });
+    const backend = await open({ name: 'tags' });
     const [first] = await backend.cameras();
     const [button] = await screen.findAllByTestId('camera');
     expect(button?.textContent).toContain(first?.name);
@@ -126,7 +122,7 @@ describe('the page of albums and tags', () => {
   });
 
   it('rejects an invalid tag name with a reason', async () => {
-    const backend = await open({ name: 'albums' });
+    const backend = await open({ name: 'tags' });
     await fireEvent.click(await screen.findByTestId('new-tag'));
     await typeName('boat//engine');
     await fireEvent.click(screen.getByTestId('label-go'));
@@ -157,7 +153,7 @@ describe('the page of albums and tags', () => {
   });
 
   it('removes a tag with those below it, keeps the photos, and takes it back', async () => {
-    const backend = await open({ name: 'albums' });
+    const backend = await open({ name: 'tags' });
     onNext(backend.removeLabel, () => setTags(backend, ['garden']));
     onNext(backend.undo, () => setTags(backend, TAGS));
     await waitFor(() => expect(line('holiday')).toBeTruthy());
@@ -175,7 +171,7 @@ describe('the page of albums and tags', () => {
   });
 
   it('says why nothing was changed, in the dialog', async () => {
-    const backend = await open({ name: 'albums' });
+    const backend = await open({ name: 'tags' });
     await fireEvent.click(await screen.findByTestId('new-tag'));
     await typeName('boat');
     backend.makeLabel.mockRejectedValue(DISK_FULL);
@@ -247,6 +243,7 @@ describe('the page of one label', () => {
     expect(await faults()).toEqual([]);
     await fireEvent.click(await screen.findByTestId('tag-below'));
     expect(app?.browsing.navigation.page).toEqual({ name: 'tag', label: 'holiday/greece' });
+    await fireEvent.click(await screen.findByTestId('label-menu'));
     await fireEvent.click(await screen.findByTestId('search-within'));
     expect(await screen.findByTestId('search-chip')).toBeTruthy();
     expect(app?.browsing.search.text.trim()).toBe('tag:"holiday/greece"');

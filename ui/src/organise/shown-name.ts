@@ -6,8 +6,9 @@ import { SvelteMap } from 'svelte/reactivity';
 import type { Backend } from '../backend/backend';
 import { texts, type Key, type Texts } from '../i18n/i18n';
 
-const MONTHS =
-  'January February March April May June July August September October November December'.split(' ');
+const MONTHS = 'January February March April May June July August September October November December'.split(
+  ' ',
+);
 const DATED = new RegExp(`^(?:(.+), )?(?:(\\d{1,2}) )?(${MONTHS.join('|')}) (\\d{4})$`);
 const HOLIDAY = /^(Christmas|New Year's Eve|Easter) (\d{4})( at home)?$/;
 const BIRTHDAY = /^(.+)'s (\d+)(?:st|nd|rd|th) birthday$/;

@@ -1,11 +1,13 @@
-/** Photos from today's date in earlier years, and today's birthdays. */
+/** Photos, trips and events from today's date in earlier years, and today's birthdays. */
 import type { Backend } from '../backend/backend';
-import type { BackendEvent, Row } from '../backend/types';
+import type { BackendEvent, Card, Row } from '../backend/types';
+import { yearsSince } from '../organise/album-time';
 import { read, write } from '../settings/stored';
 
 const SHOWN_KEY = 'kinfolio.day.shown';
 const HIDDEN_KEY = 'kinfolio.day.hidden';
 const YEARS_MAX = 12;
+const EVENTS_MAX = 6;
 
 /** How long after the start or a change of photos they are searched, and how often the date is checked. */
 export const delays = { searchMs: 1200, dateMs: 600_000 };
@@ -16,6 +18,14 @@ export interface Year {
   /** The search for its photos. */
   query: string;
   row: Row;
+}
+
+/** The album of a trip or an event. */
+export interface Anniversary {
+  album: string;
+  /** How many years ago. */
+  years: number;
+  cover: Card;
 }
 
 export interface Born {
@@ -43,6 +53,7 @@ export function today(): string {
 export class OnThisDay {
   /** The latest first. */
   years = $state.raw<readonly Year[]>([]);
+  events = $state.raw<readonly Anniversary[]>([]);
   born = $state.raw<readonly Born[]>([]);
   /** The date that they are for. */
   day = $state('');
@@ -60,7 +71,8 @@ export class OnThisDay {
   }
 
   get visible(): boolean {
-    return this.enabled && this.years.length + this.born.length > 0 && this.hiddenOn !== this.day;
+    const count = this.years.length + this.events.length + this.born.length;
+    return this.enabled && count > 0 && this.hiddenOn !== this.day;
   }
 
   enable(on: boolean): void {
@@ -97,8 +109,23 @@ export class OnThisDay {
     // The timeline reports it if the library does not answer.
     const years = await this.search(day).catch(() => null);
     const birthdays = await this.backend.people.birthdays().catch(() => null);
+    const events = await this.anniversaries(day).catch(() => this.events);
     if (!years || !birthdays) return;
+    this.events = events;
     [this.day, this.years, this.born, this.checks] = [day, years, bornOn(day, birthdays), this.checks + 1];
+  }
+
+  private async anniversaries(day: string): Promise<Anniversary[]> {
+    const due = (await this.backend.albums.list(true))
+      .map((album) => ({ album, years: yearsSince(album, day) ?? 0 }))
+      .filter(({ years }) => years > 0)
+      .sort((a, b) => a.years - b.years);
+    const events: Anniversary[] = [];
+    for (const { album, years } of due.slice(0, EVENTS_MAX)) {
+      const cover = album.cover ?? (await this.backend.albums.overview(album.name)).cover;
+      if (cover) events.push({ album: album.name, years, cover });
+    }
+    return events;
   }
 
   /** `day:` leaves out photos of which only the month or the year is known. */

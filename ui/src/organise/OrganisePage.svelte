@@ -1,5 +1,0 @@
-<script lang="ts">
-  import Albums from './Albums.svelte';
-</script>
-
-<Albums />

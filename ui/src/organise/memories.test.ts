@@ -1,0 +1,127 @@
+import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
+import { afterEach, describe, expect, it } from 'vitest';
+import { App } from '../app/app';
+import type { Album, Card } from '../backend/types';
+import type { Page } from '../navigation/pages';
+import { Root } from '../test-app';
+import { faults } from '../testing/accessibility';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { anAlbum, aPage, aPhoto, DISK_FULL, photoId } from '../testing/fixtures';
+import { EVERYTHING, READING } from '../testing/permissions';
+import { expectSent } from '../testing/requests';
+import { today } from '../timeline/on-this-day.svelte';
+
+let app: App;
+
+const CRETE: Page = { name: 'album', label: 'Crete' };
+const OTHERS = '-album:"Crete" -is:file';
+const COVER: Card = aPhoto(2);
+
+const during = (name: string, first: string, last = first): Album => ({ ...anAlbum(name), first, last });
+const ALBUMS = [
+  during('Alps', '2015-01-03'),
+  anAlbum('Blank', 0),
+  during('Crete', '2019-08-03', '2019-08-17'),
+];
+
+async function open(page: Page, albums = ALBUMS, may = EVERYTHING): Promise<ScriptedBackend> {
+  const backend = scriptedBackend({ desktop: false });
+  backend.access.session.mockResolvedValue({ scope: 'edit', signed_in: true, has_password: false, may });
+  backend.albums.list.mockResolvedValue(albums);
+  backend.albums.photos.mockImplementation(async (_name, options) =>
+    aPage(backend.photos.slice(0, 3), options),
+  );
+  backend.albums.overview.mockImplementation(async (name) => {
+    const { first, last } = albums.find((album) => album.name === name) ?? {};
+    return { count: 3, first, last, cover: COVER, bbox: [35, 24, 35.5, 25] };
+  });
+  backend.results = { [OTHERS]: backend.photos.slice(3) };
+  app = new App(backend);
+  app.browsing.show(page);
+  render(Root, { app });
+  await app.connection.check();
+  return backend;
+}
+
+afterEach(() => {
+  app.stop();
+  cleanup();
+});
+
+const click = async (testid: string) => fireEvent.click(await screen.findByTestId(testid));
+const words = (element?: Element) => element?.textContent?.replace(/\s+/g, ' ').trim();
+const testids = (elements: Iterable<HTMLElement>) => [...elements].map(({ dataset }) => dataset['testid']);
+
+describe('the list of albums', () => {
+  it('begins with the newest, and shows dates and the covers that the library picks', async () => {
+    const backend = await open({ name: 'albums' });
+    await waitFor(() => expect(screen.getAllByTestId('album-cover')).toHaveLength(2));
+    expect(screen.getAllByTestId('album-card').map(words)).toEqual([
+      'Crete Aug 3 – 17, 2019 · 3 photos',
+      'Alps Jan 3, 2015 · 3 photos',
+      'Blank 0 photos',
+    ]);
+    expect(screen.getAllByTestId('album-cover')[0]?.getAttribute('src')).toBe(
+      backend.thumbnailUrl(COVER.id, 256),
+    );
+    expect(backend.albums.overview).not.toHaveBeenCalledWith('Blank');
+    expect(await faults()).toEqual([]);
+  });
+});
+
+describe('an open album', () => {
+  it('has its period and a map, and plays from its first photo', async () => {
+    await open(CRETE);
+    await screen.findByTestId('small-map');
+    await screen.findAllByTestId('photo-tile');
+    expect(words(screen.getByTestId('album-period'))).toBe('August 3 – 17, 2019 · 3 photos');
+    expect(await faults()).toEqual([]);
+    await click('album-play');
+    expect((await screen.findByTestId('slideshow')).dataset['photoId']).toBe(photoId(0));
+  });
+
+  it('gets more photos, and keeps the choice across searches and after an error', async () => {
+    const backend = await open(CRETE);
+    await click('album-add-photos');
+    const tiles = await screen.findAllByTestId('add-photos-tile');
+    await fireEvent.click(tiles[0] as HTMLElement);
+    await fireEvent.click(tiles[2] as HTMLElement, { shiftKey: true });
+    expect(await faults()).toEqual([]);
+    await click('add-photos-days');
+    await screen.findByText('No other photos were found.');
+    expect(backend.search.mock.lastCall?.[0]).toBe(`${OTHERS} taken:2019-08-03..2019-08-17`);
+    backend.editMany.mockRejectedValueOnce(DISK_FULL);
+    await click('add-photos-go');
+    await screen.findByText(/The disk is full/);
+    await click('add-photos-go');
+    await waitFor(() => expect(screen.queryByTestId('add-photos')).toBeNull());
+    await expectSent(backend.editMany, { ids: [3, 4, 5].map(photoId) }, { add_albums: ['Crete'] });
+  });
+});
+
+it('“On this day” offers a trip of an earlier year', async () => {
+  const earlier = (years: number) => `${Number(today().slice(0, 4)) - years}${today().slice(4)}`;
+  await open({ name: 'photos' }, [during('Crete', earlier(4)), during('Garden', earlier(8), earlier(4))]);
+  app.browsing.onThisDay.enable(true);
+  expect((await screen.findAllByTestId('on-this-day-album')).map(words)).toEqual(['Crete 4 years ago']);
+  await click('on-this-day-album');
+  expect(app.browsing.navigation.page).toEqual(CRETE);
+});
+
+it('a caller who can only look gets no control that changes an album or a photo', async () => {
+  const backend = await open(CRETE, ALBUMS, [...READING, 'POST /api/v1/downloads']);
+  await screen.findByTestId('album-play');
+  for (const testid of ['album-add-photos', 'album-share', 'album-order'])
+    expect(screen.queryByTestId(testid)).toBeNull();
+  await click('label-menu');
+  expect(testids(await screen.findAllByRole('menuitem'))).toEqual(['search-within', 'label-export']);
+
+  await fireEvent.click((await screen.findAllByTestId('photo-tile'))[0] as HTMLElement);
+  await screen.findByTestId('info-date');
+  const controls = screen.getByTestId('viewer').querySelectorAll<HTMLElement>('button, input, textarea');
+  expect(testids(controls).filter((testid) => testid !== 'small-map')).toEqual(
+    ['close', 'share', 'info', 'more', 'previous', 'next'].map((name) => `viewer-${name}`),
+  );
+  for (const key of ['f', '4', 'Delete']) await fireEvent.keyDown(document.body, { key });
+  expect([...backend.edit.mock.calls, ...backend.editMany.mock.calls]).toEqual([]);
+});
