@@ -220,7 +220,12 @@
 
   @media (max-width: 700px) {
     .find {
-      flex: 1 1 150px;
+      width: 130px;
+    }
+
+    /* The names of places need the whole line. */
+    .find:has(:global(input:not(:placeholder-shown))) {
+      width: calc(100vw - 2 * var(--gutter));
     }
   }
 

@@ -46,7 +46,7 @@
   });
   const facts = $derived(
     [
-      title !== reason && reason,
+      title !== reason && line.reason !== 'new_album' && reason,
       !isOnly && t(`app.${unitOf(card)}`, { count: line.count }),
       [...period].join(' – '),
     ].filter(Boolean),

@@ -57,9 +57,9 @@
     </label>
   {/if}
   <p>{t('tidy.look.hint')}</p>
-  <ul>
+  <ul class:pairs={photos[0]?.keep}>
     {#each photos.slice(0, limit) as { id, keep, taken_at }, index (id)}
-      <li class:pair={keep}>
+      <li>
         <label>
           <Thumbnail {id} />
           <input
@@ -92,9 +92,14 @@
     font-size: var(--text-small);
   }
 
-  .pair {
+  /* A copy beside the photo that stays. */
+  .pairs {
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 260px), 1fr));
+    gap: var(--space-4);
+  }
+
+  .pairs li {
     display: grid;
-    grid-column: span 2;
     grid-template-columns: 1fr 1fr;
     gap: 2px;
   }
