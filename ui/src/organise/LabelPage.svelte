@@ -123,7 +123,7 @@
     browsing.viewer.startSlideshow();
   }
 
-  /** The cover makes room once the photos scroll. It stays if they would fit then, because that would bring it back. */
+  /** The cover makes room when the photos scroll, unless they would then fit and bring it back. */
   function onScroll({ target, currentTarget }: Event & { currentTarget: HTMLElement }) {
     if (!(target instanceof HTMLElement)) return;
     scrolled =

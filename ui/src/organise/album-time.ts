@@ -8,7 +8,7 @@ const DAY_MS = 86_400_000;
 /** A longer album is a collection, not a trip or an event. */
 const EVENT_DAYS_MAX = 42;
 
-/** The first and the last day of a trip or an event, as `yyyy-mm-dd`. Null if they are unknown or far apart. */
+/** The first and the last day of a trip or an event, as `yyyy-mm-dd`. Null if unknown or far apart. */
 export function daysOf({ first = '', last = '' }: Period): [string, string] | null {
   const [from, to] = [first.slice(0, 10), last.slice(0, 10)];
   if (from.length < 10 || to.length < 10) return null;

@@ -137,7 +137,7 @@ export class Organise {
     }
   }
 
-  /** Marks the overviews of changed albums as stale. The list does not tell whether a smart album has changed. */
+  /** Marks the overviews of changed albums as stale. A smart album may always have changed. */
   private touchAlbums(now: readonly Album[]): void {
     const before = new Map(this.albums?.map((album) => [album.name, JSON.stringify(album)]));
     for (const album of now)

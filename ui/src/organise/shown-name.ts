@@ -1,6 +1,6 @@
 /**
- * Names of places, trips and events in the app's language. The library keeps them in English, so that devices with
- * different languages make the same album. Any other name is shown as it is.
+ * Names of places, trips and events in the app's language. The library keeps them in English, so that
+ * devices with different languages make the same album. Any other name is shown as it is.
  */
 import { SvelteMap } from 'svelte/reactivity';
 import type { Backend } from '../backend/backend';
