@@ -92,6 +92,7 @@ impl Program {
         // Short commands that meet the other devices would listen on the machine's network.
         command.env("KINFOLIO_PEER", "127.0.0.1:0");
         command.env("KINFOLIO_PHONES", "127.0.0.1:0");
+        command.env("KINFOLIO_NEARBY", "none");
         command.env("KINFOLIO_WINDOWS_RULES", "on");
         command.stdin(Stdio::null()).env("XDG_STATE_HOME", state());
         command

@@ -28,6 +28,10 @@ pub struct InvitationBody {
     pub observer: bool,
     /// Whether the new device must wait until a user here has compared the check words.
     pub confirm: bool,
+    /// Whether devices in this network can find this one and ask to join without the text of the invitation, three
+    /// times at most. Such a device always waits until a user here has compared the check words.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub nearby: bool,
 }
 
 /// The device to admit.
@@ -68,6 +72,9 @@ pub struct InvitationListed {
     pub role: String,
     /// Whether the new device must wait until a user here has compared the check words.
     pub confirm: bool,
+    /// Whether devices in this network can still ask for it.
+    #[serde(default)]
+    pub nearby: bool,
     /// When it expires.
     pub expires_at: String,
     /// Its state.
@@ -226,6 +233,7 @@ impl InvitationListed {
             id: status.id.to_string(),
             role: role(status.role).to_owned(),
             confirm: status.admission == Admission::Confirmed,
+            nearby: status.is_open_nearby,
             expires_at: seconds(status.expires_s),
             state: InvitationState::Open,
             device: None,

@@ -2,25 +2,25 @@
 //! other API routes return `no_library`. The window and `kinfolio serve --welcome` share this.
 
 mod browser;
+mod joining;
 
 use std::path::PathBuf;
 use std::sync::Arc;
 
 use axum::extract::{FromRef, State};
 use axum::http::StatusCode;
-use axum::routing::{any, post};
+use axum::routing::{any, get, post};
 use axum::{Json, Router, middleware};
 use futures_util::future::BoxFuture;
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::backup::CloudCredentials;
-use kinfolio_api_types::household::JoinedBody;
 use kinfolio_api_types::said::SaidBody;
 use kinfolio_http_api::routes::backup::Root;
 use kinfolio_http_api::{extract, routes};
 use kinfolio_http_server::handler::boxed;
-use kinfolio_library::founding::{self, Joining};
+use kinfolio_library::founding;
 use kinfolio_library::layout::Layout;
-use kinfolio_library::node::KeyError;
+use kinfolio_library::node::{Contact, KeyError};
 use kinfolio_library::restore::{self, NOT_RESTORED};
 use kinfolio_library::{Founding, LibraryError, Token, location};
 use serde::{Deserialize, Serialize};
@@ -37,7 +37,9 @@ pub struct Welcome {
     /// Number of ledger blocks restored so far; `None` if no restore is running.
     restoring: watch::Sender<Option<u64>>,
     /// The check words that the user has to compare before the current join continues.
-    to_compare: watch::Sender<Option<String>>,
+    to_compare: watch::Sender<Option<joining::Comparison>>,
+    /// The devices that were last found to invite others nearby.
+    nearby: watch::Sender<Vec<Contact>>,
     /// Cancels the current restore or join.
     stop: Notify,
 }
@@ -68,6 +70,7 @@ impl Welcome {
             making: Mutex::default(),
             restoring: watch::Sender::new(None),
             to_compare: watch::Sender::new(None),
+            nearby: watch::Sender::default(),
             stop: Notify::new(),
         })
     }
@@ -101,8 +104,15 @@ impl Welcome {
             .route("/api/v1/household", post(boxed(found)))
             .route(
                 "/api/v1/household/join",
-                post(boxed(join)).get(boxed(joining)).delete(boxed(stop)),
+                post(boxed(joining::join))
+                    .get(boxed(joining::state))
+                    .delete(boxed(stop)),
             )
+            .route(
+                "/api/v1/household/join/confirm",
+                post(boxed(joining::confirm)),
+            )
+            .route("/api/v1/household/nearby", get(boxed(joining::nearby)))
             .route(
                 "/api/v1/household/restore",
                 post(boxed(restore))
@@ -159,40 +169,6 @@ async fn found(
     created(&*host, request).await
 }
 
-/// A household to join; the response describes the joined household.
-#[derive(Clone, Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-struct JoinRequest {
-    invitation: String,
-    device: String,
-}
-
-async fn join(
-    State(Shared { welcome, host }): State<Shared>,
-    extract::Json(request): extract::Json<JoinRequest>,
-) -> Created<JoinedBody> {
-    let invitation = request.invitation.parse().map_err(LibraryError::from)?;
-    let _making = welcome.making.lock().await;
-    let stopped = welcome.stop.notified();
-    let joining = Joining::begin(
-        &location::root(&welcome.data)?,
-        &invitation,
-        &request.device,
-    )?;
-    let newcomer = joining.newcomer();
-    let words = newcomer.is_confirmed().then(|| newcomer.check_words());
-    let _shown = Shown::new(&welcome.to_compare, words);
-    let Some(joined) = joining.finish(stopped).await? else {
-        let detail = "the join was cancelled; if the other device lists this one, remove it there";
-        return Err(Problem::new(
-            StatusCode::CONFLICT,
-            "joining_stopped",
-            detail,
-        ));
-    };
-    created(&*host, JoinedBody::new(joined, &request.device)).await
-}
-
 /// Shows a value until its request ends, which a browser that leaves can cause at any time.
 struct Shown<'a, T>(&'a watch::Sender<Option<T>>);
 
@@ -207,17 +183,6 @@ impl<T> Drop for Shown<'_, T> {
     fn drop(&mut self) {
         self.0.send_replace(None);
     }
-}
-
-/// The check words to compare before the current join continues.
-#[derive(Serialize)]
-struct JoiningBody {
-    check_words: Option<String>,
-}
-
-async fn joining(State(Shared { welcome, .. }): State<Shared>) -> Json<JoiningBody> {
-    let check_words = welcome.to_compare.borrow().clone();
-    Json(JoiningBody { check_words })
 }
 
 /// What to restore from. It holds the recovery key, so never show or log it.

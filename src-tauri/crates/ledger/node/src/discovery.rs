@@ -14,6 +14,7 @@ use kinfolio_transport::Contact;
 
 use broadcast::Broadcast;
 use multicast::Multicast;
+pub(crate) use multicast::browse;
 
 /// Announces this device and listens for others, in each way that works here, until it is dropped.
 #[derive(Default)]

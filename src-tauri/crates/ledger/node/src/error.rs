@@ -91,6 +91,9 @@ pub enum NodeError {
         /// The device that used it.
         name: String,
     },
+    /// A device nearby has no invitation that is open to others.
+    #[error("that device does not invite others any more. Add a device there again")]
+    NotInviting,
     /// No new device waits with this invitation.
     #[error(
         "no device is waiting to join with the invitation {id}. Start joining again on the new device, with a \

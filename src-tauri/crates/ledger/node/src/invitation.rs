@@ -13,7 +13,7 @@ use bech32::primitives::decode::CheckedHrpstring;
 use bech32::{Bech32m, Hrp};
 use hmac::{Hmac, Mac};
 use kinfolio_chain::{DeviceId, InvitationId, Role};
-use kinfolio_transport::{ADDRESSES_MAX, Address, Proof};
+use kinfolio_transport::{ADDRESSES_MAX, Address, Contact, Proof};
 use sha2::{Digest, Sha256};
 
 /// The beginning of every invitation.
@@ -84,6 +84,14 @@ pub enum ParseInvitationError {
 }
 
 impl Invitation {
+    /// The inviting device and its addresses.
+    pub fn contact(&self) -> Contact {
+        Contact {
+            device: self.inviter,
+            addresses: self.addresses.clone(),
+        }
+    }
+
     /// Its id, which does not reveal the secret.
     pub fn id(&self) -> InvitationId {
         let hash = Sha256::new()
@@ -125,13 +133,7 @@ impl Invitation {
             .chain_update(self.inviter.0)
             .chain_update(newcomer.0)
             .finalize();
-        let list = bip39::Language::English.word_list();
-        let words = hash.chunks_exact(2).take(WORDS).map(|pair| {
-            // 2048 words: 11 bits each.
-            let index = usize::from(u16::from_be_bytes([pair[0], pair[1]])) % list.len();
-            list[index]
-        });
-        words.collect::<Vec<_>>().join("-")
+        words_of(&hash)
     }
 
     fn encode(&self) -> Vec<u8> {
@@ -191,6 +193,17 @@ impl Invitation {
             secret,
         })
     }
+}
+
+/// The check words for the beginning of a hash.
+pub(crate) fn words_of(hash: &[u8]) -> String {
+    let list = bip39::Language::English.word_list();
+    let words = hash.chunks_exact(2).take(WORDS).map(|pair| {
+        // 2048 words: 11 bits each.
+        let index = usize::from(u16::from_be_bytes([pair[0], pair[1]])) % list.len();
+        list[index]
+    });
+    words.collect::<Vec<_>>().join("-")
 }
 
 fn encode_address(address: &Address) -> Vec<u8> {

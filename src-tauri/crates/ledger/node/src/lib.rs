@@ -47,14 +47,15 @@ pub use kinfolio_chain::{
 pub use kinfolio_transport::{
     Address, Checkpoint, Contact, DialError, Entry, EntryClient, EntryReceipt, EntryReceipts,
     EntryRefused, EntrySender, EntryStreamError, FetchError, FileOptions, FileRef, FileRefused,
-    Files, INSPECTED_MAX, Inspected, JoinError, JoinRefused, OpenedFile, ParseAddressError,
-    Priority, Token as EntryToken, Traffic,
+    Files, INSPECTED_MAX, Inspected, Inviter, JoinError, JoinRefused, OpenedFile,
+    ParseAddressError, Priority, Token as EntryToken, Traffic,
 };
 pub use mempool::{EditState, Positions, Receipt, Ticket};
 pub use network::NetworkOptions;
 pub use node::{Answer, NewEpoch, Node, PermissionError, Recovered, RestorePermission, TaskAnswer};
 pub use pairing::{
     INVITATION_TIME_MAX, InvitationState, InvitationStatus, Joined, Newcomer, Progress, checkpoint,
+    inviters_among, inviters_nearby,
 };
 pub use proofs::EditName;
 pub use published::{MemberStatus, Status, Tip};

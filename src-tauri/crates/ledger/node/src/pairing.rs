@@ -6,8 +6,10 @@
 //! id of the invitation. If the invitation requires confirmation, nothing is written or shared
 //! before the user has compared the check words of both devices.
 
+mod comparison;
 mod invitations;
 mod join;
+mod nearby;
 
 use std::sync::{Arc, Weak};
 use std::time::Duration;
@@ -17,12 +19,15 @@ use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
 use kinfolio_chain::config::{MEMBERS_MAX, device_id, is_same_name};
 use kinfolio_chain::edit::Change;
-use kinfolio_chain::{Member, Role};
-use kinfolio_transport::{JoinRefused, JoinRequest, Pairings, Protocol, Welcome};
+use kinfolio_chain::{DeviceId, Member, Role};
+use kinfolio_transport::{
+    Commitment, Inviter, JoinRefused, JoinRequest, Meeting, Pairings, Protocol, Welcome,
+};
 
 pub(crate) use invitations::Invitations;
 pub use invitations::{InvitationState, InvitationStatus, Progress};
 pub use join::{Joined, Newcomer, checkpoint};
+pub use nearby::{inviters_among, inviters_nearby};
 
 use crate::error::SubmitError;
 use crate::founding::check_name;
@@ -55,6 +60,24 @@ impl PairingListener {
 }
 
 impl Pairings for PairingListener {
+    fn look(&self) -> Option<Inviter> {
+        self.invitations
+            .upgrade()
+            .filter(|invitations| invitations.has_one_for_nearby())?;
+        let status = (self.node)()?.status();
+        Some(Inviter {
+            household: status.household,
+            name: status.device.name,
+        })
+    }
+
+    fn meet(&self, newcomer: DeviceId, commitment: Commitment) -> Option<Meeting> {
+        let meeting = self.invitations.upgrade()?.meet(commitment)?;
+        tracing::info!(device = %newcomer, "a device nearby began to compare check words");
+        (self.node)()?.notify_newcomer();
+        Some(meeting)
+    }
+
     fn join(
         &self,
         newcomer: VerifyingKey,

@@ -45,8 +45,10 @@ pub use link::{LinkEvent, LinkId, RejectReason};
 pub use links::Links;
 pub use message::{Hello, Ledger, NoCommonProtocol, PeerMessage, Protocol, RefusalCode, Sighting};
 pub use outbox::{DownReason, LinkSender, OUTBOX_BYTES_MAX, SendError};
-pub use pairing::client::{JoinError, join};
-pub use pairing::{JoinRefused, JoinRequest, Pairings, Proof, Welcome};
+pub use pairing::client::{JoinError, join, look, meet};
+pub use pairing::{
+    Commitment, Inviter, JoinRefused, JoinRequest, Meeting, Nonce, Pairings, Proof, Welcome,
+};
 pub use serve::{MemberState, Members, Server};
 pub use tls::{Identity, IdentityError};
 pub use traffic::{Traffic, TrafficState};

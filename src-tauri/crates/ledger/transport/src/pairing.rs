@@ -1,6 +1,6 @@
-//! The only call that strangers may make: joining the household with an invitation.
+//! The only calls that strangers may make: joining the household with an invitation, and asking for one nearby.
 //!
-//! This module knows how the call is sent and what it proves. Which invitations are open, and how a
+//! This module knows how the calls are sent and what they prove. Which invitations are open, and how a
 //! household adds a device, is defined by [`Pairings`].
 
 pub(crate) mod client;
@@ -11,13 +11,37 @@ use std::sync::Arc;
 
 use ed25519_dalek::VerifyingKey;
 use futures_util::future::BoxFuture;
-use kinfolio_chain::{Block, Configuration, InvitationId, RecoveryKey};
+use kinfolio_chain::{Block, Configuration, DeviceId, InvitationId, RecoveryKey};
 
 use crate::contact::Contact;
 use crate::message::Protocol;
 
 /// Proves that the sender knows the secret of an invitation, without revealing it.
 pub type Proof = [u8; 32];
+
+/// A random number that is used once.
+pub type Nonce = [u8; 32];
+
+/// A hash that binds its sender to a nonce, without revealing it.
+pub type Commitment = [u8; 32];
+
+/// What a device that invites others nearby says about itself. Nothing proves it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Inviter {
+    /// The name of its household.
+    pub household: String,
+    /// Its own name.
+    pub name: String,
+}
+
+/// The inviter's answer to the commitment of a device nearby.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Meeting {
+    /// The invitation that the device may ask to join with.
+    pub invitation: InvitationId,
+    /// The inviter's share of the check words.
+    pub nonce: Nonce,
+}
 
 /// The request of a new device.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,7 +50,7 @@ pub struct JoinRequest {
     pub protocol: Protocol,
     /// The id of its invitation.
     pub invitation: InvitationId,
-    /// The proof that it has the invitation.
+    /// The proof that it has the invitation, or the nonce that it has committed to in a [`Meeting`].
     pub proof: Proof,
     /// Its name.
     pub name: String,
@@ -87,4 +111,10 @@ pub trait Pairings: fmt::Debug + Send + Sync + 'static {
         request: JoinRequest,
         proven: Box<dyn FnOnce() + Send>,
     ) -> BoxFuture<'static, Result<Welcome, JoinRefused>>;
+
+    /// Who invites here; `None` unless an invitation is open to devices nearby.
+    fn look(&self) -> Option<Inviter>;
+
+    /// Answers the commitment of a device nearby, which has proven its key; `None` unless an invitation is open to it.
+    fn meet(&self, newcomer: DeviceId, commitment: Commitment) -> Option<Meeting>;
 }

@@ -46,6 +46,7 @@ pub(crate) async fn run(api: &Api, args: &InviteArgs, output: &Output) -> Result
         for_minutes: Some(args.for_minutes),
         observer: args.observer,
         confirm: args.confirm,
+        nearby: false,
     };
     let made: InvitationMade = api.post("/api/v1/invitations", &body).await?;
     output.print(&made, |made| format!("{}\n", made.invitation))?;

@@ -338,6 +338,9 @@ pub(crate) async fn invite(
         Admission::AtOnce
     };
     let invitation = household::invite(&library, role, admission, time).await?;
+    if body.nearby {
+        library.core().node().offer_nearby(invitation.id());
+    }
     let made = InvitationMade::new(
         &invitation,
         qr(&invitation.to_string().to_ascii_uppercase())?,

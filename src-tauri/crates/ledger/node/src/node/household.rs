@@ -52,6 +52,12 @@ impl Node {
         self.invitations.give(self, role, admission, time)
     }
 
+    /// Lets devices in this network ask for an invitation without its text, three times at most. Such a device joins
+    /// only after [`Node::let_in`].
+    pub fn offer_nearby(&self, invitation: InvitationId) {
+        self.invitations.offer_nearby(invitation);
+    }
+
     /// Notifies the watchers of the household that a device asks to join, or has stopped asking.
     pub(crate) fn notify_newcomer(&self) {
         self.published.touch_household();

@@ -7,11 +7,12 @@ use std::time::Duration;
 
 use kinfolio_chain::{DeviceId, InvitationId, Role};
 use kinfolio_environment::now_ms;
-use kinfolio_transport::{JoinRefused, JoinRequest, Protocol};
+use kinfolio_transport::{Commitment, JoinRefused, JoinRequest, Meeting, Protocol};
 use parking_lot::Mutex;
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
+use super::comparison::{Attempts, Ends};
 use crate::error::NodeError;
 use crate::invitation::{Admission, Invitation, Secret};
 use crate::node::Node;
@@ -69,6 +70,8 @@ pub struct InvitationStatus {
     pub admission: Admission,
     /// When it expires, in seconds since 1970.
     pub expires_s: u32,
+    /// Whether devices nearby can still ask for it.
+    pub is_open_nearby: bool,
     /// Its state.
     pub state: InvitationState,
 }
@@ -80,12 +83,15 @@ struct IssuedInvitation {
     used: Option<Used>,
     /// Whether it was withdrawn. It is kept to explain the refusal.
     withdrawn: bool,
+    /// `None` unless devices nearby may ask for it.
+    nearby: Option<Attempts>,
 }
 
 #[derive(Clone, Debug)]
 struct Used {
     device: DeviceId,
     name: String,
+    check_words: String,
     progress: Progress,
     /// Number of calls in progress that use it.
     calls: usize,
@@ -149,9 +155,34 @@ impl Invitations {
             invitation: invitation.clone(),
             used: None,
             withdrawn: false,
+            nearby: None,
         };
         given.insert(invitation.id(), entry);
         Ok(invitation)
+    }
+
+    /// Lets devices nearby ask for an invitation, without its text.
+    pub(crate) fn offer_nearby(&self, id: InvitationId) {
+        if let Some(one) = self.given.lock().get_mut(&id) {
+            one.nearby.get_or_insert_default();
+        }
+    }
+
+    pub(super) fn has_one_for_nearby(&self) -> bool {
+        self.list().iter().any(|one| one.is_open_nearby)
+    }
+
+    /// Answers the commitment of a device nearby with the invitation that is open for the longest time. That is the
+    /// one that was created last, which a user is looking at.
+    pub(super) fn meet(&self, commitment: Commitment) -> Option<Meeting> {
+        let mut given = self.given.lock();
+        given
+            .values_mut()
+            .for_each(IssuedInvitation::forget_who_left);
+        let open = given.iter_mut().filter(|(_, one)| one.is_open_nearby());
+        let (&invitation, one) = open.max_by_key(|(_, one)| one.invitation.expires_s)?;
+        let nonce = one.nearby.as_mut()?.answer(commitment);
+        Some(Meeting { invitation, nonce })
     }
 
     /// Withdraws an invitation that no device has joined with. A device that is waiting is refused.
@@ -180,7 +211,7 @@ impl Invitations {
         let asks = !one.is_over();
         let used = one.used.as_mut().filter(|_| asks);
         let used = used.ok_or(NodeError::NoJoinRequest { id })?;
-        if one.invitation.check_words(used.device) != words {
+        if used.check_words != words {
             return Err(NodeError::OtherCheckWords {
                 name: used.name.clone(),
             });
@@ -215,23 +246,23 @@ impl Invitations {
     ) -> Result<PairingCall, JoinRefused> {
         let mut given = self.given.lock();
         let one = given.get_mut(&request.invitation);
-        let one = one.filter(|one| {
-            let invitation = &one.invitation;
-            invitation.is_proven(newcomer, &request.name, &request.proof)
-        });
         let one = one.ok_or(JoinRefused::NoInvitation)?;
+        let (check_words, admission) = one
+            .terms(newcomer, request)
+            .ok_or(JoinRefused::NoInvitation)?;
         proven();
         let common = protocol.common(request.protocol);
         common.map_err(|error| JoinRefused::Version(error.for_other().to_string()))?;
         one.forget_who_left();
         one.stands_for(newcomer)?;
-        let progress = match one.invitation.admission {
+        let progress = match admission {
             Admission::AtOnce => Progress::Joining,
             Admission::Confirmed => Progress::Asking,
         };
         let used = one.used.get_or_insert_with(|| Used {
             device: newcomer,
             name: request.name.clone(),
+            check_words,
             progress,
             calls: 0,
             left: Instant::now(),
@@ -317,6 +348,26 @@ impl Drop for PairingCall {
 }
 
 impl IssuedInvitation {
+    /// The check words of a request and what it still needs; `None` if its proof is not valid. A device without the
+    /// secret always needs a user who compares the words.
+    fn terms(&self, newcomer: DeviceId, request: &JoinRequest) -> Option<(String, Admission)> {
+        let invitation = &self.invitation;
+        if invitation.is_proven(newcomer, &request.name, &request.proof) {
+            return Some((invitation.check_words(newcomer), invitation.admission));
+        }
+        let inviter = invitation.inviter;
+        let words = self
+            .nearby
+            .as_ref()?
+            .check_words(Ends { inviter, newcomer }, &request.proof)?;
+        Some((words, Admission::Confirmed))
+    }
+
+    fn is_open_nearby(&self) -> bool {
+        let is_open = self.used.is_none() && !self.withdrawn && !self.is_expired();
+        is_open && self.nearby.as_ref().is_some_and(Attempts::are_left)
+    }
+
     /// A device that asked and disconnected again has not used the invitation, because nothing was
     /// written for it.
     fn forget_who_left(&mut self) {
@@ -371,7 +422,7 @@ impl IssuedInvitation {
             Some(used) => InvitationState::Used {
                 device: used.device,
                 name: used.name.clone(),
-                check_words: invitation.check_words(used.device),
+                check_words: used.check_words.clone(),
                 progress: used.progress,
             },
             None => InvitationState::Open,
@@ -381,6 +432,7 @@ impl IssuedInvitation {
             role: invitation.role,
             admission: invitation.admission,
             expires_s: invitation.expires_s,
+            is_open_nearby: self.is_open_nearby(),
             state,
         }
     }

@@ -7,13 +7,15 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use ed25519_dalek::SigningKey;
+use kinfolio_chain::ChainState;
 use kinfolio_chain::config::device_id;
 use kinfolio_chain::store::Record;
-use kinfolio_chain::{ChainState, DeviceId};
 use kinfolio_transport::{
-    Checkpoint, FileClient, Identity, JoinError, JoinRefused, JoinRequest, Protocol, Welcome,
+    Checkpoint, Contact, FileClient, Identity, JoinError, JoinRefused, JoinRequest, Protocol,
+    Welcome,
 };
 
+use super::comparison::Ends;
 use crate::contacts::Contacts;
 use crate::error::NodeError;
 use crate::founding::{check_name, refuse_existing, write};
@@ -25,9 +27,9 @@ use crate::invitation::{Admission, Invitation};
 ///
 /// # Errors
 /// If the key cannot be read, or the device sends none. Reading the pieces may still fail.
-pub async fn checkpoint(root: &Path, invitation: &Invitation) -> Result<Checkpoint, NodeError> {
+pub async fn checkpoint(root: &Path, inviter: &Contact) -> Result<Checkpoint, NodeError> {
     let tls = Identity::new(&identity::load(root)?)?;
-    let client = FileClient::connect(&tls, invitation.inviter, &invitation.addresses).await?;
+    let client = FileClient::connect(&tls, inviter.device, &inviter.addresses).await?;
     Ok(client.checkpoint().await?)
 }
 
@@ -50,10 +52,11 @@ pub struct Joined {
 #[derive(Debug)]
 pub struct Newcomer {
     root: PathBuf,
-    name: String,
-    invitation: Invitation,
     key: SigningKey,
-    id: DeviceId,
+    inviter: Contact,
+    request: JoinRequest,
+    check_words: String,
+    admission: Admission,
 }
 
 impl Newcomer {
@@ -62,31 +65,75 @@ impl Newcomer {
     /// # Errors
     /// If there is a ledger already, the name is invalid, or the file system fails.
     pub fn prepare(root: &Path, invitation: &Invitation, name: &str) -> Result<Self, NodeError> {
-        check_name("device's name", name)?;
-        refuse_existing(root)?;
-        let key = if identity::exists(root) {
-            identity::load(root)?
-        } else {
-            identity::create(root)?
-        };
+        let key = own_key(root, name)?;
+        let id = device_id(&key.verifying_key());
         Ok(Self {
             root: root.to_owned(),
-            name: name.to_owned(),
-            invitation: invitation.clone(),
-            id: device_id(&key.verifying_key()),
             key,
+            inviter: invitation.contact(),
+            request: JoinRequest {
+                protocol: Protocol::OWN,
+                invitation: invitation.id(),
+                proof: invitation.proof(id, name),
+                name: name.to_owned(),
+            },
+            check_words: invitation.check_words(id),
+            admission: invitation.admission,
         })
+    }
+
+    /// The same without the text of an invitation: it agrees on check words with a device that invites others nearby.
+    /// Only these words show that it is the right device, so use [`Newcomer::join_when`].
+    ///
+    /// # Errors
+    /// As [`Newcomer::prepare`], or the device does not invite any more.
+    pub async fn meet(root: &Path, inviter: Contact, name: &str) -> Result<Self, NodeError> {
+        let key = own_key(root, name)?;
+        let ends = Ends {
+            inviter: inviter.device,
+            newcomer: device_id(&key.verifying_key()),
+        };
+        let nonce = kinfolio_environment::random();
+        let tls = Identity::new(&key)?;
+        let met = kinfolio_transport::meet(
+            &tls,
+            inviter.device,
+            &inviter.addresses,
+            ends.commitment(&nonce),
+        );
+        let meeting = met.await.map_err(|error| match error {
+            JoinError::Refused(_) => NodeError::NotInviting,
+            error => error.into(),
+        })?;
+        Ok(Self {
+            root: root.to_owned(),
+            key,
+            inviter,
+            request: JoinRequest {
+                protocol: Protocol::OWN,
+                invitation: meeting.invitation,
+                proof: nonce,
+                name: name.to_owned(),
+            },
+            check_words: ends.check_words(&nonce, &meeting.nonce),
+            admission: Admission::Confirmed,
+        })
+    }
+
+    /// The inviting device.
+    pub fn inviter(&self) -> &Contact {
+        &self.inviter
     }
 
     /// The check words. The inviting device shows them as soon as this one has asked it.
     pub fn check_words(&self) -> String {
-        self.invitation.check_words(self.id)
+        self.check_words.clone()
     }
 
     /// Whether a user of the inviting device must confirm the check words before this device may
     /// join.
     pub fn is_confirmed(&self) -> bool {
-        self.invitation.admission == Admission::Confirmed
+        self.admission == Admission::Confirmed
     }
 
     /// Asks the inviting device, which must be within reach, until it accepts or refuses this
@@ -95,27 +142,29 @@ impl Newcomer {
     /// # Errors
     /// If the file system fails, or the household refuses this device.
     pub async fn join(&self) -> Result<Joined, NodeError> {
+        self.join_when(std::future::ready(())).await
+    }
+
+    /// The same, but nothing of the household is saved before a user here has `confirmed` the check words, too.
+    ///
+    /// # Errors
+    /// As [`Newcomer::join`].
+    pub async fn join_when(
+        &self,
+        confirmed: impl Future<Output = ()>,
+    ) -> Result<Joined, NodeError> {
         let tls = Identity::new(&self.key)?;
+        let Contact { device, addresses } = &self.inviter;
         let welcome = loop {
-            let inviter = self.invitation.inviter;
-            let addresses = &self.invitation.addresses;
-            match kinfolio_transport::join(&tls, inviter, addresses, self.request()).await {
+            match kinfolio_transport::join(&tls, *device, addresses, self.request.clone()).await {
                 // The inviting device waits before it gives this answer, and stops giving it once
                 // the invitation has expired.
                 Err(JoinError::Refused(JoinRefused::Held(_))) => {}
                 answer => break answer?,
             }
         };
+        confirmed.await;
         self.settle(welcome)
-    }
-
-    fn request(&self) -> JoinRequest {
-        JoinRequest {
-            protocol: Protocol::OWN,
-            invitation: self.invitation.id(),
-            proof: self.invitation.proof(self.id, &self.name),
-            name: self.name.clone(),
-        }
     }
 
     /// Saves the data that a new member receives, the ledger last.
@@ -134,8 +183,9 @@ impl Newcomer {
         if recovery.earlier(state.recovery_key()).is_none() {
             return Err(NodeError::OtherRecoveryKey { household });
         }
-        let inviter = members.member(self.invitation.inviter);
-        let (Some(inviter), Some(_)) = (inviter, members.member(self.id)) else {
+        let inviter = members.member(self.inviter.device);
+        let own = members.member(device_id(&self.key.verifying_key()));
+        let (Some(inviter), Some(_)) = (inviter, own) else {
             return Err(NodeError::Stranger { household });
         };
         identity::save_founding(root, &founding)?;
@@ -155,5 +205,16 @@ impl Newcomer {
             compared: self.is_confirmed(),
             votes,
         })
+    }
+}
+
+/// The key of a new device in `root`. That of an earlier attempt is kept.
+fn own_key(root: &Path, name: &str) -> Result<SigningKey, NodeError> {
+    check_name("device's name", name)?;
+    refuse_existing(root)?;
+    if identity::exists(root) {
+        identity::load(root)
+    } else {
+        identity::create(root)
     }
 }

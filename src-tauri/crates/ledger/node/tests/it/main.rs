@@ -17,6 +17,7 @@ mod cluster;
 mod healing;
 mod hostile;
 mod household;
+mod nearby;
 mod pairing;
 mod recovery;
 mod removal;

@@ -9,7 +9,7 @@ use kinfolio_chain::{Configuration, DeviceId, InvitationId, RecoveryKey};
 use super::versions::protocol;
 use super::{DecodeError, block, bytes, check_len, id};
 use crate::contact::{ADDRESSES_MAX, Contact};
-use crate::pairing::{JoinRequest, Welcome};
+use crate::pairing::{Commitment, Inviter, JoinRequest, Meeting, Welcome};
 use crate::proto;
 
 /// Maximum length of the text of an address in bytes: a DNS name with its port.
@@ -67,6 +67,31 @@ pub(crate) fn request(request: proto::JoinRequest) -> Result<JoinRequest, Decode
         invitation: InvitationId(id("the invitation", &request.invitation)?),
         proof: id("the proof", &request.proof)?,
         name: request.name,
+    })
+}
+
+pub(crate) fn inviter(reply: proto::LookReply) -> Result<Inviter, DecodeError> {
+    let proto::LookReply { household, name } = reply;
+    check_len("the household's name", household.len(), NAME_BYTES_MAX)?;
+    check_len("the name", name.len(), NAME_BYTES_MAX)?;
+    Ok(Inviter { household, name })
+}
+
+pub(crate) fn commitment(request: &proto::MeetRequest) -> Result<Commitment, DecodeError> {
+    id("the commitment", &request.commitment)
+}
+
+pub(crate) fn meeting_to_wire(meeting: &Meeting) -> proto::MeetReply {
+    proto::MeetReply {
+        invitation: bytes(&meeting.invitation.0),
+        nonce: bytes(&meeting.nonce),
+    }
+}
+
+pub(crate) fn meeting(reply: &proto::MeetReply) -> Result<Meeting, DecodeError> {
+    Ok(Meeting {
+        invitation: InvitationId(id("the invitation", &reply.invitation)?),
+        nonce: id("the nonce", &reply.nonce)?,
     })
 }
 

@@ -81,6 +81,7 @@ impl LibraryError {
             Self::Submit(SubmitError::Removed { .. }) => Code::Conflict("device_removed"),
             Self::Submit(SubmitError::Superseded) => Code::Conflict("device_superseded"),
             Self::Node(NodeError::NoInvitation { .. }) => Code::NotFound("invitation_unknown"),
+            Self::Node(NodeError::NotInviting) => Code::NotFound("nearby_gone"),
             Self::Node(NodeError::InvitationUsed { .. }) => Code::Conflict("invitation_used"),
             Self::Node(NodeError::NoJoinRequest { .. }) => Code::Conflict("nobody_asks"),
             Self::Node(NodeError::OtherCheckWords { .. }) => Code::Conflict("other_check_words"),

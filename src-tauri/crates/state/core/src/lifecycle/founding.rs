@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use kinfolio_common::files;
 use kinfolio_common::platform;
 use kinfolio_node::{
-    Founder, IDENTITY_FOLDER, Invitation, JoinError, JoinRefused, Joined, Newcomer, NodeError,
-    is_legible,
+    Contact, Founder, IDENTITY_FOLDER, Invitation, JoinError, JoinRefused, Joined, Newcomer,
+    NodeError, is_legible,
 };
 use kinfolio_stores::OriginalStore;
 
@@ -63,10 +63,14 @@ pub fn found(root: &Path, founding: &Founding) -> Result<()> {
 /// A folder that becomes the library of another device. It stays locked in the meantime.
 #[derive(Debug)]
 pub struct Joining {
-    layout: Layout,
-    invitation: Invitation,
-    device: String,
+    folder: Reserved,
     newcomer: Newcomer,
+}
+
+#[derive(Debug)]
+struct Reserved {
+    layout: Layout,
+    device: String,
     /// Whether the folder existed before. If joining fails, it is left as it was.
     was_there: bool,
     had_key: bool,
@@ -81,30 +85,25 @@ impl Joining {
     /// # Errors
     /// Same as [`found`].
     pub fn begin(root: &Path, invitation: &Invitation, device: &str) -> Result<Self> {
-        check_name("a device", device)?;
-        let layout = Layout::new(root);
-        let joining = layout.joining();
-        let was_there = root.exists();
-        let had_key = root.join(IDENTITY_FOLDER).exists();
-        let lock = if is_joining(&layout) {
-            reset_unfinished(&layout, &[joining.clone(), root.join(IDENTITY_FOLDER)])?
-        } else {
-            prepare(&layout, &[IDENTITY_FOLDER])?
-        };
-        write_durably(&joining, b"")?;
-        let newcomer = Newcomer::prepare(root, invitation, device);
-        Ok(Self {
-            newcomer: newcomer.map_err(|error| node_error(root, error))?,
-            layout,
-            invitation: invitation.clone(),
-            device: device.to_owned(),
-            was_there,
-            had_key,
-            _lock: lock,
-        })
+        let folder = Reserved::new(root, device)?;
+        let newcomer =
+            Newcomer::prepare(root, invitation, device).map_err(|error| node_error(root, error))?;
+        Ok(Self { folder, newcomer })
     }
 
-    /// The check words, known before any request is sent. The inviting device shows the same ones.
+    /// The same with a device that invites others nearby.
+    ///
+    /// # Errors
+    /// Same as [`found`], or that device does not invite any more.
+    pub async fn meet(root: &Path, inviter: Contact, device: &str) -> Result<Self> {
+        let folder = Reserved::new(root, device)?;
+        match Newcomer::meet(root, inviter, device).await {
+            Ok(newcomer) => Ok(Self { folder, newcomer }),
+            Err(error) => folder.leave().and(Err(node_error(root, error))),
+        }
+    }
+
+    /// The check words, known before the request to join is sent. The inviting device shows the same ones.
     pub fn newcomer(&self) -> &Newcomer {
         &self.newcomer
     }
@@ -116,29 +115,64 @@ impl Joining {
     /// # Errors
     /// The household rejects this device, or the disk cannot be written.
     pub async fn finish(self, stopped: impl Future<Output = ()>) -> Result<Option<Joined>> {
-        let layout = &self.layout;
+        self.finish_when(std::future::ready(()), stopped).await
+    }
+
+    /// The same, but it also waits until a user here has `confirmed` the check words.
+    ///
+    /// # Errors
+    /// Same as [`Joining::finish`].
+    pub async fn finish_when(
+        self,
+        confirmed: impl Future<Output = ()>,
+        stopped: impl Future<Output = ()>,
+    ) -> Result<Option<Joined>> {
+        let layout = &self.folder.layout;
         let joined = tokio::select! {
-            joined = self.newcomer.join() => joined,
+            joined = self.newcomer.join_when(confirmed) => joined,
             () = stopped => {
-                self.leave()?;
+                self.folder.leave()?;
                 return Ok(None);
             }
         };
         if let Err(NodeError::Join(error)) = &joined
             && is_final(error)
         {
-            self.leave()?;
+            self.folder.leave()?;
         }
         let joined = joined.map_err(|error| node_error(layout.root(), error))?;
         create_folders(layout)?;
-        if let Err(error) = checkpoint::fetch(layout, &self.invitation).await {
+        if let Err(error) = checkpoint::fetch(layout, self.newcomer.inviter()).await {
             tracing::warn!(%error, "the household's photos will appear once the whole ledger is downloaded");
         }
-        let text = DeviceSettings::template(&joined.household, &self.device);
+        let text = DeviceSettings::template(&joined.household, &self.folder.device);
         let mark = layout.joining();
         write_durably(&mark, text.as_bytes())?;
         make_library(layout, &mark)?;
         Ok(Some(joined))
+    }
+}
+
+impl Reserved {
+    fn new(root: &Path, device: &str) -> Result<Self> {
+        check_name("a device", device)?;
+        let layout = Layout::new(root);
+        let joining = layout.joining();
+        let was_there = root.exists();
+        let had_key = root.join(IDENTITY_FOLDER).exists();
+        let lock = if is_joining(&layout) {
+            reset_unfinished(&layout, &[joining.clone(), root.join(IDENTITY_FOLDER)])?
+        } else {
+            prepare(&layout, &[IDENTITY_FOLDER])?
+        };
+        write_durably(&joining, b"")?;
+        Ok(Self {
+            layout,
+            device: device.to_owned(),
+            was_there,
+            had_key,
+            _lock: lock,
+        })
     }
 
     /// Leaves the folder as it was, unless it already had a key: that key may belong to a member.

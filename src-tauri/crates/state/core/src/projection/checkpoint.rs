@@ -19,7 +19,7 @@ use kinfolio_catalog::{Catalog, CheckpointReceiver};
 use kinfolio_common::files;
 use kinfolio_environment::activity::idle;
 use kinfolio_environment::threads;
-use kinfolio_node::{Invitation, save_shown_height};
+use kinfolio_node::{Contact, save_shown_height};
 use tokio::sync::mpsc;
 
 use crate::Core;
@@ -61,10 +61,10 @@ pub fn proving(core: &Core) -> Option<CheckpointVerification> {
 ///
 /// # Errors
 /// The device sends none, or the data is not valid. No catalogue is left behind.
-pub(crate) async fn fetch(layout: &Layout, invitation: &Invitation) -> Result<()> {
+pub(crate) async fn fetch(layout: &Layout, inviter: &Contact) -> Result<()> {
     let root = layout.root().to_path_buf();
     let failed = |error| node_error(layout.root(), error);
-    let mut pieces = kinfolio_node::checkpoint(&root, invitation)
+    let mut pieces = kinfolio_node::checkpoint(&root, inviter)
         .await
         .map_err(failed)?;
     let height = receive(&layout.catalog(), &mut pieces).await?;
