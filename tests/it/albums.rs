@@ -129,3 +129,70 @@ fn a_smart_album_gains_the_photos_that_its_search_finds() {
     set(&client, "Trip", &json!({ "search": null }));
     assert_eq!(letters(&client, "Trip"), "a");
 }
+
+#[test]
+fn an_album_tells_its_period_and_gets_a_cover_that_is_not_black_blurred_or_a_screenshot() {
+    let home = Household::found();
+    let node = home.serve();
+    let client = node.client();
+    let add = |name: &str, level: fn(u32, u32) -> u8, values: Value| {
+        let mut png = std::io::Cursor::new(Vec::new());
+        let picture = image::GrayImage::from_fn(480, 360, |x, y| image::Luma([level(x, y)]));
+        picture.write_to(&mut png, image::ImageFormat::Png).unwrap();
+        let id = upload(&client, name, png.get_ref());
+        for values in [values, json!({ "add_albums": ["Trip"] })] {
+            assert_eq!(change(&client, &id, &values).status, 200);
+        }
+    };
+    let marked = |taken_at: &str| json!({ "taken_at": taken_at, "favorite": true });
+    add("black.png", |x, _| (x % 40) as u8, marked("1998"));
+    add(
+        "blurred.png",
+        |x, _| (x.abs_diff(240)) as u8,
+        marked("2019-07-14T10:00:00"),
+    );
+    add(
+        "Screenshot 1.png",
+        |_, y| if y % 40 < 20 { 250 } else { 0 },
+        marked("2019-07-20T10:00:00"),
+    );
+    let overview = || client.get("/api/v1/albums/Trip/overview").is(200).json();
+    assert_eq!(
+        overview(),
+        json!({ "count": 3, "first": "1998", "last": "2019-07-20" })
+    );
+
+    let squares = |x: u32, y: u32| {
+        if (x / 30 + y / 30).is_multiple_of(2) {
+            220
+        } else {
+            30
+        }
+    };
+    add("clear.png", squares, json!({ "position": [43.5, 11.25] }));
+    add(
+        "hidden.png",
+        |x, _| if x % 40 < 20 { 250 } else { 0 },
+        json!({ "taken_at": "2024", "position": [1.0, 2.0] }),
+    );
+    let found = client.get("/api/v1/search?q=hidden.png").json();
+    home.run([
+        "edit",
+        found["photos"][0]["id"].as_str().unwrap(),
+        "--hide",
+        "on",
+    ])
+    .succeeded();
+    house::settle();
+    let overview = overview();
+    assert_eq!(overview["cover"]["name"], "clear.png");
+    assert_eq!(overview["bbox"], json!([43.5, 11.25, 43.5, 11.25]));
+    let listed = &client.get("/api/v1/albums?periods=true").json()["albums"][0];
+    for told in [&overview, listed] {
+        assert_eq!(
+            json!([told["first"], told["last"]]),
+            json!(["1998", "2019-07-20"])
+        );
+    }
+    assert!(client.get("/api/v1/albums").json()["albums"][0]["first"].is_null());
+}

@@ -63,6 +63,7 @@ mod output;
 mod outsiders;
 mod packaging;
 mod peers;
+mod permissions;
 mod phones;
 mod platforms;
 mod proof;

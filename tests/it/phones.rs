@@ -218,6 +218,36 @@ fn sessions_that_come_from_a_family_phone_count_as_that_phone() {
 }
 
 #[test]
+fn the_history_names_the_phone_that_made_a_change() {
+    let home = Household::found();
+    let node = home.serve();
+    let client = node.client();
+    let id = crate::adjustments::upload(&client, "a.txt", b"a");
+    home.run(["phones", "on"]).succeeded();
+    let connected = home.json(["phones", "add", "Kitchen", "--family"]);
+    let phone = Client::new(node.api(), connected["token"].as_str());
+    for (caller, rating) in [(&phone, 3), (&client, 4)] {
+        assert_eq!(
+            crate::adjustments::change(caller, &id, &json!({ "rating": rating })).status,
+            200
+        );
+    }
+    let phones = || {
+        let history = client.get(&format!("/api/v1/photos/{id}/history")).json();
+        json!(Vec::from_iter(
+            history["entries"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .map(|entry| &entry["phone"])
+        ))
+    };
+    assert_eq!(phones(), json!([null, "Kitchen", null]));
+    let _ = client.ask("DELETE", "/api/v1/tokens/Kitchen", &[], b"");
+    assert_eq!(phones(), json!([null, "", null]));
+}
+
+#[test]
 fn revoking_a_family_phone_names_the_links_that_it_may_have_made() {
     let home = Household::found();
     let node = home.serve();

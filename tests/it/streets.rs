@@ -1,5 +1,7 @@
 //! Street maps. The sample is made up; `scripts/sample-streets.py` writes it.
 
+mod server;
+
 use std::fs;
 
 use harness::library::Household;

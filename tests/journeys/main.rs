@@ -6,12 +6,14 @@
 mod access;
 mod alone;
 mod backup;
+mod callers;
 mod checking;
 mod clock;
 mod describing;
 mod editing;
 mod family_phone;
 mod first_day;
+mod first_screen;
 mod hiding;
 mod household;
 mod in_place;

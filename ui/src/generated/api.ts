@@ -56,6 +56,23 @@ export interface paths {
         patch: operations["rename_albums"];
         trace?: never;
     };
+    "/api/v1/albums/{name}/overview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns the period, the area and a cover of an album */
+        get: operations["album_overview"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/albums/{name}/photos": {
         parameters: {
             query?: never;
@@ -2100,6 +2117,47 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/street-server": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Describes the map server of this device */
+        get: operations["street_server"];
+        /**
+         * Agrees to use a map server, or ends that
+         * @description A change deletes the tiles that were fetched.
+         */
+        put: operations["change_street_server"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/street-server/{zoom}/{x}/{y}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns a tile of the map server
+         * @description A tile that was fetched before also works offline.
+         */
+        get: operations["served_tile"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/streets": {
         parameters: {
             query?: never;
@@ -2734,55 +2792,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/v1/albums/{name}/overview": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get: operations["album_overview"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/v1/street-server": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get: operations["street_server"];
-        put: operations["change_street_server"];
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/v1/street-server/{zoom}/{x}/{y}": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** Returns a tile of a street map */
-        get: operations["served_tile"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
@@ -2874,8 +2883,12 @@ export interface components {
             count: number;
             /** @description The photo that people chose as its cover. */
             cover?: components["schemas"]["PhotoCard"];
+            /** @description With `periods=true`: the day, month or year of the earliest photo that was added to it and has a date. */
+            first?: string;
             /** @description The folder that it is listed in. */
             folder?: string;
+            /** @description The same of the latest one. */
+            last?: string;
             /** @description The name. */
             name: string;
             /** @description The order of its photos. */
@@ -2886,10 +2899,6 @@ export interface components {
             search?: string;
             /** @description Whether it has a link that has not expired. */
             shared: boolean;
-            /** @description With `periods=true`: the earliest or latest capture time of the photos that were added, as exactly as it is known. */
-            first?: string;
-            /** @description With `periods=true`: the earliest or latest capture time of the photos that were added, as exactly as it is known. */
-            last?: string;
         };
         /** @description A change of an album's settings. Absent fields stay unchanged, and `null` removes a value. */
         AlbumChange: {
@@ -2910,6 +2919,19 @@ export interface components {
              * @default null
              */
             search?: string | null;
+        };
+        /** @description An album at a glance. */
+        AlbumOverview: {
+            /** @description `[south, west, north, east]` of up to 200 of its photos, in degrees. */
+            bbox?: number[];
+            /** @description Number of its photos. Files that belong together count as one. */
+            count: number;
+            /** @description The cover that people chose, or else a photo that is not dark, blurred or a screenshot. */
+            cover?: components["schemas"]["PhotoCard"];
+            /** @description The day, month or year of its earliest photo with a date. */
+            first?: string;
+            /** @description The same of the latest one. */
+            last?: string;
         };
         /** @description The household's albums. */
         Albums: {
@@ -3910,6 +3932,8 @@ export interface components {
              */
             height?: number | null;
             label?: null | components["schemas"]["MovedBody"];
+            /** @description The name of the phone on which it was made; empty if that phone has been removed since. */
+            phone?: string;
             /** @description Whether it is in the chain. */
             state: components["schemas"]["State"];
             /** @description With `undone`: the edit that was undone, except for parts that had changed since. */
@@ -3918,8 +3942,6 @@ export interface components {
             unseen: components["schemas"]["WrittenBody"][];
             /** @description `added`, `added_again`, `changed`, `file_changed`, `relabelled`, `reread`, `undone` or `purged`. */
             what: string;
-            /** @description The name of the phone on which it was made. */
-            phone?: string;
         };
         /** @description The household's settings, the same on all devices. */
         HouseholdBody: {
@@ -4232,12 +4254,16 @@ export interface components {
              */
             for_minutes?: number | null;
             /**
+             * @description Whether devices in this network can find this one and ask to join without the text of the invitation, three
+             *     times at most. Such a device always waits until a user here has compared the check words.
+             * @default false
+             */
+            nearby?: boolean;
+            /**
              * @description Whether the new device joins without a vote.
              * @default false
              */
             observer?: boolean;
-            /** @description Whether PCs in the same network can find this one, and ask to join without the text of the invitation. */
-            nearby?: boolean;
         };
         /** @description An invitation that this device created, without its secret. */
         InvitationListed: {
@@ -4253,12 +4279,12 @@ export interface components {
             id: string;
             /** @description The name of that device. */
             name?: string | null;
+            /** @description Whether devices in this network can still ask for it. */
+            nearby?: boolean;
             /** @description The role of the new device. */
             role: string;
             /** @description Its state. */
             state: components["schemas"]["InvitationState"];
-            /** @description Whether PCs nearby can still ask. */
-            nearby?: boolean;
         };
         /** @description An invitation for one device. */
         InvitationMade: {
@@ -5795,12 +5821,12 @@ export interface components {
         SessionState: {
             /** @description Whether the household has a password. */
             has_password: boolean;
+            /** @description Each request that the caller may send, such as `POST /api/v1/edits`. A few ask a browser for the token. */
+            may: string[];
             /** @description What the caller may do. */
             scope: components["schemas"]["ScopeBody"];
             /** @description Whether the caller is a signed-in browser, which can sign out. */
             signed_in: boolean;
-            /** @description Each request that the caller may send, such as `POST /api/v1/edits`. */
-            may: string[];
         };
         /** @description The value to choose. */
         SettingChoice: {
@@ -5947,6 +5973,32 @@ export interface components {
         StreetMaps: {
             /** @description By name. */
             maps: components["schemas"]["StreetMapBody"][];
+        };
+        /** @description The server from which this device fetches streets. */
+        StreetServer: {
+            /** @description The address of its `TileJSON`. */
+            address: string;
+            /** @description Whether an admin has agreed. No request is sent to it before. */
+            agreed: boolean;
+            /** @description Whose data it has, as plain text. Show it with the map. */
+            attribution: string;
+            /**
+             * Format: int64
+             * @description The size of the tiles that this device keeps.
+             */
+            cached_bytes: number;
+            /**
+             * Format: int32
+             * @description The highest zoom of its tiles.
+             */
+            max_zoom: number;
+        };
+        /** @description Whether to use a map server, and which. */
+        StreetServerChange: {
+            /** @description The address of its `TileJSON`; without one, that of `OpenFreeMap`. */
+            address?: string | null;
+            /** @description Whether it may be asked. It then learns which areas are looked at. */
+            agreed: boolean;
         };
         /** @description A search suggestion. */
         SuggestionBody: {
@@ -6475,29 +6527,6 @@ export interface components {
             /** @description The value, as in a change. */
             value: Record<string, never>;
         };
-        AlbumOverview: {
-            count: number;
-            /** @description The earliest capture time. */
-            first?: string;
-            /** @description The latest one. */
-            last?: string;
-            cover?: components["schemas"]["PhotoCard"];
-            /** @description `[south, west, north, east]` of its photos. */
-            bbox?: number[];
-        };
-        StreetServer: {
-            agreed: boolean;
-            /** @description Its TileJSON. */
-            address: string;
-            /** @description Plain text. */
-            attribution: string;
-            max_zoom: number;
-            cached_bytes: number;
-        };
-        StreetServerChange: {
-            agreed: boolean;
-            address?: string | null;
-        };
     };
     responses: {
         /** @description What went wrong */
@@ -6547,6 +6576,7 @@ export type AdminToken = components['schemas']['AdminToken'];
 export type Age = components['schemas']['Age'];
 export type AlbumBody = components['schemas']['AlbumBody'];
 export type AlbumChange = components['schemas']['AlbumChange'];
+export type AlbumOverview = components['schemas']['AlbumOverview'];
 export type Albums = components['schemas']['Albums'];
 export type AlikeBody = components['schemas']['AlikeBody'];
 export type AlternativeBody = components['schemas']['AlternativeBody'];
@@ -6759,6 +6789,8 @@ export type SourceFolders = components['schemas']['SourceFolders'];
 export type State = components['schemas']['State'];
 export type StreetMapBody = components['schemas']['StreetMapBody'];
 export type StreetMaps = components['schemas']['StreetMaps'];
+export type StreetServer = components['schemas']['StreetServer'];
+export type StreetServerChange = components['schemas']['StreetServerChange'];
 export type SuggestionBody = components['schemas']['SuggestionBody'];
 export type Suggestions = components['schemas']['Suggestions'];
 export type Tags = components['schemas']['Tags'];
@@ -6803,9 +6835,6 @@ export type WebhookBody = components['schemas']['WebhookBody'];
 export type WebhookCreated = components['schemas']['WebhookCreated'];
 export type Webhooks = components['schemas']['Webhooks'];
 export type WrittenBody = components['schemas']['WrittenBody'];
-export type AlbumOverview = components['schemas']['AlbumOverview'];
-export type StreetServer = components['schemas']['StreetServer'];
-export type StreetServerChange = components['schemas']['StreetServerChange'];
 export type ResponseProblem = components['responses']['Problem'];
 export type $defs = Record<string, never>;
 export interface operations {
@@ -6841,6 +6870,7 @@ export interface operations {
             query?: {
                 /** @description `true`: files that belong together count as one, such as a Live Photo and its video, or a RAW file and its JPEG. */
                 group?: boolean;
+                /** @description `true`: each album has `first` and `last`. */
                 periods?: boolean;
             };
             header?: never;
@@ -6996,6 +7026,38 @@ export interface operations {
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
             507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    album_overview: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description percent-encoded, `/` as `%2F`
+                 * @example Holidays
+                 */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AlbumOverview"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -11876,6 +11938,121 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    street_server: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StreetServer"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    change_street_server: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "agreed": false
+                 *     }
+                 */
+                "application/json": components["schemas"]["StreetServerChange"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StreetServer"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    served_tile: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description As in web maps
+                 * @example 6
+                 */
+                zoom: number;
+                /**
+                 * @description From the west
+                 * @example 22
+                 */
+                x: number;
+                /**
+                 * @description From the north
+                 * @example 22
+                 */
+                y: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/vnd.mapbox-vector-tile": string;
+                };
+            };
+            /** @description The map has no tile there */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
     street_maps: {
         parameters: {
             query?: never;
@@ -13492,118 +13669,6 @@ export interface operations {
                     "application/json": components["schemas"]["Health"];
                 };
             };
-            503: components["responses"]["Problem"];
-            default: components["responses"]["Problem"];
-        };
-    };
-    album_overview: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                name: string;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["AlbumOverview"];
-                };
-            };
-        };
-    };
-    street_server: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["StreetServer"];
-                };
-            };
-        };
-    };
-    change_street_server: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["StreetServerChange"];
-            };
-        };
-        responses: {
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["StreetServer"];
-                };
-            };
-        };
-    };
-    served_tile: {
-        parameters: {
-            query?: never;
-            header?: never;
-            path: {
-                /**
-                 * @description As in web maps
-                 * @example 6
-                 */
-                zoom: number;
-                /**
-                 * @description From the west
-                 * @example 22
-                 */
-                x: number;
-                /**
-                 * @description From the north
-                 * @example 22
-                 */
-                y: number;
-            };
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/vnd.mapbox-vector-tile": string;
-                };
-            };
-            /** @description The map has no tile there */
-            204: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            400: components["responses"]["Problem"];
-            401: components["responses"]["Problem"];
-            403: components["responses"]["Problem"];
-            404: components["responses"]["Problem"];
-            500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };

@@ -44,7 +44,7 @@
   }
 
   function who(item: HistoryItem): string {
-    const device = item.phone ?? deviceName(item);
+    const device = item.phone === '' ? t('history.removedPhone') : (item.phone ?? deviceName(item));
     const told = item.at ?? item.decided_at;
     if (!told) return device;
     const time = texts.moment(told, { dateStyle: 'medium', timeStyle: 'short' });

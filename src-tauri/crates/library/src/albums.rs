@@ -1,6 +1,7 @@
 //! Albums as people arrange them: their photos in order, and their settings. [`labels`](crate::labels) creates, renames
 //! and removes albums.
 
+mod overview;
 mod waiting;
 
 use std::collections::{BTreeMap, HashMap, HashSet};
@@ -25,6 +26,7 @@ use crate::household::change_settings;
 use crate::messages::SMART_ALBUM_ABOUT_HOME;
 
 pub use kinfolio_catalog::album::{Album, AlbumOrder, AlbumSetting};
+pub use overview::{Overview, overview};
 
 /// The photos of this many albums are kept in memory.
 const CACHED_MAX: usize = 8;

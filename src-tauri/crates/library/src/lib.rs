@@ -86,6 +86,8 @@ pub use kinfolio_vision as vision;
 pub struct Library {
     inner: Arc<Inner>,
     shows_hidden: bool,
+    /// The phone whose request this handle serves.
+    phone: Option<catalog::SenderId>,
 }
 
 /// The features whose answers depend on whether the caller may see hidden photos. The others always work on all photos.
@@ -107,6 +109,7 @@ struct Inner {
     albums: albums::Cache,
     conversions: videos::Conversions,
     phones: phones::State,
+    map_server: streets::server::State,
     network: parking_lot::Mutex<household::network::NetworkSettings>,
     redo: Mutex<undo::RedoStack>,
     /// Held while a device is removed, or an interrupted removal is finished.
@@ -128,6 +131,15 @@ impl Library {
     pub fn with_hidden(&self) -> Self {
         Self {
             shows_hidden: true,
+            ..self.clone()
+        }
+    }
+
+    /// The same library, whose changes are recorded as those of `grant`, if that is a phone's.
+    #[must_use]
+    pub fn acting_for(&self, grant: access::Grant) -> Self {
+        Self {
+            phone: grant.scope.is_phone().then(|| phones::id_of(grant)),
             ..self.clone()
         }
     }

@@ -188,12 +188,14 @@ impl Opened {
             conversions: Default::default(),
             phones: Default::default(),
             network: self.network.into(),
+            map_server: Default::default(),
             redo: Default::default(),
             removing: Default::default(),
         });
         let library = Library {
             inner,
             shows_hidden: true,
+            phone: None,
         };
         worker::start(&library, videos::Converting::default());
         worker::start(&library, crate::purge::postponed::ReleasingPurges);

@@ -78,13 +78,9 @@ impl Sender {
     /// # Errors
     /// Phones are not allowed.
     pub fn of(library: &Library, grant: Grant) -> Result<Self, PhoneError> {
-        let id = match grant.credential {
-            Credential::Token(hash) => sender_id(&hash),
-            Credential::AdminToken | Credential::Password(_) => SenderId([0; 8]),
-        };
         are_allowed(library.core())
             .then_some(Self {
-                id,
+                id: id_of(grant),
                 scope: grant.scope,
             })
             .ok_or(PhoneError::Off)
@@ -105,15 +101,21 @@ impl Sender {
 
     /// The name of its token, or of the household for the admin.
     pub fn name(self, library: &Library) -> String {
-        let token = tokens::list(library.access())
-            .unwrap_or_default()
-            .into_iter()
-            .find(|one| sender_id(&one.hash) == self.id);
-        token.map_or_else(
-            || library.core().node().status().household,
-            |listed| listed.token.name,
-        )
+        name(library, self.id).unwrap_or_else(|| library.core().node().status().household)
     }
+}
+
+pub(crate) fn id_of(grant: Grant) -> SenderId {
+    match grant.credential {
+        Credential::Token(hash) => sender_id(&hash),
+        Credential::AdminToken | Credential::Password(_) => SenderId([0; 8]),
+    }
+}
+
+/// The name of a phone; `None` once it is removed.
+pub fn name(library: &Library, id: SenderId) -> Option<String> {
+    let mut all = tokens::list(library.access()).ok()?.into_iter();
+    Some(all.find(|one| sender_id(&one.hash) == id)?.token.name)
 }
 
 fn sender_id(hash: &TokenHash) -> SenderId {

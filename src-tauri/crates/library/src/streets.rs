@@ -1,6 +1,10 @@
-//! Street maps: `.pmtiles` files of regions that people add on this device. They are not in the ledger or the backup.
+//! Street maps: `.pmtiles` files of regions that people add on this device, and the tiles of a map [`server`]. They are
+//! not in the ledger or the backup.
 
 mod pmtiles;
+pub mod server;
+mod tile_cache;
+mod tile_source;
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
@@ -54,6 +58,24 @@ pub enum StreetsError {
         /// The reason.
         why: ArchiveError,
     },
+    /// The address of a map server is not valid.
+    #[error(
+        "the address of a map server must be a URL with http or https, without a password: give that of its TileJSON"
+    )]
+    Address,
+    /// Nobody has agreed to use the map server.
+    #[error("an admin must agree before the map server is asked: choose Show streets on the map")]
+    NotAgreed,
+    /// The map server does not answer.
+    #[error(
+        "the map server cannot be reached ({0}): places that were seen before still have streets"
+    )]
+    Unreachable(String),
+    /// Its answer is not valid.
+    #[error(
+        "the map server cannot be used, because {0}: try again later, or choose another in the settings"
+    )]
+    Unusable(String),
     /// The library failed.
     #[error(transparent)]
     Library(#[from] LibraryError),
@@ -65,6 +87,10 @@ impl StreetsError {
         match self {
             Self::Name | Self::Archive { .. } => Code::BadInput("bad_street_map"),
             Self::Unknown(_) => Code::NotFound("street_map_unknown"),
+            Self::Address => Code::BadInput("bad_street_server"),
+            Self::NotAgreed => Code::Conflict("streets_not_agreed"),
+            Self::Unreachable(_) => Code::Unreachable("street_server_unreachable"),
+            Self::Unusable(_) => Code::Unreachable("street_server_unusable"),
             Self::Library(error) => error.code(),
         }
     }

@@ -193,7 +193,6 @@ export const bucket: In<typeof english> = {
     'Ist ein Gerät so lange offline, warten Änderungen nicht mehr darauf. Sobald es zurück ist, zählt es wieder mit.',
   'settings.after': 'Nach {time}',
   'settings.after.days': { one: 'Nach {count} Tag', other: 'Nach {count} Tagen' },
-  'settings.after.days': { one: 'Nach {count} Tag', other: 'Nach {count} Tagen' },
   'settings.never': 'Nie',
   'settings.zone': 'Zeitzone zu Hause',
   'settings.zone.lead': 'Für Videos und Fotos, die ihre Zeit nur in UTC und ohne Ort angeben.',

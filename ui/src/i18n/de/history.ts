@@ -57,6 +57,7 @@ export const history: In<typeof english> = {
   'history.purged': 'Original auf allen Geräten gelöscht',
   'history.undone': 'Rückgängig gemacht: {what}',
   'history.undone.unknown': 'Eine frühere Änderung rückgängig gemacht',
+  'history.removedPhone': 'Ein entferntes Handy',
   'history.by': '{device}, {time}',
   'history.waits': '{device}, {time}, noch nicht bestätigt',
   'history.unseen': 'Ohne Kenntnis von {value}, was {device} gleichzeitig eingetragen hatte',

@@ -182,7 +182,6 @@ export const bucket = {
     'Changes stop waiting for a device that has been offline this long. It counts again once it is back.',
   'settings.after': 'After {time}',
   'settings.after.days': { one: 'After {count} day', other: 'After {count} days' },
-  'settings.after.days': { one: 'After {count} day', other: 'After {count} days' },
   'settings.never': 'Never',
   'settings.zone': 'Time zone at home',
   'settings.zone.lead': 'For videos and photos that state their time only in UTC, without a place.',

@@ -54,6 +54,7 @@ export const history = {
   'history.purged': 'Original deleted on all devices',
   'history.undone': 'Undone: {what}',
   'history.undone.unknown': 'Undid an earlier change',
+  'history.removedPhone': 'A phone that was removed',
   'history.by': '{device}, {time}',
   'history.waits': '{device}, {time}, not confirmed yet',
   'history.unseen': 'Made without knowing of {value}, which {device} had set at the same time',

@@ -1,7 +1,7 @@
 //! Files that few people want between their photos. Whatever somebody has worked on is no clutter, and neither is a
 //! received photo whose original is not in the library: it is often the only picture of that day.
 
-use kinfolio_catalog::Kind;
+use kinfolio_catalog::{Kind, PhotoFile};
 use kinfolio_core::services::Look;
 
 use crate::copies::{Compare, Originals};
@@ -54,6 +54,11 @@ pub(crate) fn propose(shots: &[&Shot], compare: Compare<'_>) -> Vec<Proposal> {
         .into_iter()
         .map(|(reason, steps)| Proposal::new(Card::Clutter, reason, "", steps))
         .collect()
+}
+
+/// Whether a file is a screenshot, a document or a tiny picture, as far as its record tells.
+pub fn is_clutter(photo: PhotoFile) -> bool {
+    reason(&Shot::new(photo, false)).is_some_and(|reason| reason != Reason::Forwarded)
 }
 
 fn reason(shot: &Shot) -> Option<Reason> {

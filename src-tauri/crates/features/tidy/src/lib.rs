@@ -39,6 +39,7 @@ use kinfolio_pixels::preview::is_scaled_copy;
 use kinfolio_stores::PreviewSize;
 use parking_lot::Mutex;
 
+pub use clutter::is_clutter;
 pub use folders::Folder;
 pub use proposal::{Card, Proposal, Reason, Step, version};
 use shot::Shot;

@@ -191,6 +191,8 @@ pub struct SessionState {
     pub signed_in: bool,
     /// Whether the household has a password.
     pub has_password: bool,
+    /// Each request that the caller may send, such as `POST /api/v1/edits`. A few ask a browser for the token.
+    pub may: Vec<String>,
 }
 
 /// What a sign-in code is for.

@@ -1,7 +1,9 @@
 //! Albums with their settings.
 
-use kinfolio_library::albums::{self, AlbumOrder, AlbumSetting, Listed};
-use kinfolio_library::catalog::FileHash;
+use std::ops::RangeInclusive;
+
+use kinfolio_library::albums::{self, AlbumOrder, AlbumSetting, Listed, Overview};
+use kinfolio_library::catalog::{FileHash, WallTime};
 use serde::{Deserialize, Serialize};
 
 use super::change::present;
@@ -41,6 +43,68 @@ pub struct AlbumBody {
     pub search: Option<String>,
     /// Whether it has a link that has not expired.
     pub shared: bool,
+    /// With `periods=true`: the day, month or year of the earliest photo that was added to it and has a date.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub first: Option<String>,
+    /// The same of the latest one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub last: Option<String>,
+}
+
+/// What the list of albums contains.
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
+pub struct PeriodParams {
+    /// `true`: each album has `first` and `last`.
+    #[serde(default)]
+    pub periods: bool,
+}
+
+/// An album at a glance.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct AlbumOverview {
+    /// Number of its photos. Files that belong together count as one.
+    pub count: usize,
+    /// The day, month or year of its earliest photo with a date.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub first: Option<String>,
+    /// The same of the latest one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub last: Option<String>,
+    /// The cover that people chose, or else a photo that is not dark, blurred or a screenshot.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub cover: Option<PhotoCard>,
+    /// `[south, west, north, east]` of up to 200 of its photos, in degrees.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub bbox: Option<[f64; 4]>,
+}
+
+impl From<Overview> for AlbumOverview {
+    fn from(overview: Overview) -> Self {
+        let (first, last) = ends(overview.period.as_ref());
+        Self {
+            count: overview.count,
+            first,
+            last,
+            cover: overview.cover.as_ref().map(PhotoCard::from),
+            bbox: overview.area,
+        }
+    }
+}
+
+/// The first and the last day, month or year of a period.
+pub fn ends(period: Option<&RangeInclusive<WallTime>>) -> (Option<String>, Option<String>) {
+    period
+        .map(|period| (period.start().known_part(), period.end().known_part()))
+        .unzip()
 }
 
 /// The order of an album's photos.
@@ -133,6 +197,8 @@ impl From<Listed> for AlbumBody {
                 .any(|link| link.expires_ms > kinfolio_environment::now_ms()),
             folder: album.folder,
             search: album.search,
+            first: None,
+            last: None,
         }
     }
 }

@@ -39,6 +39,10 @@ pub struct HistoryItem {
     pub device: String,
     /// That device's name; `null` if the chain does not contain it.
     pub device_name: Option<String>,
+    /// The name of the phone on which it was made; empty if that phone has been removed since.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub phone: Option<String>,
     /// `added`, `added_again`, `changed`, `file_changed`, `relabelled`, `reread`, `undone` or `purged`.
     pub what: String,
     /// With `undone`: the edit that was undone, except for parts that had changed since.
@@ -103,8 +107,8 @@ impl Names {
 }
 
 impl HistoryItem {
-    /// Converts one edit and adds device names.
-    pub fn new(entry: &HistoryEntry, names: &Names) -> Self {
+    /// Converts one edit and adds the names of its device and its phone.
+    pub fn new(entry: &HistoryEntry, names: &Names, phone: Option<String>) -> Self {
         let mut change = None;
         let mut unseen = Vec::new();
         let mut undone = None;
@@ -157,6 +161,7 @@ impl HistoryItem {
             state: State::of(entry.height.is_none()),
             device: entry.edit.device.to_string(),
             device_name: names.of(&entry.edit),
+            phone,
             what: what.to_owned(),
             undone,
             change,

@@ -67,11 +67,11 @@ pub async fn only_for_phones(
         path if is_for_every_phone(path) => Ok(next.run(request).await),
         "/" => Ok(Redirect::temporary("/phone").into_response()),
         _ if has_cookie && !signs_in => Err(Problem::unauthorized(
-            "this phone is no longer connected: choose \"Connect a phone\" in Kinfolio's settings on a computer",
+            "this phone is no longer connected: choose \"Add a device\" under \"Household\" on a computer",
         )),
         _ => Err(Problem::not_found(
             "not_found",
-            "this port is only for connected phones: scan a phone's QR code in Kinfolio's settings",
+            "this port is only for connected phones: choose \"Add a device\" under \"Household\" on a computer",
         )),
     }
 }

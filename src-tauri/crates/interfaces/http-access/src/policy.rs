@@ -1,7 +1,9 @@
-//! Which scope each route needs. The guard and the API's description both ask here.
+//! Which scope each route needs. The guard, the API's description and the list for the pages all ask here.
 
 use axum::http::Method;
 use kinfolio_library::access::Scope;
+
+use crate::Caller;
 
 const PREFIX: &str = "/api/v1/";
 
@@ -73,6 +75,24 @@ const WRITES: [(Scope, &[&str]); 3] = [
         ],
     ),
 ];
+
+/// Whether a request is only for the machine that holds the library. Its handler says why.
+fn is_local_only(method: &Method, route: &str) -> bool {
+    let starts = |starts: &[&str]| starts.iter().any(|start| route.starts_with(start));
+    starts(&["checks", "file-list", "exports", "household/recovery-key"])
+        || starts(&["watched", "import"]) && method != Method::GET
+}
+
+/// Whether a caller may send a request to the route with this pattern.
+pub fn allows(caller: &Caller, method: &Method, route: &str) -> bool {
+    let short = route.strip_prefix(PREFIX).unwrap_or(route);
+    let scope = caller.grant().map(|grant| grant.scope);
+    let has_scope = needed(method, Some(route), route)
+        .is_none_or(|needed| scope.is_some_and(|own| own.allows(needed)));
+    let is_for_others = is_local_only(method, short) && !caller.is_local()
+        || short.starts_with("hidden/") && caller.is_phone();
+    has_scope && !is_for_others
+}
 
 /// Whether a path belongs to WebDAV or Immich's protocol. These carry tokens in ways of their own, and check them.
 pub(crate) fn is_of_other_protocol(path: &str) -> bool {

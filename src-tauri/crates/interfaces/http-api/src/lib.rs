@@ -23,6 +23,12 @@ use axum::{Extension, Router};
 use kinfolio_api_types::Problem;
 use kinfolio_http_access::{Caller, Guard};
 use kinfolio_library::Library;
+use kinfolio_library::access::Grant;
+
+tokio::task_local! {
+    /// Whose request is being handled.
+    static GRANT: Option<Grant>;
+}
 
 /// State shared by all handlers. Most of them take only its [`Library`].
 #[derive(Clone, derive_more::Deref)]
@@ -63,7 +69,11 @@ impl App {
 
 impl FromRef<App> for Library {
     fn from_ref(app: &App) -> Self {
-        hidden::library(app)
+        let library = hidden::library(app);
+        match GRANT.try_with(|grant| *grant) {
+            Ok(Some(grant)) => library.acting_for(grant),
+            _ => library,
+        }
     }
 }
 
@@ -76,5 +86,7 @@ pub async fn prepare(
 ) -> Result<Response, Problem> {
     in_use::note(&app.library, &request);
     consistent::wait(&app.library, &mut request).await?;
-    hidden::select(&app, &caller, request, next).await
+    GRANT
+        .scope(caller.grant(), hidden::select(&app, &caller, request, next))
+        .await
 }

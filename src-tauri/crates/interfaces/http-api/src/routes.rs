@@ -48,6 +48,7 @@ mod webhooks;
 
 use axum::Router;
 use axum::extract::FromRef;
+use axum::http::Method;
 use axum::routing::{MethodFilter, on};
 use kinfolio_http_server::handler::{BoxedHandler, boxed};
 
@@ -68,8 +69,14 @@ macro_rules! api {
             api!(@router $($early)+ $($others)+)
         }
 
+        api!(@requests $($early)+ $($others)+);
+
         #[cfg(test)]
         api!(@description $($early)+ $($others)+);
+    };
+    (@requests $($method:ident $path:literal => $module:ident::$handler:ident,)+) => {
+        /// The method and path of each route.
+        const REQUESTS: &[(Method, &str)] = &[$((Method::$method, $path)),+];
     };
     (@router $($method:ident $path:literal => $module:ident::$handler:ident,)+) => {
         router(&[$((MethodFilter::$method, $path, || boxed($module::$handler))),+])
@@ -167,6 +174,9 @@ api! {
         PUT "/api/v1/streets/{name}" => streets::add_street_map,
         DELETE "/api/v1/streets/{name}" => streets::remove_street_map,
         GET "/api/v1/streets/{name}/{zoom}/{x}/{y}" => streets::street_tile,
+        GET "/api/v1/street-server" => streets::street_server,
+        PUT "/api/v1/street-server" => streets::change_street_server,
+        GET "/api/v1/street-server/{zoom}/{x}/{y}" => streets::served_tile,
 
         GET "/api/v1/timeline" => timeline::months,
         GET "/api/v1/timeline/{month}" => timeline::month,
@@ -193,6 +203,7 @@ api! {
         DELETE "/api/v1/people/{name}" => labels::remove_people,
 
         GET "/api/v1/albums" => albums::albums,
+        GET "/api/v1/albums/{name}/overview" => albums::album_overview,
         GET "/api/v1/albums/{name}/photos" => albums::album_photos,
         PATCH "/api/v1/albums/{name}/settings" => albums::change_album,
         POST "/api/v1/albums/{name}/reorder" => albums::reorder_album,

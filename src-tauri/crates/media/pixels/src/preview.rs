@@ -5,6 +5,7 @@
 
 mod adjust;
 mod canvas;
+mod clarity;
 mod comparison;
 mod ffmpeg;
 mod heif;
@@ -22,6 +23,7 @@ mod video;
 use std::fmt::Display;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
+pub use clarity::is_clear;
 pub use comparison::is_scaled_copy;
 pub use heif::hevc_size;
 pub use jpeg::scalable_size as jpeg_size;

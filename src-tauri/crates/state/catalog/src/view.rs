@@ -194,6 +194,12 @@ impl View {
         Ok(row.map(|row| row.taken_at()).unwrap_or_default())
     }
 
+    /// The same, if more is known than the time of its file.
+    pub fn date_of(&self, id: &FileHash) -> Result<Option<WallTime>, CatalogError> {
+        let row = self.row_as_shown(id)?;
+        Ok(row.and_then(|row| row.has_date().then(|| row.taken_at())))
+    }
+
     fn action(&self, name: ActionName) -> Result<Action, CatalogError> {
         let steps = self.steps(name)?;
         let mut action = Action {

@@ -80,6 +80,8 @@ impl FeatureLevel {
     pub const TIDYING_STAYS: Self = Self(4);
     /// A guessed position can [stand for an area](crate::Guess::is_area).
     pub const TRIP_AREAS: Self = Self(4);
+    /// A change says on which phone it was made.
+    pub const PHONES_IN_HISTORY: Self = Self(4);
 
     /// The highest level that this version supports.
     pub const NEWEST: Self = Self(4);

@@ -188,6 +188,8 @@ pub struct EditContext {
     pub action: Option<ActionId>,
     /// When it was written, in Unix milliseconds by its author's clock; `None` if no user caused it.
     pub written_ms: Option<i64>,
+    /// The phone on which a person made it. This needs [`crate::FeatureLevel::PHONES_IN_HISTORY`].
+    pub phone: Option<SenderId>,
 }
 
 impl LibraryEdit {

@@ -287,6 +287,8 @@ pub struct HistoryEntry {
     pub block_time_ms: Option<i64>,
     /// When it was written, in Unix milliseconds by its device's clock; `None` if no user caused it.
     pub written_ms: Option<i64>,
+    /// The phone on which a person made this change.
+    pub phone: Option<crate::SenderId>,
     /// Its effect.
     pub what: HistoryEvent,
 }

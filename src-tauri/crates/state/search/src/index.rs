@@ -41,6 +41,7 @@ use crate::map::{Cluster, ClusterCollector};
 use crate::names::{Named, NamesCollector};
 use crate::own;
 use crate::page::{self, CursorError, Page, SegmentRows};
+use crate::periods::{Periods, PeriodsCollector};
 use crate::place_terms::{self, PlaceNode};
 use crate::query::{Flag, Node, Query, Sort};
 use crate::rows::{self, Rows};
@@ -263,6 +264,14 @@ impl Index {
                 column: of.column(),
             },
         )
+    }
+
+    /// The periods of the albums that the matches of a query were added to.
+    ///
+    /// # Errors
+    /// If the index cannot be read.
+    pub fn album_periods(&self, view: &View, query: &Query) -> Result<Periods, IndexError> {
+        self.collect(view, query, &PeriodsCollector)
     }
 
     /// The countries, regions and towns of all photos. Files that belong together count as one.

@@ -21,6 +21,7 @@ mod names;
 mod own;
 pub mod page;
 mod parts;
+mod periods;
 mod place_names;
 mod place_terms;
 pub mod query;
@@ -37,6 +38,7 @@ pub use known_words::Alternative;
 pub use map::Cluster;
 pub use names::Named;
 pub use page::{CursorError, Facets, Page};
+pub use periods::Periods;
 pub use place_terms::{PlaceNode, of_trip as place_of_trip};
 pub use query::{
     Asked, Meaning, Pattern, Phrase, Query, QueryError, Searchable, Sort, Understood, messages,

@@ -17,6 +17,7 @@ pub(crate) const FORMAT: u64 = 19 << 32 | kinfolio_places::DATA_VERSION as u64;
 
 /// Names of columns.
 pub(crate) const TAKEN: &str = "taken";
+pub(crate) const TAKEN_LAST: &str = "taken_last";
 pub(crate) const ID_PARTS: [&str; 4] = ["id_0", "id_1", "id_2", "id_3"];
 pub(crate) const RATING: &str = "rating";
 pub(crate) const LIKENESS: &str = "likeness";
@@ -145,7 +146,7 @@ impl Fields {
             kind_of_parts: schema.add_text_field("kind_of_parts", STRING),
             device: schema.add_text_field("device", STRING),
             taken: schema.add_i64_field(TAKEN, FAST),
-            taken_last: schema.add_i64_field("taken_last", FAST),
+            taken_last: schema.add_i64_field(TAKEN_LAST, FAST),
             day: schema.add_u64_field("day", FAST),
             day_last: schema.add_u64_field("day_last", FAST),
             bytes: schema.add_u64_field("bytes", FAST),

@@ -106,6 +106,7 @@ fn body(schema: &str) -> Option<Value> {
         "RecoveryKeyFile" => json!({ "path": "/media/usb/recovery-key.txt" }),
         "ImportBody" => json!({ "paths": ["/media/card/DCIM"], "albums": ["Holidays"] }),
         "InvitationBody" => json!({ "for_minutes": 15 }),
+        "StreetServerChange" => json!({ "agreed": false }),
         "LetIn" => json!({ "check_words": "river-apple-stone" }),
         "NamesBody" => json!({ "names": ["IMG_0001.JPG"] }),
         "ListBody" => json!({ "query": "taken:2019" }),

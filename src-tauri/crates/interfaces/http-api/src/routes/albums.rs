@@ -3,12 +3,14 @@
 use axum::Json;
 use axum::extract::State;
 use kinfolio_api_types::Problem;
-use kinfolio_api_types::albums::{AlbumChange, Albums, PageParams, ReorderBody};
+use kinfolio_api_types::albums::{
+    AlbumBody, AlbumChange, AlbumOverview, Albums, PageParams, PeriodParams, ReorderBody, ends,
+};
 use kinfolio_api_types::bodies;
 use kinfolio_api_types::labels::Defined;
 use kinfolio_api_types::search::SearchResults;
 use kinfolio_api_types::whole_photos::GroupParams;
-use kinfolio_library::query::SEARCH_LIMIT_MAX;
+use kinfolio_library::query::{SEARCH_LIMIT_MAX, album_periods};
 use kinfolio_library::{Library, albums, edit};
 use tokio::time::Instant;
 
@@ -21,15 +23,37 @@ use crate::extract::{self, Query, Segment};
     get,
     path = "/api/v1/albums",
     tag = "organise",
-    params(GroupParams),
+    params(GroupParams, PeriodParams),
     responses((status = 200, body = Albums))
 ))]
 pub(crate) async fn albums(
     State(library): State<Library>,
     Query(params): Query<GroupParams>,
+    Query(with): Query<PeriodParams>,
 ) -> Result<Json<Albums>, Problem> {
-    let albums = bodies(albums::list(&library, params.group).await?);
+    let mut albums: Vec<AlbumBody> = bodies(albums::list(&library, params.group).await?);
+    if with.periods {
+        let periods = album_periods(library.core()).await?;
+        for album in &mut albums {
+            (album.first, album.last) = ends(periods.get(&album.name));
+        }
+    }
     Ok(Json(Albums { albums }))
+}
+
+/// Returns the period, the area and a cover of an album
+#[cfg_attr(test, utoipa::path(
+    get,
+    path = "/api/v1/albums/{name}/overview",
+    tag = "organise",
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
+    responses((status = 200, body = AlbumOverview))
+))]
+pub(crate) async fn album_overview(
+    State(library): State<Library>,
+    Segment(name): Segment<String>,
+) -> Result<Json<AlbumOverview>, Problem> {
+    Ok(Json(albums::overview(&library, &name).await?.into()))
 }
 
 /// Lists the photos of an album in its order

@@ -130,8 +130,9 @@ pub(crate) async fn history(
     let at = browse::history(library.core(), id).await?;
     let names = Names::new(at.value.devices);
     let entries = at.value.what.iter();
+    let phone = |id| kinfolio_library::phones::name(&library, id).unwrap_or_default();
     let entries = entries
-        .map(|entry| HistoryItem::new(entry, &names))
+        .map(|entry| HistoryItem::new(entry, &names, entry.phone.map(phone)))
         .collect();
     Ok(Json(History {
         height: at.height,

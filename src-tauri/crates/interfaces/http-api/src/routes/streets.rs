@@ -1,4 +1,4 @@
-//! The street maps on this device, and their tiles.
+//! The street maps on this device, its map server, and their tiles.
 
 use axum::body::Body;
 use axum::extract::State;
@@ -10,11 +10,12 @@ use kinfolio_api_types::Problem;
 use kinfolio_api_types::bodies;
 use kinfolio_http_access::Caller;
 use kinfolio_library::Library;
+use kinfolio_library::streets::server::{self, Choice, MapServer};
 use kinfolio_library::streets::{self, StreetMap};
 use serde::{Deserialize, Serialize};
 
 use super::imports::absolute;
-use crate::extract::{Query, Segment, Segments};
+use crate::extract::{self, Query, Segment, Segments};
 
 /// The street maps on this device.
 #[derive(Debug, Serialize)]
@@ -145,12 +146,124 @@ pub(crate) async fn street_tile(
     State(library): State<Library>,
     Segments((name, zoom, x, y)): Segments<(String, u8, u32, u32)>,
 ) -> Result<Response, Problem> {
-    Ok(match streets::tile(&library, &name, zoom, x, y).await? {
+    Ok(tile_response(
+        streets::tile(&library, &name, zoom, x, y).await?,
+    ))
+}
+
+fn tile_response(tile: Option<Vec<u8>>) -> Response {
+    match tile {
         Some(tile) => (
             [(header::CONTENT_TYPE, "application/vnd.mapbox-vector-tile")],
             tile,
         )
             .into_response(),
         None => StatusCode::NO_CONTENT.into_response(),
-    })
+    }
+}
+
+/// The server from which this device fetches streets.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(utoipa::ToSchema))]
+pub(crate) struct StreetServer {
+    /// Whether an admin has agreed. No request is sent to it before.
+    agreed: bool,
+    /// The address of its `TileJSON`.
+    address: String,
+    /// Whose data it has, as plain text. Show it with the map.
+    attribution: String,
+    /// The highest zoom of its tiles.
+    max_zoom: u8,
+    /// The size of the tiles that this device keeps.
+    cached_bytes: u64,
+}
+
+impl From<MapServer> for StreetServer {
+    fn from(server: MapServer) -> Self {
+        Self {
+            agreed: server.agreed,
+            address: server.address,
+            attribution: server.attribution,
+            max_zoom: server.max_zoom,
+            cached_bytes: server.cached_bytes,
+        }
+    }
+}
+
+/// Whether to use a map server, and which.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[serde(deny_unknown_fields)]
+pub(crate) struct StreetServerChange {
+    /// Whether it may be asked. It then learns which areas are looked at.
+    agreed: bool,
+    /// The address of its `TileJSON`; without one, that of `OpenFreeMap`.
+    address: Option<String>,
+}
+
+/// Describes the map server of this device
+#[cfg_attr(test, utoipa::path(
+    get,
+    path = "/api/v1/street-server",
+    tag = "photos",
+    responses((status = 200, body = StreetServer))
+))]
+pub(crate) async fn street_server(
+    State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
+) -> Result<Json<StreetServer>, Problem> {
+    let mut server = server::describe(&library).await?;
+    if !caller.is_admin() {
+        // The query of an address can have a key.
+        server
+            .address
+            .truncate(server.address.find('?').unwrap_or(usize::MAX));
+    }
+    Ok(Json(server.into()))
+}
+
+/// Agrees to use a map server, or ends that
+///
+/// A change deletes the tiles that were fetched.
+#[cfg_attr(test, utoipa::path(
+    put,
+    path = "/api/v1/street-server",
+    tag = "photos",
+    responses((status = 200, body = StreetServer))
+))]
+pub(crate) async fn change_street_server(
+    State(library): State<Library>,
+    extract::Json(body): extract::Json<StreetServerChange>,
+) -> Result<Json<StreetServer>, Problem> {
+    let StreetServerChange { agreed, address } = body;
+    Ok(Json(
+        server::choose(&library, Choice { agreed, address })
+            .await?
+            .into(),
+    ))
+}
+
+/// Returns a tile of the map server
+///
+/// A tile that was fetched before also works offline.
+#[cfg_attr(test, utoipa::path(
+    get,
+    path = "/api/v1/street-server/{zoom}/{x}/{y}",
+    tag = "photos",
+    params(
+        ("zoom" = u8, Path, description = "As in web maps"),
+        ("x" = u32, Path, description = "From the west"),
+        ("y" = u32, Path, description = "From the north"),
+    ),
+    responses(
+        (status = 200, body = Vec<u8>, content_type = "application/vnd.mapbox-vector-tile"),
+        (status = 204, description = "The map has no tile there"),
+        (status = 409, response = Problem),
+    )
+))]
+pub(crate) async fn served_tile(
+    State(library): State<Library>,
+    Segments((zoom, x, y)): Segments<(u8, u32, u32)>,
+) -> Result<Response, Problem> {
+    Ok(tile_response(server::tile(&library, zoom, x, y).await?))
 }

@@ -108,6 +108,12 @@ pub(super) fn entry(
     row: HistoryRow,
     words: impl FnOnce() -> Result<Option<Vec<u8>>, CatalogError>,
 ) -> Result<HistoryEntry, CatalogError> {
+    let mut phone = None;
+    let mut decode = |raw: &[u8]| {
+        let decoded = LibraryEdit::decode_with(raw).ok()?;
+        phone = decoded.context.phone;
+        Some(decoded.edit)
+    };
     let what = match row.what {
         HistoryKind::Added => HistoryEvent::Added,
         HistoryKind::AddedAgain(_) => HistoryEvent::AddedAgain,
@@ -119,7 +125,7 @@ pub(super) fn entry(
         }
         HistoryKind::Relabelled(_) => {
             let raw = words()?.ok_or(CatalogError::Row("edits"))?;
-            let Ok(LibraryEdit::LabelMoved(moved)) = LibraryEdit::decode(&raw) else {
+            let Some(LibraryEdit::LabelMoved(moved)) = decode(&raw) else {
                 return Err(CatalogError::Row("edits"));
             };
             HistoryEvent::Relabelled(moved)
@@ -137,7 +143,7 @@ pub(super) fn entry(
         }
         HistoryKind::Changed { unseen, .. } => {
             let raw = words()?.ok_or(CatalogError::Row("edits"))?;
-            let Ok(LibraryEdit::Change { change, .. }) = LibraryEdit::decode(&raw) else {
+            let Some(LibraryEdit::Change { change, .. }) = decode(&raw) else {
                 return Err(CatalogError::Row("edits"));
             };
             let unseen = unseen.into_iter().map(row::UnseenRow::written).collect();
@@ -150,6 +156,7 @@ pub(super) fn entry(
         height: row.by.block(),
         block_time_ms: row.block_time_ms,
         written_ms: row.written_ms,
+        phone,
         what,
     })
 }

@@ -171,5 +171,6 @@ pub(super) fn context(action: u8) -> EditContext {
     EditContext {
         action: Some(ActionId([action; 8])),
         written_ms: Some(i64::from(action) * 1000),
+        phone: None,
     }
 }

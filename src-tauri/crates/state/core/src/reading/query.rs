@@ -13,7 +13,7 @@ use crate::{Core, messages};
 
 pub use kinfolio_search::map::ZOOM_MAX;
 pub use kinfolio_search::{
-    Alternative, Cluster, Facets, Meaning, Phrase, PlaceNode, QueryError, Sort, Understood,
+    Alternative, Cluster, Facets, Meaning, Periods, Phrase, PlaceNode, QueryError, Sort, Understood,
 };
 
 /// Most photos on one page.
@@ -293,6 +293,18 @@ pub async fn place_tree(core: &Core) -> Result<Vec<PlaceNode>> {
 /// The index cannot be read.
 pub async fn cameras(core: &Core) -> Result<Vec<(String, u64)>> {
     names(core, Named::Cameras).await
+}
+
+/// The period of each album that has photos with a date.
+///
+/// # Errors
+/// The index cannot be read.
+pub async fn album_periods(core: &Core) -> Result<Periods> {
+    let dated = parse(core, "has:albums has:date")?;
+    core.projection().wait_until_indexed().await?;
+    let index = core.projection().index.clone();
+    core.read(move |view| Ok(index.album_periods(view, &dated)?))
+        .await
 }
 
 async fn names(core: &Core, of: Named) -> Result<Vec<(String, u64)>> {

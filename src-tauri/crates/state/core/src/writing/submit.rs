@@ -143,8 +143,8 @@ pub fn undoable_context() -> EditContext {
 /// The context of a change by the user that cannot be undone.
 pub fn edit_context() -> EditContext {
     EditContext {
-        action: None,
         written_ms: Some(now_ms()),
+        ..EditContext::default()
     }
 }
 

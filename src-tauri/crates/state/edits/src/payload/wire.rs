@@ -217,6 +217,10 @@ pub(super) fn encode(edit: &LibraryEdit, context: EditContext) -> Bytes {
             .map(|action| action.0.to_vec())
             .unwrap_or_default(),
         written_ms: context.written_ms,
+        phone: context
+            .phone
+            .map(|phone| phone.0.to_vec())
+            .unwrap_or_default(),
     };
     let mut bytes = BytesMut::with_capacity(MARK.len() + message.encoded_len());
     bytes.put_slice(&MARK);
@@ -325,6 +329,7 @@ pub(super) fn decode(payload: &[u8]) -> Result<DecodedEdit, DecodeError> {
     let context = EditContext {
         action: array(&message.action).map(ActionId),
         written_ms: message.written_ms,
+        phone: array(&message.phone).map(crate::SenderId),
     };
     Ok(DecodedEdit {
         edit,

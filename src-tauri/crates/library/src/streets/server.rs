@@ -1,0 +1,267 @@
+//! Streets from a map server. It learns which areas are looked at, so nothing is sent to it before an admin has agreed
+//! on this device.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use kinfolio_common::files::{self, ignore_missing};
+use kinfolio_core::error::IoContext;
+use reqwest::{Client, Url};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use tokio::sync::{Mutex, OnceCell, RwLock};
+use tokio::time::Instant;
+
+use super::StreetsError;
+use super::tile_cache::TileCache;
+use super::tile_source::{self, Source, Tile};
+use crate::Library;
+
+/// The `TileJSON` of `OpenFreeMap`, which needs no key.
+const USUAL_ADDRESS: &str = "https://tiles.openfreemap.org/planet";
+const USUAL_ATTRIBUTION: &str = "OpenFreeMap © OpenMapTiles Data from OpenStreetMap";
+const USUAL_MAX_ZOOM: u8 = 14;
+
+const ADDRESS_BYTES_MAX: usize = 1000;
+const CACHE_BYTES_MAX: u64 = 256 << 20;
+
+/// A server's tiles move to another address with each version of its map.
+const SOURCE_VALID_FOR: Duration = Duration::from_secs(24 * 3600);
+
+/// A server that did not answer is not asked for this long. A browser has few connections, and tiles that wait would
+/// hold up the photos.
+const PAUSE: Duration = Duration::from_secs(20);
+
+/// What an open library remembers about its map server.
+#[derive(Default)]
+pub(crate) struct State {
+    client: OnceCell<Client>,
+    /// A change of the choice waits for the tiles that are being fetched, so none of them is cached after it.
+    choosing: RwLock<()>,
+    source: Mutex<Option<(Instant, Source)>>,
+    silent: parking_lot::Mutex<Option<(Instant, String)>>,
+}
+
+/// What an admin has chosen. If its file is lost, nobody has agreed.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Choice {
+    /// Whether the server may be asked.
+    pub agreed: bool,
+    /// The address of its `TileJSON`, unless it is the usual one.
+    pub address: Option<String>,
+}
+
+/// The map server of this device.
+#[derive(Clone, Debug)]
+pub struct MapServer {
+    /// Whether it may be asked.
+    pub agreed: bool,
+    /// The address of its `TileJSON`.
+    pub address: String,
+    /// Whose data it has, as plain text.
+    pub attribution: String,
+    /// The highest zoom of its tiles.
+    pub max_zoom: u8,
+    /// The size of the tiles that are kept here.
+    pub cached_bytes: u64,
+}
+
+impl Choice {
+    fn url(&self) -> Result<Url, StreetsError> {
+        let text = self.address.as_deref().unwrap_or(USUAL_ADDRESS);
+        let is_plain = |url: &Url| {
+            matches!(url.scheme(), "http" | "https")
+                && url.username().is_empty()
+                && url.password().is_none()
+        };
+        let url = Url::parse(text)
+            .ok()
+            .filter(|url| is_plain(url) && text.len() <= ADDRESS_BYTES_MAX);
+        url.ok_or(StreetsError::Address)
+    }
+}
+
+/// The files of the map server. All but the choice are deleted when that changes.
+struct Files {
+    choice: PathBuf,
+    source: PathBuf,
+    cache: TileCache,
+}
+
+impl Files {
+    fn of(library: &Library) -> Self {
+        let streets = library.core().layout().streets();
+        let folder = streets.join("fetched");
+        Self {
+            choice: streets.join("server.json"),
+            source: folder.join("source.json"),
+            cache: TileCache {
+                folder,
+                bytes_max: CACHE_BYTES_MAX,
+            },
+        }
+    }
+}
+
+/// Describes the map server. This sends no request.
+///
+/// # Errors
+/// The library is closing.
+pub async fn describe(library: &Library) -> Result<MapServer, StreetsError> {
+    let files = Files::of(library);
+    let describe = move || {
+        let Choice { agreed, address } = read(&files.choice).unwrap_or_default();
+        let usual = address.is_none().then(|| USUAL_ATTRIBUTION.to_owned());
+        let source = read::<Source>(&files.source);
+        Ok(MapServer {
+            agreed,
+            address: address.unwrap_or_else(|| USUAL_ADDRESS.to_owned()),
+            max_zoom: source
+                .as_ref()
+                .map_or(USUAL_MAX_ZOOM, |source| source.max_zoom),
+            attribution: source
+                .map(|source| source.attribution)
+                .or(usual)
+                .unwrap_or_default(),
+            cached_bytes: files.cache.bytes(),
+        })
+    };
+    Ok(library.core().tasks().blocking(describe).await?)
+}
+
+/// Saves a choice. If it differs from the last one, what was fetched is deleted.
+///
+/// # Errors
+/// The address is not valid, or the disk cannot be written.
+pub async fn choose(library: &Library, mut choice: Choice) -> Result<MapServer, StreetsError> {
+    choice.address = choice
+        .address
+        .map(|address| address.trim().to_owned())
+        .filter(|address| address != USUAL_ADDRESS);
+    let url = choice.url()?;
+    let agreed = choice.agreed;
+    let state = &library.inner.map_server;
+    let _alone = state.choosing.write().await;
+    let files = Files::of(library);
+    let save = move || {
+        if read(&files.choice).as_ref() != Some(&choice) {
+            let fetched = &files.cache.folder;
+            ignore_missing(files::remove_dir_all(fetched)).doing("delete", fetched)?;
+        }
+        write(&files.choice, &choice)
+    };
+    library.core().tasks().blocking(save).await?;
+    *state.source.lock().await = None;
+    *state.silent.lock() = None;
+    if agreed && let Err(error) = source(library, &url).await {
+        // The map says so when it asks for a tile.
+        tracing::warn!(%error, "the map server does not describe its tiles");
+    }
+    describe(library).await
+}
+
+/// A vector tile from the cache or the server, uncompressed; `None` if the map has nothing there.
+///
+/// # Errors
+/// Nobody has agreed, or the tile is not cached and the server does not give it.
+pub async fn tile(
+    library: &Library,
+    zoom: u8,
+    x: u32,
+    y: u32,
+) -> Result<Option<Vec<u8>>, StreetsError> {
+    let Some(tile) = Tile::new(zoom, x, y) else {
+        return Ok(None);
+    };
+    let _chosen = library.inner.map_server.choosing.read().await;
+    let Files { choice, cache, .. } = Files::of(library);
+    let tasks = library.core().tasks();
+    let known = cache.clone();
+    let (choice, cached) = tasks
+        .blocking(move || Ok((read::<Choice>(&choice), known.get(tile))))
+        .await?;
+    let url = choice
+        .filter(|choice| choice.agreed)
+        .ok_or(StreetsError::NotAgreed)?
+        .url()?;
+    let bytes = if let Some(bytes) = cached {
+        bytes
+    } else {
+        let source = source(library, &url).await?;
+        if zoom > source.max_zoom {
+            return Ok(None);
+        }
+        let client = client(library).await?;
+        let bytes = ask(library, source.tile(client, &url, tile)).await?;
+        let keep = move || {
+            if let Err(error) = cache.put(tile, &bytes) {
+                tracing::warn!(%error, "cannot keep a tile of the map");
+            }
+            Ok(bytes)
+        };
+        tasks.blocking(keep).await?
+    };
+    Ok(Some(bytes).filter(|bytes| !bytes.is_empty()))
+}
+
+async fn source(library: &Library, url: &Url) -> Result<Source, StreetsError> {
+    let mut known = library.inner.map_server.source.lock().await;
+    if let Some((_, source)) = known
+        .as_ref()
+        .filter(|(at, _)| at.elapsed() < SOURCE_VALID_FOR)
+    {
+        return Ok(source.clone());
+    }
+    let source = ask(library, Source::fetch(client(library).await?, url)).await?;
+    *known = Some((Instant::now(), source.clone()));
+    let (path, kept) = (Files::of(library).source, source.clone());
+    // The attribution is also shown while the server cannot be reached.
+    if let Err(error) = library
+        .core()
+        .tasks()
+        .blocking(move || write(&path, &kept))
+        .await
+    {
+        tracing::warn!(%error, "cannot keep the description of the map server");
+    }
+    Ok(source)
+}
+
+async fn client(library: &Library) -> Result<&Client, StreetsError> {
+    library
+        .inner
+        .map_server
+        .client
+        .get_or_try_init(|| async { tile_source::client() })
+        .await
+}
+
+/// Sends a request, unless the server has just failed to answer one.
+async fn ask<T>(
+    library: &Library,
+    request: impl Future<Output = Result<T, StreetsError>>,
+) -> Result<T, StreetsError> {
+    let silent = &library.inner.map_server.silent;
+    let recent = silent.lock().clone().filter(|(at, _)| at.elapsed() < PAUSE);
+    if let Some((_, why)) = recent {
+        return Err(StreetsError::Unreachable(why));
+    }
+    let answer = request.await;
+    if let Err(StreetsError::Unreachable(why)) = &answer {
+        *silent.lock() = Some((Instant::now(), why.clone()));
+    }
+    answer
+}
+
+fn read<T: DeserializeOwned>(path: &Path) -> Option<T> {
+    serde_json::from_slice(&fs::read(path).ok()?).ok()
+}
+
+fn write(path: &Path, value: &impl Serialize) -> kinfolio_core::error::Result<()> {
+    let save = || {
+        path.parent().map(fs::create_dir_all).transpose()?;
+        files::replace_durably(path, &serde_json::to_vec(value)?)
+    };
+    save().doing("write", path)
+}
