@@ -14,7 +14,7 @@ export const invite: In<typeof english> = {
   'invite.step.door': 'Wählen Sie dort „{door}“.',
   'invite.step.choose': 'Wählen Sie „{household}“ aus der Liste.',
   'invite.unlisted':
-    'Andere Computer sehen diesen nicht mehr in ihrer Liste. Das geschieht nach drei Versuchen beizutreten. Waren es nicht Ihre, hat es jemand anderes in diesem Netzwerk versucht. Geteilt wurde nichts.',
+    'Andere Computer sehen diesen nicht mehr in ihrer Liste. Das geschieht nach zehn Minuten oder nach drei Versuchen beizutreten. Waren es nicht Ihre, hat es jemand anderes in diesem Netzwerk versucht. Geteilt wurde nichts.',
   'invite.elsewhere': 'Nicht in der Liste oder in einem anderen Netzwerk?',
   'invite.validity': 'Gültig für',
   'invite.making': 'Wird erstellt …',

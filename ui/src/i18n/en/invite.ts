@@ -11,7 +11,7 @@ export const invite = {
   'invite.step.door': 'Choose “{door}” there.',
   'invite.step.choose': 'Choose “{household}” from the list.',
   'invite.unlisted':
-    'Other computers no longer see this one in their list. That happens after three attempts to join. If those were not yours, someone else in this network has tried. Nothing was shared.',
+    'Other computers no longer see this one in their list. That happens after ten minutes, or after three attempts to join. If those were not yours, someone else in this network has tried. Nothing was shared.',
   'invite.elsewhere': 'Not in the list, or in another network?',
   'invite.validity': 'Valid for',
   'invite.making': 'Creating…',

@@ -137,10 +137,10 @@ async fn let_in(
     check_name("device's name", &request.name)
         .map_err(|error| Refused::Before(JoinRefused::Spent(error.to_string())))?;
     // It starts as an observer, whatever its future role is.
-    let member = Member::new(request.name, newcomer, Role::Observer);
+    let member = Member::new(request.name.clone(), newcomer, Role::Observer);
     expect_room(&node.status(), &member).map_err(Refused::Before)?;
     node.notify_newcomer();
-    let confirmed = invitations.confirmed(request.invitation, member.id).await;
+    let confirmed = invitations.confirmed(&request, member.id).await;
     confirmed.map_err(Refused::Waiting)?;
     let change = Change::Join {
         member: Box::new(member.clone()),

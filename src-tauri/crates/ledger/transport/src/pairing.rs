@@ -54,6 +54,8 @@ pub struct JoinRequest {
     pub proof: Proof,
     /// Its name.
     pub name: String,
+    /// Whether its own user still has to confirm the check words. Such a request only makes the inviter show them.
+    pub is_unconfirmed: bool,
 }
 
 /// The data that a new member receives.

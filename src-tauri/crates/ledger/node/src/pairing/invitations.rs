@@ -28,6 +28,10 @@ const HELD: Duration = Duration::from_secs(20);
 /// when it is told to.
 const AWAY_MAX: Duration = Duration::from_secs(3);
 
+/// How long an invitation is offered nearby, in seconds. One for another network may last for days, and a laptop
+/// should not tell the household's name wherever it goes meanwhile.
+const NEARBY_S: u32 = 600;
+
 /// The state of an invitation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum InvitationState {
@@ -85,6 +89,8 @@ struct IssuedInvitation {
     withdrawn: bool,
     /// `None` unless devices nearby may ask for it.
     nearby: Option<Attempts>,
+    /// When new attempts from nearby end, in seconds since 1970.
+    nearby_until_s: u32,
 }
 
 #[derive(Clone, Debug)]
@@ -93,6 +99,8 @@ struct Used {
     name: String,
     check_words: String,
     progress: Progress,
+    /// Whether the user of the new device still has to confirm the check words.
+    is_unconfirmed: bool,
     /// Number of calls in progress that use it.
     calls: usize,
     /// When the last one ended.
@@ -156,15 +164,22 @@ impl Invitations {
             used: None,
             withdrawn: false,
             nearby: None,
+            nearby_until_s: 0,
         };
         given.insert(invitation.id(), entry);
         Ok(invitation)
     }
 
-    /// Lets devices nearby ask for an invitation, without its text.
+    /// Lets devices nearby ask for an invitation, without its text. No other one is offered from then on, because this
+    /// is the one that a user is looking at.
     pub(crate) fn offer_nearby(&self, id: InvitationId) {
-        if let Some(one) = self.given.lock().get_mut(&id) {
+        let mut given = self.given.lock();
+        for one in given.values_mut() {
+            one.nearby_until_s = 0;
+        }
+        if let Some(one) = given.get_mut(&id) {
             one.nearby.get_or_insert_default();
+            one.nearby_until_s = now_s().saturating_add(NEARBY_S);
         }
     }
 
@@ -172,15 +187,13 @@ impl Invitations {
         self.list().iter().any(|one| one.is_open_nearby)
     }
 
-    /// Answers the commitment of a device nearby with the invitation that is open for the longest time. That is the
-    /// one that was created last, which a user is looking at.
+    /// Answers the commitment of a device nearby with the invitation that is offered.
     pub(super) fn meet(&self, commitment: Commitment) -> Option<Meeting> {
         let mut given = self.given.lock();
         given
             .values_mut()
             .for_each(IssuedInvitation::forget_who_left);
-        let open = given.iter_mut().filter(|(_, one)| one.is_open_nearby());
-        let (&invitation, one) = open.max_by_key(|(_, one)| one.invitation.expires_s)?;
+        let (&invitation, one) = given.iter_mut().find(|(_, one)| one.is_open_nearby())?;
         let nonce = one.nearby.as_mut()?.answer(commitment);
         Some(Meeting { invitation, nonce })
     }
@@ -264,9 +277,11 @@ impl Invitations {
             name: request.name.clone(),
             check_words,
             progress,
+            is_unconfirmed: true,
             calls: 0,
             left: Instant::now(),
         });
+        used.is_unconfirmed &= request.is_unconfirmed;
         used.calls += 1;
         Ok(PairingCall {
             invitations: Arc::clone(self),
@@ -280,7 +295,7 @@ impl Invitations {
     /// new device waits for an answer.
     pub(super) async fn confirmed(
         &self,
-        id: InvitationId,
+        request: &JoinRequest,
         newcomer: DeviceId,
     ) -> Result<(), JoinRefused> {
         let answered = async {
@@ -289,17 +304,17 @@ impl Invitations {
                 tokio::pin!(answered);
                 // No answer is missed after this.
                 answered.as_mut().enable();
-                if self.is_confirmed(id, newcomer)? {
+                if self.is_confirmed(request, newcomer)? {
                     return Ok(());
                 }
                 answered.await;
             }
         };
-        let held = HELD.min(self.left(id));
+        let held = HELD.min(self.left(request.invitation));
         if let Ok(answer) = tokio::time::timeout(held, answered).await {
             return answer;
         }
-        if self.is_confirmed(id, newcomer)? {
+        if self.is_confirmed(request, newcomer)? {
             Ok(())
         } else {
             Err(JoinRefused::Held(
@@ -315,12 +330,14 @@ impl Invitations {
         Duration::from_secs(expires_s.saturating_sub(now_s()).into())
     }
 
-    fn is_confirmed(&self, id: InvitationId, newcomer: DeviceId) -> Result<bool, JoinRefused> {
+    fn is_confirmed(&self, request: &JoinRequest, newcomer: DeviceId) -> Result<bool, JoinRefused> {
         let given = self.given.lock();
-        let one = given.get(&id).ok_or(JoinRefused::NoInvitation)?;
+        let one = given
+            .get(&request.invitation)
+            .ok_or(JoinRefused::NoInvitation)?;
         one.stands_for(newcomer)?;
         let used = one.used.as_ref();
-        Ok(used.is_some_and(|used| used.progress != Progress::Asking))
+        Ok(!request.is_unconfirmed && used.is_some_and(|used| used.progress != Progress::Asking))
     }
 
     /// Saves the result for a new device: it is a member, or can never become one with this
@@ -365,14 +382,17 @@ impl IssuedInvitation {
 
     fn is_open_nearby(&self) -> bool {
         let is_open = self.used.is_none() && !self.withdrawn && !self.is_expired();
-        is_open && self.nearby.as_ref().is_some_and(Attempts::are_left)
+        is_open
+            && now_s() < self.nearby_until_s
+            && self.nearby.as_ref().is_some_and(Attempts::are_left)
     }
 
     /// A device that asked and disconnected again has not used the invitation, because nothing was
     /// written for it.
     fn forget_who_left(&mut self) {
         let gone = self.used.as_ref().is_some_and(|used| {
-            used.progress == Progress::Asking && used.calls == 0 && used.left.elapsed() > AWAY_MAX
+            let is_waiting = used.progress == Progress::Asking || used.is_unconfirmed;
+            is_waiting && used.calls == 0 && used.left.elapsed() > AWAY_MAX
         });
         if gone {
             self.used = None;
@@ -387,7 +407,7 @@ impl IssuedInvitation {
     fn is_over(&self) -> bool {
         let let_in = |used: &Used| match used.progress {
             Progress::Asking => false,
-            Progress::Joining => used.calls > 0,
+            Progress::Joining => used.calls > 0 && !used.is_unconfirmed,
             Progress::Joined => true,
         };
         self.is_expired() && !self.used.as_ref().is_some_and(let_in)

@@ -76,6 +76,7 @@ impl Newcomer {
                 invitation: invitation.id(),
                 proof: invitation.proof(id, name),
                 name: name.to_owned(),
+                is_unconfirmed: false,
             },
             check_words: invitation.check_words(id),
             admission: invitation.admission,
@@ -114,6 +115,7 @@ impl Newcomer {
                 invitation: meeting.invitation,
                 proof: nonce,
                 name: name.to_owned(),
+                is_unconfirmed: false,
             },
             check_words: ends.check_words(&nonce, &meeting.nonce),
             admission: Admission::Confirmed,
@@ -145,7 +147,7 @@ impl Newcomer {
         self.join_when(std::future::ready(())).await
     }
 
-    /// The same, but nothing of the household is saved before a user here has `confirmed` the check words, too.
+    /// The same, but the household does not add this device before a user here has `confirmed` the check words, too.
     ///
     /// # Errors
     /// As [`Newcomer::join`].
@@ -154,17 +156,29 @@ impl Newcomer {
         confirmed: impl Future<Output = ()>,
     ) -> Result<Joined, NodeError> {
         let tls = Identity::new(&self.key)?;
+        let unconfirmed = JoinRequest {
+            is_unconfirmed: true,
+            ..self.request.clone()
+        };
+        tokio::select! {
+            biased;
+            () = confirmed => {}
+            // An inviter that welcomes this request is not Kinfolio.
+            answer = self.ask(&tls, &unconfirmed) => return Err(answer.err().unwrap_or(NodeError::NotInviting)),
+        }
+        self.settle(self.ask(&tls, &self.request).await?)
+    }
+
+    async fn ask(&self, tls: &Identity, request: &JoinRequest) -> Result<Welcome, NodeError> {
         let Contact { device, addresses } = &self.inviter;
-        let welcome = loop {
-            match kinfolio_transport::join(&tls, *device, addresses, self.request.clone()).await {
+        loop {
+            match kinfolio_transport::join(tls, *device, addresses, request.clone()).await {
                 // The inviting device waits before it gives this answer, and stops giving it once
                 // the invitation has expired.
                 Err(JoinError::Refused(JoinRefused::Held(_))) => {}
-                answer => break answer?,
+                answer => return Ok(answer?),
             }
-        };
-        confirmed.await;
-        self.settle(welcome)
+        }
     }
 
     /// Saves the data that a new member receives, the ledger last.

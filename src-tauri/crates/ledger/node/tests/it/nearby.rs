@@ -50,7 +50,6 @@ async fn a_device_nearby_joins_once_both_sides_have_confirmed_the_words() {
     assert_eq!(study.status().members.len(), 1);
 
     study.let_in(invitation.id(), &words).unwrap();
-    until("it is a member", || study.status().members.len() == 2).await;
     assert!(!joining.is_finished() && !root.path().join("ledger").exists());
     confirm.send(()).unwrap();
     assert_eq!(joining.await.unwrap().unwrap().household, "Miller");
@@ -60,6 +59,35 @@ async fn a_device_nearby_joins_once_both_sides_have_confirmed_the_words() {
             .unwrap()
             .is_empty()
     );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_device_whose_own_user_does_not_confirm_is_not_added() {
+    let (_root, study) = founded();
+    let invitation = invite(&study);
+    let (_new_root, newcomer) = meet(invitation.contact()).await;
+    let newcomer = newcomer.unwrap();
+    let joining = tokio::spawn(async move { newcomer.join_when(std::future::pending()).await });
+    let words = shown_words(&study).await;
+    study.let_in(invitation.id(), &words).unwrap();
+
+    joining.abort();
+    until("the invitation is open again", || {
+        study.invitations()[0].is_open_nearby
+    })
+    .await;
+    assert_eq!(study.status().members.len(), 1);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn only_the_newest_invitation_is_offered_nearby() {
+    let (_root, study) = founded();
+    let [_, newest] = [(); 2].map(|()| invite(&study).id());
+    let offered = study
+        .invitations()
+        .into_iter()
+        .filter(|one| one.is_open_nearby);
+    assert_eq!(Vec::from_iter(offered.map(|one| one.id)), [newest]);
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -57,6 +57,7 @@ pub(crate) fn request_to_wire(request: JoinRequest) -> proto::JoinRequest {
         invitation: bytes(&request.invitation.0),
         proof: bytes(&request.proof),
         name: request.name,
+        unconfirmed: request.is_unconfirmed,
     }
 }
 
@@ -67,6 +68,7 @@ pub(crate) fn request(request: proto::JoinRequest) -> Result<JoinRequest, Decode
         invitation: InvitationId(id("the invitation", &request.invitation)?),
         proof: id("the proof", &request.proof)?,
         name: request.name,
+        is_unconfirmed: request.unconfirmed,
     })
 }
 
