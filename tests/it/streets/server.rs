@@ -145,7 +145,11 @@ fn system_tiles_are_fetched_once_an_admin_has_agreed_and_then_work_offline() {
     assert_eq!(described["attribution"], "© OpenMapTiles Data");
     assert_eq!(described["cached_bytes"], tile.len());
     assert_eq!(server.asked(), 3);
-    assert_eq!(server.choose(&client, "/planet", false)["cached_bytes"], 0);
+    let off = client
+        .send("PUT", SERVER, &json!({ "agreed": false }))
+        .json();
+    assert_eq!(off["cached_bytes"], 0);
+    assert_eq!(off["address"], described["address"]);
     get(&client, "14/1/2").is_problem(409, "streets_not_agreed");
 }
 

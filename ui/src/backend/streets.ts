@@ -28,7 +28,7 @@ export const streets = {
 
   server: () => data(api.GET('/api/v1/street-server')),
 
-  /** A null address stands for the default one. Switching off deletes the cached tiles. */
+  /** A null address stands for the default one, and without one it stays. Switching off deletes the cached tiles. */
   changeServer: (body: StreetServerChange) => data(api.PUT('/api/v1/street-server', { body })),
 
   /** A vector tile of the map server, from the library's cache if it is there. Null if the server has none. */

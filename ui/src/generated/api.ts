@@ -5995,7 +5995,7 @@ export interface components {
         };
         /** @description Whether to use a map server, and which. */
         StreetServerChange: {
-            /** @description The address of its `TileJSON`; without one, that of `OpenFreeMap`. */
+            /** @description The address of its `TileJSON`, or `null` for that of `OpenFreeMap`. Without this field, the address stays. */
             address?: string | null;
             /** @description Whether it may be asked. It then learns which areas are looked at. */
             agreed: boolean;

@@ -92,7 +92,10 @@ pub struct ChangeBody {
 }
 
 /// Distinguishes `null` (remove) from an absent field (keep).
-pub(super) fn present<'de, D, T>(deserializer: D) -> Result<Option<Option<T>>, D::Error>
+///
+/// # Errors
+/// The value has another type.
+pub fn present<'de, D, T>(deserializer: D) -> Result<Option<Option<T>>, D::Error>
 where
     D: Deserializer<'de>,
     T: Deserialize<'de>,

@@ -197,8 +197,11 @@ impl From<MapServer> for StreetServer {
 pub(crate) struct StreetServerChange {
     /// Whether it may be asked. It then learns which areas are looked at.
     agreed: bool,
-    /// The address of its `TileJSON`; without one, that of `OpenFreeMap`.
-    address: Option<String>,
+    /// The address of its `TileJSON`, or `null` for that of `OpenFreeMap`. Without this field, the address stays.
+    #[serde(default, deserialize_with = "kinfolio_api_types::change::present")]
+    #[cfg_attr(test, schema(value_type = Option<String>))]
+    #[expect(clippy::option_option, reason = "a missing field differs from `null`")]
+    address: Option<Option<String>>,
 }
 
 /// Describes the map server of this device
@@ -236,6 +239,10 @@ pub(crate) async fn change_street_server(
     extract::Json(body): extract::Json<StreetServerChange>,
 ) -> Result<Json<StreetServer>, Problem> {
     let StreetServerChange { agreed, address } = body;
+    let address = match address {
+        Some(address) => address,
+        None => Some(server::describe(&library).await?.address),
+    };
     Ok(Json(
         server::choose(&library, Choice { agreed, address })
             .await?
