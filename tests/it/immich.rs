@@ -259,6 +259,29 @@ fn the_app_signs_in_backs_up_and_continues_at_another_device() {
     assert_eq!(sync(&App::sign_in(&one, &token)).len(), 3);
 }
 
+#[test]
+fn the_history_names_the_phone_whose_app_sent_and_sorted_a_photo() {
+    let home = Household::found();
+    let node = home.serve();
+    let app = App::sign_in(&node, &connect(&home, "Kitchen"));
+    let asset = send(&app, "a.jpg", &gradient(10)).is(201).json();
+    assert!(app.sort(&asset["id"], "Camera").is_null());
+    house::settle();
+    let client = node.client();
+    let id = client.get("/api/v1/search?q=a.jpg").json()["photos"][0]["id"].take();
+    let history = client
+        .get(&format!("/api/v1/photos/{}/history", id.as_str().unwrap()))
+        .json();
+    let entries = history["entries"].as_array().unwrap();
+    for (entry, what) in [(entries.first(), "added"), (entries.last(), "changed")] {
+        let entry = entry.unwrap();
+        assert_eq!(
+            json!([entry["what"], entry["phone"]]),
+            json!([what, "Kitchen"])
+        );
+    }
+}
+
 /// Expects that the app is told to clear its list and nothing else, and confirms that.
 fn expect_reset(app: &App) {
     let wanted = json!({ "types": TYPES.split(' ').collect::<Vec<_>>() });

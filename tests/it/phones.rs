@@ -243,8 +243,10 @@ fn the_history_names_the_phone_that_made_a_change() {
         ))
     };
     assert_eq!(phones(), json!([null, "Kitchen", null]));
+    let _ = phone.send("POST", "/api/v1/undo", &json!({})).is(200);
+    assert_eq!(phones(), json!([null, "Kitchen", null, "Kitchen"]));
     let _ = client.ask("DELETE", "/api/v1/tokens/Kitchen", &[], b"");
-    assert_eq!(phones(), json!([null, "", null]));
+    assert_eq!(phones(), json!([null, "", null, ""]));
 }
 
 #[test]

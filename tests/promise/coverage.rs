@@ -46,7 +46,7 @@ const COVERED: &[(Kind, &str)] = &[
     ),
     (Kind::Work(Work::Field), "fields position_clear"),
     (Kind::Work(Work::Rotate), "adjustments"),
-    (Kind::Work(Work::Title), "title"),
+    (Kind::Work(Work::Title), "title phone"),
     (Kind::Work(Work::Separate), "separate"),
     (Kind::Work(Work::Sidecar), "photos_found sidecar"),
     (Kind::Work(Work::Face), "faces"),

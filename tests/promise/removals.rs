@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use crate::photos::change;
 use crate::promises::Photo;
 use crate::step::{PlannedStep, Way, Work, choose};
-use crate::ways::{accepted, import};
+use crate::ways::{accepted, family_phone, import};
 use crate::world::{World, sha256, until};
 
 impl World {
@@ -136,9 +136,11 @@ impl World {
             }
             Work::Rotate => ask("POST", "rotate", json!({ "ids": [id], "degrees": 90 })),
             Work::Shift => ask("POST", "shift", json!({ "ids": [id], "seconds": 3600 })),
-            Work::Title => edit(
-                json!({ "title": format!("Title {}", step.number), "adjustments": { "warmth": 20 } }),
-            ),
+            Work::Title => {
+                let change = json!({ "title": format!("Title {}", step.number), "adjustments": { "warmth": 20 } });
+                let phone = family_phone(device, step.number)?;
+                accepted(phone.send("PATCH", &format!("/api/v1/photos/{id}"), &change)).map(drop)
+            }
             Work::Separate => edit(json!({ "separate": true })),
             Work::Hide => edit(json!({ "hidden": true, "archived": true })),
             Work::Sidecar => {

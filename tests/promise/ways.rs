@@ -312,6 +312,16 @@ fn with_phones(device: &Device) -> Option<&Device> {
     accepted(device.ask("PATCH", "/api/v1/phones", &json!({ "allowed": true }))).map(|_| device)
 }
 
+/// Connects the phone of a family member to a device.
+pub fn family_phone(device: &Device, number: usize) -> Option<Client> {
+    let new = json!({ "name": format!("Phone {number}"), "scope": "family" });
+    let made = accepted(with_phones(device)?.ask("POST", "/api/v1/tokens", &new))?.json();
+    Some(Client::new(
+        device.on.as_ref()?.0.api(),
+        made["token"].as_str(),
+    ))
+}
+
 fn form(device: &Device, path: &str, field: &str, bytes: &[u8]) -> Option<()> {
     accepted(device.client().form(path, field, "a.png", bytes)).map(drop)
 }

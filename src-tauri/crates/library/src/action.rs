@@ -4,9 +4,8 @@
 mod batches;
 
 use bytes::Bytes;
-use kinfolio_catalog::{EditContext, FeatureLevel, LibraryEdit};
+use kinfolio_catalog::LibraryEdit;
 use kinfolio_core::error::Result;
-use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::{Done, undoable_context};
 
 use crate::Library;
@@ -32,11 +31,7 @@ impl Action {
             LibraryEdit::Change { photos, .. } | LibraryEdit::Found { photos, .. } => photos.len(),
             _ => 0,
         };
-        let names_phones = feature_level::level(library.core())? >= FeatureLevel::PHONES_IN_HISTORY;
-        let context = EditContext {
-            phone: library.phone.filter(|_| names_phones),
-            ..undoable_context()
-        };
+        let context = crate::phones::named_in(undoable_context(), library.core(), library.phone)?;
         Ok(Self {
             files: edits.iter().map(files).sum::<usize>() as u64,
             parts: batches::split(edits.iter().map(|edit| edit.encode_on(context)).collect()),

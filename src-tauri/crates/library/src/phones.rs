@@ -9,9 +9,11 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use kinfolio_access::{Credential, Grant, Scope, TokenHash, secrets, tokens};
-use kinfolio_catalog::SenderId;
+use kinfolio_catalog::settings::NamedToken;
+use kinfolio_catalog::{EditContext, FeatureLevel, FileHash, HistoryEntry, HistoryEvent, SenderId};
 use kinfolio_core::Core;
 use kinfolio_core::error::{Code, LibraryError, Result};
+use kinfolio_core::writing::feature_level;
 use kinfolio_messages::Message;
 use parking_lot::Mutex;
 use tokio::time::sleep;
@@ -101,7 +103,10 @@ impl Sender {
 
     /// The name of its token, or of the household for the admin.
     pub fn name(self, library: &Library) -> String {
-        name(library, self.id).unwrap_or_else(|| library.core().node().status().household)
+        token(library, self.id).map_or_else(
+            || library.core().node().status().household,
+            |token| token.name,
+        )
     }
 }
 
@@ -112,10 +117,36 @@ pub(crate) fn id_of(grant: Grant) -> SenderId {
     }
 }
 
-/// The name of a phone; `None` once it is removed.
-pub fn name(library: &Library, id: SenderId) -> Option<String> {
+/// The name of the phone that made an entry in a photo's history. It is empty if that phone has been removed since.
+pub fn name_in_history(
+    library: &Library,
+    photo: &FileHash,
+    entry: &HistoryEntry,
+) -> Option<String> {
+    if matches!(entry.what, HistoryEvent::Added) {
+        let uploader = token(library, library.core().view().uploader(photo).ok()??)?;
+        return uploader.scope.is_phone().then_some(uploader.name);
+    }
+    let token = token(library, entry.phone?);
+    Some(token.map(|token| token.name).unwrap_or_default())
+}
+
+/// Names a phone in the context of its edits, once all devices can read that.
+pub(crate) fn named_in(
+    context: EditContext,
+    core: &Core,
+    phone: Option<SenderId>,
+) -> Result<EditContext> {
+    let can_name = feature_level::level(core)? >= FeatureLevel::PHONES_IN_HISTORY;
+    Ok(EditContext {
+        phone: phone.filter(|_| can_name),
+        ..context
+    })
+}
+
+fn token(library: &Library, id: SenderId) -> Option<NamedToken> {
     let mut all = tokens::list(library.access()).ok()?.into_iter();
-    Some(all.find(|one| sender_id(&one.hash) == id)?.token.name)
+    Some(all.find(|one| sender_id(&one.hash) == id)?.token)
 }
 
 fn sender_id(hash: &TokenHash) -> SenderId {

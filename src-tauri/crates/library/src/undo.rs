@@ -69,7 +69,8 @@ pub async fn undo(library: &Library) -> Result<Undone> {
     });
     let (idle, edits, action) = last.await?.ok_or(EditError::NothingToUndo)?;
     let _changing = large_changes::begin(library.core(), action.photos);
-    let undoing = |name| LibraryEdit::Undo(name).encode_on(edit_context());
+    let context = crate::phones::named_in(edit_context(), library.core(), library.phone)?;
+    let undoing = |name| LibraryEdit::Undo(name).encode_on(context);
     if !idle.is_empty() {
         send(library.core(), idle.into_iter().map(undoing).collect()).await?;
     }

@@ -17,7 +17,7 @@ use kinfolio_core::writing::submit::{edit_context, payloads, send};
 use kinfolio_ingest::Origin;
 use kinfolio_ingest::upload::FIRST_PHONE_PHOTO_MS;
 
-use super::{Sender, sender_id};
+use super::{Sender, named_in, sender_id};
 use crate::Library;
 
 impl From<Sender> for Origin {
@@ -239,11 +239,9 @@ pub async fn describe(
     });
     let ids = allowed.await?;
     if !ids.is_empty() {
-        send(
-            library.core(),
-            payloads(&ids, &change, edit_context()).collect(),
-        )
-        .await?;
+        let phone = sender.scope.is_phone().then_some(sender.id);
+        let context = named_in(edit_context(), library.core(), phone)?;
+        send(library.core(), payloads(&ids, &change, context).collect()).await?;
     }
     Ok(ids.into_iter().collect())
 }

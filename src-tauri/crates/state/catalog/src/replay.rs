@@ -143,7 +143,13 @@ impl<'t> Replay<'t> {
             LibraryEdit::Drawn(id, drawing) => self.drawn(place, &id, drawing, payload),
             LibraryEdit::LabelMade { list, label } => self.make(place, list, &label, payload),
             LibraryEdit::LabelMoved(moved) => self.relabel(place, moved, payload),
-            LibraryEdit::Undo(name) => self.undo(place, name),
+            LibraryEdit::Undo(name) => {
+                // The history needs nothing else from it.
+                if place.context.phone.is_some() {
+                    self.state.put_payload(place.at(), payload)?;
+                }
+                self.undo(place, name)
+            }
             LibraryEdit::Verified {
                 from,
                 height,

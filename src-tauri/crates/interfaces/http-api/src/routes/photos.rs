@@ -17,7 +17,7 @@ use kinfolio_http_server::media::DURATION;
 use kinfolio_library::catalog::{FileHash, PhotoChange, PhotoFile};
 use kinfolio_library::edit::{self, Selection};
 use kinfolio_library::{Library, browse};
-use kinfolio_library::{export, whole_photos};
+use kinfolio_library::{export, phones, whole_photos};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::conditions::{expect_match, not_modified, record_tag};
@@ -130,9 +130,9 @@ pub(crate) async fn history(
     let at = browse::history(library.core(), id).await?;
     let names = Names::new(at.value.devices);
     let entries = at.value.what.iter();
-    let phone = |id| kinfolio_library::phones::name(&library, id).unwrap_or_default();
+    let phone = |entry| phones::name_in_history(&library, &id, entry);
     let entries = entries
-        .map(|entry| HistoryItem::new(entry, &names, entry.phone.map(phone)))
+        .map(|entry| HistoryItem::new(entry, &names, phone(entry)))
         .collect();
     Ok(Json(History {
         height: at.height,

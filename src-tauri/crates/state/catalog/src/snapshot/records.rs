@@ -117,7 +117,12 @@ pub(super) fn entry(
     let what = match row.what {
         HistoryKind::Added => HistoryEvent::Added,
         HistoryKind::AddedAgain(_) => HistoryEvent::AddedAgain,
-        HistoryKind::Undone(edit) => HistoryEvent::Undone { edit: edit.edit() },
+        HistoryKind::Undone(edit) => {
+            if let Some(raw) = words()? {
+                decode(&raw);
+            }
+            HistoryEvent::Undone { edit: edit.edit() }
+        }
         HistoryKind::Purged => HistoryEvent::Purged,
         HistoryKind::FileChanged => {
             let change = words()?.and_then(|raw| change_in(&raw));
