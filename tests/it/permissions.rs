@@ -44,6 +44,7 @@ fn the_list_has_what_a_caller_can_read_and_nothing_that_is_refused() {
     let phone = home.json(["phones", "add", "Kitchen", "--family"]);
     callers.push(("family", Client::new(node.api(), phone["token"].as_str())));
 
+    let mut wrong = Vec::new();
     for (name, client) in callers {
         let own = may(&client);
         assert_eq!(
@@ -56,16 +57,17 @@ fn the_list_has_what_a_caller_can_read_and_nothing_that_is_refused() {
             if !own.contains(request) {
                 // A route for this machine reads its body before it refuses.
                 let status = client.send(method, &path_of(route), &json!({})).status;
-                assert!(
-                    [400, 403, 422].contains(&status),
-                    "{name}: {request}: {status}"
-                );
+                if ![400, 403, 422].contains(&status) {
+                    wrong.push(format!("{name}: {request} is not listed: {status}"));
+                }
             } else if method == "GET"
                 && !route.contains("/visits/")
                 && !route.starts_with("/api/v1/phone")
+                && client.get(&path_of(route)).status == 403
             {
-                assert_ne!(client.get(&path_of(route)).status, 403, "{name}: {request}");
+                wrong.push(format!("{name}: {request} is listed, and refused"));
             }
         }
     }
+    assert_eq!(wrong, [""; 0]);
 }

@@ -118,10 +118,13 @@ fn visit_as(caller: &str) -> Result<(), Failure> {
     page.eval(WATCH)?;
 
     let mut tried = 0;
+    let mut wrong = Vec::new();
     let mut check = |name: &str, scope: &str| {
-        assert_eq!(faults(page)?, [""; 0], "{caller}, {name}");
+        let mut found = faults(page)?;
         tried += try_controls(page, scope)?;
-        assert_eq!(page.eval("return refused")?, json!([]), "{caller}, {name}");
+        let refused = page.eval("return refused.splice(0)")?;
+        found.extend(serde_json::from_value::<Vec<String>>(refused).expect("a list of requests"));
+        wrong.extend(found.iter().map(|what| format!("{name}: {what}")));
         Ok(())
     };
     for_each_page(page, |name| check(name, "main"))?;
@@ -134,6 +137,7 @@ fn visit_as(caller: &str) -> Result<(), Failure> {
     page.click(&page.wait(TILES)?)?;
     page.wait("[data-testid=viewer-image][data-loaded=true]")?;
     check("viewer", &named("viewer"))?;
+    assert_eq!(wrong, [""; 0], "{caller}");
     assert!(tried >= 20, "only {tried} controls were tried");
     Ok(())
 }

@@ -64,7 +64,10 @@ fn first_start(home: Household, variable: &str, value: &str) -> Result<UiSession
 }
 
 fn clicks(page: &Page) -> Result<u64, Failure> {
-    Ok(page.eval("return window.clicks")?.as_u64().unwrap())
+    Ok(page
+        .eval("return window.clicks")?
+        .as_u64()
+        .expect("the clicks are counted"))
 }
 
 fn sort(session: &UiSession) -> Result<(), Failure> {

@@ -79,8 +79,13 @@ const WRITES: [(Scope, &[&str]); 3] = [
 /// Whether a request is only for the machine that holds the library. Its handler says why.
 fn is_local_only(method: &Method, route: &str) -> bool {
     let starts = |starts: &[&str]| starts.iter().any(|start| route.starts_with(start));
-    starts(&["checks", "file-list", "exports", "household/recovery-key"])
-        || starts(&["watched", "import"]) && method != Method::GET
+    starts(&[
+        "cards",
+        "checks",
+        "file-list",
+        "exports",
+        "household/recovery-key",
+    ]) || starts(&["watched", "import"]) && method != Method::GET
 }
 
 /// Whether a caller may send a request to the route with this pattern.
