@@ -143,6 +143,7 @@ fn an_album_tells_its_period_and_gets_a_cover_that_is_not_black_blurred_or_a_scr
         for values in [values, json!({ "add_albums": ["Trip"] })] {
             assert_eq!(change(&client, &id, &values).status, 200);
         }
+        id
     };
     let marked = |taken_at: &str| json!({ "taken_at": taken_at, "favorite": true });
     add("black.png", |x, _| (x % 40) as u8, marked("1998"));
@@ -152,7 +153,7 @@ fn an_album_tells_its_period_and_gets_a_cover_that_is_not_black_blurred_or_a_scr
         marked("2019-07-14T10:00:00"),
     );
     add(
-        "Screenshot 1.png",
+        "Screenshot_1.png",
         |_, y| if y % 40 < 20 { 250 } else { 0 },
         marked("2019-07-20T10:00:00"),
     );
@@ -170,19 +171,12 @@ fn an_album_tells_its_period_and_gets_a_cover_that_is_not_black_blurred_or_a_scr
         }
     };
     add("clear.png", squares, json!({ "position": [43.5, 11.25] }));
-    add(
+    let hidden = add(
         "hidden.png",
         |x, _| if x % 40 < 20 { 250 } else { 0 },
         json!({ "taken_at": "2024", "position": [1.0, 2.0] }),
     );
-    let found = client.get("/api/v1/search?q=hidden.png").json();
-    home.run([
-        "edit",
-        found["photos"][0]["id"].as_str().unwrap(),
-        "--hide",
-        "on",
-    ])
-    .succeeded();
+    home.run(["edit", &hidden, "--hide", "on"]).succeeded();
     house::settle();
     let overview = overview();
     assert_eq!(overview["cover"]["name"], "clear.png");

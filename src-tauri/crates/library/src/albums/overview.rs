@@ -88,7 +88,9 @@ fn area(photos: &[PhotoFile]) -> Option<[f64; 4]> {
 fn best(core: &Core, photos: Vec<PhotoFile>) -> Option<PhotoFile> {
     let middle = photos.len() / 2;
     let mut ranked = Vec::from_iter(photos.into_iter().enumerate());
-    ranked.retain(|(_, photo)| photo.metadata.kind != Kind::File && !is_clutter(photo.clone()));
+    ranked.retain(|(_, photo)| {
+        photo.metadata.kind != Kind::File && !photo.archived && !is_clutter(photo.clone())
+    });
     ranked.sort_by_key(|(at, photo)| {
         let metadata = &photo.metadata;
         let is_wide = (metadata.height..=2 * metadata.height).contains(&metadata.width);
