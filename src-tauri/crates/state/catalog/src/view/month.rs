@@ -60,35 +60,24 @@ impl View {
     pub fn month_by_instant(
         &self,
         month: YearMonth,
-        mut from: usize,
+        from: usize,
         limit: usize,
         of_whole_photos: bool,
     ) -> Result<Vec<TimelineRow>, CatalogError> {
-        let mut rows = Vec::new();
-        for (day, count) in self
-            .days(days_of(month), of_whole_photos)?
-            .into_iter()
-            .rev()
-        {
-            let count = count as usize;
-            let room = limit - rows.len();
+        let days = self.days(days_of(month), of_whole_photos)?;
+        day_by_day(days, from, limit, |day, count, from, room| {
             let page = |from, limit| {
                 self.page(span_of(day), from, limit, of_whole_photos, |apart| {
                     self.lists(apart)
                 })
             };
-            if from < count && room > 0 {
-                if count > ORDERED_DAY_MAX {
-                    rows.extend(page(from, room)?);
-                } else {
-                    let mut all = page(0, count)?;
-                    instant::sort_newest_first(&mut all, |row| row.taken_at);
-                    rows.extend(all.into_iter().skip(from).take(room));
-                }
+            if count > ORDERED_DAY_MAX {
+                return page(from, room);
             }
-            from = from.saturating_sub(count);
-        }
-        Ok(rows)
+            let mut all = page(0, count)?;
+            instant::sort_newest_first(&mut all, |row| row.taken_at);
+            Ok(all.into_iter().skip(from).take(room).collect())
+        })
     }
 
     /// The numbers of undated photos and of other files, which [`View::only_dated`] leaves out.
@@ -103,25 +92,15 @@ impl View {
     /// A page of the undated photos, in the order that a month would have by the times of their files.
     pub fn undated(
         &self,
-        mut from: usize,
+        from: usize,
         limit: usize,
         of_whole_photos: bool,
     ) -> Result<Vec<TimelineRow>, CatalogError> {
-        let mut rows = Vec::new();
-        for (day, count) in self
-            .days_apart(Apart::Undated, of_whole_photos)?
-            .into_iter()
-            .rev()
-        {
-            let count = count as usize;
-            let room = limit - rows.len();
-            if from < count && room > 0 {
-                let is_undated = |apart| apart == Some(Apart::Undated);
-                rows.extend(self.page(span_of(day), from, room, of_whole_photos, is_undated)?);
-            }
-            from = from.saturating_sub(count);
-        }
-        Ok(rows)
+        let days = self.days_apart(Apart::Undated, of_whole_photos)?;
+        let is_undated = |apart| apart == Some(Apart::Undated);
+        day_by_day(days, from, limit, |day, _, from, room| {
+            self.page(span_of(day), from, room, of_whole_photos, is_undated)
+        })
     }
 
     pub(super) fn days_apart(
@@ -211,6 +190,25 @@ impl View {
         }
         Ok(rows)
     }
+}
+
+/// A page of rows from the newest day on. `read` gets a day, its number of rows, the first row and the most rows.
+fn day_by_day(
+    days: DayCounts,
+    mut from: usize,
+    limit: usize,
+    read: impl Fn(Day, usize, usize, usize) -> Result<Vec<TimelineRow>, CatalogError>,
+) -> Result<Vec<TimelineRow>, CatalogError> {
+    let mut rows = Vec::new();
+    for (day, count) in days.into_iter().rev() {
+        let count = count as usize;
+        let room = limit - rows.len();
+        if from < count && room > 0 {
+            rows.extend(read(day, count, from, room)?);
+        }
+        from = from.saturating_sub(count);
+    }
+    Ok(rows)
 }
 
 /// The local milliseconds of a day.
