@@ -1,10 +1,9 @@
 //! Decides which album a group of photos becomes or joins, for folders, trips and events alike.
 
-use std::collections::HashMap;
-
 use kinfolio_catalog::{FileHash, Guess, LabelKind, Position};
 use kinfolio_search::folded;
 
+use crate::hashing::HashMap;
 use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{Shot, by_frequency};
 
@@ -25,7 +24,7 @@ impl<'s> Group<'s> {
             name,
             members,
             reason: Reason::NewAlbum,
-            areas: HashMap::new(),
+            areas: HashMap::default(),
         }
     }
 }

@@ -1,11 +1,10 @@
 //! Captions that no person has written. An import leaves out the texts that it knows. This finds the others by their
 //! kind, and those that an earlier version has imported.
 
-use std::collections::HashMap;
-
 use kinfolio_formats::details::words::is_camera_default;
 
 use crate::folders::OCCASION_DAYS;
+use crate::hashing::HashMap;
 use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{Shot, grouped};
 
@@ -21,7 +20,7 @@ pub(crate) fn propose(shots: &[&Shot]) -> Vec<Proposal> {
     let captioned = shots
         .iter()
         .filter_map(|shot| Some(((shot.exif_caption.as_ref()?, &shot.camera), *shot)));
-    let mut counts = HashMap::new();
+    let mut counts = HashMap::default();
     let mut proposals = Vec::new();
     for ((text, camera), mut own) in grouped(captioned) {
         // A person gives one caption to the photos of an occasion, and not to nearly all that a camera ever took.

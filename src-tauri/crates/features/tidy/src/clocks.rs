@@ -1,8 +1,6 @@
 //! The right times for photos whose dates are [doubted](crate::doubts), and for those of a camera that was left in
 //! another time zone. Where the evidence gives none, it asks.
 
-use std::collections::{HashMap, HashSet};
-
 use jiff::ToSpan;
 use kinfolio_catalog::{FileHash, Guess, GuessSource, Precision, TakenSource, WallTime};
 use kinfolio_search::calendar::date_of;
@@ -10,6 +8,7 @@ use kinfolio_search::calendar::date_of;
 use crate::dates;
 use crate::devices::Device;
 use crate::doubts::{Doubt, Evidence, Sequence};
+use crate::hashing::{HashMap, HashSet};
 use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{DAY_MS, Shot, YEAR_MS, grouped};
 use crate::whereabouts::Whereabouts;

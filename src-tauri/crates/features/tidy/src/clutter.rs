@@ -46,7 +46,7 @@ pub(crate) fn propose(shots: &[&Shot], compare: Compare<'_>) -> Vec<Proposal> {
         .filter(|shot| !shot.is_valued && !shot.has_parts && shot.answer(topic).is_none());
     let mut groups = grouped(open.filter_map(|shot| Some((reason(shot)?, (*shot, Step::PutAway)))));
     if let Some(received) = groups.get_mut(&Reason::Forwarded) {
-        let originals = Originals::among(shots);
+        let originals = Originals::among(shots, received.iter().map(|(shot, _)| *shot));
         received.retain(|(shot, _)| originals.has_that_of(shot, compare));
     }
     groups.retain(|_, steps| !steps.is_empty());

@@ -4,11 +4,11 @@
 //! name, or the camera's time to the millisecond, must say that it was made from that.
 
 use std::cmp::Reverse;
-use std::collections::HashMap;
 
 use kinfolio_catalog::{FileHash, Kind, PictureHash};
 use kinfolio_pixels::alike::distance;
 
+use crate::hashing::{HashMap, HashSet};
 use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{Shot, grouped};
 
@@ -55,7 +55,7 @@ pub(crate) fn propose(shots: &[&Shot], compare: Compare<'_>) -> Vec<Proposal> {
             shot.id,
         )
     });
-    let mut originals = HashMap::<Clue<'_>, Vec<&Shot>>::new();
+    let mut originals = HashMap::<Clue<'_>, Vec<&Shot>>::default();
     let mut found = Vec::new();
     for shot in pictures {
         let exact = shot.recorded_ms.filter(|ms| ms % 1000 != 0);
@@ -101,12 +101,14 @@ pub(crate) fn propose(shots: &[&Shot], compare: Compare<'_>) -> Vec<Proposal> {
 pub(crate) struct Originals<'s>(Vec<((u32, u64), &'s Shot)>);
 
 impl<'s> Originals<'s> {
-    pub(crate) fn among(shots: &[&'s Shot]) -> Self {
+    /// Keeps only the parts that `copies` have.
+    pub(crate) fn among<'c>(shots: &[&'s Shot], copies: impl Iterator<Item = &'c Shot>) -> Self {
+        let wanted = HashSet::from_iter(copies.flat_map(parts));
         let originals = shots
             .iter()
             .filter(|shot| shot.kind != Kind::Video && !shot.camera.is_empty() && !shot.is_damaged);
         let parts = originals.flat_map(|shot| parts(shot).map(|part| (part, *shot)));
-        let mut parts = Vec::from_iter(parts);
+        let mut parts = Vec::from_iter(parts.filter(|(part, _)| wanted.contains(part)));
         parts.sort_by_key(|(part, _)| *part);
         Self(parts)
     }

@@ -7,11 +7,10 @@ mod evidence;
 mod order;
 mod reset;
 
-use std::collections::HashSet;
-
 use kinfolio_catalog::{Kind, Precision, TakenSource, WallTime};
 
 use crate::devices::Device;
+use crate::hashing::HashSet;
 use crate::proposal::{Card, Reason};
 use crate::shot::{DAY_MS, Dating, Shot, YEAR_MS, grouped};
 pub(crate) use evidence::Evidence;
@@ -87,7 +86,7 @@ fn of_camera<'s>(mut shots: Vec<&'s Shot>, evidence: &Evidence<'s>) -> Vec<Doubt
                 && (shot.position.is_none() || shot.is_tracked)
         });
         for mut shots in runs {
-            shots.sort_by_key(|shot| (shot.ms(), shot.id));
+            shots.sort_by_key(|shot| shot.order());
             doubts.push(Doubt { reason, shots });
         }
     }

@@ -1,14 +1,13 @@
 //! Albums for trips, holidays, birthdays and days with unusually many photos. Their names are English on every device,
 //! so that two devices that accept the same proposal make one album.
 
-use std::collections::HashSet;
-
 use jiff::civil::Date;
 use kinfolio_catalog::{FileHash, Precision};
 use kinfolio_search::calendar::{date_of, easter};
 use kinfolio_search::homes::Homes;
 
 use crate::albums::{Albums, Group};
+use crate::hashing::HashSet;
 use crate::moments;
 use crate::proposal::{Card, Proposal, Reason};
 use crate::shot::{DAY_MS, HOUR_MS, Shot, grouped};

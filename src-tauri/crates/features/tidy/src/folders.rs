@@ -1,6 +1,5 @@
 //! The tree of imported folders, and the albums that their names suggest.
 
-use std::collections::HashSet;
 use std::ops::RangeInclusive;
 
 use kinfolio_catalog::{FileHash, Precision};
@@ -10,6 +9,7 @@ use kinfolio_search::calendar::date_of;
 use kinfolio_search::folded;
 
 use crate::albums::{Albums, Group};
+use crate::hashing::HashSet;
 use crate::proposal::{Card, Proposal};
 use crate::shot::{DAY_MS, Shot, grouped};
 
@@ -120,7 +120,7 @@ pub(crate) fn propose(
         let topic = Card::Folders.topic(&namesakes[0].name.to_lowercase());
         let distinct = merged(namesakes);
         for (name, Occasion { mut shots, .. }) in told_apart(&distinct).into_iter().zip(distinct) {
-            shots.sort_by_key(|shot| (shot.ms(), shot.id));
+            shots.sort_by_key(|shot| shot.order());
             shots.dedup_by_key(|shot| shot.id);
             proposals.extend(albums.propose(Card::Folders, topic, &Group::new(name, shots)));
         }

@@ -16,6 +16,7 @@ mod devices;
 mod doubts;
 mod events;
 mod folders;
+mod hashing;
 mod moments;
 mod places;
 mod proposal;
@@ -24,7 +25,7 @@ mod tracks;
 mod trips;
 mod whereabouts;
 
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::BTreeMap;
 use std::panic::resume_unwind;
 use std::sync::Arc;
 
@@ -41,6 +42,7 @@ use parking_lot::Mutex;
 
 pub use clutter::is_clutter;
 pub use folders::Folder;
+use hashing::{HashMap, HashSet};
 pub use proposal::{Card, Proposal, Reason, Step, version};
 use shot::Shot;
 use tracks::Track;
@@ -61,7 +63,8 @@ pub struct Tidy {
 #[derive(Default)]
 struct State {
     position: Position,
-    shots: HashMap<FileHash, Shot>,
+    /// In the order of time. The cards go through them in that order, which is far faster if memory has it too.
+    shots: Vec<Shot>,
     /// The GPX files. `None` until the original is on this device.
     tracks: BTreeMap<FileHash, Option<Vec<Track>>>,
     birthdays: Vec<(String, Date)>,
@@ -106,11 +109,7 @@ impl Tidy {
                     birthdays: &state.birthdays,
                     knows_areas: state.knows_areas,
                 };
-                Arc::new(propose(
-                    state.shots.values().collect(),
-                    context,
-                    &mut compare,
-                ))
+                Arc::new(propose(state.shots.iter().collect(), context, &mut compare))
             };
             state.proposals.get_or_insert_with(compute).clone()
         })
@@ -122,7 +121,7 @@ impl Tidy {
     /// # Errors
     /// The catalogue cannot be read.
     pub async fn folders(&self, path: String) -> Result<Vec<Folder>> {
-        self.with_state(move |state| folders::within(state.shots.values(), &path))
+        self.with_state(move |state| folders::within(state.shots.iter(), &path))
             .await
     }
 
@@ -144,9 +143,12 @@ impl Tidy {
 
 impl State {
     fn note_looks(&mut self, looks: BTreeMap<FileHash, Look>) {
-        for id in self.looks.keys().chain(looks.keys()) {
-            let look = looks.get(id).copied();
-            if let Some(shot) = self.shots.get_mut(id).filter(|shot| shot.look != look) {
+        if looks == self.looks {
+            return;
+        }
+        for shot in &mut self.shots {
+            let look = looks.get(&shot.id).copied();
+            if shot.look != look {
                 (shot.look, self.proposals) = (look, None);
             }
         }
@@ -161,25 +163,8 @@ impl State {
                 ..Self::default()
             };
         }
-        for ids in changed.files.chunks(PHOTOS_PER_STEP) {
-            self.proposals = None;
-            for id in ids {
-                self.shots.remove(id);
-                self.tracks.remove(id);
-            }
-            for photo in view
-                .photos(ids)?
-                .into_iter()
-                .filter(|photo| !photo.trashed && photo.is_current())
-            {
-                if tracks::is_track(&photo) {
-                    self.tracks.insert(photo.id, None);
-                }
-                if !view.is_part(&photo.id)? {
-                    let has_parts = !view.parts(&photo.id)?.is_empty();
-                    self.shots.insert(photo.id, Shot::new(photo, has_parts));
-                }
-            }
+        if !changed.files.is_empty() {
+            self.read_again(view, changed.files)?;
         }
         self.position = changed.next;
         for (id, tracks) in self
@@ -205,6 +190,48 @@ impl State {
         }
         Ok(())
     }
+
+    fn read_again(&mut self, view: &View, mut ids: Vec<FileHash>) -> Result<()> {
+        // A file with decided and pending changes is listed twice.
+        let mut changed = HashSet::default();
+        ids.retain(|id| changed.insert(*id));
+        let (first, second) = ids.split_at(ids.len() / 2);
+        let (first, second) = in_parallel(|| read(view, first), || read(view, second));
+        let ((shots, tracks), (more_shots, more_tracks)) = (first?, second?);
+
+        self.tracks.retain(|id, _| !changed.contains(id));
+        self.tracks
+            .extend(tracks.into_iter().chain(more_tracks).map(|id| (id, None)));
+        self.shots.retain(|shot| !changed.contains(&shot.id));
+        let mut new = Vec::from_iter(shots.iter().chain(&more_shots));
+        new.sort_by_cached_key(|shot| shot.order());
+        // Cloning puts their texts in that order too.
+        self.shots.extend(new.into_iter().map(|shot| Shot {
+            look: self.looks.get(&shot.id).copied(),
+            ..shot.clone()
+        }));
+        self.shots.sort_by_key(Shot::order);
+        self.proposals = None;
+        Ok(())
+    }
+}
+
+/// The shots among some files, and which of the files are tracks.
+fn read(view: &View, ids: &[FileHash]) -> Result<(Vec<Shot>, Vec<FileHash>)> {
+    let (mut shots, mut tracks) = (Vec::with_capacity(ids.len()), Vec::new());
+    for ids in ids.chunks(PHOTOS_PER_STEP) {
+        let photos = view.photos(ids)?.into_iter();
+        for photo in photos.filter(|photo| !photo.trashed && photo.is_current()) {
+            if tracks::is_track(&photo) {
+                tracks.push(photo.id);
+            }
+            if !view.is_part(&photo.id)? {
+                let has_parts = !view.parts(&photo.id)?.is_empty();
+                shots.push(Shot::new(photo, has_parts));
+            }
+        }
+    }
+    Ok((shots, tracks))
 }
 
 /// `None` while a preview is missing on this device.
@@ -227,7 +254,7 @@ fn propose(
     context: Context<'_>,
     compare: copies::Compare<'_>,
 ) -> Vec<Proposal> {
-    shots.sort_by_cached_key(|shot| (shot.taken.wall_ms, shot.id));
+    shots.sort_by_key(|shot| shot.order());
     let albums = albums::Albums::of(&shots);
     shots.retain(|shot| !shot.is_archived && !shot.is_from_guest);
     let ids_of =

@@ -1,11 +1,10 @@
 //! Positions for the photos of a camera without GPS, from a track or from photos of the same minutes.
 
-use std::collections::HashMap;
-
 use kinfolio_catalog::{FileHash, Guess, GuessSource, Position, Precision, WallTime};
 use kinfolio_search::homes::km;
 
 use crate::devices::Device;
+use crate::hashing::HashMap;
 use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{MINUTE_MS, Shot, during, grouped};
 use crate::tracks::Track;
@@ -77,7 +76,7 @@ fn on_tracks(
     tracks: &[&Track],
     whereabouts: &Whereabouts<'_>,
 ) -> HashMap<FileHash, Option<Position>> {
-    let mut found = HashMap::new();
+    let mut found = HashMap::default();
     for track in tracks {
         let local = track.as_local_time(shots, &whereabouts.fixes);
         let track = local.as_ref().unwrap_or(track);

@@ -174,6 +174,11 @@ impl Shot {
         self.taken.wall_ms
     }
 
+    /// Its place among all shots, which is the same on all devices.
+    pub(crate) fn order(&self) -> (i64, FileHash) {
+        (self.ms(), self.id)
+    }
+
     /// Days since 1970.
     pub(crate) fn day(&self) -> i64 {
         self.ms().div_euclid(DAY_MS)

@@ -1,12 +1,11 @@
 //! Albums for trips. A trip also gives its region or country to those of its photos that have no position.
 
-use std::collections::{HashMap, HashSet};
-
 use kinfolio_catalog::{Guess, GuessSource, Position};
 use kinfolio_places::{Area, Kind, Place};
 use kinfolio_search::calendar::date_of;
 
 use crate::albums::Group;
+use crate::hashing::{HashMap, HashSet};
 use crate::shot::{HOUR_MS, Shot, by_frequency};
 use crate::whereabouts::{Fix, Trip, Whereabouts, nearest};
 
@@ -27,7 +26,7 @@ pub(crate) fn groups<'s>(
     gives_areas: bool,
 ) -> Vec<Group<'s>> {
     let mut groups = Vec::new();
-    let mut names = HashSet::new();
+    let mut names = HashSet::default();
     for (trip, members) in whereabouts.trips.iter().zip(whereabouts.members(shots)) {
         // Where no home is known, a single day may well be one at home.
         let is_trip =

@@ -9,11 +9,10 @@ mod presence;
 mod trips;
 mod zones;
 
-use std::collections::HashMap;
-
 use kinfolio_catalog::{FileHash, Position, Precision, WallTime};
 use kinfolio_search::homes::{Homes, Visits, km};
 
+use crate::hashing::HashMap;
 use crate::shot::{DAY_MS, MINUTE_MS, Shot};
 pub(crate) use fix::{Fix, during as fixes_during, nearest};
 use presence::Presence;

@@ -1,6 +1,6 @@
 //! What the rest of the library says about the dates of some photos.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use kinfolio_catalog::{Precision, WallTime};
@@ -9,6 +9,7 @@ use kinfolio_formats::folder_name;
 
 use crate::devices::Device;
 use crate::folders::OCCASION_DAYS;
+use crate::hashing::HashMap;
 use crate::moments::{self, MOMENT_MS};
 use crate::shot::{DAY_MS, Shot, during, grouped};
 
@@ -29,7 +30,7 @@ impl<'s> Evidence<'s> {
             |shot: &&Shot| shot.is_known_to(Precision::Time) && shot.device != Device::Scanner;
         let exact: Vec<_> = shots.iter().copied().filter(is_exact).collect();
         let now_ms = now_ms();
-        let mut named = HashMap::new();
+        let mut named = HashMap::default();
         for folder in shots.iter().flat_map(|shot| &shot.folders) {
             named
                 .entry(folder.as_str())

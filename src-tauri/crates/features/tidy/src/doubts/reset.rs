@@ -1,14 +1,13 @@
 //! Finds the photos that a camera took after it had lost its clock. It then begins at midnight on some 1 January, or
 //! at noon.
 
-use std::collections::HashSet;
-
 use kinfolio_catalog::{Precision, WallTime};
 use kinfolio_formats::taken::is_near_factory_date;
 
 use super::Evidence;
 use super::order::Sequence;
 use crate::devices::Device;
+use crate::hashing::HashSet;
 use crate::shot::{DAY_MS, HOUR_MS, MINUTE_MS, Shot, YEAR_MS, during};
 
 /// The first photo after a reset is taken within this time, and so are those of a New Year's party.
@@ -34,7 +33,7 @@ pub(super) fn runs<'s>(shots: &[&'s Shot], evidence: &Evidence<'s>) -> Vec<Vec<&
     }
     let sequence = Sequence::of(shots);
     let mut runs = Vec::new();
-    let mut judged = HashSet::new();
+    let mut judged = HashSet::default();
     for (at, first) in sequence.0.iter().enumerate() {
         if !may_begin(first) || judged.contains(&first.id) {
             continue;

@@ -8,13 +8,12 @@ mod clock;
 mod habits;
 mod setting;
 
-use std::collections::HashMap;
-
 use kinfolio_catalog::{FileHash, Precision, WallTime};
 use kinfolio_search::homes::Homes;
 
 use super::fix::{self, Fix};
 use super::trips::Trip;
+use crate::hashing::HashMap;
 use crate::shot::{DAY_MS, Shot, during, grouped};
 use habits::Habits;
 use setting::Setting;
@@ -50,7 +49,7 @@ pub(super) fn on_trips<'s>(
     let habits = Habits::of(shots);
     let is_open = |shot: &&Shot| shot.position.is_none() && shot.is_from_camera();
     let open = Vec::from_iter(shots.iter().copied().filter(is_open));
-    let mut along = HashMap::<FileHash, Presence>::new();
+    let mut along = HashMap::<FileHash, Presence>::default();
     for (number, trip) in trips.iter().enumerate() {
         let span = trip.span().start - MARGIN_MS..trip.span().end + MARGIN_MS;
         let setting = Setting::new(

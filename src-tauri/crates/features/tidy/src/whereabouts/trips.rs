@@ -3,12 +3,12 @@
 //! Fixes that follow each other in one area are a stay. Stays that one party can have had after each other, without
 //! coming home, are a trip. So people who travel apart at the same time have a trip each.
 
-use std::collections::{HashMap, HashSet};
 use std::ops::Range;
 
 use kinfolio_search::homes::{Homes, km};
 
 use super::fix::{Fix, during};
+use crate::hashing::{HashMap, HashSet};
 use crate::shot::{DAY_MS, HOUR_MS};
 
 /// The next photo of a stay is within this distance.
@@ -57,7 +57,7 @@ pub(super) fn find<'s>(fixes: &mut [Fix<'s>], homes: &Homes) -> Vec<Trip<'s>> {
             None => trips.push(stay),
         }
     }
-    let mut numbers = HashMap::new();
+    let mut numbers = HashMap::default();
     for (number, trip) in trips.iter_mut().enumerate() {
         for fix in &mut trip.fixes {
             fix.trip = Some(number);
@@ -96,8 +96,8 @@ fn stays<'s>(away: Vec<Fix<'s>>, home: &Home<'_, 's>) -> Vec<Trip<'s>> {
 
 /// The models whose photos one person cannot have taken.
 fn twins<'s>(fixes: &[Fix<'s>]) -> HashSet<&'s str> {
-    let mut twins = HashSet::new();
-    let mut recent = HashMap::<&str, [Fix<'s>; 2]>::new();
+    let mut twins = HashSet::default();
+    let mut recent = HashMap::<&str, [Fix<'s>; 2]>::default();
     for fix in fixes {
         let camera = fix.shot.camera.as_str();
         let [earlier, last] = *recent.entry(camera).or_insert([*fix; 2]);
@@ -148,7 +148,7 @@ impl<'s> Trip<'s> {
         let mut trip = Self {
             fixes: Vec::new(),
             days: fix.day()..fix.day() + 1,
-            cameras: HashMap::new(),
+            cameras: HashMap::default(),
         };
         trip.add(fix);
         trip

@@ -1,12 +1,11 @@
 //! Time zones for files that record an instant but no zone, such as the videos of many phones. An import gives them
 //! the zone of the household.
 
-use std::collections::HashMap;
-
 use kinfolio_catalog::{FileHash, Precision, TakenSource, WallTime};
 
 use super::fix::Fix;
 use crate::devices::Device;
+use crate::hashing::HashMap;
 use crate::shot::{HOUR_MS, MINUTE_MS, Shot};
 
 /// A photo that seems to be from the same phone counts within this time, and any other one within the second.
@@ -36,7 +35,7 @@ pub(super) fn of_files_without_one(
 ) -> HashMap<FileHash, WallTime> {
     let open: Vec<_> = shots.iter().filter(|shot| has_assumed_zone(shot)).collect();
     if open.is_empty() {
-        return HashMap::new();
+        return HashMap::default();
     }
     let phones = shots
         .iter()

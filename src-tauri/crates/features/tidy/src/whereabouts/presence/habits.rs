@@ -1,10 +1,11 @@
 //! How the family uses its cameras and its folders, from the whole library.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 
 use kinfolio_catalog::Precision;
 use kinfolio_formats::folder_name;
 
+use crate::hashing::HashMap;
 use crate::moments::MOMENT_MS;
 use crate::shot::{Shot, grouped};
 
@@ -22,7 +23,7 @@ pub(super) struct Habits<'s> {
 
 impl<'s> Habits<'s> {
     pub(super) fn of(shots: &[&'s Shot]) -> Self {
-        let mut together = HashMap::new();
+        let mut together = HashMap::default();
         for pair in shots.windows(2) {
             let [one, other] = [pair[0], pair[1]].map(|shot| shot.camera.as_str());
             if one != other && pair[1].ms() - pair[0].ms() <= MOMENT_MS {
@@ -31,7 +32,7 @@ impl<'s> Habits<'s> {
                     .or_default() += 1;
             }
         }
-        let mut located = HashMap::<_, [usize; 2]>::new();
+        let mut located = HashMap::<_, [usize; 2]>::default();
         for shot in shots {
             located.entry(shot.camera.as_str()).or_default()
                 [usize::from(shot.position.is_some())] += 1;

@@ -1,6 +1,6 @@
 //! Weighs the evidence that a camera came along on one trip.
 
-use std::collections::{BTreeSet, HashMap, HashSet};
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use kinfolio_catalog::{FileHash, Precision, WallTime};
@@ -10,6 +10,7 @@ use super::Presence;
 use super::clock::{self, Clock, Reading};
 use super::habits::Habits;
 use crate::devices::Device;
+use crate::hashing::{HashMap, HashSet};
 use crate::moments::{self, MOMENT_MS};
 use crate::shot::{DAY_MS, Shot, grouped};
 use crate::whereabouts::fix::{Fix, travel_ms};
