@@ -55,9 +55,9 @@ pub(crate) fn answer_all_cards(session: &UiSession, name: &str) -> Result<(), Fa
             session,
             &format!("{name}-{}", page.attribute(&top, "data-card")?),
         )?;
-        // That is "Accept all", or "Dismiss all" where only a person can tell the date.
+        // That accepts all, or keeps all as it is where only a person can tell the date.
         let card = format!("[data-version='{}']", page.attribute(&top, "data-version")?);
-        page.click(&page.wait(&format!("{card} header .button:last-child"))?)?;
+        page.click(&page.wait(&format!("{card} header .button:last-child:enabled"))?)?;
         page.wait(&format!("[data-testid=tidy]:not(:has({card}))"))?;
     }
 }

@@ -65,7 +65,7 @@
   .notices {
     position: fixed;
     left: 50%;
-    bottom: calc(var(--footer) + var(--bottom-bar) + var(--space-4));
+    bottom: calc(var(--footer) + var(--bottom-bar) + var(--page-bar, 0px) + var(--space-4));
     translate: -50% 0;
     display: grid;
     gap: var(--space-2);
@@ -95,6 +95,11 @@
     .within .notice:not(:last-child) {
       display: none;
     }
+  }
+
+  /* Leave the zoom of the timeline free. */
+  :global(body:has([data-at-bottom])) .notices:not(.above) {
+    bottom: calc(var(--footer) + var(--bottom-bar) + 60px);
   }
 
   /* Leave the slideshow's controls free. */

@@ -49,6 +49,17 @@
     box-shadow: 0 2px var(--accent);
   }
 
+  @media (max-width: 699px) {
+    div {
+      gap: var(--space-3);
+      margin-inline-end: 0;
+    }
+
+    a {
+      font-size: 17px;
+    }
+  }
+
   @media (pointer: coarse) {
     a {
       min-height: 44px;

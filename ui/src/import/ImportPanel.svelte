@@ -240,7 +240,7 @@
     position: fixed;
     /* Next to the scrubber, which is 64 px wide. */
     right: calc(64px + var(--space-2));
-    bottom: calc(var(--footer) + var(--bottom-bar) + var(--space-4));
+    bottom: calc(var(--footer) + var(--bottom-bar) + var(--page-bar, 0px) + var(--space-4));
     background: var(--paper-raised);
     box-shadow: var(--shadow-raised);
     z-index: 50;

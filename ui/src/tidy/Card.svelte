@@ -1,17 +1,23 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { TidyAnswer, TidyCard } from '../backend/types';
+  import { ClickGuard } from '../design/click-guard.svelte';
   import { restoreFocus } from '../design/focus';
+  import Icon from '../design/Icon.svelte';
+  import Menu from '../design/Menu.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { linesOf } from './lines';
+  import { linesOf, verbOf } from './lines';
   import Proposal from './Proposal.svelte';
   import { unitOf, type TidyState } from './tidy-state.svelte';
 
   interface Props {
     card: TidyCard;
+    /** The number of cards that are left, with this one. */
+    left: number;
     tidy: TidyState;
   }
 
-  const { card, tidy }: Props = $props();
+  const { card, left, tidy }: Props = $props();
 
   /** Lines that are shown at first, and with each request for more. */
   const STEP = 12;
@@ -21,42 +27,65 @@
   const name = $derived(card.card);
   const lines = $derived(linesOf(card));
   const rest = $derived(lines.length - limit);
+  const only = $derived(lines.length === 1 ? lines[0] : undefined);
+  const version = $derived(card.version);
+  const trash = { testid: 'tidy-trash-all', label: t('tidy.trash.all'), danger: true };
 
-  /** The second half of a double click would answer the card that has moved into this one's place. */
-  function answerAll(event: MouseEvent, answer: TidyAnswer) {
-    if (event.detail < 2)
-      void tidy.answer({ card: name, answer, proposals: [card.version] }).then(restoreFocus);
+  // A click was not meant for proposals that have just come by themselves, as during an import.
+  const steady = new ClickGuard();
+  $effect(() => {
+    void version;
+    untrack(() => tidy.isUnasked && steady.moved());
+  });
+
+  function answerAll(answer: TidyAnswer) {
+    void tidy.answer({ card: name, answer, proposals: [version] }).then(restoreFocus);
   }
 </script>
 
-{#snippet button(answer: TidyAnswer)}
+{#snippet button(answer: TidyAnswer, label: string)}
   <button
     class="button"
     class:primary={answer === 'accept'}
     data-testid="tidy-{answer}-all"
-    disabled={tidy.busy}
-    onclick={(event) => answerAll(event, answer)}>{t(`tidy.${answer}.all`)}</button
+    disabled={tidy.busy || steady.moving}
+    onclick={({ detail }) => detail < 2 && answerAll(answer)}>{label}</button
   >
 {/snippet}
 
 <section data-testid="tidy-card" data-card={name} data-version={card.version} aria-labelledby="tidy-{name}">
   <header>
-    <div>
+    <div class="words">
+      <p role="status" data-testid="tidy-left">{t('tidy.left', { count: left })}</p>
       <h3 id="tidy-{name}">
-        {t(`tidy.${name}`)} <span>{t(`app.${unitOf(name)}`, { count: card.photos })}</span>
+        {t(`tidy.${name}`)}
+        <span>{t(`app.${unitOf(name)}`, { count: card.photos })}</span>
       </h3>
       <p>
         {#if card.acceptable > 0}{t(`tidy.${name}.effect`, { size: texts.bytes(card.bytes) })}{/if}
         {t('tidy.lead')}
       </p>
     </div>
-    {@render button('dismiss')}
-    {#if name === 'clutter'}{@render button('trash')}{/if}
-    {#if card.acceptable > 0}{@render button('accept')}{/if}
+    <div class="answers" data-bar-on-phones>
+      {#if name === 'clutter'}
+        <Menu
+          testid="tidy-other"
+          label={t('tidy.other')}
+          look="icon-button"
+          above
+          disabled={tidy.busy}
+          items={[{ ...trash, choose: () => answerAll('trash') }]}><Icon name="more" /></Menu
+        >
+      {/if}
+      {@render button('dismiss', t(only ? 'tidy.dismiss' : 'tidy.dismiss.all'))}
+      {#if card.acceptable > 0}
+        {@render button('accept', t(only ? verbOf(name, only) : `tidy.${name}.go.all`))}
+      {/if}
+    </div>
   </header>
   <ul class:many={lines.length > 4}>
     {#each lines.slice(0, limit) as line (line.key)}
-      <Proposal card={name} {line} isOnly={lines.length === 1} {tidy} />
+      <Proposal card={name} {line} isOnly={only !== undefined} {tidy} />
     {/each}
   </ul>
   {#if rest > 0}
@@ -71,7 +100,6 @@
     display: grid;
     gap: var(--space-4);
     min-width: 0;
-    margin-top: var(--space-2);
   }
 
   section > .button {
@@ -81,12 +109,18 @@
   header {
     display: flex;
     flex-wrap: wrap;
-    align-items: start;
+    align-items: end;
     gap: var(--space-2);
   }
 
-  header div {
+  .words {
     flex: 1 1 300px;
+  }
+
+  .answers {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
   }
 
   h3 {
@@ -96,7 +130,7 @@
     line-height: 1.2;
   }
 
-  p {
+  h3 + p {
     margin-top: var(--space-1);
   }
 
@@ -115,12 +149,23 @@
       font-size: 24px;
     }
 
-    header div {
-      flex-basis: 100%;
+    section {
+      padding-bottom: var(--space-5);
     }
 
-    header .button {
+    /* They stay within reach of the thumb, and the pictures come first. */
+    .answers {
+      position: fixed;
+      inset: auto 0 calc(var(--footer) + var(--bottom-bar));
+      z-index: 6;
+      padding: var(--space-2) var(--gutter);
+      border-top: 1px solid var(--line);
+      background: var(--paper);
+    }
+
+    .answers > .button {
       flex: auto;
+      white-space: normal;
     }
   }
 

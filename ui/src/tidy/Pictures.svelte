@@ -23,7 +23,7 @@
   {#each shown as { id }, at (id)}
     <Thumbnail {id} size={large || at === 0 || shown.length === 2 ? 1080 : 256} />
   {/each}
-  {#if rest > 0}<small>+{texts.number(rest)}</small>{/if}
+  {#if rest > 0}<small data-rest={texts.number(rest)}></small>{/if}
 </span>
 
 <style>
@@ -72,6 +72,11 @@
     color: var(--badge-ink);
     font-size: var(--text-body);
     font-weight: 600;
+  }
+
+  /* It is no text, because it is not part of the name of the button around it. */
+  small::before {
+    content: '+' attr(data-rest);
   }
 
   /* A phone has the large picture above the others. */

@@ -5,7 +5,7 @@
   import { t, texts } from '../i18n/i18n';
   import { shownName } from '../organise/shown-name';
   import { periodName } from '../timeline/period';
-  import type { Line } from './lines';
+  import { verbOf, type Line } from './lines';
   import Pictures from './Pictures.svelte';
   import ProposalPhotos from './ProposalPhotos.svelte';
   import { unitOf, type TidyState } from './tidy-state.svelte';
@@ -51,13 +51,7 @@
       [...period].join(' – '),
     ].filter(Boolean),
   );
-  const go = $derived(t(line.acceptable ? 'tidy.accept' : 'tidy.set.date'));
-
-  $effect(() => {
-    if (!opened) return;
-    tidy.hold(card);
-    return () => tidy.hold(null);
-  });
+  const go = $derived(t(verbOf(card, line)));
 
   async function answer(answer: TidyAnswer, proposals = line.ids, except: string[] = [], name = '') {
     await tidy.answer({ card, answer, proposals, except, ...(name && { name }) });

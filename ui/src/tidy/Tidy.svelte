@@ -3,7 +3,6 @@
   import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import Empty from '../design/Empty.svelte';
   import { restoreFocus } from '../design/focus';
-  import Icon from '../design/Icon.svelte';
   import Page from '../design/Page.svelte';
   import PageTabs from '../design/PageTabs.svelte';
   import { t } from '../i18n/i18n';
@@ -24,14 +23,13 @@
   {#snippet tabs()}<PageTabs names={['tidy', 'alike']} />{/snippet}
   {#snippet actions()}
     {#if card}
-      <p role="status" data-testid="tidy-left">{t('tidy.left', { count: progress.value?.left ?? 0 })}</p>
       <button
         class="button"
         data-testid="tidy-skip"
         disabled={tidy.busy}
         onclick={() => void tidy.skip(card.card).then(restoreFocus)}
       >
-        {t('tidy.skip')}<Icon name="forward" size={16} />
+        {t('tidy.skip')}
       </button>
     {/if}
   {/snippet}
@@ -42,7 +40,7 @@
   {:else if !progress.value}
     <Empty testid="tidy-loading" icon="improve" title={t('tidy.loading')} />
   {:else if card}
-    {#key card.card}<Card {card} {tidy} />{/key}
+    {#key card.card}<Card {card} left={progress.value.left} {tidy} />{/key}
   {:else}
     {@const skipped = progress.value.total}
     <Empty
@@ -72,7 +70,6 @@
 
 <style>
   p {
-    align-self: center;
     color: var(--ink-soft);
   }
 </style>

@@ -1,5 +1,6 @@
 /** Joins the like proposals of a card into lines, each of which gets one answer. Pure. */
 import type { CardName, ProposalBody, TidyCard } from '../backend/types';
+import type { Key } from '../i18n/i18n';
 
 /** One proposal, or several for the same reason. */
 export interface Line extends Pick<
@@ -31,6 +32,12 @@ export function linesOf(card: TidyCard): Line[] {
   if (card.card !== 'copies') return lines;
   // There can be thousands of copies, so only the first are loaded.
   return lines.map((line) => ({ ...line, ids: [card.version], count: card.photos, names: [], period: [] }));
+}
+
+/** The text of the button that accepts a line. It says what happens. */
+export function verbOf(card: CardName, { acceptable, reason }: Line): Key {
+  if (!acceptable) return 'tidy.set.date';
+  return reason === 'existing_album' ? 'tidy.add' : `tidy.${card}.go`;
 }
 
 /** Each album, clock and question needs a decision of its own. */

@@ -28,19 +28,17 @@ export class TidyState {
   readonly progress: Live<Progress>;
   /** Set until the page shows the result of an answer, so that nobody answers what is already gone. */
   busy = $state(false);
+  /** Whether the proposals were last read because of a change elsewhere, and not after a click on this page. */
+  isUnasked = false;
 
   private readonly editing: Editing;
+  /** The card on the page. It stays until it is answered, skipped or gone, even if an earlier card appears. */
   private held: CardName | null = null;
   private skipped: readonly CardName[] = [];
 
   constructor(editing: Editing) {
     this.editing = editing;
     this.progress = new Live(editing.connection, () => this.read());
-  }
-
-  /** Keeps a card on the page while its photos are open in a dialog, even if an earlier card appears. */
-  hold(card: CardName | null): void {
-    this.held = card;
   }
 
   /** Leaves a card unanswered until the page is opened again. */
@@ -97,17 +95,19 @@ export class TidyState {
   private async showWithout(skipped: readonly CardName[]): Promise<void> {
     if (this.busy) return;
     this.busy = true;
-    this.skipped = skipped;
+    [this.skipped, this.held] = [skipped, null];
     await this.progress.load();
     this.busy = false;
   }
 
   private async read(): Promise<Progress> {
     const { backend } = this.editing.connection;
+    this.isUnasked = this.held !== null && !this.busy;
     const all = (await backend.proposals({ limit: 0 })).map(({ card }) => card);
     const left = all.filter((name) => !this.skipped.includes(name));
     const name = left.find((one) => one === this.held) ?? left[0];
     if (!name) return { total: all.length, left: 0, card: null };
+    this.held = name;
     const limit = name === 'copies' ? PICTURES : ALL;
     const found = await backend.proposals({ card: name, limit, photos: PICTURES });
     const card = found.find((one) => one.card === name);

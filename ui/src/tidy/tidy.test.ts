@@ -144,6 +144,18 @@ it('shows one card at a time, and comes back to the skipped ones', async () => {
   expect(backend.answerProposals).not.toHaveBeenCalled();
 });
 
+it('keeps its card when an earlier one appears, and takes no click for proposals that have just come', async () => {
+  const backend = await openWith([aCard('folders', {})]);
+  backend.proposals.mockResolvedValue([
+    aCard('copies', { reason: 'copy' }),
+    { ...aCard('folders', {}, {}), version: 'more' },
+  ]);
+  backend.emitChange();
+  await screen.findByText('2 steps left');
+  expect(screen.getByTestId('tidy-card').dataset['card']).toBe('folders');
+  expect(screen.getByTestId('tidy-accept-all')).toHaveProperty('disabled', true);
+});
+
 it('answers like proposals as one line, and names folders without their paths', async () => {
   const backend = await openWith([
     aCard('dates', { title: 'Photos/Old/Alps' }, { reason: 'folder_name' }, { title: 'Photos/Sea' }),

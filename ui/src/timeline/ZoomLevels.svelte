@@ -19,7 +19,7 @@
 </script>
 
 <!-- How far the timeline is zoomed out. It floats over the photos. -->
-<div role="group" aria-label={t('zoom.label')} data-keys-of-grid>
+<div data-at-bottom role="group" aria-label={t('zoom.label')} data-keys-of-grid>
   {#each LEVELS as level (level)}
     <button data-testid="zoom-{level}" aria-pressed={level === current} onclick={() => choose(level)}>
       {t(`zoom.${level}`)}
