@@ -6,9 +6,11 @@
   interface Props {
     facts: Facts;
     standing: Record<Fact, Standing>;
+    /** Whether to show only what makes one photo better than another. */
+    brief?: boolean;
   }
 
-  const { facts, standing }: Props = $props();
+  const { facts, standing, brief = false }: Props = $props();
 
   const lines = $derived.by(() => {
     const { width, size, rating, tags } = facts;
@@ -19,11 +21,11 @@
       ['rating', rating > 0 ? t('value.stars', { count: rating }) : t('bulk.rating.none')],
       ['tags', t('alike.tags', { count: tags })],
     ];
-    return all;
+    return all.filter(([fact]) => !brief || (fact !== 'taken' && standing[fact] !== 'same'));
   });
 </script>
 
-<dl>
+<dl class:brief>
   {#each lines as [fact, text] (fact)}
     <dt class="visually-hidden">{t(`alike.fact.${fact}`)}</dt>
     <dd data-testid="alike-{fact}" data-standing={standing[fact]} class={standing[fact]}>
@@ -39,6 +41,13 @@
     gap: 1px;
     font-size: 13px;
     font-variant-numeric: tabular-nums;
+  }
+
+  .brief {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--space-3);
+    margin-top: var(--space-1);
   }
 
   dd {

@@ -22,20 +22,21 @@
   const { group, alike, onkept, onhide }: Props = $props();
   const connection = getConnection();
   const { backend } = connection;
-  const id = $props.id();
 
   const loaded = new SvelteSet<string>();
   let seen = $state(false);
-  let chosen = $state<string | null>(null);
-  let out = $state.raw<ReadonlySet<string>>(new Set());
+  /** The photos that the user has ticked. Until then, the best one is. */
+  let ticked = $state.raw<readonly string[] | null>(null);
   let busy = $state(false);
   let fault = $state<string | null>(null);
   /** The photo that is being compared. */
   let comparing = $state<string | null>(null);
 
   const photos = $derived(group.photos);
-  const kept = $derived(photos.some((photo) => photo.id === chosen) ? (chosen ?? '') : (photos[0]?.id ?? ''));
-  const merged = $derived(photos.filter((photo) => photo.id !== kept && !out.has(photo.id)));
+  const staying = $derived(photos.filter(({ id }, at) => (ticked ? ticked.includes(id) : at === 0)));
+  /** The photo that gets what people have recorded about the others. */
+  const kept = $derived(staying[0]?.id);
+  const merged = $derived(photos.filter((photo) => !staying.includes(photo)));
   const records = $derived(photos.map((photo) => alike.records.at(photo.id)));
   const facts = $derived(photos.map((photo, index) => factsOf(photo, records[index]?.value ?? null)));
   const standing = $derived(standings(facts));
@@ -50,20 +51,13 @@
     };
   });
 
-  function choose(photo: string) {
-    chosen = photo;
-    leaveOut(photo, false);
-  }
-
-  function leaveOut(photo: string, left: boolean) {
-    const next = new Set(out);
-    if (left) next.add(photo);
-    else next.delete(photo);
-    out = next;
+  function tick(photo: string, stays: boolean, instead = photo) {
+    const others = staying.map(({ id }) => id).filter((id) => id !== photo && id !== instead);
+    ticked = stays ? [...others, photo] : others;
   }
 
   async function keep() {
-    if (busy || merged.length === 0) return;
+    if (busy || !kept || merged.length === 0) return;
     busy = true;
     fault = null;
     try {
@@ -82,40 +76,14 @@
   role="group"
   data-testid="alike-group"
   data-count={photos.length}
-  aria-labelledby="{id}-title"
+  aria-label={t('alike.group', { count: photos.length })}
   use:nearViewport={(now) => (seen = now)}
 >
-  <div class="head">
-    <h3 id="{id}-title">{t('alike.group', { count: photos.length })}</h3>
-    <p role="status">{t('alike.plan', { count: merged.length })}</p>
-    <div class="doors">
-      <button class="button" data-testid="alike-hide" title={t('alike.hide.hint')} onclick={onhide}>
-        {t('alike.hide')}
-      </button>
-      <button
-        class="button primary"
-        data-testid="alike-keep"
-        disabled={busy || merged.length === 0}
-        onclick={keep}
-      >
-        {t('alike.keep')}
-      </button>
-    </div>
-  </div>
-  {#if fault}<p class="fault" role="alert" data-testid="alike-fault">{fault}</p>{/if}
-  <ul role="radiogroup" aria-label={t('alike.choose')}>
+  <ul>
     {#each photos as photo, index (photo.id)}
       {@const blurred = placeholder(photo.thumbhash)}
-      {@const best = photo.id === kept}
-      {@const left = out.has(photo.id)}
-      <li
-        role="presentation"
-        class:best
-        class:left
-        data-testid="alike-photo"
-        data-photo-id={photo.id}
-        data-plan={best ? 'keep' : left ? 'leave' : 'trash'}
-      >
+      {@const stays = staying.includes(photo)}
+      <li class:stays data-testid="alike-photo" data-photo-id={photo.id} data-plan={stays ? 'keep' : 'trash'}>
         <button
           class="picture"
           data-testid="alike-compare"
@@ -134,168 +102,120 @@
             />
           {/if}
         </button>
-        <div class="choice">
-          <label class="keep">
-            <input
-              type="radio"
-              name="{id}-keep"
-              data-testid="alike-choose"
-              checked={best}
-              aria-label={t('alike.choose.one', { name: photo.name })}
-              onchange={() => choose(photo.id)}
-            />
-            <span>{t('alike.best')}</span>
-          </label>
-          {#if !best}
-            <label class="out">
-              <input
-                type="checkbox"
-                data-testid="alike-leave"
-                checked={left}
-                aria-label={t('alike.leave.one', { name: photo.name })}
-                onchange={(event) => leaveOut(photo.id, event.currentTarget.checked)}
-              />
-              <span>{t('alike.leave')}</span>
-            </label>
-          {/if}
-        </div>
-        <strong dir="auto" title={photo.name}>{photo.name}</strong>
+        <label>
+          <input
+            type="checkbox"
+            data-testid="alike-choose"
+            checked={stays}
+            aria-label={t('alike.choose.one', { name: photo.name })}
+            onchange={(event) => tick(photo.id, event.currentTarget.checked)}
+          />
+          {t('alike.best')}
+        </label>
         {#if facts[index] && standing[index]}
-          <AlikeFacts facts={facts[index]} standing={standing[index]} />
+          <AlikeFacts facts={facts[index]} standing={standing[index]} brief />
         {/if}
       </li>
     {/each}
   </ul>
+  {#if fault}<p class="fault" role="alert" data-testid="alike-fault">{fault}</p>{/if}
+  <div class="answers">
+    <button class="button" data-testid="alike-hide" title={t('alike.hide.hint')} onclick={onhide}>
+      {t('alike.hide')}
+    </button>
+    <button
+      class="button primary"
+      data-testid="alike-keep"
+      disabled={busy || !kept || merged.length === 0}
+      onclick={keep}
+    >
+      {t('alike.keep', { kept: staying.length, count: merged.length })}
+    </button>
+  </div>
 </div>
 {#if comparing}
   <Compare
     {photos}
     {alike}
-    {kept}
+    kept={kept ?? comparing}
     first={comparing}
     title={t('alike.compare.title', { count: texts.number(photos.length) })}
-    onchoose={choose}
+    onchoose={(photo) => tick(photo, true, kept)}
     onclose={() => (comparing = null)}
   />
 {/if}
 
 <style>
   .group {
-    padding: var(--space-4);
-    border-radius: var(--radius-card);
-    border: 1px solid var(--line);
-    background: var(--paper-raised);
-  }
-
-  .head {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2) var(--space-3);
-    margin-bottom: var(--space-3);
-  }
-
-  h3 {
-    font-size: var(--text-large);
-    font-weight: 600;
-  }
-
-  .head p {
-    flex: 1 1 160px;
-    color: var(--ink-soft);
-  }
-
-  .doors {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
-
-  .doors .button {
-    min-width: 0;
-    white-space: normal;
-  }
-
-  .fault {
-    margin-bottom: var(--space-3);
+    display: grid;
+    gap: var(--space-3);
+    max-width: 1180px;
+    padding-bottom: var(--space-5);
+    border-bottom: 1px solid var(--line);
   }
 
   ul {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(250px, 100%), 1fr));
-    gap: var(--space-4);
+    grid-template-columns: repeat(auto-fit, minmax(min(250px, 46%), 1fr));
+    gap: var(--space-2);
   }
 
   li {
-    display: grid;
-    align-content: start;
-    gap: 2px;
+    position: relative;
     min-width: 0;
-    max-width: 560px;
   }
 
   .picture {
-    display: grid;
+    display: block;
+    width: 100%;
+    max-height: 50vh;
     aspect-ratio: 4 / 3;
-    padding: 6px;
     overflow: hidden;
     border-radius: var(--radius-control);
-    border: 2px solid transparent;
     background: var(--paper-sunken);
     cursor: zoom-in;
   }
 
-  .best .picture {
-    border-color: var(--accent);
+  .stays .picture:not(:focus-visible) {
+    outline: 3px solid var(--accent);
+    outline-offset: -3px;
   }
 
   img {
     width: 100%;
     height: 100%;
-    min-height: 0;
     object-fit: contain;
     background: center / contain no-repeat;
-    transition: opacity var(--quick);
-  }
-
-  .left img {
-    opacity: 0.45;
-  }
-
-  .choice {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    gap: var(--space-2);
-    min-height: 34px;
   }
 
   label {
-    display: inline-flex;
+    position: absolute;
+    inset: var(--space-2) auto auto var(--space-2);
+    display: flex;
     align-items: center;
     gap: 6px;
-    min-height: 28px;
-    white-space: nowrap;
+    min-height: 32px;
+    padding: 0 var(--space-3);
+    border-radius: 22px;
+    background: var(--paper-raised);
+    box-shadow: var(--shadow-near);
+    font-weight: 500;
+    cursor: pointer;
   }
 
-  label input {
+  input {
     margin: 0;
     accent-color: var(--accent);
   }
 
-  .best .keep span {
-    color: var(--accent);
-    font-weight: 600;
+  .answers {
+    display: flex;
+    justify-content: end;
+    gap: var(--space-2);
   }
 
-  .out {
-    color: var(--ink-soft);
-  }
-
-  strong {
-    overflow: hidden;
-    font-weight: 500;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+  .answers .button {
+    min-width: 0;
+    white-space: normal;
   }
 </style>

@@ -1,7 +1,6 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app/app';
-import { texts } from '../i18n/i18n';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
@@ -63,27 +62,23 @@ describe('photos that look alike', () => {
   });
 
   it('are shown with the best first and with what tells them apart', async () => {
-    const backend = await open();
+    await open();
     const group = await first();
     expect(plans(group).map(([, plan]) => plan)).toEqual(['keep', 'trash', 'trash']);
     const pixels = group.getAllByTestId('alike-pixels');
     expect(pixels[1]?.dataset['standing']).toBe('differs');
-    const [id = ''] = plans(group)[0] ?? [];
-    const { size } = await backend.photo(id);
-    await waitFor(() =>
-      expect(group.getAllByTestId('alike-size')[0]?.textContent).toContain(texts.bytes(size)),
-    );
+    expect(group.queryByTestId('alike-rating')).toBeNull();
     expect(await faults()).toEqual([]);
   });
 
-  it('are merged by trashing all but the best and the excluded, with undo', async () => {
+  it('are merged by trashing all that are not ticked, with undo', async () => {
     const backend = await open();
     const group = await first();
     const before = groups().length;
-    const [[kept = ''] = [], [merged = ''] = []] = plans(group).toReversed();
-    await fireEvent.click(group.getAllByTestId('alike-choose')[2] as HTMLElement);
-    await fireEvent.click(group.getAllByTestId('alike-leave')[0] as HTMLElement);
-    expect(plans(group).map(([, plan]) => plan)).toEqual(['leave', 'trash', 'keep']);
+    const [[merged = ''] = [], [kept = ''] = []] = plans(group);
+    for (const box of group.getAllByTestId('alike-choose')) await fireEvent.click(box);
+    expect(plans(group).map(([, plan]) => plan)).toEqual(['trash', 'keep', 'keep']);
+    expect(group.getByTestId('alike-keep').textContent).toContain('Keep 2, trash 1');
     onNext(backend.keepBest, () => setGroups(backend, 1));
     onNext(backend.undo, () => setGroups(backend));
     await fireEvent.click(group.getByTestId('alike-keep'));
@@ -94,10 +89,10 @@ describe('photos that look alike', () => {
     await waitFor(() => expect(groups()).toHaveLength(before));
   });
 
-  it('cannot be merged if all others are excluded', async () => {
+  it.each([[[0]], [[1, 2]]])('cannot be merged if none or all are ticked: %j', async (clicks) => {
     await open();
     const group = await first();
-    for (const box of group.getAllByTestId('alike-leave')) await fireEvent.click(box);
+    for (const at of clicks) await fireEvent.click(group.getAllByTestId('alike-choose')[at] as HTMLElement);
     expect(group.getByTestId('alike-keep')).toHaveProperty('disabled', true);
   });
 
