@@ -76,7 +76,7 @@
     display: grid;
     place-items: center;
     border: 3px solid var(--paper-raised);
-    border-radius: 50%;
+    border-radius: 14px;
     background: var(--placeholder);
     color: var(--ink-soft);
     box-shadow: var(--shadow-near);
@@ -88,7 +88,7 @@
     inset: 0;
     width: 100%;
     height: 100%;
-    border-radius: 50%;
+    border-radius: 11px;
     object-fit: cover;
   }
 

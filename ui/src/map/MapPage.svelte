@@ -6,6 +6,7 @@
   import Page from '../design/Page.svelte';
   import PageTabs from '../design/PageTabs.svelte';
   import { isUnfocused } from '../design/focus';
+  import { phone } from '../design/screen';
   import { t } from '../i18n/i18n';
   import { dropTarget } from '../selection/drag.svelte';
   import Clusters from './Clusters.svelte';
@@ -49,7 +50,7 @@
   });
 
   const mayPlace = $derived(connection.may('POST /api/v1/edits'));
-  const note = $derived(map.total ? t('map.note', { count: map.total }) : undefined);
+  const note = $derived(map.total && !phone.current ? t('map.note', { count: map.total }) : undefined);
 
   /** The box that the user drew, if it is in view. */
   const drawn = $derived.by(() => {
@@ -141,7 +142,7 @@
       aria-pressed={map.panel?.kind === 'unplaced'}
       onclick={() => (map.panel?.kind === 'unplaced' ? map.hidePanel() : map.openUnplaced())}
     >
-      <Icon name="pin" size={18} />{t('map.unplaced')}
+      <Icon name="pin" size={18} /><span class="label">{t('map.unplaced')}</span>
     </button>
   {/snippet}
   <div class="room">
@@ -219,8 +220,22 @@
   }
 
   @media (max-width: 700px) {
+    /* All of the page's bar fits into one row. */
     .find {
-      width: 130px;
+      align-self: center;
+      width: 124px;
+    }
+
+    .label {
+      position: absolute;
+      clip-path: inset(50%);
+      width: 1px;
+      overflow: hidden;
+    }
+
+    .button:has(.label) {
+      position: relative;
+      padding-inline: var(--space-3);
     }
 
     /* The names of places need the whole line. */

@@ -52,7 +52,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 <aside aria-label={title} data-testid="map-side" data-query={panel.query} onkeydown={onKey}>
   <div class="head">
-    <h3 dir="auto" {title}>{title}</h3>
+    <h3 dir="auto" {title}>{shared?.split(', ')[0] ?? title}</h3>
     <p role="status" data-testid="map-side-count" data-count={answered ? found.total : undefined}>
       {answered ? t('app.photos', { count: found.total }) : t('search.busy')}
     </p>
@@ -62,9 +62,13 @@
         <Icon name="search" size={17} />{t('map.side.search')}
       </button>
     {:else if panel.kind === 'group' && may('POST /api/v1/own-places')}
-      <button class="button" data-testid="map-side-name" onclick={() => (isNaming = true)}>
-        <Icon name="pin" size={17} />{t('places.name')}
-      </button>
+      <button
+        class="icon-button name"
+        data-testid="map-side-name"
+        aria-label={t('places.name')}
+        title={t('places.name')}
+        onclick={() => (isNaming = true)}><Icon name="edit" size={18} /></button
+      >
     {/if}
     <button
       class="icon-button close"
@@ -128,7 +132,7 @@
 
   h3 {
     max-width: 100%;
-    padding-inline-end: var(--space-6);
+    padding-inline-end: 80px;
     overflow: hidden;
     font-size: var(--text-large);
     font-weight: 600;
@@ -151,10 +155,14 @@
     margin-top: var(--space-2);
   }
 
-  .close {
+  .icon-button {
     position: absolute;
     top: 8px;
     inset-inline-end: 8px;
+  }
+
+  .name {
+    inset-inline-end: 52px;
   }
 
   /* The panel is narrower than a page and needs a smaller margin. */

@@ -1,13 +1,16 @@
 <script lang="ts">
   import { getBrowsing } from '../app/parts';
+  import type { Bounds } from '../backend/types';
   import { t } from '../i18n/i18n';
   import type { Position } from './projection';
 
   interface Props {
     position: Position;
+    /** The area to show, if there is more than one place. */
+    area?: Bounds;
   }
 
-  const { position }: Props = $props();
+  const { position, area }: Props = $props();
   const browsing = getBrowsing();
 
   function open() {
@@ -22,7 +25,7 @@
 -->
 <div class="small-map">
   {#await import('./SmallMapPicture.svelte') then { default: Picture }}
-    <Picture {position} />
+    <Picture {position} {area} />
   {:catch}
     <span aria-hidden="true">{t('map.small')}</span>
   {/await}

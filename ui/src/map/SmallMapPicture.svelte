@@ -1,24 +1,32 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import type { Bounds } from '../backend/types';
   import MapCanvas from './MapCanvas.svelte';
   import Pin from './Pin.svelte';
-  import type { Position } from './projection';
+  import { fitted, type Position } from './projection';
   import { Viewport } from './viewport.svelte';
 
   interface Props {
     position: Position;
+    area?: Bounds;
   }
 
-  const { position }: Props = $props();
+  const { position, area }: Props = $props();
 
   /** Close enough to recognise the place, far enough to show the next towns. */
   const ZOOM = 6;
 
+  /** The room for a pin at the edge of the area, in pixels. */
+  const MARGIN = 40;
+
   const viewport = new Viewport();
+  const width = $derived(viewport.view.width);
+  const height = $derived(viewport.view.height);
 
   $effect(() => {
-    const place = position;
-    untrack(() => viewport.centre(place, ZOOM));
+    const view = { ...untrack(() => viewport.view), width, height };
+    const [place, bounds] = [position, area];
+    untrack(() => (bounds ? viewport.set(fitted(view, bounds, MARGIN, ZOOM)) : viewport.centre(place, ZOOM)));
   });
 </script>
 

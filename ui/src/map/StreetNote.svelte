@@ -60,6 +60,8 @@
     </div>
     {@render close(() => (known = fault))}
   </div>
+{:else if view.zoom >= CLOSE_FROM && tiles.isBlank(view)}
+  <div class="note" data-on-map data-testid="streets-blank"><p>{t('streets.blank')}</p></div>
 {:else if !isDeclined && view.zoom >= CLOSE_FROM && tiles.needsAgreement(view)}
   <div class="note" data-on-map data-testid="streets-offer">
     {#if may('PUT /api/v1/street-server')}
@@ -122,5 +124,17 @@
   strong,
   .button:not(.primary) {
     color: var(--ink);
+  }
+
+  @media (max-width: 699px) {
+    .note {
+      inset-inline-start: var(--space-3);
+      max-width: calc(100% - 2 * var(--space-3));
+      font-size: var(--text-small);
+    }
+
+    div div p {
+      flex-basis: 150px;
+    }
   }
 </style>

@@ -54,4 +54,11 @@
     box-shadow: var(--shadow-near);
     cursor: default;
   }
+
+  /* On a phone they lie at the bottom, where the panel with photos covers them. */
+  @media (max-width: 699px) {
+    .buttons {
+      inset: auto var(--space-3) var(--space-6) auto;
+    }
+  }
 </style>

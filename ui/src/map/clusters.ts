@@ -22,12 +22,12 @@ export interface Placed {
   y: number;
 }
 
-const SMALLEST = 44;
-const LARGEST = 76;
+const SMALLEST = 56;
+const LARGEST = 84;
 /** Minimum space between groups, in pixels, for the number on each of them. */
 const GAP = 4;
 
-/** The diameter in pixels. It grows by one step for ten times as many photos. */
+/** The width in pixels. It grows by one step for ten times as many photos. */
 export function sizeOf(count: number): number {
   return Math.min(LARGEST, Math.round(SMALLEST + 9 * Math.log10(Math.max(1, count))));
 }
@@ -90,7 +90,7 @@ function touches(a: Group, b: Group, size: number): boolean {
   const east = Math.abs(a.at.x - b.at.x);
   const dx = Math.min(east, 1 - east) * size;
   const dy = (a.at.y - b.at.y) * size;
-  return Math.hypot(dx, dy) < (sizeOf(a.count) + sizeOf(b.count)) / 2 + GAP;
+  return Math.max(dx, Math.abs(dy)) < (sizeOf(a.count) + sizeOf(b.count)) / 2 + GAP;
 }
 
 function neighbours(column: number, row: number, across: number): string[] {

@@ -19,6 +19,8 @@ const PIN_MS = 2600;
 const BEYOND = 0.25;
 /** The zoom for showing a place. */
 const LOOK_ZOOM = 9;
+/** A click on a group stops here first, where a few streets still show where this is. */
+const STREETS_ZOOM = 16;
 /** Photos within this distance in degrees (about a metre) have the same place. */
 const TOGETHER = 0.00001;
 /** A group of more clusters is searched by its outer box. */
@@ -150,7 +152,8 @@ export class MapState {
     const [south, west, north, east] = group.bounds;
     const together = Math.abs(north - south) < TOGETHER && Math.abs(east - west) < TOGETHER;
     if (together || this.viewport.view.zoom >= ZOOM_MAX) return false;
-    this.viewport.fit([grown(group.bounds)], { nearest: ZOOM_MAX });
+    const nearest = Math.min(ZOOM_MAX, Math.max(STREETS_ZOOM, this.viewport.view.zoom + 2));
+    this.viewport.fit([grown(group.bounds)], { nearest });
     return true;
   }
 

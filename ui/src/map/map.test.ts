@@ -113,7 +113,7 @@ describe('the map', () => {
     backend.facets = { ...NO_FACETS, places: [{ name: 'Vienna, Austria', count: 6 }] };
     await app.browsing.map.found.retry();
     await waitFor(() =>
-      expect(screen.getByTestId('map-side').querySelector('h3')?.textContent).toBe('Vienna, Austria'),
+      expect(screen.getByTestId('map-side').querySelector('h3')?.textContent).toBe('Vienna'),
     );
   });
 

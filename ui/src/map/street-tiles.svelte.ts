@@ -15,6 +15,13 @@ const SERVED_MAX = 3;
 /** While a tile is loading, one from up to this many zooms above takes its place. */
 const ABOVE_MAX = 3;
 
+/** The library's own words about these name details that only its log needs. */
+const FAULTS = {
+  street_server_unreachable: 'streets.unreachable',
+  street_server_unusable: 'streets.unreadable',
+  unexpected: 'streets.unreadable',
+} as const;
+
 export type LoadedTile = TileAddress & Tile<Path2D>;
 
 const keyOf = ({ map, zoom, x, y }: TileAddress) => `${zoom}/${x}/${y}/${map}`;
@@ -72,6 +79,14 @@ export class StreetTiles {
   /** Why streets from the server are missing in a view. Null if none are. */
   faultIn(view: View): string | null {
     return this.wanted(view).flatMap((address) => this.failed.get(keyOf(address)) ?? [])[0] ?? null;
+  }
+
+  /** Whether the server has answered that it has nothing in a view. */
+  isBlank(view: View): boolean {
+    const wanted = this.wanted(view);
+    const isEmpty = (address: TileAddress) =>
+      address.map === SERVER && this.loaded.get(keyOf(address)) === null;
+    return wanted.length > 0 && wanted.every(isEmpty);
   }
 
   /**
@@ -150,7 +165,8 @@ export class StreetTiles {
       this.server &&= { ...this.server, agreed: false };
       return;
     }
-    const reason = code === 'unexpected' ? t('streets.unreadable') : texts.capitalised(messageOf(error));
+    const reason =
+      code in FAULTS ? t(FAULTS[code as keyof typeof FAULTS]) : texts.capitalised(messageOf(error));
     this.isServerFailing = true;
     this.failed = new Map([...this.failed, [key, reason]]);
   }

@@ -60,11 +60,12 @@ describe('the map server', () => {
     const asked = await look();
     expect(new Set(asked).size).toBe(asked.length);
     expect(await look()).toEqual(asked);
-    expect(tiles.faultIn(VIEW)).toBe('No answer');
+    expect(tiles.faultIn(VIEW)).toContain('does not answer');
     backend.streets.servedTile.mockResolvedValue(null);
     tiles.retry();
     expect(await look()).toHaveLength(2 * asked.length);
     expect(tiles.faultIn(VIEW)).toBeNull();
+    expect(tiles.isBlank(VIEW)).toBe(true);
   });
 
   it('is blamed for a tile that cannot be read', async () => {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { getConnection, getEditing } from '../app/parts';
-  import type { Album } from '../backend/types';
+  import type { Album, Bounds } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
   import type { Position } from '../map/projection';
@@ -24,9 +24,6 @@
   const connection = getConnection();
   const { overviews } = getEditing().organise;
 
-  /** About what the small map shows. */
-  const AREA_DEGREES_MAX = 6;
-
   /** The photo whose picture could not be loaded. */
   let failed = $state<string | null>(null);
 
@@ -34,13 +31,11 @@
   const overview = $derived(known?.value);
   const cover = $derived(album.cover ?? overview?.cover);
   const blurred = $derived(cover && placeholder(cover.thumbhash));
-  /** The middle of a wide area may be a place where nobody was. */
-  const position = $derived.by((): Position | null => {
-    const [south = 0, west = 0, north = 0, east = 0] = overview?.bbox ?? [];
-    if (overview?.bbox && Math.max(north - south, Math.abs(east - west)) <= AREA_DEGREES_MAX)
-      return [(south + north) / 2, (west + east) / 2];
-    return cover?.position ? [cover.position[0] ?? 0, cover.position[1] ?? 0] : null;
-  });
+  const area = $derived(overview?.bbox as Bounds | undefined);
+  const position = $derived(
+    (cover?.position as Position | undefined) ??
+      (area && ([(area[0] + area[2]) / 2, (area[1] + area[3]) / 2] as Position)),
+  );
   const facts = $derived([periodText(overview ?? album, 'long'), t('app.photos', { count: total })]);
 
   $effect(() => {
@@ -79,7 +74,7 @@
       </div>
     </div>
   </div>
-  {#if position}<div class="map"><SmallMap {position} /></div>{/if}
+  {#if position}<div class="map"><SmallMap {position} {area} /></div>{/if}
 </div>
 
 <style>
@@ -185,6 +180,13 @@
       overflow: hidden;
       border-radius: var(--radius-control);
       box-shadow: var(--shadow-near);
+    }
+  }
+
+  /* In a low window it would cover the name. */
+  @media (max-width: 860px) and (max-height: 560px) {
+    .map {
+      display: none;
     }
   }
 </style>

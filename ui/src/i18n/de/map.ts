@@ -60,6 +60,8 @@ export const map: In<typeof english> = {
     'Die Straßen kommen von {server}. Dieser Kartenserver erfährt dann, welche Gegenden Sie ansehen.',
   'streets.off': 'Straßen sind ausgeschaltet. Sie lassen sich in den Einstellungen an Ihrem PC einschalten.',
   'streets.missing': 'Hier fehlen Straßen.',
+  'streets.blank': 'Der Kartenserver hat für diese Gegend keine Straßen.',
+  'streets.unreachable': 'Der Kartenserver antwortet nicht. Prüfen Sie die Verbindung zum Internet.',
   'streets.unreadable':
     'Der Kartenserver hat eine beschädigte Karte gesendet. Prüfen Sie seine Adresse in den Einstellungen.',
   'streets.server.lead':

@@ -52,6 +52,8 @@ export const map = {
   'streets.offer': 'Streets come from {server}. This map server then learns which areas you look at.',
   'streets.off': 'Streets are switched off. They can be switched on in the settings on your PC.',
   'streets.missing': 'Streets are missing here.',
+  'streets.blank': 'The map server has no streets for this area.',
+  'streets.unreachable': 'The map server does not answer. Check the connection to the internet.',
   'streets.unreadable': 'The map server has sent a damaged map. Check its address in the settings.',
   'streets.server.lead':
     'They come from a map server, which then learns which areas you look at. It gets no photos.',
