@@ -12,6 +12,7 @@
   import { Found } from '../search/found.svelte';
   import FoundGrid from '../search/FoundGrid.svelte';
   import { dropTarget } from '../selection/drag.svelte';
+  import { Folding } from '../timeline/folding.svelte';
   import AlbumCover from './AlbumCover.svelte';
   import LabelDialogs from './LabelDialogs.svelte';
   import { menuOf, type Ask } from './menu';
@@ -35,7 +36,7 @@
 
   const found = new Found({ search }, connection.trouble);
   let asking = $state.raw<Ask | null>(null);
-  let scrolled = $state(false);
+  const folding = new Folding();
 
   const list = $derived(page.name === 'album' ? 'albums' : 'tags');
   const label = $derived(page.label);
@@ -121,14 +122,6 @@
     if (!first) return;
     browsing.viewer.open(first, found.grid);
     browsing.viewer.startSlideshow();
-  }
-
-  /** The cover makes room when the photos scroll, unless they would then fit and bring it back. */
-  function onScroll({ target, currentTarget }: Event & { currentTarget: HTMLElement }) {
-    if (!(target instanceof HTMLElement)) return;
-    scrolled =
-      target.scrollTop > 0 &&
-      (scrolled || target.scrollHeight > (currentTarget.parentElement?.clientHeight ?? 0) + 1);
   }
 
   /** Moves the selected photos next to the one on which they are dropped. */
@@ -245,11 +238,11 @@
   {/if}
 {/snippet}
 
-<div class:covered={hasCover && !scrolled}>
+<div class:covered={hasCover && !folding.isFolded}>
   <Page testid="label-page" title={page.name === 'tag' ? lastPart(label) : name} {note} {before} {actions}>
     <div class="under">
       {#if album && hasCover}
-        <AlbumCover {album} {total} folded={scrolled} onplay={() => void play()} onadd={addPhotos} />
+        <AlbumCover {album} {total} folded={folding.isFolded} onplay={() => void play()} onadd={addPhotos} />
       {/if}
       {#if branch && branch.below.length > 0}
         <ul class="chips" aria-label={t('organise.below')}>
@@ -269,7 +262,7 @@
       {/if}
       <div
         class="grid"
-        onscrollcapture={onScroll}
+        onscrollcapture={folding.onScroll}
         use:dropTarget={{
           accepts: album !== undefined && may('POST /api/v1/albums/{name}/reorder'),
           drop: moveTo,

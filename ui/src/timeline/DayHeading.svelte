@@ -1,6 +1,7 @@
 <script lang="ts">
   import { getBrowsing } from '../app/parts';
   import Icon from '../design/Icon.svelte';
+  import { phone } from '../design/screen';
   import { t, texts } from '../i18n/i18n';
   import { shownName } from '../organise/shown-name';
   import type { GridState } from './grid-state.svelte';
@@ -24,11 +25,18 @@
   /** A narrower heading would show only the first letters of the place. */
   const PLACE_WIDTH_MIN = 170;
 
-  const date = $derived(
-    isDay(day.day) && !gathered
-      ? texts.date(day.day, { weekday: 'short', day: 'numeric', month: 'short' })
-      : periodName(day.day, 'short'),
-  );
+  /** The widest that a letter is on average, in pixels. */
+  const letterWidth = $derived(phone.current ? 7.6 : 8.5);
+
+  const date = $derived.by(() => {
+    if (isDay(day.day) && !gathered)
+      return texts.date(day.day, { weekday: 'short', day: 'numeric', month: 'short' });
+    // Nothing else tells the year here, so a narrow heading leaves out the day, and then the month.
+    const names = [day.day, ...(isDay(day.day) ? [day.day.slice(0, 7), day.day.slice(0, 4)] : [])].map(
+      (period) => periodName(period, 'short'),
+    );
+    return names.find((name) => name.length * letterWidth <= day.width) ?? names.at(-1);
+  });
   const full = $derived(isDay(day.day) ? texts.date(day.day, { dateStyle: 'full' }) : periodName(day.day));
   const where = $derived(place === null ? null : shownName(place));
   /** Shortened to the town. The tooltip has the full name. */
@@ -60,7 +68,7 @@
     aria-pressed={taken}
     aria-label={t('timeline.day.select', { day: full })}
     title={t('timeline.day.select', { day: full })}
-    onclick={() => selection.toggle(grid, grid.photosOn(section, day.day))}
+    onclick={async () => selection.toggle(grid, await grid.wholeDay(section, day.day))}
   >
     <Icon name="check" size={12} />
   </button>

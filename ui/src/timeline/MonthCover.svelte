@@ -4,6 +4,7 @@
   import type { Row } from '../backend/types';
   import { nearViewport } from '../design/near-viewport';
   import { t, texts } from '../i18n/i18n';
+  import { coverOf } from './cover';
   import { periodName } from './period';
   import { colour } from './placeholder';
 
@@ -27,12 +28,10 @@
   const from = $derived(Math.max(0, (count - CANDIDATES) >> 1));
   const own = $derived(month);
 
-  const worth = (row: Row) => (row.thumbhash === '' ? -1 : row.rating + (row.favorite ? 6 : 0));
-
   $effect(() => {
     if (!wasNear) return;
     backend.month(own, from, CANDIDATES).then(({ rows }) => {
-      cover = rows.toSorted((a, b) => worth(b) - worth(a))[0] ?? null;
+      cover = coverOf(rows);
       failed = false;
     }, trouble);
   });

@@ -7,6 +7,7 @@
   import { pageOfPerson } from '../navigation/pages';
   import { shownName } from '../organise/shown-name';
 
+  const { folded }: { folded: boolean } = $props();
   const { backend } = getConnection();
   const browsing = getBrowsing();
   const { onThisDay, search, selection } = browsing;
@@ -38,13 +39,13 @@
   />
 {/snippet}
 
-<!-- One low row, so that the photos below it fill the first screen. -->
-<section data-testid="on-this-day" aria-label={t('day.title')}>
+<!-- One row of low cards, so that the photos below it fill the first screen. -->
+<section class:folded inert={folded} data-testid="on-this-day" aria-label={t('day.title')}>
   <ul>
     {#each onThisDay.born as { name, years: count } (name)}
       <li>
         <button data-testid="on-this-day-birthday" onclick={() => browsing.show(pageOfPerson(name))}>
-          <span class="cake"><Icon name="cake" size={26} /></span>
+          <span class="cake"><Icon name="cake" size={32} /></span>
           <span>
             <strong>{t('day.birthday', { name: texts.isolated(name) })}</strong>
             <small>{t('day.born', { count })}</small>
@@ -89,62 +90,81 @@
 
 <style>
   section {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) auto;
-    align-items: center;
-    gap: var(--space-2);
-    padding: var(--space-2) var(--gutter) 0;
+    --card: clamp(72px, 14vh, 140px);
+    display: flex;
+    flex: none;
+    align-items: start;
+    gap: var(--space-1);
+    height: calc(var(--card) + var(--space-4));
+    padding-inline: var(--gutter);
+    overflow: hidden;
+    transition: height var(--calm);
+  }
+
+  .folded {
+    height: 0;
   }
 
   ul {
     display: flex;
     gap: var(--space-2);
-    margin: -4px;
+    margin: var(--space-2) -4px 0;
     padding: 4px;
     overflow-x: auto;
   }
 
+  .icon-button {
+    flex: none;
+    margin-top: var(--space-3);
+  }
+
   li button {
-    display: flex;
-    align-items: center;
-    gap: var(--space-3);
-    padding-inline-end: var(--space-4);
+    position: relative;
+    display: block;
+    width: min(280px, 70vw);
+    height: var(--card);
     overflow: hidden;
-    border-radius: var(--radius-control);
-    background: var(--paper-sunken);
+    border-radius: var(--radius-card);
+    background: var(--badge-strong);
+    color: var(--badge-ink);
     text-align: start;
     white-space: nowrap;
   }
 
-  li button:hover {
-    background: var(--accent-soft);
+  li button:hover img {
+    filter: brightness(0.92);
   }
 
-  img {
-    width: 80px;
-    height: 60px;
+  img,
+  .cake {
+    width: 100%;
+    height: 100%;
     object-fit: cover;
   }
 
   .cake {
-    display: grid;
-    place-items: center;
-    width: 60px;
-    height: 60px;
+    display: flex;
+    padding: var(--space-3);
     background: var(--accent-soft);
     color: var(--accent);
   }
 
-  strong {
+  li span:last-child {
+    position: absolute;
+    inset: auto 0 0;
+    padding: var(--space-5) var(--space-3) var(--space-2);
+    background: linear-gradient(transparent, var(--badge) 35%, var(--badge-strong));
+  }
+
+  strong,
+  small {
     display: block;
-    max-width: 220px;
     overflow: hidden;
-    font-weight: 600;
     text-overflow: ellipsis;
   }
 
-  small {
-    display: block;
-    color: var(--ink-soft);
+  strong {
+    font-size: var(--text-large);
+    font-weight: 600;
   }
 </style>

@@ -2,6 +2,7 @@
   import { getBrowsing, getConnection } from '../app/parts';
   import { t } from '../i18n/i18n';
   import PlaceReviews from '../places/PlaceReviews.svelte';
+  import { Folding } from './folding.svelte';
   import Grid from './Grid.svelte';
   import OnThisDayStrip from './OnThisDayStrip.svelte';
   import Scrubber from './Scrubber.svelte';
@@ -10,13 +11,14 @@
   const connection = getConnection();
   const browsing = getBrowsing();
   const { timeline, onThisDay, selection } = browsing;
+  const folding = new Folding();
 </script>
 
 <div class="page">
   <!-- Its request waits until the first photos are shown. -->
   {#if connection.ledger}<PlaceReviews />{/if}
-  {#if onThisDay.visible}<OnThisDayStrip />{/if}
-  <div class="timeline">
+  {#if onThisDay.visible}<OnThisDayStrip folded={folding.isFolded} />{/if}
+  <div class="timeline" onscrollcapture={folding.onScroll}>
     {#if timeline.ready || !timeline.fault}
       <Grid
         grid={timeline.grid}

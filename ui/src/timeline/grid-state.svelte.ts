@@ -277,6 +277,22 @@ export class GridState {
     return section ? photosFiledUnder(section, day) : [];
   }
 
+  /** All photos of a day. Loads the other parts of its month as far as the day goes on there. */
+  async wholeDay(key: string, day: string): Promise<readonly Row[]> {
+    const at = this.sections.findIndex((candidate) => candidate.key === key);
+    const month = this.sections[at]?.of?.month;
+    let photos = this.photosOn(key, day);
+    for (const step of [-1, 1]) {
+      for (let index = at + step; month && this.sections[index]?.of?.month === month; index += step) {
+        const section = await this.loaded(index);
+        const more = section ? photosFiledUnder(section, day) : [];
+        if (more.length === 0) break;
+        photos = step < 0 ? [...more, ...photos] : [...photos, ...more];
+      }
+    }
+    return photos;
+  }
+
   /** All photos from one to another, including both. Loads the sections between them. */
   async between(a: string, b: string): Promise<readonly Row[]> {
     const [first, last] = [findPhoto(this.sections, a), findPhoto(this.sections, b)];

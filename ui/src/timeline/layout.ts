@@ -97,8 +97,9 @@ interface Run {
 interface Item {
   index: number;
   ratio: number;
-  /** The day that starts with this tile. */
-  starts: Run | null;
+  /** Its day, and whether that starts with this tile. */
+  run: Run;
+  starts: boolean;
 }
 
 export function layoutSection(cells: readonly Cell[], m: Measures): SectionLayout {
@@ -205,7 +206,8 @@ function blocksOf(cells: readonly Cell[], m: Measures): Item[][] {
     const items = cells.slice(run.first, run.end).map((cell, at) => ({
       index: run.first + at,
       ratio: Math.max(ratioMin, ratioOf(cell)),
-      starts: at === 0 ? run : null,
+      run,
+      starts: at === 0,
     }));
     if (!m.flows && naturalWidth(items, m) > m.width) {
       blocks.push(items);
@@ -256,19 +258,21 @@ function bandOf(row: readonly Item[], top: number, m: Measures): Band {
   const gaps = row.slice(1).reduce((sum, item) => sum + gapBefore(item, m), 0);
   const full = (m.width - gaps) / ratios;
   const height = full <= m.rowHeight * STRETCH_MAX ? full : m.rowHeight;
-  const rowTop = row.some(({ starts }) => starts) ? top + m.dayHeading : top;
+  const isHeaded = m.dayHeading > 0 && row.some(({ starts }) => starts);
+  const rowTop = isHeaded ? top + m.dayHeading : top;
   const band: Band = { top, bottom: rowTop + height, boxes: [], days: [] };
   let left = 0;
   for (const item of row) {
-    const { index, ratio, starts } = item;
+    const { index, ratio, run, starts } = item;
     if (band.boxes.length > 0) left += gapBefore(item, m);
-    if (starts && m.dayHeading > 0) {
+    // A day that goes on beside others gets its heading again.
+    if (isHeaded && (starts || band.boxes.length === 0)) {
       const before = band.days.at(-1);
       if (before) before.width = left - m.dayGap - before.left;
       band.days.push({
-        day: starts.day,
+        day: run.day,
         first: index,
-        count: starts.photos,
+        count: run.photos,
         left,
         top,
         width: m.width - left,

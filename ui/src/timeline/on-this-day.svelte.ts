@@ -3,13 +3,15 @@ import type { Backend } from '../backend/backend';
 import type { BackendEvent, Card, Row } from '../backend/types';
 import { yearsSince } from '../organise/album-time';
 import { read, write } from '../settings/stored';
+import { coverOf } from './cover';
+import { photosFirst } from './marks';
 
 const SHOWN_KEY = 'kinfolio.day.shown';
 const HIDDEN_KEY = 'kinfolio.day.hidden';
 const YEARS_MAX = 12;
 const EVENTS_MAX = 6;
 
-/** How long after the start or a change of photos they are searched, and how often the date is checked. */
+/** How long after a change of photos they are searched, and how often the date is checked. */
 export const delays = { searchMs: 1200, dateMs: 600_000 };
 
 export interface Year {
@@ -89,8 +91,10 @@ export class OnThisDay {
   }
 
   onEvent(event: BackendEvent): void {
-    if ((event.type === 'photos' || event.type === 'block') && delays.searchMs < Infinity)
-      this.soon ??= setTimeout(() => void this.load(), delays.searchMs);
+    if ((event.type !== 'photos' && event.type !== 'block') || delays.searchMs === Infinity) return;
+    // The first answer moves the photos down, so it should come before anybody aims at one.
+    const delay = this.later === undefined ? 0 : delays.searchMs;
+    this.soon ??= setTimeout(() => void photosFirst().then(() => this.load()), delay);
   }
 
   stop(): void {
@@ -137,7 +141,7 @@ export class OnThisDay {
     for (const { name } of facets?.years.slice(0, YEARS_MAX) ?? []) {
       const query = `day:${day.slice(5)} taken:${name}`;
       const { photos, total } = await this.backend.search(query, { limit: 20 });
-      const row = photos.find(({ favorite }) => favorite) ?? photos.find(({ kind }) => kind !== 'file');
+      const row = coverOf(photos.filter(({ kind }) => kind !== 'file'));
       if (row) years.push({ year: Number(name), count: total, query, row });
     }
     return years;

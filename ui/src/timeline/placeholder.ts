@@ -12,6 +12,12 @@ export const colour = keeping((bytes) => {
   return `rgb(${[r, g, b].map((part) => Math.round(part * 255)).join(' ')})`;
 });
 
+/** The average of a picture's brightest colour, from 0 to 1. It is 0 if the thumbhash is missing or invalid. */
+export function brightness(thumbhash: string): number {
+  const average = decode(thumbhash, thumbHashToAverageRGBA);
+  return average ? Math.max(average.r, average.g, average.b) : 0;
+}
+
 function keeping(read: (bytes: Uint8Array) => string): (thumbhash: string) => string | null {
   const kept = new Map<string, string>();
   return (thumbhash) => {
@@ -26,7 +32,7 @@ function keeping(read: (bytes: Uint8Array) => string): (thumbhash: string) => st
   };
 }
 
-function decode(thumbhash: string, read: (bytes: Uint8Array) => string): string | null {
+function decode<T>(thumbhash: string, read: (bytes: Uint8Array) => T): T | null {
   try {
     const bytes = Uint8Array.from(atob(thumbhash), (char) => char.charCodeAt(0));
     return bytes.length < 5 ? null : read(bytes);

@@ -19,7 +19,15 @@ function column(ids: string): DrawnSection[] {
     stack: null,
     box: { index, left: 0, top: index * 100, width: 100, height: 100 },
   }));
-  const section = { key: 'm', heading: null, count: ids.length, top: 0, height: 0, loaded: true, gathered: false };
+  const section = {
+    key: 'm',
+    heading: null,
+    count: ids.length,
+    top: 0,
+    height: 0,
+    loaded: true,
+    gathered: false,
+  };
   return [{ ...section, guessed: null, days: [day], tiles: tiles as unknown as DrawnSection['tiles'] }];
 }
 

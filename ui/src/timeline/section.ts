@@ -209,7 +209,9 @@ export function photosFiledUnder(section: Placed, day: string): readonly Row[] {
   const days = (section.layout?.bands ?? []).flatMap((band) => band.days);
   const at = days.findIndex((box) => box.day === day);
   const from = days[at]?.first ?? 0;
-  const end = at < 0 ? 0 : (days[at + 1]?.first ?? section.stacked?.shown.length ?? 0);
+  // A day that goes on in the next row can have a second heading.
+  const next = days.slice(at).find((box) => box.day !== day);
+  const end = at < 0 ? 0 : (next?.first ?? section.stacked?.shown.length ?? 0);
   const photos: Row[] = [];
   for (let tile = from; tile < end; tile += 1) photos.push(...photosOfTile(section, tile));
   return photos;

@@ -40,7 +40,7 @@ function century(width = 1136, height = 730, ratio = 1.5) {
 describe('one photo a month', () => {
   // The sizes of the grid in windows of 1440 × 900 and 390 × 844, below "On this day".
   it.each([0.67, 1, 1.33, 1.5, 1.78])('fills the first screen with photos of the ratio %d', async (ratio) => {
-    const [desk, phone] = [century(1136, 730, ratio), century(354, 620, ratio)];
+    const [desk, phone] = [century(1136, 666, ratio), century(354, 560, ratio)];
     await Promise.all([desk.load(), phone.load()]);
     expect(desk.seen().length).toBeGreaterThanOrEqual(12);
     expect(phone.seen().length).toBeGreaterThanOrEqual(8);
@@ -98,4 +98,23 @@ describe('one photo a month', () => {
     grid.zoomTo(0.55);
     expect(grid.drawn[0]?.days[0]?.day).toBe('2024-12');
   });
+});
+
+it('finds all 5,000 photos of a day that is in several parts', async () => {
+  const { backend, months, grid, load } = century();
+  months[0] = { month: '2024-12', count: 5100 };
+  const rows = Array.from({ length: 5100 }, (_, at) => ({
+    ...ROW,
+    id: String(at),
+    taken_at: `2024-12-${at < 5000 ? 15 : 14}T12:00:00Z`,
+  }));
+  backend.month.mockImplementation(async (month, from = 0, limit = rows.length) => ({
+    month,
+    height: 0,
+    rows: rows.slice(from, from + limit),
+  }));
+  await load();
+  const day = grid.wholeDay('2024-12', '2024-12-15');
+  await settle();
+  expect((await day).map(({ id }) => id)).toEqual(rows.slice(0, 5000).map(({ id }) => id));
 });
