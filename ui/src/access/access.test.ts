@@ -62,7 +62,12 @@ describe('the access settings', () => {
     await type('password-repeated', 'long enougH');
     expect(screen.getByTestId<HTMLButtonElement>('password-go').disabled).toBe(true);
     await type('password-repeated', 'long enough');
-    backend.access.session.mockResolvedValue({ scope: 'admin', signed_in: true, has_password: true, may: [] });
+    backend.access.session.mockResolvedValue({
+      scope: 'admin',
+      signed_in: true,
+      has_password: true,
+      may: [],
+    });
     await click('password-go');
     await screen.findByTestId('remove-password');
     await expectSent(backend.access.setPassword, 'long enough');
@@ -100,7 +105,12 @@ it('a sign-in code is taken out of the address', async () => {
 
 it('a family phone asks before an undo, notices a computer that sleeps, and offers each other one once', async () => {
   const backend = scriptedBackend({ photos: 0, desktop: false });
-  backend.access.session.mockResolvedValue({ scope: 'family', signed_in: false, has_password: false, may: [] });
+  backend.access.session.mockResolvedValue({
+    scope: 'family',
+    signed_in: false,
+    has_password: false,
+    may: [],
+  });
   const addresses = [
     { url: 'https://kinfolio-2e2e2e.local:8789' },
     { url: location.origin, device: 'Desk' },

@@ -51,11 +51,12 @@
   span {
     display: grid;
     place-items: center;
+    height: 100%;
     min-height: 30px;
     padding: 0 var(--space-3);
     border-radius: var(--radius-control);
     color: var(--ink-soft);
-    white-space: nowrap;
+    text-align: center;
     transition: background var(--quick);
   }
 

@@ -13,6 +13,8 @@
     present: readonly string[];
     /** The text of the option that creates a new name. Without it, only known names can be chosen. */
     create?: (name: string) => string;
+    /** The name as people see it. */
+    shown?: (name: string) => string;
     onchoose: (name: string) => void;
     onfocus?: () => void;
     /** Called on Enter, after the typed text was chosen. Ctrl+Enter means that more will follow. */
@@ -28,6 +30,7 @@
     known,
     present,
     create,
+    shown = String,
     onchoose,
     onfocus,
     onenter,
@@ -38,7 +41,7 @@
   let field: ReturnType<typeof OfferField<Offer>>;
 
   const offered = $derived(
-    offers(typed, known, present, open).filter(({ kind }) => create || kind === 'known'),
+    offers(typed, known, present, open, shown).filter(({ kind }) => create || kind === 'known'),
   );
 
   function take(offer: Offer | undefined): boolean {
@@ -63,7 +66,7 @@
   {label}
   {offered}
   keyOf={({ kind, name }) => kind + name}
-  titleOf={({ name }) => name}
+  titleOf={({ name }) => shown(name)}
   ontake={take}
   {onfocus}
   {onenter}
@@ -73,7 +76,7 @@
     {#if one.kind === 'create'}
       <Icon name="plus" size={14} /><span>{create?.(one.name)}</span>
     {:else}
-      <span>{one.name}</span><small>{texts.number(one.count)}</small>
+      <span>{shown(one.name)}</span><small>{texts.number(one.count)}</small>
     {/if}
   {/snippet}
 </OfferField>

@@ -16,22 +16,26 @@ export function offers(
   present: readonly string[],
   /** Whether to offer the most frequent labels before anything is typed. */
   untyped = false,
+  /** The name as people see it. They can type either. */
+  shown: (name: string) => string = String,
 ): Offer[] {
   const text = typed.trim();
   if (text === '' && !untyped) return [];
   const wanted = text.toLocaleLowerCase();
   const rank = (tag: Counted) => {
-    const name = tag.name.toLocaleLowerCase();
+    const name = shown(tag.name).toLocaleLowerCase();
     if (name === wanted) return 0;
     if (name.startsWith(wanted)) return 1;
     return name.split(/[/\s]/).some((word) => word.startsWith(wanted)) ? 2 : 3;
   };
+  const namesOf = ({ name }: Counted) => [name, shown(name)];
   const matching = known
-    .filter((tag) => tag.name.toLocaleLowerCase().includes(wanted) && !present.includes(tag.name))
+    .filter((tag) => namesOf(tag).some((name) => name.toLocaleLowerCase().includes(wanted)))
+    .filter((tag) => !present.includes(tag.name))
     .sort((a, b) => rank(a) - rank(b) || b.count - a.count || a.name.localeCompare(b.name))
     .slice(0, OFFERED_MAX)
     .map((tag): Offer => ({ kind: 'known', ...tag }));
   if (text === '') return matching;
-  const exists = known.some((tag) => tag.name === text) || present.includes(text);
+  const exists = known.some((tag) => namesOf(tag).includes(text)) || present.includes(text);
   return exists ? matching : [...matching, { kind: 'create', name: text }];
 }

@@ -25,8 +25,8 @@ export function changeLine(change: Change): string {
   const lists: [string[] | undefined, (names: string) => string][] = [
     [change.add_tags, (tags) => t('change.tags.add', { tags })],
     [change.remove_tags, (tags) => t('change.tags.remove', { tags })],
-    [change.add_albums?.map(shownName), (albums) => t('change.albums.add', { albums })],
-    [change.remove_albums?.map(shownName), (albums) => t('change.albums.remove', { albums })],
+    [change.add_albums?.map((name) => shownName(name)), (albums) => t('change.albums.add', { albums })],
+    [change.remove_albums?.map((name) => shownName(name)), (albums) => t('change.albums.remove', { albums })],
     [change.add_people, (people) => t('change.people.add', { people })],
     [change.remove_people, (people) => t('change.people.remove', { people })],
   ];

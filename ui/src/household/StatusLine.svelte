@@ -2,6 +2,7 @@
   import { getBrowsing, getConnection } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
+  import { linkOf } from '../navigation/pages';
   import { TONE_ICONS } from './status-text';
 
   const connection = getConnection();
@@ -13,10 +14,18 @@
     const { one_copy = 0, photos = 0 } = connection.ledger?.safety ?? {};
     return Boolean(line?.risk) && one_copy > browsing.timeline.total && one_copy < photos;
   });
+  /** Other pages count their own photos. */
+  const isAboutAll = $derived(
+    !browsing.search.active && ['photos', 'household'].includes(linkOf(browsing.navigation.page)),
+  );
 </script>
 
 <footer>
-  <span class:outnumbered={isOutnumbered} data-testid="photo-count" data-count={browsing.timeline.total}>
+  <span
+    class:unseen={isOutnumbered || !isAboutAll}
+    data-testid="photo-count"
+    data-count={browsing.timeline.total}
+  >
     {t('app.photos', { count: browsing.timeline.total })}
   </span>
   {#if connection.ledger && line}
@@ -51,7 +60,7 @@
     z-index: 5;
   }
 
-  .outnumbered {
+  .unseen {
     visibility: hidden;
   }
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { tick } from 'svelte';
   import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { dropTarget } from '../selection/drag.svelte';
@@ -18,6 +19,12 @@
   /** Dragged photos can be dropped on the folded links too. */
   const isOpen = $derived(unfolded || browsing.drag.carried !== null);
   const hidesCurrent = $derived(!isOpen && !browsing.search.active && more.some(({ name }) => name === here));
+
+  async function toggleMore() {
+    unfolded = !unfolded;
+    await tick();
+    if (unfolded) document.getElementById(id)?.scrollIntoView({ block: 'nearest' });
+  }
 </script>
 
 {#snippet entry({ name, icon, drop }: (typeof PAGES)[number])}
@@ -58,7 +65,7 @@
         aria-expanded={isOpen}
         aria-controls={id}
         title={t('page.more')}
-        onclick={() => (unfolded = !unfolded)}
+        onclick={toggleMore}
       >
         <Icon name={isOpen ? 'down' : 'forward'} size={20} />
         <span>{t('page.more')}</span>

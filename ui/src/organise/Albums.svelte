@@ -126,8 +126,8 @@
     color: var(--ink-soft);
   }
 
-  /* Two columns on a phone. */
-  @media (max-width: 600px) {
+  /* Two columns on a phone. In a low window, the names stay in view. */
+  @media (max-width: 600px), (max-height: 560px) {
     ul {
       grid-template-columns: repeat(auto-fill, minmax(min(130px, 100%), 1fr));
       gap: var(--space-4) var(--space-3);

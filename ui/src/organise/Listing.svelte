@@ -60,6 +60,18 @@
 
   onMount(() => organise.show());
 
+  /** Returns to where the list was left. */
+  function restore(scroller: HTMLElement) {
+    const left = organise.scrolled.get(list);
+    if (!left) return;
+    room = left.room;
+    void tick().then(() => (scroller.scrollTop = left.top));
+  }
+
+  function remember({ currentTarget }: Event & { currentTarget: HTMLElement }) {
+    if (typed === '') organise.scrolled.set(list, { top: currentTarget.scrollTop, room });
+  }
+
   /** Keeps the focus in the list if the focused element was removed. */
   async function close() {
     asking = null;
@@ -104,7 +116,7 @@
       <button class="button" onclick={() => void organise.load()}>{t('app.retry')}</button>
     </Empty>
   {:else}
-    <div class="scroller">
+    <div class="scroller" use:restore onscroll={remember}>
       <div bind:this={element} class="list" data-testid="{list}-list" aria-busy={labels === null}>
         {#if count > 0 && found === 0}
           <p class="none" role="status">{t('organise.filter.none', { text: typed.trim() })}</p>

@@ -6,7 +6,7 @@ import type { Page } from '../navigation/pages';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
-import { anAlbum, aPage, aPhoto, DISK_FULL, photoId, rowOf } from '../testing/fixtures';
+import { anAlbum, aPage, aPhoto, DISK_FULL, photoId } from '../testing/fixtures';
 import { EVERYTHING, READING } from '../testing/permissions';
 import { expectSent } from '../testing/requests';
 import { today } from '../timeline/on-this-day.svelte';
@@ -15,7 +15,7 @@ let app: App;
 
 const CRETE: Page = { name: 'album', label: 'Crete' };
 const OTHERS = '-album:"Crete" -is:file';
-const COVER: Card = rowOf(aPhoto(2));
+const COVER: Card = { ...aPhoto(2), motion: undefined, files: [] };
 
 const during = (name: string, first: string, last = first): Album => ({ ...anAlbum(name), first, last });
 const ALBUMS = [

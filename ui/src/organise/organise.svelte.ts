@@ -7,7 +7,7 @@ import { texts } from '../i18n/i18n';
 import { queryOf } from '../navigation/pages';
 import { QueryPreviews } from './query-previews.svelte';
 import type { NameList } from './names';
-import { placeNames } from './shown-name';
+import { albumNames, placeNames } from './shown-name';
 import { above } from './tree';
 
 /** Minimum time between updates of the lists. */
@@ -33,6 +33,8 @@ export class Organise {
   opened = $state.raw<ReadonlySet<string>>(new Set());
   /** The folders of albums that are closed, until the window closes. */
   readonly closedFolders = new SvelteSet<string>();
+  /** How far the lists of albums and tags were scrolled, and how many entries they had then. */
+  readonly scrolled = new Map<NameList, { top: number; room: number }>();
   /** Counts the changes of albums' settings on this page. */
   arranged = $state(0);
   /** Whether such a change, which has no undo, is the last thing that was done here. */
@@ -70,6 +72,8 @@ export class Organise {
       this.touchAlbums(albums);
       this.touchTags(tags);
       this.albums = albums;
+      albumNames.clear();
+      for (const { name } of albums) albumNames.add(name);
       this.tags = tags;
       this.fault = null;
     } catch (error) {

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { Texts } from '../i18n/i18n';
-import { PlaceNames, shownName, translated } from './shown-name';
+import { albumNames, PlaceNames, shownName, translated } from './shown-name';
 
 const GERMAN = {
   '/Italy': 'Italien',
@@ -51,4 +51,12 @@ describe('a name in German', () => {
 
 it('leaves names as they are in English', () => {
   expect(shownName('Tuscany, 3 May 2019')).toBe('Tuscany, 3 May 2019');
+});
+
+it('keeps the stored name of an album whose translation is the name of another one', () => {
+  const german = new Texts(['de']);
+  expect(shownName('Easter 2021', german)).toBe('Ostern 2021');
+  albumNames.add('Easter 2021').add('Ostern 2021');
+  expect(shownName('Easter 2021', german)).toBe('Easter 2021');
+  albumNames.clear();
 });

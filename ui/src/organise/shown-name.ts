@@ -2,7 +2,7 @@
  * Names of places, trips and events in the app's language. The library keeps them in English, so that
  * devices with different languages make the same album. Any other name is shown as it is.
  */
-import { SvelteMap } from 'svelte/reactivity';
+import { SvelteMap, SvelteSet } from 'svelte/reactivity';
 import type { Backend } from '../backend/backend';
 import { texts, type Key, type Texts } from '../i18n/i18n';
 
@@ -60,9 +60,13 @@ export class PlaceNames {
 
 export const placeNames = new PlaceNames();
 
-/** The name of an album or a place as people see it. Reactive. */
-export function shownName(name: string): string {
-  return texts.language === 'en' ? name : translated(name, texts, placeNames);
+/** The stored names of all albums. */
+export const albumNames = new SvelteSet<string>();
+
+/** The name of an album or a place as people see it. Two albums never look like one. Reactive. */
+export function shownName(name: string, to = texts): string {
+  const shown = to.language === 'en' ? name : translated(name, to, placeNames);
+  return albumNames.has(shown) && albumNames.has(name) ? name : shown;
 }
 
 export function translated(name: string, to: Texts, places: Pick<PlaceNames, 'get'>): string {

@@ -1,7 +1,9 @@
 <script lang="ts">
   import { getConnection } from '../app/parts';
+  import { UNDATED } from '../backend/row';
   import type { Photo } from '../backend/types';
   import { t, texts, type CaptureTime } from '../i18n/i18n';
+  import { periodName } from '../timeline/period';
   import type { Subject } from './actions.svelte';
   import { sample } from './sample-bounds';
 
@@ -46,10 +48,10 @@
       <tr>
         <td>
           <div>
-            {#if photo}<img src={backend.thumbnailUrl(photo.id, 256, photo.adjusted)} alt="" />{texts.taken(
-                photo,
-                STYLE,
-              )}{/if}
+            {#if photo}
+              <img src={backend.thumbnailUrl(photo.id, 256, photo.adjusted)} alt="" />
+              {photo.undated ? periodName(UNDATED) : texts.taken(photo, STYLE)}
+            {/if}
           </div>
         </td>
         <td class:same={!after}>{after ? texts.taken(after, STYLE) : photo && t('ask.preview.same')}</td>

@@ -9,6 +9,7 @@
   import { phone } from '../design/screen';
   import { commandKey } from '../commands/key-labels';
   import { t } from '../i18n/i18n';
+  import { shownName } from '../organise/shown-name';
   import { whyUnchanged, type Subject } from './actions.svelte';
   import { sharedLabelsOf, UNKNOWN, type SharedLabels } from './shared-labels';
 
@@ -49,6 +50,7 @@
   });
 
   const title = $derived(t(`ask.${list}`, { count: subject.count }));
+  const shown = $derived(list === 'albums' ? shownName : String);
   const common = $derived(held?.labels ?? []);
   /** Labels of all photos are not offered. Labels of some photos can be added to the others. */
   const everywhere = $derived(common.filter(({ count }) => count >= subject.count).map(({ name }) => name));
@@ -87,7 +89,7 @@
 {#snippet had(name: string, count: number)}
   {@const gone = taken.includes(name)}
   <li class="chip" class:gone data-testid="ask-held" data-label={name} title={name}>
-    {#if gone}<del dir="auto">{name}</del>{:else}<span dir="auto">{name}</span>{/if}
+    {#if gone}<del dir="auto">{shown(name)}</del>{:else}<span dir="auto">{shown(name)}</span>{/if}
     {#if count > 0 && count < subject.count}
       <small>{t('ask.some', { count, all: subject.count })}</small>
     {/if}
@@ -119,7 +121,7 @@
       <ul class="chips">
         {#each chosen as label (label)}
           <li class="chip" data-testid="ask-chosen" title={label}>
-            <span dir="auto">{label}</span>
+            <span dir="auto">{shown(label)}</span>
             <button type="button" aria-label={t('ask.forget', { label })} onclick={() => forget(label)}>
               <Icon name="close" size={12} />
             </button>
@@ -133,6 +135,7 @@
       testid="ask-input"
       label={t(`ask.${list}.find`)}
       {known}
+      {shown}
       present={[...chosen, ...everywhere]}
       create={(tag) => t(`ask.${list}.create`, { tag })}
       onchoose={add}
@@ -155,6 +158,7 @@
           testid="ask-take"
           label={t(common.length > 0 ? `ask.${list}.take.other` : `ask.${list}.take.find`)}
           {known}
+          {shown}
           present={taken}
           onchoose={take}
           onenter={() => form.submit()}

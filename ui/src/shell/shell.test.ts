@@ -195,7 +195,7 @@ describe('the tray', () => {
     backend.setStatus({ safety: { photos: 7, safe: 0, one_copy: 7, lost: 0 }, only_here: 7, quorum: false });
     backend.setDevice(1, { reachable: false });
     backend.setDevice(2, { reachable: false });
-    await waitFor(() => expect(said(backend)[0]).toMatch(/7 photos are only on this PC/));
+    await waitFor(() => expect(said(backend)[0]).toBe('Your photos are only on this PC'));
   });
 
   it('is not shown if the system has no tray', async () => {

@@ -40,6 +40,7 @@
   const present = $derived(record.labels[list].map((chip) => chip.name));
   const fault = $derived(record.labelFaults[list]);
   const testid = $derived(NAMES[list]);
+  const shown = $derived(list === 'albums' ? shownName : String);
 
   /** Loads all labels each time the field gets the focus. There are few. */
   async function enter() {
@@ -70,7 +71,7 @@
   {@render children?.()}
   <ul class="chips">
     {#each chips as chip (chip.name)}
-      {@const name = list === 'albums' ? shownName(chip.name) : chip.name}
+      {@const name = shown(chip.name)}
       <li
         class="chip"
         data-testid="{testid}-chip"
@@ -112,6 +113,7 @@
         testid="{testid}-input"
         label={t(`info.${list}.add`)}
         {known}
+        {shown}
         {present}
         create={(name) => t('info.tags.create', { tag: name })}
         onchoose={(name) => void record.addLabel(list, name)}

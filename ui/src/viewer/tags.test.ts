@@ -26,6 +26,14 @@ describe('tag suggestions', () => {
     expect(names('greece', ['greece'])).toEqual(['holiday/greece']);
     expect(names('  ')).toEqual([]);
   });
+
+  it('find a label by its translated name, and do not create that again', () => {
+    const shown = (name: string) => name.replace('greece', 'Griechenland');
+    expect(offers('Griechenland', known, [], false, shown).map(({ name }) => name)).toEqual([
+      'greece',
+      'holiday/greece',
+    ]);
+  });
 });
 
 describe('tags in the viewer', () => {

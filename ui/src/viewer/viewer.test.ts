@@ -320,13 +320,7 @@ describe('error handling in the viewer', () => {
     backend.setPhotos([id], { purged: true });
     expect((await screen.findByTestId('viewer-gone')).textContent).toContain('deleted on all devices');
     expect(openId()).toBe(id);
-    for (const testid of [
-      'viewer-image',
-      'viewer-restore',
-      'viewer-trashed',
-      'viewer-purge',
-      'viewer-more',
-    ])
+    for (const testid of ['viewer-image', 'viewer-restore', 'viewer-trashed', 'viewer-purge', 'viewer-more'])
       expect(screen.queryByTestId(testid)).toBeNull();
     expect(await faults()).toEqual([]);
   });

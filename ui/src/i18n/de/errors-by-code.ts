@@ -260,7 +260,8 @@ export const errorsByCode: Partial<Record<string, string>> = {
   street_server_unreachable: 'Der Kartenserver antwortet nicht. Prüfen Sie die Verbindung zum Internet.',
   street_server_unusable:
     'Der Kartenserver sendet keine brauchbare Karte. Prüfen Sie seine Adresse in den Einstellungen.',
-  streets_not_agreed: 'Straßen vom Kartenserver sind ausgeschaltet. Schalten Sie sie in den Einstellungen ein.',
+  streets_not_agreed:
+    'Straßen vom Kartenserver sind ausgeschaltet. Schalten Sie sie in den Einstellungen ein.',
   wrong_key:
     'Das Backup ist mit einem anderen Wiederherstellungsschlüssel verschlüsselt. Prüfen Sie Schlüssel und Adresse.',
   phones_off: 'Dieser Haushalt erlaubt keine Handys. Schalten Sie das in den Einstellungen ein.',

@@ -27,7 +27,7 @@ export const household: In<typeof english> = {
   'settings.apart.prune': 'Zwei Geräte haben geändert, wie lange auf Geräte gewartet wird, die offline sind',
   'settings.apart.zone': 'Zwei Geräte haben die Zeitzone geändert',
   'device.here': 'Dieser Computer {does}',
-  'device.online': 'Ist an und {does}',
+  'device.online': 'Ist eingeschaltet und {does}',
   'device.does.all': 'behält alle Fotos',
   'device.does.recent': 'behält Favoriten und neuere Fotos',
   'device.does.on-demand': 'holt Fotos, wenn Sie sie öffnen',

@@ -30,8 +30,7 @@ export const organise: In<typeof english> = {
     'Tags sagen, was auf einem Foto zu sehen ist: Garten, Geburtstag. Mit einem Schrägstrich ordnen Sie Tags unter: Die Suche nach Urlaub findet auch Urlaub/Griechenland.',
   'organise.tags.how': 'Legen Sie hier einen an. Oder wählen Sie Fotos aus, und drücken Sie T.',
   'organise.album.empty': 'Dieses Album ist leer',
-  'organise.album.how':
-    'Fügen Sie hier Fotos hinzu. Oder wählen Sie anderswo welche aus, und drücken Sie A.',
+  'organise.album.how': 'Fügen Sie hier Fotos hinzu. Oder wählen Sie anderswo welche aus, und drücken Sie A.',
   'organise.tag.empty': 'Keine Fotos mit diesem Tag',
   'organise.tag.how':
     'Um Fotos diesen Tag zu geben, wählen Sie sie aus, und drücken Sie T, oder wählen Sie „Tag“ in der Leiste darüber.',

@@ -27,8 +27,7 @@ export const organise = {
     'Tags say what is in a photo: garden, birthday. Use a slash to nest tags: searching for holiday also finds holiday/greece.',
   'organise.tags.how': 'Create one here, or select photos and choose “Tag”.',
   'organise.album.empty': 'This album is empty',
-  'organise.album.how':
-    'Add photos here, or select them anywhere and press A.',
+  'organise.album.how': 'Add photos here, or select them anywhere and press A.',
   'organise.tag.empty': 'No photos with this tag',
   'organise.tag.how':
     'To tag photos, select them anywhere and press T, or choose “Tag” in the bar above them.',
