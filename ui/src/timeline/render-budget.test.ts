@@ -37,11 +37,16 @@ const heading = headingOf('m', { day: '2024-05-11', first: 0 });
 describe('the render budget', () => {
   it('renders visible tiles first, a limited number per frame, and finally all', () => {
     let building = build(new Set(), column('abcdefgh'), budget);
-    expect([...building.whole]).toEqual(['c', 'd', heading]);
+    expect([...building.whole]).toEqual(['c', 'd', 'a']);
     for (let frame = 0; building.unfinished && frame < 9; frame += 1)
       building = build(building.whole, column('abcdefgh'), budget);
     expect(building.whole).toEqual(new Set([...'abcdefgh', heading]));
     expect(build(building.whole, column('abcdefgh'), budget).whole).toBe(building.whole);
+  });
+
+  it('renders the photos of a row before its headings, and those before the next row', () => {
+    const { whole } = build(new Set(), column('abc'), { ...budget, top: 0 });
+    expect([...whole]).toEqual(['a', heading, 'b']);
   });
 
   it('keeps a tile rendered only while it is drawn', () => {

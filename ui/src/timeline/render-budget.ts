@@ -2,6 +2,7 @@
  * Decides which tiles and day headings are rendered completely. Pure. A complete tile costs about a hundred times as
  * much as a coloured box. So only a few are completed per frame, visible ones first, and none during fast scrolling.
  */
+import { DAY_HEADING } from './layout';
 import type { DrawnSection } from './section';
 
 /** The number of tiles and headings to complete per frame. Component tests set it to infinity. */
@@ -32,18 +33,21 @@ export function build(
   budget: RenderBudget,
 ): RenderedTiles {
   const kept: string[] = [];
-  const seen: string[] = [];
+  const seen: { id: string; top: number }[] = [];
   const ahead: string[] = [];
   const look = (id: string, top: number, bottom: number) => {
     if (before.has(id) || id === budget.focused) kept.push(id);
-    else if (bottom > budget.top && top < budget.bottom) seen.push(id);
+    else if (bottom > budget.top && top < budget.bottom) seen.push({ id, top });
     else ahead.push(id);
   };
   for (const { key, top, tiles, days } of sections) {
-    for (const day of days) look(headingOf(key, day), top + day.top, top + day.top);
     for (const { row, box } of tiles) look(row.id, top + box.top, top + box.top + box.height);
+    for (const day of days)
+      look(headingOf(key, day), top + day.top + DAY_HEADING, top + day.top + DAY_HEADING);
   }
-  const made = [...seen, ...ahead].slice(0, budget.more);
+  // Row by row, and its photos before its headings. Otherwise many short days would hold up the first photo.
+  seen.sort((a, b) => Math.round(a.top) - Math.round(b.top));
+  const made = [...seen.map(({ id }) => id), ...ahead].slice(0, budget.more);
   const unfinished = made.length < seen.length + ahead.length;
   const same = made.length === 0 && kept.length === before.size && kept.every((id) => before.has(id));
   return { whole: same ? before : new Set([...kept, ...made]), unfinished };
