@@ -20,7 +20,11 @@ const WATCH: &str = r"
         try {
             if (method === 'GET') {
                 const answer = await send(...given);
-                if (answer.status === 403) refused.push(request);
+                // After this code, the page asks for the token and goes on.
+                const isRefused = answer.status === 403 && (await answer.clone().json()).code !== 'token_needed_again';
+                if (isRefused) refused.push(request);
+                // What the answer opens appears only once its body has arrived.
+                await answer.clone().arrayBuffer();
                 return answer;
             }
             const fits = (route) => new RegExp(`^${route.replace(/\{\w+\}/g, '[^/]+')}$`).test(request);
@@ -35,7 +39,10 @@ const WATCH: &str = r"
 /// Presses each button in `scope`, and each one in the menu or the dialog that this opens.
 const TRY: &str = "
     const frame = () => new Promise(requestAnimationFrame);
-    const settle = async () => { do { await frame(); await frame(); } while (window.asking > 0); };
+    const isBusy = () => window.asking > 0 || document.querySelector('[data-testid=lazy-coming]');
+    const settle = async () => {
+        for (let calm = 0; calm < 2; calm = isBusy() ? 0 : calm + 1) await frame();
+    };
     const skipped = /sign-out|prefs-|viewer-close|selection-clear|photo-tile/;
     const controls = (within) => [...within.querySelectorAll('button, [role=menuitem], [role=switch]')]
         .filter((one) => one.checkVisibility() && !one.disabled && !skipped.test(one.dataset.testid ?? ''));

@@ -80,6 +80,9 @@
   </div>
 {:else if !withdraw}
   <div class="coming" role="status" data-testid="lazy-coming"><p>{t('app.lazy.coming')}</p></div>
+{:else}
+  <!-- A dialog shows nothing while it loads. Tests wait for this to go. -->
+  <span hidden data-testid="lazy-coming"></span>
 {/if}
 
 <style>

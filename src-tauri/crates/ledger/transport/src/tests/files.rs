@@ -292,7 +292,7 @@ async fn every_call_between_members_works_if_only_the_callee_can_dial() {
                 assert!(pieces.try_collect::<Vec<_>>().await.unwrap().concat() == content());
             }
             // New devices and programs are not members.
-            "Join" | "Append" => {}
+            "Join" | "Look" | "Meet" | "Append" => {}
             other => panic!("add the call {other} to this test"),
         }
     }
