@@ -49,6 +49,11 @@ pub fn install_models(home: &Household, jobs: &[&str]) {
             symlink(installed(&in_cache(name)), folder.join(name)).expect("a link");
         }
     }
+    let for_windows = folder.join("onnxruntime.dll");
+    if home.is_in_wine() && !for_windows.exists() {
+        let bundled = crate::tools::project("target/bundled/windows/models/onnxruntime.dll");
+        symlink(bundled, for_windows).expect("a link");
+    }
 }
 
 /// Where the cache has a file or folder of the models.
