@@ -157,7 +157,7 @@ impl CheckpointReceiver {
             files::remove_file(&draft).map_err(at(&draft))?;
         }
         Ok(Self {
-            database: open_sound(&draft)?,
+            database: open_sound(&draft)?.0,
             folder: folder.to_owned(),
             draft,
         })

@@ -7,12 +7,13 @@ use std::path::{Path, PathBuf};
 use kinfolio_common::files;
 use redb::{CompactionError, Database};
 
-use crate::working::WORKING_MAX;
+/// Fewer changed photos leave too little space to matter.
+const CHANGED_MIN: u64 = if cfg!(test) { 3 } else { 20_000 };
 
 /// Requests a compaction if one transaction has changed a large share of many photos.
-pub(super) fn consider(catalog: &Path, changed: usize, photos: u64) {
+pub(super) fn consider(catalog: &Path, changed: u64, photos: u64) {
     let is_on_disk = !catalog.as_os_str().is_empty();
-    if is_on_disk && changed > WORKING_MAX && changed as u64 > photos / 4 {
+    if is_on_disk && changed > CHANGED_MIN && changed > photos / 4 {
         // If this fails, later edits reuse the space.
         let _ = File::create(marker(catalog));
     }

@@ -86,11 +86,13 @@ impl<'t> Labels<'t> {
         made: bool,
     ) -> Result<bool, CatalogError> {
         let key = (list.number(), label);
-        Ok(if made {
-            self.made.insert(key, ())?
+        let was_made = self.made.get(key)?.is_some();
+        if made {
+            self.made.insert(key, ())?;
         } else {
-            self.made.remove(key)?
-        })
+            self.made.remove(key)?;
+        }
+        Ok(was_made)
     }
 
     pub(super) fn put_relabel(

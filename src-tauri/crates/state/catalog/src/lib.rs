@@ -50,8 +50,11 @@ pub use checkpoint::{CHECKPOINT_FORMAT, CheckpointError, CheckpointReceiver};
 pub use copies::{CopyLocations, Leftovers, ListedOriginal, RecordedCopies, Safety};
 pub use kinfolio_edits::*;
 pub use snapshot::{BlockMark, Snapshot};
+use storage::Disk;
 pub use update::Update;
-pub use view::{Cursor, Divided, Extent, Naming, PlaceConsent, Privacy, Revision, View};
+pub use view::{
+    Cursor, Divided, Extent, Marks, Naming, Outline, PlaceConsent, Privacy, Revision, View,
+};
 
 /// Name of the file in the catalogue's folder.
 const FILE: &str = "catalog.redb";
@@ -66,6 +69,7 @@ pub struct Catalog {
 
 struct Inner {
     database: Database,
+    disk: Disk,
     path: PathBuf,
     /// The highest feature level that this version supports.
     supports: FeatureLevel,
@@ -75,6 +79,16 @@ struct Inner {
     edits_unsynced: AtomicU64,
     calls_unsynced: AtomicU64,
     photos_changed: AtomicU64,
+}
+
+impl Inner {
+    /// Fails while earlier writes wait for room on the disk.
+    fn expect_room(&self) -> Result<(), CatalogError> {
+        self.disk.expect_room().map_err(|source| CatalogError::Io {
+            path: self.path.clone(),
+            source,
+        })
+    }
 }
 
 /// Result of a call of [`Catalog::apply`].
@@ -177,14 +191,14 @@ impl Catalog {
             source,
         })?;
         let path = dir.join(FILE);
-        let mut database = migration::open(&path)?;
+        let (mut database, mut disk) = migration::open(&path)?;
         let next = Self::prepare(&database, &path, supports)?;
         if compaction::run_if_requested(&mut database, &path).is_err() {
             // After an error, redb refuses to write until the file is opened again.
-            drop(database);
-            database = open_sound(&path)?;
+            drop((database, disk));
+            (database, disk) = open_sound(&path)?;
         }
-        Ok(Self::of(database, path, supports, next))
+        Ok(Self::of(database, disk, path, supports, next))
     }
 
     /// An empty catalogue that writes nothing to disk. Its [`Catalog::path`] is empty.
@@ -193,18 +207,27 @@ impl Catalog {
     /// If its tables cannot be created.
     pub fn in_memory() -> Result<Catalog, CatalogError> {
         let path = PathBuf::new();
+        let disk = Disk::on(InMemoryBackend::new());
         let database = Database::builder()
             .set_cache_size(CACHE_BYTES)
-            .create_with_backend(InMemoryBackend::new())
+            .create_with_backend(disk.clone())
             .map_err(|error| open_error(&path, error))?;
         let next = Self::prepare(&database, &path, FeatureLevel::NEWEST)?;
-        Ok(Self::of(database, path, FeatureLevel::NEWEST, next))
+        Ok(Self::of(database, disk, path, FeatureLevel::NEWEST, next))
     }
 
-    fn of(database: Database, path: PathBuf, supports: FeatureLevel, next: Height) -> Catalog {
+    fn of(
+        database: Database,
+        disk: Disk,
+        path: PathBuf,
+        supports: FeatureLevel,
+        next: Height,
+    ) -> Catalog {
+        disk.let_writes_wait();
         Catalog {
             inner: Arc::new(Inner {
                 database,
+                disk,
                 path,
                 supports,
                 next: AtomicU64::new(next),
@@ -294,15 +317,17 @@ impl Catalog {
     /// Deletes all data, so that the chain can be replayed from the founding block.
     ///
     /// # Errors
-    /// If the disk fails; then the data is unchanged.
+    /// If the disk fails or is full. Call it again then.
     pub fn begin_again(&self) -> Result<(), CatalogError> {
+        self.inner.expect_room()?;
         let mut transaction = self.inner.database.begin_write()?;
         transaction.set_quick_repair(true);
         pending::clear(&transaction)?;
         tables::clear(&transaction)?;
         transaction.commit()?;
         self.inner.next.store(0, Ordering::Release);
-        Ok(())
+        // Otherwise a crash would bring the old data back.
+        self.inner.expect_room()
     }
 
     /// Syncs the applied blocks to disk, so that the next start need not replay them.
@@ -313,6 +338,7 @@ impl Catalog {
         let mut transaction = self.inner.database.begin_write()?;
         transaction.set_quick_repair(true);
         transaction.commit()?;
+        self.inner.expect_room()?;
         self.inner.edits_unsynced.store(0, Ordering::Relaxed);
         self.inner.calls_unsynced.store(0, Ordering::Relaxed);
         Ok(())
@@ -335,8 +361,16 @@ impl Catalog {
     }
 }
 
-fn open_sound(path: &Path) -> Result<Database, CatalogError> {
-    let open = || Database::builder().set_cache_size(CACHE_BYTES).create(path);
+fn open_sound(path: &Path) -> Result<(Database, Disk), CatalogError> {
+    let open = || {
+        let mut options = fs::File::options();
+        options.read(true).write(true).create(true).truncate(false);
+        let disk = Disk::of(options.open(path)?)?;
+        let database = Database::builder()
+            .set_cache_size(CACHE_BYTES)
+            .create_with_backend(disk.clone())?;
+        Ok((database, disk))
+    };
     // redb trusts its file, and can panic if another program has written to it.
     match panic::catch_unwind(open) {
         Ok(opened) => opened.map_err(|error| open_error(path, error)),

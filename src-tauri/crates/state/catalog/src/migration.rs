@@ -10,6 +10,7 @@ use std::path::Path;
 use kinfolio_common::files;
 use redb::{Database, ReadTransaction, ReadableDatabase, WriteTransaction};
 
+use crate::storage::Disk;
 use crate::tables::Id;
 use crate::versions::{Lineage, Version};
 use crate::{CatalogError, open_sound, row, storage, tables};
@@ -17,10 +18,10 @@ use crate::{CatalogError, open_sound, row, storage, tables};
 const TYPED_KEYS_FORMAT: u64 = 32;
 
 /// Opens the file, and converts it first if it has that format. The old file stays until the new one is complete.
-pub(super) fn open(path: &Path) -> Result<Database, CatalogError> {
-    let database = open_sound(path)?;
+pub(super) fn open(path: &Path) -> Result<(Database, Disk), CatalogError> {
+    let (database, disk) = open_sound(path)?;
     if storage::file_format(&database.begin_read()?)? != Some(TYPED_KEYS_FORMAT) {
-        return Ok(database);
+        return Ok((database, disk));
     }
     let failed = |source: io::Error| CatalogError::Io {
         path: path.to_owned(),
@@ -35,7 +36,7 @@ pub(super) fn open(path: &Path) -> Result<Database, CatalogError> {
     // redb trusts its file, and can panic if it is damaged.
     let error = match panic::catch_unwind(AssertUnwindSafe(|| copy(&database, &converted))) {
         Ok(Ok(())) => {
-            drop(database);
+            drop((database, disk));
             files::rename(&converted, path).map_err(failed)?;
             return open_sound(path);
         }
@@ -54,7 +55,7 @@ pub(super) fn open(path: &Path) -> Result<Database, CatalogError> {
 
 fn copy(from: &Database, to: &Path) -> Result<(), CatalogError> {
     let old = from.begin_read()?;
-    let database = open_sound(to)?;
+    let (database, _) = open_sound(to)?;
     let mut new = database.begin_write()?;
     new.set_quick_repair(true);
     storage::write_header(&new)?;

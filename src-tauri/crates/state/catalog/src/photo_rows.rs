@@ -7,8 +7,10 @@ use kinfolio_edits::ids::FileHash;
 use crate::row::{self, PhotoRow};
 use crate::storage::{ReadTable, ReadableTable, Table, Writer};
 use crate::tables::Id;
-use crate::working::WORKING_MAX;
 use crate::{CatalogError, Snapshot, tables};
+
+/// The pages of so many photos fit into the cache.
+const UNSORTED_MAX: usize = if cfg!(test) { 1 } else { 2_000 };
 
 type Encoded = &'static [u8];
 
@@ -55,7 +57,7 @@ impl<H: ReadableTable<Id, Height>, R: ReadableTable<(Height, Id), Encoded>> Phot
         photos: impl IntoIterator<Item = FileHash>,
     ) -> Result<Vec<FileHash>, CatalogError> {
         let mut photos: Vec<_> = photos.into_iter().collect();
-        if photos.len() <= WORKING_MAX.div_ceil(10) {
+        if photos.len() <= UNSORTED_MAX {
             return Ok(photos);
         }
         photos.sort_unstable();

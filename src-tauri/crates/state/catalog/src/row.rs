@@ -21,6 +21,9 @@ use crate::CatalogError;
 use crate::state::EditPosition;
 use crate::versions::{Arrival, Lineage, Version};
 
+/// Most rows fit into this, so their buffer never has to grow.
+const ROW_BYTES_USUAL: usize = 1_024;
+
 /// A photo without the facts from its file. It is small, because every change rewrites it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct PhotoRow {
@@ -438,7 +441,8 @@ impl UnseenRow {
 
 /// Encodes a row. This cannot fail for the plain values in rows.
 pub(super) fn encode<T: Serialize>(row: &T, table: &'static str) -> Result<Vec<u8>, CatalogError> {
-    postcard::to_stdvec(row).map_err(|_| CatalogError::Row(table))
+    postcard::to_extend(row, Vec::with_capacity(ROW_BYTES_USUAL))
+        .map_err(|_| CatalogError::Row(table))
 }
 
 /// Decodes a row.

@@ -3,23 +3,30 @@
 //! redb's trees are generic, and would be compiled again for each type of key and value. So redb and [`layers`] see
 //! only bytes, and the generic code here does nothing but encode and decode.
 
+mod buffer;
+mod disk;
 mod header;
 mod key;
 mod layers;
 mod portable;
+mod raw;
 
 use std::marker::PhantomData;
 use std::ops::{Bound, RangeBounds};
 use std::sync::Arc;
 
-use redb::{AccessGuard, ReadOnlyTable, ReadTransaction, TableError, Value, WriteTransaction};
+use redb::{ReadOnlyTable, ReadTransaction, TableError, Value, WriteTransaction};
 
+use buffer::Buffered;
+pub(super) use buffer::Buffers;
+pub(super) use disk::Disk;
 pub(super) use header::{FILE_FORMAT, file_format, write_header};
 pub(super) use key::Key;
 use key::KeyBytes;
-use layers::{Bounds, Layered, Raw, Result};
+use layers::Layered;
 pub(super) use layers::{LayerNames, drop_pending};
 pub(super) use portable::AnyTable;
+use raw::{Bounds, Bytes, Raw, RawTable, Result};
 
 /// A table's name, with the types of its keys and values. [`table!`] makes one.
 #[derive(Clone, Copy)]
@@ -58,24 +65,29 @@ impl<K, V> TableDefinition<K, V> {
         open_to_read(transaction, self.layers, false).map(Typed::new)
     }
 
-    /// Opens or creates it for writing, without its pending layer.
+    /// Opens or creates it for writing, without its pending layer and without a buffer.
     pub(super) fn write(
         self,
         transaction: &WriteTransaction,
     ) -> Result<Table<'_, K, V>, TableError> {
-        open_to_write(transaction, self.layers, false).map(Typed::new)
+        open_to_write(transaction, None, self.layers, false).map(Typed::new)
     }
 }
 
-/// A transaction that opens tables with or without their pending layers.
-#[derive(Clone, Copy)]
-pub(super) struct Layers<T> {
-    pub(super) transaction: T,
+/// A transaction that opens tables for reading, with or without their pending layers.
+#[derive(Clone)]
+pub(super) struct Reader {
+    pub(super) transaction: Arc<ReadTransaction>,
     pub(super) has_pending: bool,
 }
 
-pub(super) type Reader = Layers<Arc<ReadTransaction>>;
-pub(super) type Writer<'t> = Layers<&'t WriteTransaction>;
+/// The same for writing.
+#[derive(Clone, Copy)]
+pub(super) struct Writer<'t> {
+    pub(super) transaction: &'t WriteTransaction,
+    pub(super) buffers: &'t Buffers,
+    pub(super) has_pending: bool,
+}
 
 impl Reader {
     pub(super) fn open_table<K: Copy, V: Copy>(
@@ -91,7 +103,13 @@ impl<'t> Writer<'t> {
         self,
         table: TableDefinition<K, V>,
     ) -> Result<Table<'t, K, V>, TableError> {
-        open_to_write(self.transaction, table.layers, self.has_pending).map(Typed::new)
+        open_to_write(
+            self.transaction,
+            Some(self.buffers),
+            table.layers,
+            self.has_pending,
+        )
+        .map(Typed::new)
     }
 }
 
@@ -100,15 +118,18 @@ fn open_to_read(
     names: LayerNames,
     has_pending: bool,
 ) -> Result<Layered<ReadOnlyTable<Raw, Raw>>, TableError> {
-    Layered::open(names, has_pending, |layer| transaction.open_table(layer))
+    let open = |layer| transaction.open_table(redb::TableDefinition::new(layer));
+    Layered::open(names, has_pending, open)
 }
 
-fn open_to_write(
-    transaction: &WriteTransaction,
+fn open_to_write<'t>(
+    transaction: &'t WriteTransaction,
+    buffers: Option<&'t Buffers>,
     names: LayerNames,
     has_pending: bool,
-) -> Result<Layered<redb::Table<'_, Raw, Raw>>, TableError> {
-    Layered::open(names, has_pending, |layer| transaction.open_table(layer))
+) -> Result<Layered<Buffered<'t>>, TableError> {
+    let open = |layer| Buffered::open(transaction, buffers, layer);
+    Layered::open(names, has_pending, open)
 }
 
 /// An open table: a [`Table`] or a [`ReadTable`].
@@ -117,7 +138,7 @@ pub(super) struct Typed<T, K, V> {
     types: PhantomData<(K, V)>,
 }
 
-pub(super) type Table<'t, K, V> = Typed<redb::Table<'t, Raw, Raw>, K, V>;
+pub(super) type Table<'t, K, V> = Typed<Buffered<'t>, K, V>;
 pub(super) type ReadTable<K, V> = Typed<ReadOnlyTable<Raw, Raw>, K, V>;
 
 impl<T, K, V> Typed<T, K, V> {
@@ -140,14 +161,12 @@ pub(super) trait ReadableTable<K: Key, V> {
 
     fn range<'k>(&self, keys: impl RangeBounds<K::SelfType<'k>>) -> Result<Rows<'_, K, V>>;
 
-    fn len(&self) -> Result<u64>;
-
     fn iter(&self) -> Result<Rows<'_, K, V>> {
         self.range(..)
     }
 }
 
-impl<T: redb::ReadableTable<Raw, Raw>, K: Key, V> ReadableTable<K, V> for Typed<T, K, V> {
+impl<T: RawTable, K: Key, V> ReadableTable<K, V> for Typed<T, K, V> {
     fn get(&self, key: K::SelfType<'_>) -> Result<Option<StoredValue<'_, V>>> {
         let value = self.raw.get(&K::encoded(&key))?;
         Ok(value.map(|value| StoredValue(value, PhantomData)))
@@ -158,8 +177,10 @@ impl<T: redb::ReadableTable<Raw, Raw>, K: Key, V> ReadableTable<K, V> for Typed<
         let end = keys.end_bound().map(K::encoded);
         Ok(Rows(self.raw.range(bounds(&start, &end))?, PhantomData))
     }
+}
 
-    fn len(&self) -> Result<u64> {
+impl<K, V> ReadTable<K, V> {
+    pub(super) fn len(&self) -> Result<u64> {
         self.raw.len()
     }
 }
@@ -169,14 +190,12 @@ impl<T: redb::ReadableTable<Raw, Raw>, K: Key, V> ReadableTable<K, V> for Typed<
     reason = "keys and values are numbers and references"
 )]
 impl<K: Key, V: Value + 'static> Table<'_, K, V> {
-    /// Writes a row. Returns whether it replaces one.
-    pub(super) fn insert(&mut self, key: K::SelfType<'_>, value: V::SelfType<'_>) -> Result<bool> {
+    pub(super) fn insert(&mut self, key: K::SelfType<'_>, value: V::SelfType<'_>) -> Result<()> {
         self.raw
             .insert(&K::encoded(&key), V::as_bytes(&value).as_ref())
     }
 
-    /// Removes a row. Returns whether there was one.
-    pub(super) fn remove(&mut self, key: K::SelfType<'_>) -> Result<bool> {
+    pub(super) fn remove(&mut self, key: K::SelfType<'_>) -> Result<()> {
         self.raw.remove(&K::encoded(&key))
     }
 
@@ -196,8 +215,8 @@ fn bounds<'k>(start: &'k Bound<KeyBytes>, end: &'k Bound<KeyBytes>) -> Bounds<'k
     (bytes(start), bytes(end))
 }
 
-/// A key in a page of the file.
-pub(super) struct StoredKey<'a, K>(AccessGuard<'a, Raw>, PhantomData<K>);
+/// A key of a row.
+pub(super) struct StoredKey<'a, K>(Bytes<'a>, PhantomData<K>);
 
 impl<K: Key> StoredKey<'_, K> {
     pub(super) fn value(&self) -> K::Decoded<'_> {
@@ -205,8 +224,8 @@ impl<K: Key> StoredKey<'_, K> {
     }
 }
 
-/// A value in a page of the file.
-pub(super) struct StoredValue<'a, V>(AccessGuard<'a, Raw>, PhantomData<V>);
+/// A value of a row.
+pub(super) struct StoredValue<'a, V>(Bytes<'a>, PhantomData<V>);
 
 impl<V: Value> StoredValue<'_, V> {
     pub(super) fn value(&self) -> V::SelfType<'_> {
@@ -215,7 +234,7 @@ impl<V: Value> StoredValue<'_, V> {
 }
 
 /// Rows in the order of their keys.
-pub(super) struct Rows<'a, K, V>(layers::Rows<'a>, PhantomData<(K, V)>);
+pub(super) struct Rows<'a, K, V>(raw::Rows<'a>, PhantomData<(K, V)>);
 
 impl<'a, K, V> Iterator for Rows<'a, K, V> {
     type Item = Result<(StoredKey<'a, K>, StoredValue<'a, V>)>;
@@ -231,6 +250,6 @@ impl<K, V> DoubleEndedIterator for Rows<'_, K, V> {
     }
 }
 
-fn typed<K, V>((key, value): layers::Row<'_>) -> (StoredKey<'_, K>, StoredValue<'_, V>) {
+fn typed<K, V>((key, value): raw::Row<'_>) -> (StoredKey<'_, K>, StoredValue<'_, V>) {
     (StoredKey(key, PhantomData), StoredValue(value, PhantomData))
 }

@@ -1,14 +1,15 @@
 //! One transaction that applies blocks, pending batches or both.
 
+use std::ops::RangeInclusive;
 use std::sync::atomic::Ordering;
 
 use kinfolio_chain::{Batch, Block, DeviceId, Height, Summary};
 use kinfolio_edits::ids::FileHash;
-use redb::{Durability, WriteTransaction};
+use redb::{Durability, ReadableDatabase, WriteTransaction};
 
 use crate::pending_rights::Rights;
 use crate::replay::BlockReplay;
-use crate::storage::{Layers, ReadableTable};
+use crate::storage::{Buffers, Writer};
 use crate::writing::Tables;
 use crate::{Applied, Catalog, CatalogError, Inner, compaction, pending, tables};
 
@@ -16,11 +17,16 @@ use crate::{Applied, Catalog, CatalogError, Inner, compaction, pending, tables};
 /// Ten times as many edits are no faster, and double the size of the file.
 const EDITS_UNSYNCED_MAX: u64 = 10_000;
 const CALLS_UNSYNCED_MAX: u64 = 64;
+/// See [`Update::is_full`]. Nobody sees these edits until all are applied, which takes up to a few seconds.
+const EDITS_TOGETHER: RangeInclusive<u64> = 5_000..=100_000;
 
 /// Changes that nobody sees until they are committed. After an error, it must be dropped.
 pub struct Update<'c> {
     catalog: &'c Inner,
     transaction: WriteTransaction,
+    buffers: Buffers,
+    /// The number of files before the transaction.
+    files: u64,
     next: Height,
     edits: u64,
     changed: Vec<FileHash>,
@@ -32,15 +38,25 @@ impl Catalog {
     /// # Errors
     /// If the file cannot be written.
     pub fn update(&self) -> Result<Update<'_>, CatalogError> {
+        self.inner.expect_room()?;
         let transaction = self.inner.database.begin_write()?;
         let next = self.inner.next.load(Ordering::Acquire);
         Ok(Update {
             catalog: &self.inner,
             transaction,
+            buffers: Buffers::new(self.inner.disk.clone()),
+            files: self.inner.files()?,
             next,
             edits: 0,
             changed: Vec::new(),
         })
+    }
+}
+
+impl Inner {
+    /// The number of files with a decided row.
+    fn files(&self) -> Result<u64, CatalogError> {
+        Ok(tables::PHOTOS.read(&self.database.begin_read()?)?.len()?)
     }
 }
 
@@ -49,6 +65,13 @@ impl Update<'_> {
     /// The height of the next block.
     pub fn next_height(&self) -> Height {
         self.next
+    }
+
+    /// Whether the transaction has about as many edits as it should. Each commit rewrites much of the tables that are
+    /// ordered by hash, so a larger catalogue takes more edits at once.
+    pub fn is_full(&self) -> bool {
+        let limit = (self.files / 4).clamp(*EDITS_TOGETHER.start(), *EDITS_TOGETHER.end());
+        self.work() >= limit
     }
 
     /// Drops the pending edits, and applies the next blocks.
@@ -84,6 +107,7 @@ impl Update<'_> {
 
     /// Drops the pending edits.
     pub fn drop_pending(&mut self) -> Result<(), CatalogError> {
+        self.buffers.drop_pending();
         pending::clear(&self.transaction)
     }
 
@@ -119,9 +143,7 @@ impl Update<'_> {
         let catalog = self.catalog;
         self.changed.sort_unstable();
         self.changed.dedup();
-        // An edit of many photos takes as long to replay as many edits.
-        let edits = catalog.edits_unsynced.load(Ordering::Relaxed)
-            + self.edits.max(self.changed.len() as u64);
+        let edits = catalog.edits_unsynced.load(Ordering::Relaxed) + self.work();
         let calls = catalog.calls_unsynced.load(Ordering::Relaxed) + 1;
         let sync = edits > EDITS_UNSYNCED_MAX || calls > CALLS_UNSYNCED_MAX;
         if sync {
@@ -129,21 +151,32 @@ impl Update<'_> {
         } else {
             self.transaction.set_durability(Durability::None)?;
         }
-        let photos = tables::PHOTOS.write(&self.transaction)?.len()?;
+        self.buffers.flush(&self.transaction)?;
         self.transaction.commit()?;
-        compaction::consider(&catalog.path, self.changed.len(), photos);
         catalog.next.store(self.next, Ordering::Release);
         let (edits, calls) = if sync { (0, 0) } else { (edits, calls) };
         catalog.edits_unsynced.store(edits, Ordering::Relaxed);
         catalog.calls_unsynced.store(calls, Ordering::Relaxed);
+        // The transaction stands, even if this cannot be read.
+        if let Ok(files) = catalog.files() {
+            let added = files.saturating_sub(self.files);
+            let rewritten = (self.changed.len() as u64).saturating_sub(added);
+            compaction::consider(&catalog.path, rewritten, files);
+        }
         Ok(Applied {
             changed: self.changed,
         })
     }
 
+    /// An edit of many photos takes as long to replay as many edits.
+    fn work(&self) -> u64 {
+        self.edits.max(self.changed.len() as u64)
+    }
+
     fn replay(&self, has_pending: bool) -> Result<BlockReplay<'_>, CatalogError> {
-        let layers = Layers {
+        let layers = Writer {
             transaction: &self.transaction,
+            buffers: &self.buffers,
             has_pending,
         };
         let tables = Tables::open(layers, self.catalog.supports, &self.catalog.photos_changed)?;

@@ -6,6 +6,7 @@
 mod adoption;
 mod changes;
 mod month;
+mod outline;
 mod pending;
 mod people;
 mod place_consent;
@@ -31,6 +32,7 @@ use crate::unlisted::Apart;
 use crate::{Catalog, CatalogError, Snapshot, tables};
 pub use adoption::{Divided, Extent, Privacy};
 pub use changes::Cursor;
+pub use outline::{Marks, Outline};
 pub use place_consent::{Naming, PlaceConsent};
 
 /// Counts the changes of the view, by blocks and by pending edits; 0 is before the first.

@@ -2,9 +2,9 @@
 
 use crate::row::PhotoRow;
 
-/// Most photos, and most history rows, that are kept before they go to the state. One edit can change a million. Tests
-/// use a tiny limit, to show that the result does not depend on it.
-pub(super) const WORKING_MAX: usize = if cfg!(test) { 3 } else { 20_000 };
+/// Most photos, and most history rows, that are kept before they go to the state. So few stay in the processor's
+/// cache. Tests use a tiny limit, to show that the result does not depend on it.
+pub(super) const WORKING_MAX: usize = if cfg!(test) { 3 } else { 200 };
 
 /// A photo in the working set. It is boxed there, because a map moves its values.
 pub(super) struct Working {

@@ -162,11 +162,11 @@ impl<'t> Tables<'t> {
         is_copy: bool,
     ) -> Result<bool, CatalogError> {
         let key = tables::edit_key(first);
-        Ok(if is_copy {
-            self.adopted.insert(key, ())?
-        } else {
-            self.adopted.get(key)?.is_some()
-        })
+        let was_adopted = self.adopted.get(key)?.is_some();
+        if is_copy {
+            self.adopted.insert(key, ())?;
+        }
+        Ok(was_adopted)
     }
 
     /// The height that the author of `batch` had seen, see `kinfolio_chain::ChainState::base_of`.

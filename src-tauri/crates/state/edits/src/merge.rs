@@ -227,6 +227,25 @@ impl Annotations {
         Effect { unseen, before }
     }
 
+    /// Drops labels, stars, flags and faces, and who has worked on the photo.
+    pub fn drop_marks(&mut self) {
+        for list in LabelKind::ALL {
+            *self.labels_mut(list) = LabelSet::default();
+        }
+        self.rating = Register::default();
+        for flag in [
+            &mut self.favorite,
+            &mut self.trash,
+            &mut self.hidden,
+            &mut self.archived,
+        ] {
+            *flag = Register::default();
+        }
+        self.faces = MarkLog::default();
+        self.worked = RecentWork::default();
+        self.trashed_again = None;
+    }
+
     /// The caption, which may be empty.
     pub fn caption(&self) -> &str {
         self.caption.value().map_or("", String::as_str)

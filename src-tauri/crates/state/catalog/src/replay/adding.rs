@@ -27,7 +27,7 @@ impl Replay<'_> {
         };
         let purged = self.working(&photo.id)?.map(|one| one.now.purged);
         let Some(change) = change else {
-            self.add(place, photo, raw)?;
+            self.add(place, photo, purged.is_some(), raw)?;
             return match &photo.metadata.contents {
                 Some(contents) => self.take_contents(place, &photo.id, contents, raw),
                 None => Ok(()),
@@ -59,6 +59,7 @@ impl Replay<'_> {
         &mut self,
         place: &EditOrigin,
         photo: &PhotoAdded,
+        is_known: bool,
         raw: &[u8],
     ) -> Result<(), CatalogError> {
         let stamp = place.author.stamp;
@@ -78,13 +79,19 @@ impl Replay<'_> {
             ..PhotoChange::default()
         };
         let names = self.with_current_names(place, &mut brought)?;
-        let purged = self.working(&photo.id)?.and_then(|one| one.now.purged);
+        if !is_known {
+            let row = self.new_row(place, photo, raw)?;
+            row.annotations.apply(&place.author, &brought, &names);
+            self.remember(place, &photo.id, HistoryKind::Added)?;
+            return self.step(place, Some(photo.id));
+        }
+        let purged = self.row_mut(&photo.id)?.purged;
         if let Some(purged) = purged {
             self.restore_file(place, photo, purged, raw)?;
         }
         let id = self.state.current(&photo.id)?;
-        let what = match self.working(&id)?.map(|one| &mut one.now) {
-            Some(row) if purged.is_some() => {
+        let what = match self.row_mut(&id)? {
+            row if purged.is_some() => {
                 row.removal.is_delivered_again = false;
                 row.annotations.restore_purged(&place.author);
                 row.annotations
@@ -92,7 +99,7 @@ impl Replay<'_> {
                 row.changed = stamp.height;
                 HistoryKind::Added
             }
-            Some(row) => {
+            row => {
                 if place.rights == Rights::Adopted {
                     row.annotations.restore_if_seen_in_trash(&place.author);
                 }
@@ -100,11 +107,6 @@ impl Replay<'_> {
                 row.changed = stamp.height;
                 row.add_folder(&photo.folder);
                 HistoryKind::AddedAgain(before)
-            }
-            None => {
-                let row = self.new_row(place, photo, raw)?;
-                row.annotations.apply(&place.author, &brought, &names);
-                HistoryKind::Added
             }
         };
         self.remember(place, &id, what)?;

@@ -30,11 +30,12 @@ impl Replay<'_> {
                 Some(id) => BTreeSet::from([id]),
                 None => self.photos_of(at, place.author.stamp)?,
             };
+            let photos = self.in_import_order(photos)?;
             let rescued = self.rescued_by(at, &photos)?;
             if !rescued.is_empty() {
                 self.prepare_removal(place, rescued)?;
             }
-            for id in self.in_import_order(photos)? {
+            for id in photos {
                 let Some((edit, is_effective)) = self.take_back(place, at, id)? else {
                     continue;
                 };
@@ -59,7 +60,7 @@ impl Replay<'_> {
     fn rescued_by(
         &mut self,
         at: EditPosition,
-        photos: &BTreeSet<FileHash>,
+        photos: &[FileHash],
     ) -> Result<Vec<FileHash>, CatalogError> {
         let mut rescued = Vec::new();
         for id in photos {

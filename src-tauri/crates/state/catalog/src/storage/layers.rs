@@ -4,18 +4,13 @@
 //! same code, and neither needs memory. Pending edits never change a decided row, and their layer is dropped as a
 //! whole.
 
-use std::ops::Bound;
+use redb::{ReadOnlyTable, ReadableTableMetadata, TableError, TableHandle, WriteTransaction};
 
-use redb::{
-    AccessGuard, ReadableTable, StorageError, TableDefinition, TableError, TableHandle,
-    WriteTransaction,
-};
+use super::buffer::Buffered;
+use super::raw::{Bounds, Bytes, Raw, RawTable, Result, Rows, merged};
 
-pub(super) type Result<T, E = StorageError> = std::result::Result<T, E>;
-/// The type of all keys and values, as redb sees them.
-pub(super) type Raw = &'static [u8];
-pub(super) type Row<'a> = (AccessGuard<'a, Raw>, AccessGuard<'a, Raw>);
-pub(super) type Bounds<'k> = (Bound<&'k [u8]>, Bound<&'k [u8]>);
+/// What the names of all pending layers begin with.
+pub(super) const PENDING_PREFIX: &str = "pending/";
 
 const EMPTY: &[u8] = &[];
 
@@ -27,7 +22,7 @@ pub(crate) struct LayerNames {
     pub(crate) hidden: &'static str,
 }
 
-/// A table of bytes, with or without its pending layer. `T` is redb's table for reading or for writing.
+/// A table of bytes, with or without its pending layer. `T` is a table for reading or for writing.
 pub(super) struct Layered<T> {
     decided: T,
     /// The pending rows, and the keys of the decided rows that are replaced or removed.
@@ -37,20 +32,19 @@ pub(super) struct Layered<T> {
 /// Deletes the pending layers of all tables.
 pub(crate) fn drop_pending(transaction: &WriteTransaction) -> Result<(), TableError> {
     for table in transaction.list_tables()?.collect::<Vec<_>>() {
-        if table.name().starts_with("pending/") {
+        if table.name().starts_with(PENDING_PREFIX) {
             transaction.delete_table(table)?;
         }
     }
     Ok(())
 }
 
-impl<T: ReadableTable<Raw, Raw>> Layered<T> {
+impl<T: RawTable> Layered<T> {
     pub(super) fn open(
         names: LayerNames,
         has_pending: bool,
-        open: impl Fn(TableDefinition<'_, Raw, Raw>) -> Result<T, TableError>,
+        open: impl Fn(&'static str) -> Result<T, TableError>,
     ) -> Result<Self, TableError> {
-        let open = |name| open(TableDefinition::new(name));
         let pending = if has_pending {
             Some((open(names.written)?, open(names.hidden)?))
         } else {
@@ -60,7 +54,7 @@ impl<T: ReadableTable<Raw, Raw>> Layered<T> {
         Ok(Self { decided, pending })
     }
 
-    pub(super) fn get(&self, key: &[u8]) -> Result<Option<AccessGuard<'_, Raw>>> {
+    pub(super) fn get(&self, key: &[u8]) -> Result<Option<Bytes<'_>>> {
         if let Some((written, hidden)) = &self.pending {
             let row = written.get(key)?;
             if row.is_some() || hidden.get(key)?.is_some() {
@@ -70,17 +64,10 @@ impl<T: ReadableTable<Raw, Raw>> Layered<T> {
         self.decided.get(key)
     }
 
-    pub(super) fn len(&self) -> Result<u64> {
-        Ok(match &self.pending {
-            Some((written, hidden)) => self.decided.len()? + written.len()? - hidden.len()?,
-            None => self.decided.len()?,
-        })
-    }
-
     pub(super) fn range(&self, keys: Bounds<'_>) -> Result<Rows<'_>> {
-        let decided = self.decided.range::<&[u8]>(keys)?;
+        let decided = self.decided.range(keys)?;
         let Some((written, hidden)) = &self.pending else {
-            return Ok(Box::new(decided));
+            return Ok(decided);
         };
         let visible = decided.filter_map(|row| {
             row.and_then(|row| {
@@ -89,40 +76,45 @@ impl<T: ReadableTable<Raw, Raw>> Layered<T> {
             })
             .transpose()
         });
-        let sides: [Rows<'_>; 2] = [Box::new(visible), Box::new(written.range::<&[u8]>(keys)?)];
-        Ok(Box::new(Merged(sides.map(|rows| Side {
-            rows: rows.fuse(),
-            ends: [None, None],
-        }))))
+        Ok(merged(Box::new(visible), written.range(keys)?))
     }
 }
 
-impl Layered<redb::Table<'_, Raw, Raw>> {
-    pub(super) fn insert(&mut self, key: &[u8], value: &[u8]) -> Result<bool> {
-        let replaces = self.top().insert(key, value)?.is_some();
-        Ok(replaces || self.hide(key)?)
+impl Layered<ReadOnlyTable<Raw, Raw>> {
+    pub(super) fn len(&self) -> Result<u64> {
+        Ok(match &self.pending {
+            Some((written, hidden)) => self.decided.len()? + written.len()? - hidden.len()?,
+            None => self.decided.len()?,
+        })
+    }
+}
+
+impl Layered<Buffered<'_>> {
+    pub(super) fn insert(&mut self, key: &[u8], value: &[u8]) -> Result<()> {
+        self.top().put(key, Some(value))?;
+        self.hide(key)
     }
 
-    pub(super) fn remove(&mut self, key: &[u8]) -> Result<bool> {
-        let removes = self.top().remove(key)?.is_some();
-        Ok(removes || self.hide(key)?)
+    pub(super) fn remove(&mut self, key: &[u8]) -> Result<()> {
+        self.top().put(key, None)?;
+        self.hide(key)
     }
 
     pub(super) fn remove_range(&mut self, keys: Bounds<'_>) -> Result<()> {
         if let Some((_, hidden)) = &mut self.pending {
-            for row in self.decided.range::<&[u8]>(keys)? {
-                hidden.insert(row?.0.value(), EMPTY)?;
+            for row in self.decided.range(keys)? {
+                hidden.put(row?.0.value(), Some(EMPTY))?;
             }
         }
-        self.top().retain_in::<&[u8], _>(keys, |_, _| false)
+        self.top().remove_range(keys)
     }
 
-    /// Hides a decided row from the pending layer. Returns whether it was visible.
-    fn hide(&mut self, key: &[u8]) -> Result<bool> {
-        let Some((_, hidden)) = &mut self.pending else {
-            return Ok(false);
-        };
-        Ok(self.decided.get(key)?.is_some() && hidden.insert(key, EMPTY)?.is_none())
+    /// Hides a decided row from the pending layer.
+    fn hide(&mut self, key: &[u8]) -> Result<()> {
+        match &mut self.pending {
+            Some((_, hidden)) if self.decided.get(key)?.is_some() => hidden.put(key, Some(EMPTY)),
+            _ => Ok(()),
+        }
     }
 }
 
@@ -139,53 +131,5 @@ impl<T> Layered<T> {
             decided,
             pending: None,
         })
-    }
-}
-
-/// Rows in the order of their keys.
-pub(super) type Rows<'a> = Box<dyn DoubleEndedIterator<Item = Result<Row<'a>>> + 'a>;
-
-/// The rows of two layers that have no key in common.
-struct Merged<'a>([Side<'a>; 2]);
-
-struct Side<'a> {
-    rows: std::iter::Fuse<Rows<'a>>,
-    /// The rows that were read ahead at the front and at the back.
-    ends: [Option<Row<'a>>; 2],
-}
-
-impl<'a> Merged<'a> {
-    fn pop(&mut self, is_back: bool) -> Result<Option<Row<'a>>> {
-        let end = usize::from(is_back);
-        for Side { rows, ends } in &mut self.0 {
-            if ends[end].is_none() {
-                let row = if is_back {
-                    rows.next_back()
-                } else {
-                    rows.next()
-                };
-                ends[end] = row.transpose()?.or_else(|| ends[1 - end].take());
-            }
-        }
-        let [one, other] = self.0.each_mut().map(|side| &mut side.ends[end]);
-        let takes_one = match (&one, &other) {
-            (Some((one, _)), Some((other, _))) => (one.value() < other.value()) != is_back,
-            _ => one.is_some(),
-        };
-        Ok(if takes_one { one.take() } else { other.take() })
-    }
-}
-
-impl<'a> Iterator for Merged<'a> {
-    type Item = Result<Row<'a>>;
-
-    fn next(&mut self) -> Option<Self::Item> {
-        self.pop(false).transpose()
-    }
-}
-
-impl DoubleEndedIterator for Merged<'_> {
-    fn next_back(&mut self) -> Option<Self::Item> {
-        self.pop(true).transpose()
     }
 }

@@ -7,11 +7,13 @@ use std::ops::Bound;
 
 use redb::{ReadTransaction, TableError, Value, WriteTransaction};
 
-use super::layers::{LayerNames, Layered, Raw, Result};
+use super::buffer::Buffered;
+use super::layers::{LayerNames, Layered};
+use super::raw::{Raw, Result};
 use super::{Key, TableDefinition, open_to_read, open_to_write};
 
-type RawTable<'t> = Layered<redb::Table<'t, Raw, Raw>>;
-type Insert = fn(&mut RawTable<'_>, &[u8], &[u8]) -> Result<bool>;
+type RawTable<'t> = Layered<Buffered<'t>>;
+type Insert = fn(&mut RawTable<'_>, &[u8], &[u8]) -> Result<()>;
 type ReadTyped = fn(&ReadTransaction, &str, &mut PortableWriter<'_>) -> Result<(), TableError>;
 
 /// A [`TableDefinition`] without its types, so that tables can be listed. It ignores the pending layer.
@@ -42,7 +44,7 @@ impl AnyTable {
         transaction: &'t WriteTransaction,
     ) -> Result<PortableWriter<'t>, TableError> {
         Ok(PortableWriter {
-            table: open_to_write(transaction, self.layers, false)?,
+            table: open_to_write(transaction, None, self.layers, false)?,
             insert: self.insert_portable,
         })
     }
@@ -90,8 +92,7 @@ pub(crate) struct PortableWriter<'t> {
 impl PortableWriter<'_> {
     /// Writes a row. redb panics if its bytes do not match the table's types.
     pub(crate) fn insert(&mut self, key: &[u8], value: &[u8]) -> Result<()> {
-        (self.insert)(&mut self.table, key, value)?;
-        Ok(())
+        (self.insert)(&mut self.table, key, value)
     }
 }
 
@@ -120,7 +121,7 @@ fn insert_portable<K: Key, V: Value + 'static>(
     table: &mut RawTable<'_>,
     key: &[u8],
     value: &[u8],
-) -> Result<bool> {
+) -> Result<()> {
     let key = K::encoded(&K::from_bytes(key));
     // Decoding refuses a value that would otherwise fail when it is read.
     let value = V::from_bytes(value);

@@ -18,21 +18,21 @@ use crate::{CatalogError, tables};
 
 /// What some edits set for a file, as far as it matters for its photo.
 #[derive(Clone, Copy, Default)]
-struct Marks {
+struct Requested {
     trash: Option<bool>,
     separate: Option<bool>,
     hidden: Option<bool>,
 }
 
-fn marks(edits: &[LibraryEdit]) -> BTreeMap<FileHash, Marks> {
-    let mut all = BTreeMap::<_, Marks>::new();
+fn requested(edits: &[LibraryEdit]) -> BTreeMap<FileHash, Requested> {
+    let mut all = BTreeMap::<_, Requested>::new();
     for edit in edits {
         if let LibraryEdit::Change { photos, change } = edit {
             for id in photos {
-                let marks = all.entry(*id).or_default();
-                marks.trash = change.trash.or(marks.trash);
-                marks.separate = change.separate.or(marks.separate);
-                marks.hidden = change.hidden.or(marks.hidden);
+                let requested = all.entry(*id).or_default();
+                requested.trash = change.trash.or(requested.trash);
+                requested.separate = change.separate.or(requested.separate);
+                requested.hidden = change.hidden.or(requested.hidden);
             }
         }
     }
@@ -79,20 +79,20 @@ impl View {
         edits: &[LibraryEdit],
     ) -> Result<BTreeMap<FileHash, Regrouped>, CatalogError> {
         let mut all = BTreeMap::new();
-        for (id, marks) in marks(edits) {
-            all.insert(self.current(&id)?, marks);
+        for (id, requested) in requested(edits) {
+            all.insert(self.current(&id)?, requested);
         }
-        let marks = |id: &FileHash| all.get(id).copied().unwrap_or_default();
+        let requested = |id: &FileHash| all.get(id).copied().unwrap_or_default();
         let change = |id: &FileHash, file: &mut Standing<'_>| {
-            file.is_trashed = marks(id).trash.unwrap_or(file.is_trashed);
-            file.is_separate = marks(id).separate.unwrap_or(file.is_separate);
+            file.is_trashed = requested(id).trash.unwrap_or(file.is_trashed);
+            file.is_separate = requested(id).separate.unwrap_or(file.is_separate);
         };
         let mut open = Vec::from_iter(all.keys().copied());
-        open.retain(|id| marks(id).trash.or(marks(id).separate).is_some());
+        open.retain(|id| requested(id).trash.or(requested(id).separate).is_some());
         open.extend(self.alike_files(&open)?);
         let mut heads = BTreeMap::new();
         while let Some(id) = open.pop() {
-            if marks(&id).trash != Some(true) && !heads.contains_key(&id) {
+            if requested(&id).trash != Some(true) && !heads.contains_key(&id) {
                 let head = self.shown.head_by_clues(&id, change)?;
                 heads.insert(id, head);
                 open.extend(self.files_of_photo(&id)?.into_iter().chain(head));
@@ -107,7 +107,7 @@ impl View {
                 .shown
                 .file(id)?
                 .is_some_and(|row| row.annotations.visibility().hidden);
-            if marks(id).hidden.unwrap_or(is_hidden) {
+            if requested(id).hidden.unwrap_or(is_hidden) {
                 let chain = successors(Some(*id), |id| *heads.get(id)?);
                 let shown = chain
                     .take(CHAIN_MAX)

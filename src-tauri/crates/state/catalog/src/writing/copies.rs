@@ -56,7 +56,8 @@ impl Tables<'_> {
     /// Records that a bucket's copy of an original is missing or damaged. Does nothing if no copy is known.
     pub(crate) fn take_stored(&mut self, bucket: &str, id: &FileHash) -> Result<(), CatalogError> {
         let key = (&id.0, bucket);
-        if self.copies.stored.remove(key)? {
+        if self.copies.stored.get(key)?.is_some() {
+            self.copies.stored.remove(key)?;
             let before = self.losses.get(key)?.map_or(0, |times| times.value());
             self.losses.insert(key, before + 1)?;
         }

@@ -77,8 +77,8 @@ impl Tables<'_> {
             before.as_ref().is_some_and(PhotoRow::is_outdated),
             now.is_outdated(),
         ) {
-            (false, true) => _ = self.outdated.insert(&id.0, ())?,
-            (true, false) => _ = self.outdated.remove(&id.0)?,
+            (false, true) => self.outdated.insert(&id.0, ())?,
+            (true, false) => self.outdated.remove(&id.0)?,
             _ => {}
         }
         if let Some(before) = before.as_ref().filter(|before| before.is_undrawn()) {

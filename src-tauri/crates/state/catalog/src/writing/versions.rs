@@ -16,7 +16,7 @@ impl Tables<'_> {
 
     /// Whether any photo has several versions.
     pub(crate) fn has_versions(&self) -> Result<bool, CatalogError> {
-        Ok(self.versions.len()? > 0)
+        Ok(self.versions.iter()?.next().transpose()?.is_some())
     }
 
     /// Records which version is shown for a file.
