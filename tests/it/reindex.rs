@@ -174,6 +174,7 @@ fn a_deep_verification_reports_a_wrong_index_but_not_one_that_is_behind() {
     let current = read_meta()["payload"].clone();
     fs::remove_dir_all(&index).unwrap();
     fs::rename(&earlier, &index).unwrap();
+    let former = read_meta()["payload"].clone();
     home.run(["verify", "--deep"]).succeeded();
 
     let claim = |payload: Value| {
@@ -184,7 +185,14 @@ fn a_deep_verification_reports_a_wrong_index_but_not_one_that_is_behind() {
     claim(json!("kinfolio-search 1 1"));
     home.run(["verify", "--deep"]).succeeded();
 
-    claim(current);
+    // The first five words name the format and the file of marks, and the others say how far the index has come.
+    let words =
+        |payload: &Value| Vec::from_iter(payload.as_str().unwrap().split(' ').map(str::to_owned));
+    claim(json!(
+        [&words(&former)[..5], &words(&current)[5..]]
+            .concat()
+            .join(" ")
+    ));
     let report = home.run(["verify", "--deep"]).exited(1).stdout;
     let expected = format!("photos with outdated details: 1, such as {}", ids[0]);
     assert!(report.contains(&expected), "{report}");

@@ -5,14 +5,13 @@
 //! million. This module works only with hashes.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use kinfolio_catalog::FileHash;
 use tantivy::collector::{Collector, SegmentCollector};
-use tantivy::columnar::{Column, ColumnValues};
+use tantivy::columnar::Column;
 use tantivy::{DocId, Score, SegmentOrdinal, SegmentReader};
 
-use crate::schema::{ID_PARTS, LIKENESS};
+use crate::schema::{IdColumns, LIKENESS};
 
 /// Maximum number of different bits between two images that look alike.
 pub const DISTANCE_MAX: u32 = 6;
@@ -106,10 +105,9 @@ impl Collector for LikenessCollector {
         segment: &SegmentReader,
     ) -> tantivy::Result<SegmentLikenesses> {
         let columns = segment.fast_fields();
-        let id = |part: usize| columns.column_first_or_default::<u64>(ID_PARTS[part]);
         Ok(SegmentLikenesses {
             likeness: columns.column_opt(LIKENESS)?,
-            id: [id(0)?, id(1)?, id(2)?, id(3)?],
+            ids: IdColumns::of(segment)?,
             found: Vec::new(),
         })
     }
@@ -129,7 +127,7 @@ impl Collector for LikenessCollector {
 /// The hashes of one segment.
 pub(crate) struct SegmentLikenesses {
     likeness: Option<Column<u64>>,
-    id: [Arc<dyn ColumnValues<u64>>; 4],
+    ids: IdColumns,
     found: Vec<(u64, FileHash)>,
 }
 
@@ -141,11 +139,7 @@ impl SegmentCollector for SegmentLikenesses {
         let Some(likeness) = likeness.and_then(|column| column.first(document)) else {
             return;
         };
-        let mut id = [0; 32];
-        for (bytes, part) in id.chunks_exact_mut(8).zip(&self.id) {
-            bytes.copy_from_slice(&part.get_val(document).to_be_bytes());
-        }
-        self.found.push((likeness, FileHash(id)));
+        self.found.push((likeness, self.ids.id(document)));
     }
 
     fn harvest(self) -> Vec<(u64, FileHash)> {

@@ -5,7 +5,7 @@
 
 mod text;
 
-use std::ops::Bound;
+use std::ops::{Bound, RangeInclusive};
 
 use kinfolio_catalog::{DeviceId, FileHash, Position};
 use tantivy::query::{EnableScoring, Query as _, RangeQuery, TermSetQuery};
@@ -18,11 +18,12 @@ use crate::fold;
 use crate::geo::{self, Circle, Rectangle};
 use crate::homes::{AWAY_KM, HOME_KM, Homes};
 use crate::label_parts::{self, LabelNames};
+use crate::marks::Bit;
 use crate::own;
 use crate::query::{
     FieldCondition, Flag, Label, Node, NumberField, Numbers, Own, Query, TextField, Words,
 };
-use crate::schema::{Fields, PART};
+use crate::schema::Fields;
 use crate::vocabulary::Vocabulary;
 use text::SCORE_TYPO;
 
@@ -52,12 +53,12 @@ impl Compiler<'_> {
     /// photos.
     pub(crate) fn filter(&self) -> Filter {
         let query = self.query;
-        let trashed = (!query.mentions_trash()).then_some(Flag::Trashed.token());
+        let trashed = (!query.mentions_trash()).then_some(Bit::Trashed);
         let excluded = trashed
             .into_iter()
-            .chain(query.of_whole_photos.then_some(PART));
-        let excluded = excluded.chain(self.withholds_hidden.then_some(Flag::Hidden.token()));
-        let excluded = excluded.map(|flag| Filter::Not(Box::new(token(self.fields.flag, flag))));
+            .chain(query.of_whole_photos.then_some(Bit::Part));
+        let excluded = excluded.chain(self.withholds_hidden.then_some(Bit::Hidden));
+        let excluded = excluded.map(|bit| Filter::Not(Box::new(Filter::Bit(bit))));
         let root = query.root.as_ref();
         Filter::all(excluded.chain([root.map_or(Filter::EVERYTHING, |root| self.node(root))]))
     }
@@ -99,7 +100,9 @@ impl Compiler<'_> {
             Node::Number(field, numbers) => {
                 let field = match field {
                     NumberField::Iso => self.fields.iso,
-                    NumberField::Rating => self.fields.rating,
+                    NumberField::Rating => {
+                        return inclusive(*numbers).map_or(Filter::NOTHING, Filter::Rated);
+                    }
                     NumberField::Bytes => self.fields.bytes,
                     NumberField::Pixels => self.fields.pixels,
                     NumberField::Width => self.fields.width,
@@ -151,7 +154,9 @@ impl Compiler<'_> {
                 });
                 Filter::Any(vec![token(self.fields.flag, Flag::Away.token()), far])
             }
-            Node::Flag(flag) => token(self.fields.flag, flag.token()),
+            Node::Flag(flag) => {
+                Bit::of(*flag).map_or_else(|| token(self.fields.flag, flag.token()), Filter::Bit)
+            }
             Node::Type(kind) if self.query.of_whole_photos => Filter::Any(vec![
                 token(self.fields.kind, kind),
                 token(self.fields.kind_of_parts, kind),
@@ -176,10 +181,9 @@ impl Compiler<'_> {
     }
 
     fn label(&self, field: Field, label: &Label, names: &[String]) -> Filter {
-        match &label_parts::meant(label, names)[..] {
-            [name] => token(field, name),
-            names => self.any_term(names.iter().map(|name| Term::from_field_text(field, name))),
-        }
+        let meant = label_parts::meant(label, names);
+        let labels = |name: &String| self.vocabulary.labels.with_term(field, name);
+        Filter::Labelled(meant.iter().flat_map(labels).collect())
     }
 
     /// Photos that were surely taken on these days of some year.
@@ -272,7 +276,11 @@ pub(crate) fn token(field: Field, token: &str) -> Filter {
     Filter::Term(Term::from_field_text(field, token))
 }
 
-fn range(field: Field, (from, to): Numbers) -> Filter {
+fn range(field: Field, numbers: Numbers) -> Filter {
+    inclusive(numbers).map_or(Filter::NOTHING, |range| Filter::Range(field, range))
+}
+
+fn inclusive((from, to): Numbers) -> Option<RangeInclusive<u64>> {
     let first = match from {
         Bound::Included(number) => Some(number),
         Bound::Excluded(number) => number.checked_add(1),
@@ -283,7 +291,5 @@ fn range(field: Field, (from, to): Numbers) -> Filter {
         Bound::Excluded(number) => number.checked_sub(1),
         Bound::Unbounded => Some(u64::MAX),
     };
-    first.zip(last).map_or(Filter::NOTHING, |(first, last)| {
-        Filter::Range(field, first..=last)
-    })
+    Some(first?..=last?)
 }

@@ -10,9 +10,12 @@ use std::ops::RangeInclusive;
 use tantivy::collector::{Collector, SegmentCollector};
 use tantivy::query::Weight;
 use tantivy::schema::{Field, IndexRecordOption};
-use tantivy::{Result, Score, Searcher, SegmentReader, Term};
+use tantivy::{Result, Score, SegmentReader, Term};
 
 use crate::doc_set::DocSet;
+use crate::documents::{Documents, Segment};
+use crate::marks::Bit;
+use crate::marks::terms::Labels;
 use crate::schema::{LAT, LON};
 
 /// Reading one value of a column takes about as long as scanning this many.
@@ -24,6 +27,11 @@ pub(crate) enum Filter {
     Term(Term),
     /// Photos with any of these.
     Terms(Vec<Term>),
+    /// Photos with any of these labels.
+    Labelled(Labels),
+    Bit(Bit),
+    /// Photos with so many stars.
+    Rated(RangeInclusive<u64>),
     /// A query that tantivy answers, or why it cannot.
     Query(Result<Box<dyn Weight>>),
     /// Photos with a number in a column. Signed numbers are given as [`tantivy::i64_to_u64`] makes them.
@@ -54,6 +62,16 @@ impl Filter {
         Filter::All(filters)
     }
 
+    /// Also matches the photos with any of these labels.
+    pub(crate) fn or_labelled(self, mut labels: Labels) -> Filter {
+        if labels.is_empty() {
+            return self;
+        }
+        labels.sort_unstable();
+        labels.dedup();
+        Filter::Any(vec![Filter::Labelled(labels), self])
+    }
+
     fn reads_columns(&self) -> bool {
         match self {
             Filter::Range(..) | Filter::Position(_) => true,
@@ -61,17 +79,17 @@ impl Filter {
                 filters.iter().any(Filter::reads_columns)
             }
             Filter::Not(filter) => filter.reads_columns(),
-            Filter::Term(_) | Filter::Terms(_) | Filter::Query(_) | Filter::Tiers(_) => false,
+            _ => false,
         }
     }
 
     /// Passes all matches to a collector, without scores.
     pub(crate) fn collect<C: Collector>(
         &self,
-        searcher: &Searcher,
+        documents: &Documents,
         collector: &C,
     ) -> Result<C::Fruit> {
-        let fruits = map_segments(searcher, &|(number, segment)| {
+        let fruits = map_segments(documents, &|(number, segment)| {
             let mut child = collector.for_segment(number, segment)?;
             let matches = self.matches(segment, DocSet::alive(segment))?;
             matches.for_each(|document| child.collect(document, 0.0));
@@ -82,11 +100,7 @@ impl Filter {
     }
 
     /// The candidates that match.
-    pub(crate) fn matches(
-        &self,
-        segment: &SegmentReader,
-        mut candidates: DocSet,
-    ) -> Result<DocSet> {
+    pub(crate) fn matches(&self, segment: &Segment, mut candidates: DocSet) -> Result<DocSet> {
         if candidates.is_empty() {
             return Ok(candidates);
         }
@@ -99,6 +113,18 @@ impl Filter {
                 Ok(with_terms(segment, std::slice::from_ref(term))?.and(&candidates))
             }
             Filter::Terms(terms) => Ok(with_terms(segment, terms)?.and(&candidates)),
+            Filter::Labelled(labels) => {
+                let mut found = DocSet::empty(segment);
+                for &label in labels {
+                    found.extend(segment.marks.with_label(label));
+                }
+                Ok(found.and(&candidates))
+            }
+            Filter::Bit(bit) => Ok(candidates.and(segment.marks.with_bit(*bit))),
+            Filter::Rated(stars) => {
+                let sets = segment.marks.with_rating(stars);
+                Ok(candidates.and(&sets.fold(DocSet::empty(segment), DocSet::or)))
+            }
             Filter::Query(weight) => {
                 let mut found = DocSet::empty(segment);
                 let weight = weight.as_ref().map_err(Clone::clone)?;
@@ -133,7 +159,7 @@ impl Filter {
     }
 
     /// The candidates that match, by score.
-    pub(crate) fn scored(&self, segment: &SegmentReader, candidates: DocSet) -> Result<Scored> {
+    pub(crate) fn scored(&self, segment: &Segment, candidates: DocSet) -> Result<Scored> {
         match self {
             Filter::Tiers(tiers) => {
                 let mut scored = Scored::default();
@@ -264,9 +290,10 @@ type AnyFruit = Box<dyn Any + Send>;
 /// Calls `collect` for each segment, on the index's threads. This is not generic, because the executor's channels and
 /// jobs would be compiled again for every collector.
 fn map_segments(
-    searcher: &Searcher,
-    collect: &(dyn Fn((u32, &SegmentReader)) -> Result<AnyFruit> + Sync),
+    documents: &Documents,
+    collect: &(dyn Fn((u32, &Segment)) -> Result<AnyFruit> + Sync),
 ) -> Result<Vec<AnyFruit>> {
-    let segments = (0..).zip(searcher.segment_readers());
-    searcher.index().search_executor().map(collect, segments)
+    let segments = (0..).zip(&documents.segments);
+    let threads = documents.searcher.index().search_executor();
+    threads.map(collect, segments)
 }

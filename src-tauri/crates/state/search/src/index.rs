@@ -3,7 +3,8 @@
 //!
 //! Durability: each commit contains the height up to which it is complete. After a crash, the index is at an earlier
 //! height and catches up from there; it never contains a photo twice. Photos with pending edits are marked, so that
-//! the next process can find them. A commit also names a block of the history that it is from.
+//! the next process can find them. A commit also names its [marks](crate::marks), and a block of the history that it is
+//! from.
 
 mod commit;
 mod follow;
@@ -29,25 +30,28 @@ use tantivy::collector::Collector;
 use tantivy::directory::MmapDirectory;
 use tantivy::directory::error::{LockError, OpenWriteError};
 use tantivy::indexer::IndexWriterOptions;
-use tantivy::{IndexReader, IndexWriter, ReloadPolicy, Searcher, TantivyError};
+use tantivy::{IndexReader, ReloadPolicy, TantivyError};
 
 use crate::alike::{Alike, LikenessCollector};
 use crate::compile::Compiler;
+use crate::documents::Documents;
 use crate::filter::Filter;
 use crate::homes::{Homes, VisitsCollector};
 use crate::known_words::LabelWords;
 use crate::label_parts::LabelNames;
 use crate::map::{Cluster, ClusterCollector};
+use crate::marks::store::MarkStore;
 use crate::names::{Named, NamesCollector};
 use crate::own;
-use crate::page::{self, CursorError, Page, SegmentRows};
-use crate::periods::{Periods, PeriodsCollector};
+use crate::page::{self, CursorError, Page};
+use crate::periods::{self, Periods};
 use crate::place_terms::{self, PlaceNode};
 use crate::query::{Flag, Node, Query, Sort};
 use crate::rows::{self, Rows};
 use crate::schema::{Fields, PLACE_LEAF};
 use crate::vocabulary::Vocabulary;
 use commit::Commit;
+use writer::Writer;
 
 /// Memory for documents that are not written to a segment yet.
 const WRITER_BYTES: usize = 24 << 20;
@@ -65,8 +69,9 @@ struct Inner {
     dir: PathBuf,
     fields: Fields,
     reader: IndexReader,
-    briefs: SegmentRows,
-    writer: Mutex<IndexWriter>,
+    /// Those of the last commit.
+    documents: Mutex<Arc<Documents>>,
+    writer: Mutex<Writer>,
     /// How far the catalogue is indexed.
     cursor: Mutex<Cursor>,
     /// See [`Index::origin`].
@@ -161,6 +166,8 @@ impl Index {
             index,
             reader,
             commit,
+            marks,
+            documents,
         } = opened;
         let options = IndexWriterOptions::builder()
             .num_worker_threads(1)
@@ -175,15 +182,14 @@ impl Index {
                 },
                 error => error.into(),
             })?;
-        writer::prepare(&writer)?;
-        let briefs = SegmentRows::default();
+        marks.delete_other_files(dir);
         Ok(Index {
             inner: Arc::new(Inner {
                 dir: dir.to_owned(),
                 fields,
                 reader,
-                briefs,
-                writer: Mutex::new(writer),
+                documents: Mutex::new(Arc::new(documents)),
+                writer: Mutex::new(Writer::new(writer, marks)?),
                 cursor: Mutex::new(commit.cursor),
                 origin: commit.origin,
                 is_counted: AtomicBool::new(false),
@@ -212,6 +218,10 @@ impl Index {
         *self.inner.cursor.lock()
     }
 
+    fn documents(&self) -> Arc<Documents> {
+        Arc::clone(&self.inner.documents.lock())
+    }
+
     /// Returns the photos that match a query. While the index is behind the view, the newest matches are missing, and
     /// photos that no longer match are left out. `cursor` is the previous page's [`next`](Page::next). The limit is
     /// at most [`page::PAGE_LIMIT_MAX`].
@@ -227,9 +237,8 @@ impl Index {
         limit: usize,
     ) -> Result<Page, IndexError> {
         let after = cursor.map(|text| page::cursor(text, sort)).transpose()?;
-        let (searcher, filter) = self.corrected(view, query)?;
-        let briefs = &self.inner.briefs;
-        Ok(page::find(&searcher, briefs, &filter, sort, after, limit)?)
+        let (documents, filter) = self.corrected(view, query)?;
+        Ok(page::find(&documents, &filter, sort, after, limit)?)
     }
 }
 
@@ -271,7 +280,8 @@ impl Index {
     /// # Errors
     /// If the index cannot be read.
     pub fn album_periods(&self, view: &View, query: &Query) -> Result<Periods, IndexError> {
-        self.collect(view, query, &PeriodsCollector)
+        let (documents, filter) = self.corrected(view, query)?;
+        Ok(periods::of_albums(&documents, &filter)?)
     }
 
     /// The countries, regions and towns of all photos. Files that belong together count as one.
@@ -293,7 +303,7 @@ impl Index {
     /// If the index cannot be read.
     pub fn own_names(&self) -> Result<BTreeSet<String>, IndexError> {
         Ok(own::names(
-            &self.inner.reader.searcher(),
+            &self.documents().searcher,
             self.inner.fields.own_values,
         )?)
     }
@@ -304,16 +314,16 @@ impl Index {
     /// # Errors
     /// If the index cannot be read.
     pub fn alike(&self, view: &View, of_whole_photos: bool) -> Result<Arc<Alike>, IndexError> {
-        self.alike_in(&self.inner.reader.searcher(), view, of_whole_photos)
+        self.alike_in(&self.documents(), view, of_whole_photos)
     }
 
     fn alike_in(
         &self,
-        searcher: &Searcher,
+        documents: &Documents,
         view: &View,
         of_whole_photos: bool,
     ) -> Result<Arc<Alike>, IndexError> {
-        let generation = searcher.generation().generation_id();
+        let generation = documents.generation();
         let known = &mut self.inner.alike.lock()[usize::from(view.shows_hidden())]
             [usize::from(of_whole_photos)];
         if let Some((of, alike)) = &*known
@@ -323,24 +333,24 @@ impl Index {
         }
         let mut all = Query::all();
         all.of_whole_photos = of_whole_photos;
-        let filter = self.compiled(searcher, view, &all)?;
-        let pictures = filter.collect(searcher, &LikenessCollector)?;
+        let filter = self.compiled(documents, view, &all)?;
+        let pictures = filter.collect(documents, &LikenessCollector)?;
         let alike = Arc::new(Alike::of(pictures));
         *known = Some((generation, alike.clone()));
         Ok(alike)
     }
 
     /// Where the family lives. Learned on the first call after the index has changed.
-    fn homes_in(&self, searcher: &Searcher, view: &View) -> Result<Arc<Homes>, IndexError> {
-        let generation = searcher.generation().generation_id();
+    fn homes_in(&self, documents: &Documents, view: &View) -> Result<Arc<Homes>, IndexError> {
+        let generation = documents.generation();
         let known = &mut self.inner.homes.lock()[usize::from(view.shows_hidden())];
         if let Some((_, homes)) = known.as_ref().filter(|(of, _)| *of == generation) {
             return Ok(homes.clone());
         }
         let mut dated = Query::all();
         dated.root = Some(Node::Flag(Flag::Date));
-        let filter = self.compiled(searcher, view, &dated)?;
-        let homes = Arc::new(Homes::learn(&filter.collect(searcher, &VisitsCollector)?));
+        let filter = self.compiled(documents, view, &dated)?;
+        let homes = Arc::new(Homes::learn(&filter.collect(documents, &VisitsCollector)?));
         *known = Some((generation, homes.clone()));
         Ok(homes)
     }
@@ -348,23 +358,27 @@ impl Index {
     /// Compiles a query with the required context.
     fn compiled(
         &self,
-        searcher: &Searcher,
+        documents: &Documents,
         view: &View,
         query: &Query,
     ) -> Result<Filter, IndexError> {
         let alike = if query.asks_for_duplicates() {
-            self.alike_in(searcher, view, query.of_whole_photos)?
+            self.alike_in(documents, view, query.of_whole_photos)?
         } else {
             Arc::default()
         };
         let homes = if query.asks_for_homes() {
-            self.homes_in(searcher, view)?
+            self.homes_in(documents, view)?
         } else {
             Arc::default()
         };
-        let mut vocabulary = query.has_words().then(|| self.inner.vocabulary.lock());
-        if let Some(vocabulary) = &mut vocabulary {
-            vocabulary.follow(searcher, &self.inner.fields)?;
+        let has_words = query.has_words();
+        let mut vocabulary =
+            (has_words || query.has_labels()).then(|| self.inner.vocabulary.lock());
+        match &mut vocabulary {
+            Some(vocabulary) if has_words => vocabulary.follow(documents, &self.inner.fields)?,
+            Some(vocabulary) => vocabulary.follow_labels(documents, &self.inner.fields),
+            None => {}
         }
         let unused = Vocabulary::default();
         let compiler = Compiler {
@@ -387,8 +401,8 @@ impl Index {
         query: &Query,
         collector: &C,
     ) -> Result<C::Fruit, IndexError> {
-        let (searcher, filter) = self.corrected(view, query)?;
-        Ok(filter.collect(&searcher, collector)?)
+        let (documents, filter) = self.corrected(view, query)?;
+        Ok(filter.collect(&documents, collector)?)
     }
 }
 
@@ -396,6 +410,8 @@ struct Opened {
     index: tantivy::Index,
     reader: IndexReader,
     commit: Commit,
+    marks: MarkStore,
+    documents: Documents,
 }
 
 /// Opens or creates an index, including all files in its last commit.
@@ -417,21 +433,19 @@ fn open_files(dir: &Path, fields: &Fields) -> Result<Opened, TantivyError> {
     index
         .tokenizers()
         .register(rows::TOKENIZER, Rows::default());
-    let reader = index
+    let reader: IndexReader = index
         .reader_builder()
         .reload_policy(ReloadPolicy::Manual)
         .try_into()?;
-    let meta = index.load_metas()?;
-    let commit = match &meta.payload {
-        None if meta.segments.is_empty() => Commit::default(),
-        payload => payload.as_deref().and_then(Commit::parse).ok_or_else(|| {
-            TantivyError::InvalidArgument("its last commit has another version".to_owned())
-        })?,
-    };
+    let commit = Commit::last(&index)?;
+    let marks = MarkStore::read(dir, commit.marks)?;
+    let documents = Documents::read(reader.searcher(), &marks, Arc::default())?;
     Ok(Opened {
         index,
         reader,
         commit,
+        marks,
+        documents,
     })
 }
 

@@ -13,7 +13,7 @@ use tantivy::collector::{Collector, SegmentCollector};
 use tantivy::columnar::{Column, ColumnValues};
 use tantivy::{DocId, Score, SegmentOrdinal, SegmentReader};
 
-use crate::schema::{ID_PARTS, LAT, LON, TAKEN};
+use crate::schema::{IdColumns, LAT, LON, TAKEN};
 
 /// Maximum zoom level, with squares of about ten metres.
 pub const ZOOM_MAX: u8 = 20;
@@ -112,13 +112,12 @@ impl Collector for ClusterCollector {
         segment: &SegmentReader,
     ) -> tantivy::Result<SegmentClusters> {
         let columns = segment.fast_fields();
-        let id = |part: usize| columns.column_first_or_default::<u64>(ID_PARTS[part]);
         Ok(SegmentClusters {
             zoom: self.zoom,
             lat: columns.column_opt(LAT)?,
             lon: columns.column_opt(LON)?,
             taken: columns.column_first_or_default(TAKEN)?,
-            id: [id(0)?, id(1)?, id(2)?, id(3)?],
+            ids: IdColumns::of(segment)?,
             heaps: HashMap::new(),
         })
     }
@@ -163,7 +162,7 @@ pub(crate) struct SegmentClusters {
     lat: Option<Column<f64>>,
     lon: Option<Column<f64>>,
     taken: Arc<dyn ColumnValues<i64>>,
-    id: [Arc<dyn ColumnValues<u64>>; 4],
+    ids: IdColumns,
     heaps: HashMap<Square, SquareStats>,
 }
 
@@ -182,7 +181,7 @@ impl SegmentCollector for SegmentClusters {
         // Ids are in four more columns, so they are read only if they can matter.
         let id = match there {
             Some(newest) if newest > taken => [0; 4],
-            _ => self.id.each_ref().map(|part| part.get_val(document)),
+            _ => self.ids.parts(document),
         };
         let heap = SquareStats {
             lat_sum: lat,

@@ -1,19 +1,18 @@
 //! Pages of search results: their photos, their order, and where the next page starts.
 
-mod brief;
 mod collect;
 mod cursor;
-mod labels;
+mod order;
 
 use kinfolio_catalog::FileHash;
-use tantivy::Searcher;
 
+use crate::documents::Documents;
 use crate::filter::Filter;
 use crate::query::Sort;
-pub(crate) use brief::SegmentRows;
 use collect::Pass;
 use cursor::Cursor;
 pub use cursor::CursorError;
+pub(crate) use order::TimeOrder;
 
 /// Maximum number of photos on a page.
 pub const PAGE_LIMIT_MAX: usize = 20_000;
@@ -50,8 +49,7 @@ pub struct Facets {
 
 /// Runs a compiled search and returns one page of its matches.
 pub(crate) fn find(
-    searcher: &Searcher,
-    briefs: &SegmentRows,
+    documents: &Documents,
     filter: &Filter,
     sort: Sort,
     after: Option<Cursor>,
@@ -59,8 +57,7 @@ pub(crate) fn find(
 ) -> tantivy::Result<Page> {
     let limit = limit.min(PAGE_LIMIT_MAX);
     let pass = Pass {
-        searcher,
-        briefs,
+        documents,
         sort,
         after: after.map(|cursor| cursor.key),
         limit,

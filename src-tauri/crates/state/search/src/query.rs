@@ -313,6 +313,17 @@ impl Query {
         self.root.as_ref().is_some_and(|root| root.any(&is_words))
     }
 
+    /// Whether it asks for a tag, an album or a person by its field.
+    pub(crate) fn has_labels(&self) -> bool {
+        let is_label = |node: &Node| {
+            matches!(
+                node,
+                Node::Tag(_) | Node::Album(_) | Node::Within(TextField::Person, _)
+            )
+        };
+        self.root.as_ref().is_some_and(|root| root.any(&is_label))
+    }
+
     /// Whether it leaves photos out by words that can mean a place.
     pub fn excludes_by_name(&self) -> bool {
         let is_name = |node: &Node| {

@@ -28,7 +28,21 @@ pub(crate) fn rows(rows: impl IntoIterator<Item = Vec<String>>) -> String {
     text
 }
 
-/// Splits such a text into its words.
+/// The words of such a text.
+pub(crate) fn words(text: &str) -> impl Iterator<Item = &str> {
+    let words = text.split([WORD_END, ROW_END]);
+    words.filter(|word| !word.is_empty())
+}
+
+/// Whether these words follow each other in one row of such a text.
+pub(crate) fn has_row(text: &str, wanted: &[String]) -> bool {
+    text.split(ROW_END).any(|row| {
+        let row = Vec::from_iter(words(row));
+        wanted.is_empty() || row.windows(wanted.len()).any(|some| some == wanted)
+    })
+}
+
+/// Splits such a text into tokens.
 #[derive(Clone, Default)]
 pub(crate) struct Rows {
     token: Token,

@@ -1,40 +1,39 @@
-//! The index schema: the words, tags and numbers of a photo, but not its record.
+//! The index schema: the words and numbers of a photo, but neither its record nor its [marks](crate::marks).
 
 mod document;
 
+use std::sync::Arc;
+
 use kinfolio_catalog::FileHash;
-use tantivy::Term;
+use tantivy::columnar::ColumnValues;
 use tantivy::schema::{
     BytesOptions, FAST, Field, INDEXED, IndexRecordOption, STRING, Schema, TextFieldIndexing,
     TextOptions,
 };
+use tantivy::{DocId, SegmentReader, Term};
 
 use crate::query::Flag;
 use crate::rows;
 
 /// Version of the schema, of [`crate::fold`] and of the ids of areas. An index with another version is rebuilt.
-pub(crate) const FORMAT: u64 = 19 << 32 | kinfolio_places::DATA_VERSION as u64;
+pub(crate) const FORMAT: u64 = 20 << 32 | kinfolio_places::DATA_VERSION as u64;
 
 /// Names of columns.
 pub(crate) const TAKEN: &str = "taken";
 pub(crate) const TAKEN_LAST: &str = "taken_last";
-pub(crate) const ID_PARTS: [&str; 4] = ["id_0", "id_1", "id_2", "id_3"];
-pub(crate) const RATING: &str = "rating";
+const ID_PARTS: [&str; 4] = ["id_0", "id_1", "id_2", "id_3"];
 pub(crate) const LIKENESS: &str = "likeness";
 pub(crate) const LAT: &str = "lat";
 pub(crate) const LON: &str = "lon";
-pub(crate) const TAG_NAME: &str = "tag_name";
 pub(crate) const CAMERA_NAME: &str = "camera_name";
-pub(crate) const ALBUM_NAME: &str = "album_name";
-pub(crate) const PERSON_NAME: &str = "person_name";
 pub(crate) const PLACE_NAME: &str = "place_name";
 pub(crate) const PLACE_LEAF: &str = "place_leaf";
 pub(crate) const YEAR: &str = "year";
 
-/// In the field `flag` of a file that belongs to another one. No query can name it.
-pub(crate) const PART: &str = "part";
+/// Ids are hashes, so half their length is unique. Each further byte makes the dictionary larger and slower to build.
+pub(crate) type ShortId = [u8; 16];
 
-/// The schema and its fields.
+/// The schema and its fields. Labels have terms in some of them too, see [`crate::marks::terms`].
 #[derive(Clone)]
 pub(crate) struct Fields {
     pub(crate) schema: Schema,
@@ -63,15 +62,12 @@ pub(crate) struct Fields {
     place_leaf: Field,
     /// Names of places that are no areas: those that a person typed, and those of `Naming::Former`.
     pub(crate) place_words: Field,
-    /// Normalised tags, with all their parent tags.
+    /// Only in labels: a normalised tag, with all its parent tags.
     pub(crate) tag: Field,
-    tag_name: Field,
-    /// Normalised albums.
+    /// Only in labels: a normalised album.
     pub(crate) album: Field,
-    album_name: Field,
-    /// Words in people's names.
+    /// Only in labels: the words in a person's name.
     pub(crate) person: Field,
-    person_name: Field,
     /// Words in custom fields, each prefixed with the field's name.
     pub(crate) own: Field,
     /// The names of custom fields, alone and with numbers and dates, see [`crate::own`].
@@ -97,7 +93,6 @@ pub(crate) struct Fields {
     pub(crate) width: Field,
     pub(crate) height: Field,
     pub(crate) iso: Field,
-    pub(crate) rating: Field,
     lat: Field,
     lon: Field,
     likeness: Field,
@@ -135,10 +130,7 @@ impl Fields {
             own: schema.add_text_field("own", words),
             own_values: schema.add_text_field("own_values", STRING),
             album: schema.add_text_field("album", STRING),
-            album_name: schema.add_text_field(ALBUM_NAME, column.clone()),
-            person_name: schema.add_text_field(PERSON_NAME, column.clone()),
             tag: schema.add_text_field("tag", STRING),
-            tag_name: schema.add_text_field(TAG_NAME, column.clone()),
             camera_name: schema.add_text_field(CAMERA_NAME, column.clone()),
             place_name: schema.add_text_field(PLACE_NAME, column),
             flag: schema.add_text_field("flag", STRING),
@@ -155,7 +147,6 @@ impl Fields {
             height: schema.add_u64_field("height", FAST),
             year: schema.add_i64_field(YEAR, FAST),
             iso: schema.add_u64_field("iso", FAST),
-            rating: schema.add_u64_field(RATING, FAST),
             lat: schema.add_f64_field(LAT, FAST),
             lon: schema.add_f64_field(LON, FAST),
             likeness: schema.add_u64_field(LIKENESS, FAST),
@@ -166,7 +157,7 @@ impl Fields {
 
     /// The term that only this photo's document has.
     pub(crate) fn id_term(&self, id: &FileHash) -> Term {
-        Term::from_field_bytes(self.id, short_id(id))
+        Term::from_field_bytes(self.id, &short_id(id))
     }
 }
 
@@ -199,7 +190,35 @@ impl Flag {
     }
 }
 
-/// Ids are hashes, so half their length is unique. Each further byte makes the dictionary larger and slower to build.
-fn short_id(id: &FileHash) -> &[u8] {
-    &id.0[..16]
+pub(crate) fn short_id(id: &FileHash) -> ShortId {
+    std::array::from_fn(|at| id.0[at])
+}
+
+/// The ids of a segment's documents.
+pub(crate) struct IdColumns([Arc<dyn ColumnValues<u64>>; 4]);
+
+impl IdColumns {
+    pub(crate) fn of(segment: &SegmentReader) -> tantivy::Result<IdColumns> {
+        let column = |part: usize| {
+            segment
+                .fast_fields()
+                .column_first_or_default(ID_PARTS[part])
+        };
+        Ok(IdColumns([column(0)?, column(1)?, column(2)?, column(3)?]))
+    }
+
+    /// An id as four big-endian numbers.
+    pub(crate) fn parts(&self, document: DocId) -> [u64; 4] {
+        self.0.each_ref().map(|part| part.get_val(document))
+    }
+
+    pub(crate) fn id(&self, document: DocId) -> FileHash {
+        let bytes = self.parts(document).map(u64::to_be_bytes);
+        FileHash(std::array::from_fn(|at| bytes[at / 8][at % 8]))
+    }
+
+    pub(crate) fn short_id(&self, document: DocId) -> ShortId {
+        let [high, low] = [0, 1].map(|part| u128::from(self.0[part].get_val(document)));
+        (high << 64 | low).to_be_bytes()
+    }
 }

@@ -1,9 +1,11 @@
 //! The words of texts, as the index takes them. Photos that follow each other share most of their texts, such as
-//! camera and tags, so each text is normalised only once.
+//! camera and folder, so each text is normalised only once.
 
 use std::cell::OnceCell;
 use std::collections::HashMap;
 use std::rc::Rc;
+
+use foldhash::fast::RandomState;
 
 use crate::rows::{self, rows};
 use crate::{fold, forms, parts};
@@ -24,12 +26,28 @@ pub(crate) struct Words {
     described: OnceCell<String>,
 }
 
+impl Words {
+    pub(crate) fn of(text: &str) -> Words {
+        let spellings = fold::spellings(text);
+        Words {
+            parts: rows(spellings.iter().flat_map(|words| parts::rows(words))),
+            beginnings: spellings
+                .iter()
+                .flatten()
+                .flat_map(|word| prefixes(word))
+                .collect(),
+            whole: rows(spellings),
+            described: OnceCell::new(),
+        }
+    }
+}
+
 /// The texts that were seen so far. It only grows, so it is kept for one batch of photos.
 #[derive(Default)]
-pub(crate) struct WordCache(HashMap<String, Rc<Words>>);
+pub(crate) struct WordCache(HashMap<String, Rc<Words>, RandomState>);
 
 impl WordCache {
-    /// The words of tags, albums and captions whose other [`forms`] find them.
+    /// The words of titles and captions whose other [`forms`] find them.
     pub(crate) fn described<'a>(&mut self, texts: impl Iterator<Item = &'a String>) -> String {
         texts.fold(String::new(), |all, text| {
             all + self
@@ -43,17 +61,7 @@ impl WordCache {
         if let Some(words) = self.0.get(text) {
             return Rc::clone(words);
         }
-        let spellings = fold::spellings(text);
-        let words = Rc::new(Words {
-            parts: rows(spellings.iter().flat_map(|words| parts::rows(words))),
-            beginnings: spellings
-                .iter()
-                .flatten()
-                .flat_map(|word| prefixes(word))
-                .collect(),
-            whole: rows(spellings),
-            described: OnceCell::new(),
-        });
+        let words = Rc::new(Words::of(text));
         self.0.insert(text.to_owned(), Rc::clone(&words));
         words
     }
@@ -74,7 +82,7 @@ pub(crate) fn beginnings<'a>(texts: impl Iterator<Item = &'a Rc<Words>>) -> Stri
     let mut all: Vec<_> = texts.flat_map(|words| &words.beginnings).copied().collect();
     all.sort_unstable();
     all.dedup();
-    let mut row = String::new();
+    let mut row = String::with_capacity(all.len() * (BEGINNING_CHARS_MAX + 1));
     for beginning in all {
         row.extend(beginning.into_iter().take_while(|&letter| letter != '\0'));
         row.push(rows::WORD_END);

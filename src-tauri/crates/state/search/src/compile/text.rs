@@ -34,7 +34,7 @@ impl Compiler<'_> {
         let mut ways = self.in_text(self.fields.text, words, known);
         // People rely on what a minus leaves out, so only other labels are taken from it.
         if let Some(known) = known.filter(|_| self.is_excluding) {
-            let labels = any_of(self.fields.text, known.near.iter().map(|(word, _)| word));
+            let labels = self.any_word(self.fields.text, known.near.iter().map(|(word, _)| word));
             let loosely = self.unscored_words(self.fields.text, words);
             ways.push((
                 SCORE_TYPO,
@@ -93,7 +93,8 @@ impl Compiler<'_> {
                 .into_iter()
                 .flat_map(|known| &known.near)
                 .filter(|(word, _)| word.starts_with(last));
-            let not_near = near.map(|(word, _)| Filter::Not(Box::new(token(field, word))));
+            let not_near =
+                near.map(|(word, _)| Filter::Not(Box::new(self.any_word(field, [word]))));
             ways.push((
                 SCORE_PREFIX,
                 Filter::all(
@@ -115,7 +116,8 @@ impl Compiler<'_> {
         }
         if words.typos && known.is_none() && is_word && last.chars().count() >= TYPO_CHARS_MIN {
             let mistyped = FuzzyTermQuery::new(Term::from_field_text(field, last), 1, true);
-            ways.push((SCORE_TYPO, self.by_tantivy(&mistyped)));
+            let labels = self.vocabulary.labels.with_typo(field, last);
+            ways.push((SCORE_TYPO, self.by_tantivy(&mistyped).or_labelled(labels)));
         }
         // A plural that counts as a typo or a completion of other words is no wrong result.
         if known.is_some_and(|known| !known.is_name) && words.typos {
@@ -124,7 +126,7 @@ impl Compiler<'_> {
             forms.retain(|form| {
                 is_typo(last, form) && (allows_typos || words.prefix && form.starts_with(last))
             });
-            ways.push((SCORE_TYPO, any_of(self.fields.described, forms)));
+            ways.push((SCORE_TYPO, self.any_word(self.fields.described, forms)));
         }
         ways
     }
@@ -149,7 +151,7 @@ impl Compiler<'_> {
             });
         }
         [(SCORE_FORM, inflected), (SCORE_PART, compounds)]
-            .map(|(score, words)| (score, any_of(self.fields.described, words)))
+            .map(|(score, words)| (score, self.any_word(self.fields.described, words)))
             .into()
     }
 
@@ -194,7 +196,7 @@ impl Compiler<'_> {
             has_trips.then_some(self.fields.trip_area),
         ];
         let in_any = |fits: &Fits, tier: usize| {
-            let in_field = |field| any_of(field, fits[..=tier].iter().flatten());
+            let in_field = |field| self.any_word(field, fits[..=tier].iter().flatten());
             Filter::Any(fields.into_iter().flatten().map(in_field).collect())
         };
         let up_to = |tier| Filter::all(fits.iter().map(|fits| in_any(fits, tier)));
@@ -203,37 +205,42 @@ impl Compiler<'_> {
 
     /// Photos with a word that starts with this.
     fn beginning(&self, field: Field, beginning: &str) -> Filter {
-        if field == self.fields.text && beginning.chars().count() <= BEGINNING_CHARS_MAX {
-            return token(self.fields.beginning, beginning);
-        }
-        let term = Term::from_field_text(field, beginning);
-        self.by_tantivy(&FuzzyTermQuery::new_prefix(term, 0, true))
+        let is_short = beginning.chars().count() <= BEGINNING_CHARS_MAX;
+        let documents = if field == self.fields.text && is_short {
+            token(self.fields.beginning, beginning)
+        } else {
+            let term = Term::from_field_text(field, beginning);
+            self.by_tantivy(&FuzzyTermQuery::new_prefix(term, 0, true))
+        };
+        documents.or_labelled(self.vocabulary.labels.with_beginning(field, beginning))
     }
 
     /// Consecutive tokens.
     fn row(&self, field: Field, tokens: &[String]) -> Filter {
         match tokens {
             [] => Filter::NOTHING,
-            [only] => token(field, only),
+            [only] => self.any_word(field, [only]),
             _ => {
                 let terms = tokens
                     .iter()
                     .map(|token| Term::from_field_text(field, token));
                 self.by_tantivy(&PhraseQuery::new(terms.collect()))
+                    .or_labelled(self.vocabulary.labels.with_row(field, tokens))
             }
         }
+    }
+
+    fn any_word(&self, field: Field, words: impl IntoIterator<Item: AsRef<str>>) -> Filter {
+        let mut terms = Vec::new();
+        let mut labels = Vec::new();
+        for word in words {
+            terms.push(Term::from_field_text(field, word.as_ref()));
+            labels.extend(self.vocabulary.labels.with_term(field, word.as_ref()));
+        }
+        Filter::Terms(terms).or_labelled(labels)
     }
 }
 
 fn unscored(ways: impl IntoIterator<Item = (Score, Filter)>) -> Filter {
     Filter::Any(ways.into_iter().map(|(_, way)| way).collect())
-}
-
-fn any_of(field: Field, texts: impl IntoIterator<Item: AsRef<str>>) -> Filter {
-    Filter::Terms(
-        texts
-            .into_iter()
-            .map(|text| Term::from_field_text(field, text.as_ref()))
-            .collect(),
-    )
 }

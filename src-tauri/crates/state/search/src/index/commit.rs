@@ -1,7 +1,9 @@
 //! What a commit of the index says about itself.
 
 use kinfolio_catalog::{BlockMark, Cursor};
+use tantivy::TantivyError;
 
+use crate::marks::store::Saved;
 use crate::schema::FORMAT;
 
 /// Prefix of the payload in every commit.
@@ -16,10 +18,22 @@ pub(super) struct Commit {
     pub(super) cursor: Cursor,
     /// The catalogue's last block at that time. It is above the cursor in the middle of a long update.
     pub(super) origin: Option<BlockMark>,
+    pub(super) marks: Saved,
 }
 
 impl Commit {
-    /// The height plus one, the position of the last pending batch if there is one, and the origin.
+    /// The last commit on disk.
+    pub(super) fn last(index: &tantivy::Index) -> Result<Commit, TantivyError> {
+        let meta = index.load_metas()?;
+        match &meta.payload {
+            None if meta.segments.is_empty() => Ok(Commit::default()),
+            payload => payload.as_deref().and_then(Commit::parse).ok_or_else(|| {
+                TantivyError::InvalidArgument("its last commit has another version".to_owned())
+            }),
+        }
+    }
+
+    /// The marks, the height plus one, the position of the last pending batch if there is one, and the origin.
     pub(super) fn payload(self) -> String {
         let next = self.cursor.height.map_or(0, |height| height + 1);
         let pending = self.cursor.pending;
@@ -31,14 +45,27 @@ impl Commit {
             .map_or_else(String::new, |BlockMark { height, mark }| {
                 format!("{FROM}{height} {mark}")
             });
-        format!("{PAYLOAD} {FORMAT} {next}{pending}{origin}")
+        let Saved {
+            file,
+            length,
+            checksum,
+        } = self.marks;
+        format!("{PAYLOAD} {FORMAT} {file} {length} {checksum} {next}{pending}{origin}")
     }
 
     /// `None` for the payload of another version.
     pub(super) fn parse(payload: &str) -> Option<Commit> {
         let text = payload.strip_prefix(&format!("{PAYLOAD} {FORMAT} "))?;
         let (cursor, origin) = text.split_once(FROM).unwrap_or((text, ""));
-        let (next, pending) = match numbers(cursor)?[..] {
+        let first_numbers = numbers(cursor)?;
+        let (&[file, length, checksum], cursor) = first_numbers.split_first_chunk()?;
+        let checksum = checksum.try_into().ok()?;
+        let marks = Saved {
+            file,
+            length,
+            checksum,
+        };
+        let (next, pending) = match *cursor {
             [next] => (next, None),
             [next, position, mark] => (next, Some((position, mark))),
             _ => return None,
@@ -50,7 +77,11 @@ impl Commit {
         };
         let height = next.checked_sub(1);
         let cursor = Cursor { height, pending };
-        Some(Commit { cursor, origin })
+        Some(Commit {
+            cursor,
+            origin,
+            marks,
+        })
     }
 }
 

@@ -18,11 +18,11 @@ impl Index {
         labels: &LabelWords,
         is_thing: &dyn Fn(&str) -> bool,
     ) -> Result<Names, IndexError> {
-        let searcher = self.inner.reader.searcher();
+        let documents = self.documents();
         self.inner
             .vocabulary
             .lock()
-            .follow(&searcher, &self.inner.fields)?;
+            .follow(&documents, &self.inner.fields)?;
         let is_shown = |field: &str, text: &str| match Query::parse(&format!("{field}:\"{text}\""))
         {
             Ok(query) => Ok::<_, IndexError>(self.collect(view, &query, &Count)? > 0),
@@ -52,7 +52,7 @@ impl Index {
                     (Some(Named::Place), own, 1)
                 } else if is_ordinary {
                     (None, own, 1)
-                } else if searcher.doc_freq(&camera)? > 0 && is_shown("camera", &own)? {
+                } else if documents.searcher.doc_freq(&camera)? > 0 && is_shown("camera", &own)? {
                     (Some(Named::Camera), own, 1)
                 } else {
                     (

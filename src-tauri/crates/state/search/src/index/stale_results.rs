@@ -1,14 +1,17 @@
 //! Keeps results right while the index is behind the catalogue: for a moment after each change, and for as long as a
 //! full disk blocks it. Photos whose documents are out of date are judged by their records.
 
+use std::sync::Arc;
+
 use kinfolio_catalog::{Cursor, FileHash, Naming, PhotoFile, View};
-use tantivy::Searcher;
 
 use super::{Index, IndexError};
-use crate::compile::{any_photo, token};
+use crate::compile::any_photo;
+use crate::documents::Documents;
 use crate::filter::Filter;
+use crate::marks::Bit;
 use crate::page;
-use crate::query::{Flag, Query, Sort};
+use crate::query::{Query, Sort};
 
 /// Most changed photos that a search compares with its whole query. That costs as much as indexing them. If there are
 /// more, it only leaves out those that are trashed, hidden or purged.
@@ -20,19 +23,19 @@ impl Index {
         &self,
         view: &View,
         query: &Query,
-    ) -> Result<(Searcher, Filter), IndexError> {
+    ) -> Result<(Arc<Documents>, Filter), IndexError> {
         // In this order, the documents have at least all changes up to the cursor.
         let cursor = self.cursor();
-        let searcher = self.inner.reader.searcher();
-        let filter = self.compiled(&searcher, view, query)?;
+        let documents = self.documents();
+        let filter = self.compiled(&documents, view, query)?;
         let changed = self.changed_after(view, cursor)?;
         let wrong = match changed.len() {
-            0 => return Ok((searcher, filter)),
-            1..=COMPARED_MAX => self.former_matches(&searcher, view, query, changed)?,
+            0 => return Ok((documents, filter)),
+            1..=COMPARED_MAX => self.former_matches(&documents, view, query, changed)?,
             _ => view.not_shown(&changed, query.mentions_trash())?,
         };
         let others = Filter::Not(Box::new(any_photo(&self.inner.fields, &wrong)));
-        Ok((searcher, Filter::all([filter, others])))
+        Ok((documents, Filter::all([filter, others])))
     }
 
     /// The photos that have changed after the cursor. Some may come twice.
@@ -44,7 +47,7 @@ impl Index {
         }
         if !view.continues(cursor)? {
             // Their pending edits may have been dropped.
-            changed = self.all(&token(self.inner.fields.flag, Flag::Pending.token()))?;
+            changed = self.all(&Filter::Bit(Bit::Pending))?;
         }
         while cursor != view.cursor() {
             let (ids, upto) = view.changes(cursor, usize::MAX)?;
@@ -57,7 +60,7 @@ impl Index {
     /// Those of the changed photos whose documents match, and whose records do not.
     fn former_matches(
         &self,
-        searcher: &Searcher,
+        documents: &Documents,
         view: &View,
         query: &Query,
         mut changed: Vec<FileHash>,
@@ -66,11 +69,9 @@ impl Index {
         changed.extend(view.alike_files(&changed)?);
         let filter = Filter::all([
             any_photo(&self.inner.fields, &changed),
-            self.compiled(searcher, view, query)?,
+            self.compiled(documents, view, query)?,
         ]);
-        let briefs = &self.inner.briefs;
-        let mut found =
-            page::find(searcher, briefs, &filter, Sort::Newest, None, changed.len())?.ids;
+        let mut found = page::find(documents, &filter, Sort::Newest, None, changed.len())?.ids;
         let mut records = view.photos(&found)?;
         records.retain(PhotoFile::is_current);
         let mut matching = self.matching(view, query, &records, Naming::Current)?;

@@ -6,29 +6,30 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::panic::{self, AssertUnwindSafe};
 use std::path::Path;
 
-use kinfolio_catalog::{Cursor, FileHash, PhotoFile, View};
+use kinfolio_catalog::{Cursor, FileHash, Marks, PhotoFile, View};
 use tantivy::schema::{Field, IndexRecordOption, Value};
 use tantivy::{DocSet, IndexMeta, SegmentReader, TERMINATED, TantivyError};
 
 use super::{Commit, IndexError, expect_checksums};
-use crate::query::Flag;
-use crate::schema::{Fields, ID_PARTS, PART, RATING, TAKEN};
+use crate::marks::Bit;
+use crate::marks::store::MarkStore;
+use crate::schema::{Fields, IdColumns, TAKEN, short_id};
 use crate::words::WordCache;
 
 /// How often reading starts, if a writer replaces the files meanwhile.
 const ATTEMPTS: usize = 3;
 
-/// The documents in the last commit of an index.
+/// The documents and marks in the last commit of an index.
 pub struct StoredIndex {
     cursor: Cursor,
     /// Sorted by id.
     entries: Vec<Entry>,
+    marks: MarkStore,
 }
 
 struct Entry {
     id: FileHash,
-    is_pending: bool,
-    /// The sum of the hashes of its flags, tags, albums, kinds, rating and capture time.
+    /// The sum of the hashes of its flags, kinds and capture time.
     digest: u64,
 }
 
@@ -39,7 +40,7 @@ pub enum Mismatch {
     Missing,
     /// It has a document, but is unknown or purged.
     Unexpected,
-    /// Its document has other values.
+    /// Its document or its marks have other values.
     Outdated,
 }
 
@@ -54,15 +55,23 @@ impl StoredIndex {
             let Some((index, meta)) = last_commit(dir) else {
                 break;
             };
-            let Some(Commit { cursor, .. }) = meta.payload.as_deref().and_then(Commit::parse)
+            let Some(Commit { cursor, marks, .. }) =
+                meta.payload.as_deref().and_then(Commit::parse)
             else {
                 break;
             };
             // tantivy panics if it reads the end of a truncated file.
             let read = panic::catch_unwind(AssertUnwindSafe(|| entries(&index, &meta)));
             let truncated = || TantivyError::InternalError("a file is truncated".to_owned());
-            match read.unwrap_or_else(|_| Err(truncated())) {
-                Ok(entries) => return Ok(Some(StoredIndex { cursor, entries })),
+            let read = read.unwrap_or_else(|_| Err(truncated()));
+            match read.and_then(|entries| Ok((entries, MarkStore::read(dir, marks)?))) {
+                Ok((entries, marks)) => {
+                    return Ok(Some(StoredIndex {
+                        cursor,
+                        entries,
+                        marks,
+                    }));
+                }
                 Err(error) if is_last_commit(dir, &meta) => return Err(error),
                 Err(_) => {}
             }
@@ -95,12 +104,18 @@ impl StoredIndex {
         }
         let fields = Fields::new();
         for entry in &self.entries {
-            if entry.is_pending || view.has_changed_since(&entry.id, self.cursor.height)? {
+            let id = short_id(&entry.id);
+            if self.marks.has_bit(&id, Bit::Pending)
+                || view.has_changed_since(&entry.id, self.cursor.height)?
+            {
                 continue;
             }
             match view.photo(&entry.id)?.filter(PhotoFile::is_current) {
                 None => found.push((entry.id, Mismatch::Unexpected)),
-                Some(photo) if digest(&fields, &photo) != entry.digest => {
+                Some(photo)
+                    if digest(&fields, &photo) != entry.digest
+                        || !self.marks.agrees(&id, &Marks::of(&photo)) =>
+                {
                     found.push((entry.id, Mismatch::Outdated));
                 }
                 Some(_) => {}
@@ -157,23 +172,11 @@ fn entries(index: &tantivy::Index, meta: &IndexMeta) -> Result<Vec<Entry>, Tanti
 
 /// An entry for each document of a segment, also for deleted ones, with the values from its columns.
 fn with_columns(segment: &SegmentReader) -> Result<Vec<Entry>, TantivyError> {
-    let columns = segment.fast_fields();
-    let rating = columns.u64(RATING)?;
-    let taken = columns.i64(TAKEN)?;
-    let id_parts = ID_PARTS
-        .iter()
-        .map(|name| columns.u64(name))
-        .collect::<Result<Vec<_>, _>>()?;
-    let entry = |doc| {
-        let mut id = [0; 32];
-        for (bytes, part) in id.chunks_exact_mut(8).zip(&id_parts) {
-            bytes.copy_from_slice(&part.first(doc).unwrap_or(0).to_be_bytes());
-        }
-        Entry {
-            id: FileHash(id),
-            is_pending: false,
-            digest: hash((rating.first(doc), taken.first(doc))),
-        }
+    let taken = segment.fast_fields().i64(TAKEN)?;
+    let ids = IdColumns::of(segment)?;
+    let entry = |doc| Entry {
+        id: ids.id(doc),
+        digest: hash(taken.first(doc)),
     };
     Ok((0..segment.max_doc()).map(entry).collect())
 }
@@ -187,15 +190,12 @@ fn add_terms(
         let index = segment.inverted_index(field)?;
         let mut terms = index.terms().stream()?;
         while terms.advance() {
-            let term = term_hash(fields, field, terms.key());
-            let is_pending =
-                field == fields.flag && terms.key() == Flag::Pending.token().as_bytes();
+            let term = term_hash(field, terms.key());
             let mut docs =
                 index.read_postings_from_terminfo(terms.value(), IndexRecordOption::Basic)?;
             while docs.doc() != TERMINATED {
                 let entry = &mut entries[docs.doc() as usize];
                 entry.digest = entry.digest.wrapping_add(term);
-                entry.is_pending |= is_pending;
                 docs.advance();
             }
         }
@@ -206,27 +206,26 @@ fn add_terms(
 /// What [`Entry::digest`] must be for a photo.
 fn digest(fields: &Fields, photo: &PhotoFile) -> u64 {
     let document = fields.document(photo, &mut WordCache::default());
-    let mut digest = hash((Some(u64::from(photo.rating)), Some(photo.taken_at.wall_ms)));
+    let mut digest = hash(Some(photo.taken_at.wall_ms));
     for field in compared(fields) {
         let terms: BTreeSet<_> = document
             .get_all(field)
             .filter_map(|value| value.as_str())
             .collect();
         for term in terms {
-            digest = digest.wrapping_add(term_hash(fields, field, term.as_bytes()));
+            digest = digest.wrapping_add(term_hash(field, term.as_bytes()));
         }
     }
     digest
 }
 
 /// The fields whose values are indexed as they are.
-fn compared(fields: &Fields) -> [Field; 4] {
-    [fields.flag, fields.tag, fields.album, fields.kind]
+fn compared(fields: &Fields) -> [Field; 2] {
+    [fields.flag, fields.kind]
 }
 
-fn term_hash(fields: &Fields, field: Field, term: &[u8]) -> u64 {
-    // Whether a file belongs to another one depends on other photos, which the index may not have followed yet.
-    if term.is_empty() || (field == fields.flag && term == PART.as_bytes()) {
+fn term_hash(field: Field, term: &[u8]) -> u64 {
+    if term.is_empty() {
         return 0;
     }
     hash((field, term))

@@ -1,6 +1,7 @@
 //! Tests of searches in small libraries, and of the index after crashes, damage and version changes.
 
 mod large;
+mod large_changes;
 mod library;
 mod pending;
 mod places;

@@ -1,14 +1,19 @@
 //! Searches among records that are not in the index, such as photos as a change would leave them.
 
-use kinfolio_catalog::{FileHash, Naming, PhotoFile, View};
+use std::sync::Arc;
+
+use kinfolio_catalog::{FileHash, Marks, Naming, PhotoFile, View};
 use tantivy::directory::RamDirectory;
 use tantivy::tokenizer::TokenizerManager;
 use tantivy::{IndexReader, ReloadPolicy};
 
 use super::{Index, IndexError, WRITER_BYTES};
-use crate::page::{self, SegmentRows};
+use crate::documents::Documents;
+use crate::marks::store::MarkStore;
+use crate::page;
 use crate::query::{Query, Sort};
 use crate::rows::{self, Rows};
+use crate::schema::short_id;
 use crate::words::WordCache;
 
 impl Index {
@@ -34,27 +39,20 @@ impl Index {
             .tokenizers(tokenizers)
             .single_segment_index_writer(RamDirectory::create(), WRITER_BYTES)?;
         let mut cache = WordCache::default();
+        let mut marks = MarkStore::default();
         for photo in photos {
+            marks.put(&short_id(&photo.id), &Marks::of(photo), [0; 8]);
             let parts: Vec<_> = view.parts(&photo.id)?.iter().map(|part| part.id).collect();
             let parts = view.photos(&parts)?;
-            writer.add_document(
-                fields.document_in_whole_photo(photo, false, &parts, naming, &mut cache),
-            )?;
+            writer
+                .add_document(fields.document_in_whole_photo(photo, &parts, naming, &mut cache))?;
         }
         let reader = writer.finalize()?.reader_builder();
         let reader: IndexReader = reader.reload_policy(ReloadPolicy::Manual).try_into()?;
-        let searcher = reader.searcher();
-        let briefs = SegmentRows::default();
-        self.inner.vocabulary.lock().follow(&searcher, fields)?;
-        let filter = self.compiled(&self.inner.reader.searcher(), view, query)?;
-        Ok(page::find(
-            &searcher,
-            &briefs,
-            &filter,
-            Sort::Newest,
-            None,
-            photos.len(),
-        )?
-        .ids)
+        let indexed = self.documents();
+        let documents = Documents::read(reader.searcher(), &marks, Arc::clone(&indexed.numbering))?;
+        self.inner.vocabulary.lock().follow(&documents, fields)?;
+        let filter = self.compiled(&indexed, view, query)?;
+        Ok(page::find(&documents, &filter, Sort::Newest, None, photos.len())?.ids)
     }
 }

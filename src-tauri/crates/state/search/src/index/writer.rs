@@ -1,14 +1,78 @@
-//! The state in which tantivy's writer must be before it is used. A rollback replaces it with a new one.
+//! The changes of documents and marks since the last commit, and the state in which tantivy's writer must be before it
+//! is used.
 
+use std::path::Path;
+
+use kinfolio_catalog::{BlockMark, Cursor, FileHash};
 use tantivy::indexer::LogMergePolicy;
 use tantivy::query::AllQuery;
 use tantivy::{IndexWriter, TantivyError};
 
+use super::Commit;
+use crate::marks::store::MarkStore;
+
 /// Segments with more photos are not merged further. Each is searched by one thread, and merging takes time and memory.
 const MERGED_PHOTOS_MAX: usize = 50_000;
 
+pub(super) struct Writer {
+    pub(super) documents: IndexWriter,
+    pub(super) marks: MarkStore,
+    /// The photos whose marks have changed since the last commit, while their documents have not.
+    pub(super) marked: Vec<FileHash>,
+    /// Whether an update has ended with an error or a panic. Then only the disk knows what is committed.
+    pub(super) has_failed: bool,
+}
+
+impl Writer {
+    pub(super) fn new(documents: IndexWriter, marks: MarkStore) -> Result<Writer, TantivyError> {
+        prepare(&documents)?;
+        Ok(Writer {
+            documents,
+            marks,
+            marked: Vec::new(),
+            has_failed: false,
+        })
+    }
+
+    /// Drops the documents since the last commit. This replaces tantivy's writer with a new one.
+    pub(super) fn roll_back_documents(&mut self) -> Result<(), TantivyError> {
+        self.documents.rollback()?;
+        prepare(&self.documents)
+    }
+
+    /// Deletes all photos. `delete_all_documents` would set the stamps back, so that later operations get those of
+    /// earlier commits and deletions.
+    pub(super) fn delete_all(&mut self) -> Result<(), TantivyError> {
+        self.documents.delete_query(Box::new(AllQuery))?;
+        self.marks.clear();
+        Ok(())
+    }
+
+    pub(super) fn commit(
+        &mut self,
+        dir: &Path,
+        cursor: Cursor,
+        origin: Option<BlockMark>,
+    ) -> Result<(), TantivyError> {
+        // tantivy syncs the folder before it writes the commit, which covers a new file of marks.
+        let marks = self.marks.save(dir)?;
+        let mut commit = self.documents.prepare_commit()?;
+        commit.set_payload(
+            &Commit {
+                cursor,
+                origin,
+                marks,
+            }
+            .payload(),
+        );
+        commit.commit()?;
+        self.marks.delete_other_files(dir);
+        Ok(())
+    }
+}
+
 /// Makes a new writer ready.
-pub(super) fn prepare(writer: &IndexWriter) -> Result<(), TantivyError> {
+fn prepare(writer: &IndexWriter) -> Result<(), TantivyError> {
     skip_stamp_of_last_commit(writer)?;
     let mut merging = LogMergePolicy::default();
     merging.set_max_docs_before_merge(MERGED_PHOTOS_MAX);
@@ -23,18 +87,5 @@ pub(super) fn prepare(writer: &IndexWriter) -> Result<(), TantivyError> {
 /// takes it for a part of that commit, and can drop it without applying it. An empty batch uses that stamp up.
 fn skip_stamp_of_last_commit(writer: &IndexWriter) -> Result<(), TantivyError> {
     writer.run([])?;
-    Ok(())
-}
-
-/// Drops everything since the last commit.
-pub(super) fn roll_back(writer: &mut IndexWriter) -> Result<(), TantivyError> {
-    writer.rollback()?;
-    prepare(writer)
-}
-
-/// Deletes all documents. `delete_all_documents` would set the stamps back, so that later operations get those of
-/// earlier commits and deletions.
-pub(super) fn delete_all(writer: &IndexWriter) -> Result<(), TantivyError> {
-    writer.delete_query(Box::new(AllQuery))?;
     Ok(())
 }

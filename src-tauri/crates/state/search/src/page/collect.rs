@@ -1,20 +1,17 @@
 //! Runs a search in one pass. It finds all matches and selects the photos on the page. For the first page, it also
 //! counts the facets.
 
-use tantivy::{Searcher, SegmentReader};
-
 use super::Facets;
-use super::brief::SegmentRows;
 use super::cursor::Key;
-use super::labels::Tally;
 use crate::doc_set::DocSet;
+use crate::documents::{Documents, Segment};
 use crate::filter::{Filter, Scored};
+use crate::marks::numbering::Tally;
 use crate::query::Sort;
 
 /// Selects the first `limit` photos after a key.
 pub(super) struct Pass<'a> {
-    pub(super) searcher: &'a Searcher,
-    pub(super) briefs: &'a SegmentRows,
+    pub(super) documents: &'a Documents,
     pub(super) sort: Sort,
     pub(super) after: Option<Key>,
     pub(super) limit: usize,
@@ -41,8 +38,8 @@ struct Piece {
 
 impl Pass<'_> {
     pub(super) fn of(&self, filter: &Filter) -> tantivy::Result<Found> {
-        let threads = self.searcher.index().search_executor();
-        let segments = self.searcher.segment_readers().iter();
+        let threads = self.documents.searcher.index().search_executor();
+        let segments = self.documents.segments.iter();
         let pieces = threads.map(|segment| self.piece(segment, filter), segments)?;
         let mut keys: Vec<_> = pieces
             .iter()
@@ -57,7 +54,7 @@ impl Pass<'_> {
         let facets = self
             .after
             .is_none()
-            .then(|| self.briefs.numbering().facets(&tallies));
+            .then(|| self.documents.numbering.facets(&tallies));
         Ok(Found {
             total,
             keys,
@@ -67,7 +64,7 @@ impl Pass<'_> {
     }
 
     /// Counts the matches in a segment, and selects those that can be on the page.
-    fn piece(&self, segment: &SegmentReader, filter: &Filter) -> tantivy::Result<Piece> {
+    fn piece(&self, segment: &Segment, filter: &Filter) -> tantivy::Result<Piece> {
         let alive = DocSet::alive(segment);
         let scored = match self.sort {
             Sort::Relevance => filter.scored(segment, alive)?,
@@ -77,20 +74,20 @@ impl Pass<'_> {
         if all.is_empty() {
             return Ok(Piece::default());
         }
-        let brief = self.briefs.of(segment)?;
+        let order = &segment.order;
         let mut keys = Vec::new();
         for (score, documents) in scored.sets() {
             let rank = Key::rank(self.sort, score);
             let passed = match self.after {
                 Some(after) if rank < after.rank => continue,
-                Some(after) if rank == after.rank => brief.passed(self.sort, after),
+                Some(after) if rank == after.rank => order.passed(self.sort, after),
                 _ => 0,
             };
-            let first = brief.first(self.sort, documents, passed, self.limit + 1 - keys.len());
+            let first = order.first(self.sort, documents, passed, self.limit + 1 - keys.len());
             keys.extend(
                 first
                     .into_iter()
-                    .map(|document| brief.key(self.sort, rank, document)),
+                    .map(|document| order.key(self.sort, rank, document)),
             );
         }
         Ok(Piece {
@@ -99,7 +96,7 @@ impl Pass<'_> {
             tally: self
                 .after
                 .is_none()
-                .then(|| brief.labels.tally(segment, &all)),
+                .then(|| segment.marks.tally(segment, &all)),
         })
     }
 }

@@ -7,7 +7,7 @@ use jiff::civil::Date;
 use kinfolio_catalog::{Kind, Naming, PhotoFile, Position};
 use tantivy::TantivyDocument;
 
-use super::{Fields, PART, short_id};
+use super::{Fields, short_id};
 use crate::query::Flag;
 use crate::rows::rows;
 use crate::words::{self, WordCache, Words};
@@ -16,12 +16,14 @@ use crate::{calendar, cameras, fold, geo, own, place_terms};
 /// These bits are flipped in the perceptual hash of a video, so that it looks only like other videos.
 const VIDEO_LIKENESS: u64 = 0x9e37_79b9_7f4a_7c15;
 
+/// Most documents fit into this, so their buffer never has to grow.
+const DOCUMENT_BYTES_USUAL: usize = 1_536;
+
 impl Fields {
     /// The document of a file within its photo.
     pub(crate) fn document_in_whole_photo(
         &self,
         photo: &PhotoFile,
-        is_part: bool,
         parts: &[PhotoFile],
         naming: Naming,
         cache: &mut WordCache,
@@ -34,9 +36,6 @@ impl Fields {
         for area in on_trip.iter().flat_map(|place| &place.areas) {
             document.add_text(self.trip_area, area.id.to_string());
         }
-        if is_part {
-            document.add_text(self.flag, PART);
-        }
         // A Live Photo is no video, but a photo with a RAW file is also found as that.
         let kinds = parts.iter().flat_map(kinds);
         let kinds: BTreeSet<_> = kinds.filter(|kind| kind != "video").collect();
@@ -48,8 +47,8 @@ impl Fields {
 
     /// The document of a file, without its place and its photo.
     pub(crate) fn document(&self, photo: &PhotoFile, cache: &mut WordCache) -> TantivyDocument {
-        let mut document = TantivyDocument::default();
-        document.add_bytes(self.id, short_id(&photo.id));
+        let mut document = TantivyDocument::with_capacity(DOCUMENT_BYTES_USUAL);
+        document.add_bytes(self.id, &short_id(&photo.id));
         for (field, part) in self.id_parts.into_iter().zip(photo.id.0.chunks_exact(8)) {
             document.add_u64(
                 field,
@@ -57,26 +56,6 @@ impl Fields {
             );
         }
         self.add_words(&mut document, photo, cache);
-        for tag in &photo.tags {
-            document.add_text(self.tag_name, tag);
-        }
-        let mut above: Vec<_> = photo
-            .tags
-            .iter()
-            .flat_map(|tag| fold::path_and_above(tag))
-            .collect();
-        above.sort_unstable();
-        above.dedup();
-        for path in above {
-            document.add_text(self.tag, path);
-        }
-        for album in &photo.albums {
-            document.add_text(self.album, fold::path(album));
-            document.add_text(self.album_name, album);
-        }
-        for person in &photo.people {
-            document.add_text(self.person_name, person);
-        }
         for (name, value) in &photo.fields {
             for token in own::values(name, value) {
                 document.add_text(self.own_values, token);
@@ -102,7 +81,6 @@ impl Fields {
             document.add_u64(self.height, height);
             document.add_u64(self.pixels, width * height);
         }
-        document.add_u64(self.rating, photo.rating.into());
         if let Some(iso) = photo.metadata.exposure.iso {
             document.add_u64(self.iso, iso.into());
         }
@@ -168,13 +146,8 @@ impl Fields {
             cameras::common_name(&metadata.camera_make, &metadata.camera_model).unwrap_or_default();
         let cameras = [&*camera, &metadata.camera_make, &common_name].map(|text| cache.words(text));
         let lens = [cache.words(&metadata.lens)];
-        let described = photo
-            .tags
-            .iter()
-            .chain(&photo.albums)
-            .chain([&photo.caption, &photo.title]);
+        let described = [&photo.caption, &photo.title].into_iter();
         document.add_text(self.described, cache.described(described));
-        let people: Vec<_> = photo.people.iter().map(|name| cache.words(name)).collect();
         for (name, value) in &photo.fields {
             let named =
                 |tokens: Vec<String>| tokens.iter().map(|token| own::word(name, token)).collect();
@@ -186,8 +159,6 @@ impl Fields {
         let values = photo.fields.iter().map(|(_, value)| value);
         let texts = [&photo.name, &photo.caption, &photo.title]
             .into_iter()
-            .chain(&photo.tags)
-            .chain(&photo.albums)
             .chain(values);
         let mut texts: Vec<_> = texts.map(|text| cache.words(text)).collect();
         texts.extend(cameras.iter().chain(&lens).cloned());
@@ -196,14 +167,8 @@ impl Fields {
             document.add_text(self.place_words, whole(&names));
             texts.extend(names);
         }
-        // Names of people have no parts: Johanna is not Anna.
-        let people_text = whole(&people);
-        document.add_text(self.text, whole_and_parts(&texts) + &people_text);
-        document.add_text(
-            self.beginning,
-            words::beginnings(texts.iter().chain(&people)),
-        );
-        document.add_text(self.person, people_text);
+        document.add_text(self.text, whole_and_parts(&texts));
+        document.add_text(self.beginning, words::beginnings(texts.iter()));
         document.add_text(self.camera, whole_and_parts(&cameras));
         document.add_text(self.lens, whole_and_parts(&lens));
         document.add_text(self.folder, whole_and_parts(&[cache.words(&photo.folder)]));
@@ -233,26 +198,18 @@ fn size(photo: &PhotoFile) -> (u64, u64) {
     (width.into(), height.into())
 }
 
+/// The flags that are no marks.
 fn flags(photo: &PhotoFile) -> impl Iterator<Item = Flag> {
     let (width, height) = size(photo);
     let (first, last) = days(photo);
     let easter = calendar::easter(first.year());
     let flags = [
-        (Flag::Favorite, photo.favorite),
-        (Flag::Trashed, photo.trashed),
-        (Flag::Hidden, photo.hidden),
-        (Flag::Archived, photo.archived),
         (Flag::Gps, photo.position.is_some()),
         (Flag::Date, photo.has_date),
         (Flag::Away, photo.trip_area.is_some()),
         (Flag::OtherFile, photo.metadata.kind == Kind::File),
         (Flag::Caption, !photo.caption.is_empty()),
-        (Flag::Conflict, !photo.conflicts.is_empty()),
-        (Flag::Tags, !photo.tags.is_empty()),
-        (Flag::Albums, !photo.albums.is_empty()),
-        (Flag::People, !photo.people.is_empty()),
         (Flag::Video, photo.metadata.kind == Kind::Video),
-        (Flag::Pending, photo.pending),
         (Flag::Portrait, width < height),
         (Flag::Landscape, width > height),
         (Flag::Square, width == height && width > 0),

@@ -117,7 +117,7 @@ impl Library {
         self.author.device
     }
 
-    fn push(&mut self, payloads: Vec<Payload>) {
+    pub(super) fn push(&mut self, payloads: Vec<Payload>) {
         self.push_from((self.blocks.len() as u64).saturating_sub(1), payloads);
     }
 

@@ -8,7 +8,7 @@ use crate::index::Index;
 use crate::query::{Query, Sort};
 
 /// Pending edits of the library's device in its next incarnation.
-fn waiting(library: &Library, edits: &[LibraryEdit]) -> Vec<Batch> {
+pub(super) fn waiting(library: &Library, edits: &[LibraryEdit]) -> Vec<Batch> {
     let batch = |(first_seq, edit): (u64, &LibraryEdit)| Batch {
         author: Owner {
             device: library.device(),

@@ -8,17 +8,17 @@ use kinfolio_catalog::{
 };
 use proptest::prelude::{BoxedStrategy, Just, Strategy, any, prop, prop_oneof};
 use proptest::{option, prop_assert_eq, proptest, sample};
-use tantivy::SegmentReader;
 
 use super::library::{Library, at, photo};
 use crate::doc_set::DocSet;
+use crate::documents::Segment;
 use crate::filter::Filter;
 use crate::query::{Query, Sort};
 
 const WORDS: [&str; 10] = [
     "beach", "bench", "Beaches", "été", "ete", "sea", "seal", "12", "1234", "France",
 ];
-const TAGS: [&str; 5] = ["sea", "sea/Été", "sea/ete/x", "beach 12", "Bench"];
+pub(super) const TAGS: [&str; 5] = ["sea", "sea/Été", "sea/ete/x", "beach 12", "Bench"];
 const CAMERAS: [(&str, &str); 4] = [
     ("", ""),
     ("NIKON", "D70"),
@@ -43,8 +43,8 @@ const PERIODS: [&str; 6] = [
 ];
 const LATS: [f64; 7] = [0.0, 48.1, 48.2, 89.9, 90.0, -90.0, -17.0];
 const LONS: [f64; 7] = [0.0, 2.3, 2.4, 179.95, 180.0, -180.0, -179.95];
-const ALBUMS: [&str; 3] = ["Summer 12", "Été", "sea"];
-const PEOPLE: [&str; 3] = ["Anna Sea", "Benché", "anna"];
+pub(super) const ALBUMS: [&str; 3] = ["Summer 12", "Été", "sea"];
+pub(super) const PEOPLE: [&str; 3] = ["Anna Sea", "Benché", "anna"];
 const VALUES: [&str; 7] = [
     "12",
     "-3",
@@ -58,7 +58,7 @@ const METRES: [u64; 6] = [0, 1_000, 9_000, 20_000, 600_000, 12_000_000];
 
 /// A part of a query, which can be written as text and evaluated for one photo.
 #[derive(Clone, Debug)]
-enum Ask {
+pub(super) enum Ask {
     Word(&'static str),
     Quoted(&'static str, &'static str),
     Tag(&'static str),
@@ -373,7 +373,9 @@ fn angle(a: (f64, f64), b: (f64, f64)) -> f64 {
         .atan2(dot)
 }
 
-fn pick<T: Copy + std::fmt::Debug + 'static>(from: &'static [T]) -> impl Strategy<Value = T> {
+pub(super) fn pick<T: Copy + std::fmt::Debug + 'static>(
+    from: &'static [T],
+) -> impl Strategy<Value = T> {
     sample::select(from)
 }
 
@@ -407,7 +409,7 @@ fn own() -> impl Strategy<Value = &'static str> {
     pick(&["box", "BOX", "jahr", "none"])
 }
 
-fn ask() -> BoxedStrategy<Ask> {
+pub(super) fn ask() -> BoxedStrategy<Ask> {
     let several = |inner: BoxedStrategy<Ask>| prop::collection::vec(inner, 2..4);
     let deeper = move |inner: BoxedStrategy<Ask>| {
         prop_oneof![
@@ -419,12 +421,12 @@ fn ask() -> BoxedStrategy<Ask> {
     field().prop_recursive(3, 8, 3, deeper).boxed()
 }
 
-fn text() -> impl Strategy<Value = String> {
+pub(super) fn text() -> impl Strategy<Value = String> {
     prop::collection::vec(pick(&WORDS), 0..3).prop_map(|words| words.join(" "))
 }
 
 /// Photos, each with later changes.
-fn pictures() -> impl Strategy<Value = Vec<(PhotoAdded, PhotoChange)>> {
+pub(super) fn pictures() -> impl Strategy<Value = Vec<(PhotoAdded, PhotoChange)>> {
     let tags = || prop::collection::vec(pick(&TAGS).prop_map(str::to_owned), 0..3);
     let position = option::of((pick(&LATS), pick(&LONS)));
     let kind = prop_oneof![Just(Kind::Photo), Just(Kind::Raw), Just(Kind::Video)];
@@ -493,7 +495,7 @@ fn pictures() -> impl Strategy<Value = Vec<(PhotoAdded, PhotoChange)>> {
     prop::collection::vec(picture, 1..24)
 }
 
-fn library(pictures: Vec<(PhotoAdded, PhotoChange)>) -> Library {
+pub(super) fn library(pictures: Vec<(PhotoAdded, PhotoChange)>) -> Library {
     let mut library = Library::founded();
     for (n, (mut added, change)) in (1..).zip(pictures) {
         added.id = FileHash([n; 32]);
@@ -516,7 +518,7 @@ fn library(pictures: Vec<(PhotoAdded, PhotoChange)>) -> Library {
 }
 
 /// The whole query as text, and the matching photos, newest first.
-fn answer(library: &Library, asks: &[Ask], space: bool) -> (String, Vec<FileHash>) {
+pub(super) fn answer(library: &Library, asks: &[Ask], space: bool) -> (String, Vec<FileHash>) {
     let mut texts: Vec<_> = asks.iter().map(Ask::text).collect();
     if space {
         texts.push(String::new());
@@ -540,7 +542,7 @@ fn answer(library: &Library, asks: &[Ask], space: bool) -> (String, Vec<FileHash
 }
 
 /// The score of the only candidate, if it matches.
-fn score(filter: &Filter, segment: &SegmentReader, only: &DocSet) -> Option<f32> {
+fn score(filter: &Filter, segment: &Segment, only: &DocSet) -> Option<f32> {
     let of = |filter| score(filter, segment, only);
     match filter {
         Filter::All(filters) => filters.iter().map(of).sum(),
@@ -557,14 +559,14 @@ fn score(filter: &Filter, segment: &SegmentReader, only: &DocSet) -> Option<f32>
 fn scored(library: &Library, text: &str, newest_first: &[FileHash]) -> Vec<FileHash> {
     let index = &library.index;
     let view = library.catalog.view().unwrap();
-    let searcher = index.inner.reader.searcher();
+    let documents = index.documents();
     let filter = index
-        .compiled(&searcher, &view, &Query::parse(text).unwrap())
+        .compiled(&documents, &view, &Query::parse(text).unwrap())
         .unwrap();
     let mut ids = newest_first.to_vec();
     ids.sort_by_cached_key(|id| {
         let photo = Filter::Term(index.inner.fields.id_term(id));
-        let score = searcher.segment_readers().iter().find_map(|segment| {
+        let score = documents.segments.iter().find_map(|segment| {
             let only = photo.matches(segment, DocSet::alive(segment)).unwrap();
             score(&filter, segment, &only).filter(|_| !only.is_empty())
         });
@@ -574,7 +576,7 @@ fn scored(library: &Library, text: &str, newest_first: &[FileHash]) -> Vec<FileH
 }
 
 /// The number of occurrences of each name, most frequent first.
-fn counts(names: impl Iterator<Item = String>) -> Vec<(String, u64)> {
+pub(super) fn counts(names: impl Iterator<Item = String>) -> Vec<(String, u64)> {
     let mut counts = BTreeMap::new();
     for name in names {
         *counts.entry(name).or_default() += 1;

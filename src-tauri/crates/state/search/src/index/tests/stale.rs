@@ -7,7 +7,7 @@ use kinfolio_catalog::{PhotoAdded, PhotoChange};
 
 use super::copy_dir;
 use super::library::{Library, photo};
-use crate::index::{Index, writer};
+use crate::index::Index;
 
 const PHOTOS: u64 = 10;
 
@@ -21,11 +21,11 @@ fn numbered(number: u64) -> PhotoAdded {
 /// Ten photos, of which the last commit has changed one. So the first of two segments has a deletion from that commit.
 fn edited_library() -> Library {
     let mut library = Library::of((0..PHOTOS).map(numbered));
-    let favorite = PhotoChange {
-        favorite: Some(true),
+    let caption = PhotoChange {
+        caption: Some("Changed".to_owned()),
         ..PhotoChange::default()
     };
-    library.change(&[numbered(0).id], favorite);
+    library.change(&[numbered(0).id], caption);
     library
 }
 
@@ -42,7 +42,7 @@ fn documents(index: &Index) -> u64 {
 
 /// Deletes a photo, and merges the segments before that is committed, as the merging thread may at any time.
 fn delete_during_merge(index: &Index) {
-    let mut writer = index.inner.writer.lock();
+    let writer = &mut index.inner.writer.lock().documents;
     let mut segments = writer.index().searchable_segment_metas().unwrap();
     // The merged segment continues with the deletions that its first source has not seen.
     segments.sort_by_key(tantivy::SegmentMeta::has_deletes);
@@ -64,7 +64,13 @@ fn the_first_deletion_after_opening_survives_a_merge() {
 #[test]
 fn the_first_deletion_after_a_rollback_survives_a_merge() {
     let library = edited_library();
-    writer::roll_back(&mut library.index.inner.writer.lock()).unwrap();
+    library
+        .index
+        .inner
+        .writer
+        .lock()
+        .roll_back_documents()
+        .unwrap();
     delete_during_merge(&library.index);
     assert_eq!(documents(&library.index), PHOTOS - 1);
 }
@@ -74,7 +80,7 @@ fn stamps_keep_growing_when_the_index_begins_again() {
     let library = edited_library();
     let stamp = || {
         let writer = library.index.inner.writer.lock();
-        writer.index().load_metas().unwrap().opstamp
+        writer.documents.index().load_metas().unwrap().opstamp
     };
     let before = stamp();
     library.index.begin_again().unwrap();
