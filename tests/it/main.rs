@@ -43,6 +43,7 @@ mod in_place;
 mod joined;
 mod keeping;
 mod kill;
+mod large_changes;
 mod later_previews;
 mod ledger;
 mod library_folder;

@@ -28,10 +28,10 @@ use crate::folder::token::Token;
 use crate::household::pending;
 use crate::projection::Projection;
 use crate::projection::checkpoint::{self, CheckpointVerification};
+use crate::projection::followers;
 use crate::projection::progress::Followed;
-use crate::projection::rebuilding::{Progress, Rebuilding, Reporter};
+use crate::projection::rebuilding::{self, Reporter};
 use crate::projection::updating;
-use crate::projection::{followers, replay};
 use crate::services::BackupPlace;
 use crate::stores::Stores;
 use crate::stores::claims::AddsInProgress;
@@ -146,7 +146,11 @@ impl Locked {
         if let Some(permission) = permission {
             node.set_restore_permission(permission);
         }
-        let (catalog, proving) = loop {
+        let OpenedCatalog {
+            catalog,
+            proving,
+            index,
+        } = loop {
             match open_catalog(&self.layout, &node, reporter) {
                 Err(LibraryError::Catalog(error))
                     if error.is_disk_full() && reserve::release(&self.layout).unwrap_or(false) => {}
@@ -160,7 +164,7 @@ impl Locked {
             self.served.catalog.get_or_init(|| catalog.clone());
         }
         Ok(Parts {
-            index: open_index(&self.layout, &node)?,
+            index: index.map_or_else(|| rebuilding::open_index(&self.layout, &node), Ok)?,
             agreed: watch::Sender::new(catalog.snapshot()?.settings()?),
             locked: self,
             node,
@@ -256,37 +260,33 @@ impl Parts {
     }
 }
 
-/// Opens the index, and empties it if it is from another history. A block that the ledger lacks proves nothing.
-fn open_index(layout: &Layout, node: &Node) -> Result<Index> {
-    let index = Index::open(&layout.index())?;
-    if let Some(origin) = index.origin()
-        && let Ok(Some(block)) = node.block(origin.height)
-        && !origin.is(block.hash())
-    {
-        tracing::warn!(
-            "rebuilding the search index, because it is from another copy of the library"
-        );
-        index.begin_again()?;
-    }
-    Ok(index)
+struct OpenedCatalog {
+    catalog: Catalog,
+    proving: Option<CheckpointVerification>,
+    /// The index, if it has followed a long replay.
+    index: Option<Index>,
 }
 
 /// The catalogue at the chain's tip. A damaged one is deleted and rebuilt. A catalogue from another
 /// device may be far ahead of the chain until it is verified.
-fn open_catalog(
-    layout: &Layout,
-    node: &Node,
-    reporter: &Reporter,
-) -> Result<(Catalog, Option<CheckpointVerification>)> {
+fn open_catalog(layout: &Layout, node: &Node, reporter: &Reporter) -> Result<OpenedCatalog> {
     let folder = layout.catalog();
-    let attempt = || -> Result<(Catalog, Option<CheckpointVerification>)> {
+    let attempt = || -> Result<OpenedCatalog> {
         let catalog = Catalog::open(&folder)?;
-        if node.has_new_history() {
-            // It is rebuilt before it is shown.
-            return Ok((catalog, None));
-        }
-        if let Some(proving) = checkpoint::unproven(layout, &catalog) {
-            return Ok((catalog, Some(proving)));
+        // The catalogue of another history is rebuilt before it is shown.
+        let is_replaced = node.has_new_history();
+        let proving = if is_replaced {
+            None
+        } else {
+            checkpoint::unproven(layout, &catalog)
+        };
+        if is_replaced || proving.is_some() {
+            let index = None;
+            return Ok(OpenedCatalog {
+                catalog,
+                proving,
+                index,
+            });
         }
         // While other devices repair a damaged ledger, the chain is shorter than the catalogue for
         // a while.
@@ -298,15 +298,11 @@ fn open_catalog(
                 why: "it is ahead of the chain".to_owned(),
             }));
         }
-        replay::catch_up(node, &catalog, || {
-            let done = catalog.height().unwrap_or(0);
-            let of = node.tip().height;
-            if done < of {
-                reporter.send_replace(Some(Rebuilding::Catalog(Progress { done, of })));
-            }
-            Ok(())
-        })?;
-        Ok((catalog, None))
+        Ok(OpenedCatalog {
+            index: rebuilding::catch_up(layout, node, &catalog, reporter)?,
+            catalog,
+            proving: None,
+        })
     };
     match attempt() {
         Err(LibraryError::Catalog(error)) if error.wants_rebuild() => {

@@ -1,10 +1,20 @@
-//! The progress of building the catalogue or the search index from the ledger. Both are built again after an update
-//! that changes their format, which takes minutes in a very large library.
+//! Builds the catalogue and the search index from the ledger while a library opens, and reports the progress. Both are
+//! built again after an update that changes their format, which takes a minute in a very large library.
 
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::mpsc::{Receiver, sync_channel};
+use std::thread;
+
+use kinfolio_catalog::Catalog;
+use kinfolio_environment::threads::inheriting;
+use kinfolio_node::Node;
+use kinfolio_search::Index;
 use tokio::sync::watch;
 
 use crate::Core;
 use crate::error::Result;
+use crate::folder::layout::Layout;
+use crate::projection::replay::{self, Replayed};
 
 /// How far the work is: in blocks for the catalogue, in bytes for a move of the library, otherwise in photos.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,6 +36,80 @@ pub enum Rebuilding {
 
 /// Takes the reports. It gets none if there is little to do.
 pub type Reporter = watch::Sender<Option<Rebuilding>>;
+
+/// Opens the index, and empties it if it is from another history. A block that the ledger lacks proves nothing.
+pub(crate) fn open_index(layout: &Layout, node: &Node) -> Result<Index> {
+    let index = Index::open(&layout.index())?;
+    if let Some(origin) = index.origin()
+        && let Ok(Some(block)) = node.block(origin.height)
+        && !origin.is(block.hash())
+    {
+        tracing::warn!(
+            "rebuilding the search index, because it is from another copy of the library"
+        );
+        index.begin_again()?;
+    }
+    Ok(index)
+}
+
+/// Brings the catalogue to the chain's tip. If that takes several transactions, the index follows on another thread
+/// meanwhile, and is returned. It may still be behind then.
+pub(crate) fn catch_up(
+    layout: &Layout,
+    node: &Node,
+    catalog: &Catalog,
+    reporter: &Reporter,
+) -> Result<Option<Index>> {
+    let has_ended = &AtomicBool::new(false);
+    thread::scope(|scope| {
+        let mut follower = None;
+        let replayed = replay::catch_up(node, catalog, |replayed| {
+            let of = node.tip().height;
+            match replayed {
+                Replayed::UpTo(done) if done < of => {
+                    reporter.send_replace(Some(Rebuilding::Catalog(Progress { done, of })));
+                }
+                Replayed::Committed if catalog.height() < Some(of) => {
+                    let (commits, _) = follower.get_or_insert_with(|| {
+                        let (commits, news) = sync_channel(1);
+                        let follow = move || follow_early(layout, node, catalog, &news, has_ended);
+                        (commits, scope.spawn(inheriting(follow)))
+                    });
+                    // Otherwise it has yet to see an earlier commit, or has given up.
+                    let _ = commits.try_send(());
+                }
+                _ => {}
+            }
+            Ok(())
+        });
+        has_ended.store(true, Ordering::Relaxed);
+        let index = follower.and_then(|(commits, thread)| {
+            drop(commits);
+            thread.join().ok()?
+        });
+        replayed.map(|_| index)
+    })
+}
+
+/// Errors are left to the next attempt, which reports them.
+fn follow_early(
+    layout: &Layout,
+    node: &Node,
+    catalog: &Catalog,
+    commits: &Receiver<()>,
+    has_ended: &AtomicBool,
+) -> Option<Index> {
+    let index = open_index(layout, node).ok()?;
+    let has_ended = || has_ended.load(Ordering::Relaxed);
+    while commits.recv().is_ok() && !has_ended() {
+        let Ok(view) = catalog.view() else { break };
+        // If only the catalogue is rebuilt, the index is ahead of it, and must not be taken for another history.
+        if view.height() > index.height() && index.follow_until(&view, &has_ended).is_err() {
+            break;
+        }
+    }
+    Some(index)
+}
 
 /// The progress of the search index, if it is far behind the catalogue.
 pub async fn index_progress(core: &Core) -> Result<Option<Progress>> {

@@ -6,29 +6,47 @@ use kinfolio_node::{Batch, Block, Node};
 use crate::error::{LibraryError, Result};
 use crate::event::PHOTOS_NAMED_MAX;
 
-/// Most blocks applied in one transaction. Four times as many are faster, but take about 100 MB more memory.
+/// Most blocks that are read into memory at once.
 const BLOCKS_PER_STEP: usize = 64;
 
 /// No further blocks or batches are read into memory once a step has this many bytes.
 pub(crate) const BYTES_PER_STEP: usize = 8 << 20;
 
-/// Applies all blocks that `catalog` does not have yet, and calls `took` after each step. Returns
-/// the photos that changed, up to one more than an event names.
+/// How far a replay has come.
+pub(crate) enum Replayed {
+    /// The blocks up to this height are applied, but nobody sees them yet.
+    UpTo(u64),
+    /// The catalogue shows more blocks.
+    Committed,
+}
+
+/// Applies all blocks that `catalog` does not have yet, and reports its progress. Returns the photos that changed, up
+/// to one more than an event names.
 pub(crate) fn catch_up(
     node: &Node,
     catalog: &Catalog,
-    took: impl Fn() -> Result<()>,
+    mut report: impl FnMut(Replayed) -> Result<()>,
 ) -> Result<Vec<FileHash>> {
     let mut changed = Vec::new();
     loop {
         let next = catalog.height().map_or(0, |height| height + 1);
-        let blocks = next_blocks(node, next, node.tip().height)?;
+        let mut blocks = next_blocks(node, next, node.tip().height)?;
         if blocks.is_empty() {
             return Ok(changed);
         }
-        changed.extend(catalog.apply(&blocks)?.changed);
+        // Blocks that come later wait for the next transaction, so that this one is shown soon.
+        let last = node.tip().height;
+        let mut update = catalog.update()?;
+        while !blocks.is_empty() {
+            update.blocks(&std::mem::take(&mut blocks))?;
+            report(Replayed::UpTo(update.next_height() - 1))?;
+            if !update.is_full() {
+                blocks = next_blocks(node, update.next_height(), last)?;
+            }
+        }
+        changed.extend(update.commit()?.changed);
         changed.truncate(PHOTOS_NAMED_MAX + 1);
-        took()?;
+        report(Replayed::Committed)?;
     }
 }
 

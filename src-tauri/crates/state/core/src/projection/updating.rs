@@ -10,7 +10,7 @@ use tokio::runtime::Handle;
 use crate::Core;
 use crate::error::{LibraryError, Result};
 use crate::event::{Event, PHOTOS_NAMED_MAX};
-use crate::projection::replay::{BYTES_PER_STEP, catch_up, next_blocks};
+use crate::projection::replay::{BYTES_PER_STEP, Replayed, catch_up, next_blocks};
 
 /// Shows everything that the ledger has now, and tells those who wait for it.
 pub async fn update(core: &Core) -> Result<()> {
@@ -67,7 +67,10 @@ fn advance(core: &Core) -> Result<Vec<FileHash>> {
     if !is_given && view.pending_batches() == 0 && *node.watch_pending().borrow() == 0 {
         drop(view);
         projection.lacks_pending.store(false, Ordering::Release);
-        return catch_up(node, catalog, || publish(core));
+        return catch_up(node, catalog, |replayed| match replayed {
+            Replayed::UpTo(_) => Ok(()),
+            Replayed::Committed => publish(core),
+        });
     }
     let waiting = |from| {
         Handle::current()
