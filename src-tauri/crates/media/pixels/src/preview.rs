@@ -123,13 +123,16 @@ type Reason = Message;
 pub struct Renderer {
     budget: Budget,
     ffmpeg: Option<std::path::PathBuf>,
+    fast_decoder: Option<heif::FastDecoder>,
 }
 
 impl Default for Renderer {
     fn default() -> Self {
+        let ffmpeg = crate::ffmpeg::find().ok();
         Self {
             budget: Budget::new(BUDGET_BYTES, LARGE_PX),
-            ffmpeg: crate::ffmpeg::find().ok(),
+            fast_decoder: ffmpeg.clone().map(heif::FastDecoder::new),
+            ffmpeg,
         }
     }
 }
@@ -214,7 +217,10 @@ impl Renderer {
             Format::Heic | Format::Avif if isobmff::is_video(&bytes) => {
                 video::frame(self.ffmpeg.as_deref(), source.path(), Some(0), budget)?
             }
-            Format::Heic | Format::Avif => heif::decode(&bytes, self.ffmpeg.as_deref(), budget)?,
+            Format::Heic | Format::Avif => {
+                let fast = self.fast_decoder.as_ref();
+                heif::decode(&bytes, self.ffmpeg.as_deref(), fast, budget)?
+            }
             Format::Jxl => jxl::decode(&bytes, budget)?,
             Format::Jpeg2000 => jpeg2000::decode(&bytes, budget)?,
             Format::TiffRaw | Format::Raf | Format::Cr3 | Format::OldRaw => {

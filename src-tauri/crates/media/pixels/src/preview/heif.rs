@@ -1,11 +1,13 @@
 //! Decodes HEIC and AVIF: one coded picture, or a grid of them. `heifer` decodes HEVC. If ffmpeg is installed, it
-//! decodes AV1, and HEVC where `heifer` fails. The container says how the picture is cropped and turned and what its
-//! colours mean. EXIF does not count for that (ISO/IEC 23000-22).
+//! decodes AV1, HEVC where `heifer` fails, and the [usual tiles](fast_decoder) of previews. The container says how the
+//! picture is cropped and turned and what its colours mean. EXIF does not count for that (ISO/IEC 23000-22).
 
+mod fast_decoder;
 mod frames;
+mod ivf;
+mod tile_format;
 mod transforms;
 
-use std::borrow::Cow;
 use std::fmt::Display;
 use std::ops::Range;
 use std::path::Path;
@@ -26,6 +28,8 @@ use super::pixels::Pixels;
 use super::{DECODED_MAX, LARGE_PX, Reason, caught, check_pixels, check_size, jpeg};
 use crate::budget::Budget;
 use crate::colours::{Coded, Colours};
+pub(super) use fast_decoder::FastDecoder;
+use tile_format::TileFormat;
 
 /// Memory of the HEVC decoder in bytes per pixel of a tile: its planes, three times while it filters.
 const HEVC_BYTES: u64 = 12;
@@ -41,6 +45,7 @@ const ALPHA: [&str; 2] = [
 pub(super) fn decode<'a>(
     bytes: &[u8],
     ffmpeg: Option<&Path>,
+    fast: Option<&FastDecoder>,
     budget: &'a Budget,
 ) -> Result<Pixels<'a>, Reason> {
     let bytes = isobmff::whole_boxes(bytes);
@@ -49,7 +54,7 @@ pub(super) fn decode<'a>(
     check_pixels(picture.full.0, picture.full.1)?;
     let pixels = match &picture.codec {
         b"hvc1" | b"hev1" => {
-            return caught(|| picture.hevc_by_heifer(&bytes, budget)).or_else(|reason| {
+            return caught(|| picture.hevc(&bytes, fast, budget)).or_else(|reason| {
                 let pixels = picture.hevc_by_ffmpeg(ffmpeg, budget).map_err(|_| reason)?;
                 Ok(Pixels {
                     fault: Some(messages::SECOND_DECODER.into()),
@@ -96,7 +101,7 @@ pub(super) fn thumbnail<'a>(bytes: &[u8], budget: &'a Budget) -> Result<Pixels<'
     {
         return Err(messages::NO_PIXELS.into());
     }
-    small.transformed(small.hevc_tiles(budget)?)
+    small.transformed(small.hevc_tiles(None, budget)?)
 }
 
 fn damaged(error: impl Display) -> Reason {
@@ -176,11 +181,16 @@ impl<'a> Picture<'a> {
         helpers.any(is_alpha)
     }
 
-    fn hevc_by_heifer<'b>(&self, bytes: &[u8], budget: &'b Budget) -> Result<Pixels<'b>, Reason> {
+    fn hevc<'b>(
+        &self,
+        bytes: &[u8],
+        fast: Option<&FastDecoder>,
+        budget: &'b Budget,
+    ) -> Result<Pixels<'b>, Reason> {
         if self.has_alpha() {
             return self.whole(bytes, budget);
         }
-        match self.hevc_tiles(budget) {
+        match self.hevc_tiles(fast, budget) {
             Ok(pixels) => self.transformed(pixels),
             // The other way accepts more that is unusual.
             Err(reason) => self.whole(bytes, budget).map_err(|_| reason),
@@ -225,7 +235,11 @@ impl<'a> Picture<'a> {
         self.transformed(self.by_ffmpeg(ffmpeg, input, budget)?)
     }
 
-    fn hevc_tiles<'b>(&self, budget: &'b Budget) -> Result<Pixels<'b>, Reason> {
+    fn hevc_tiles<'b>(
+        &self,
+        fast: Option<&FastDecoder>,
+        budget: &'b Budget,
+    ) -> Result<Pixels<'b>, Reason> {
         let config = self.file.hevc_config(self.tiles[0]).map_err(damaged)?;
         let depth = config.map_or(8, |config| {
             config.bit_depth_luma.max(config.bit_depth_chroma)
@@ -247,9 +261,16 @@ impl<'a> Picture<'a> {
             max_pixels: DECODED_MAX / HEVC_BYTES,
             ..DecodeOptions::default()
         };
+        let mut fast = fast.filter(|_| is_halved).and_then(|fast| {
+            let first = self.file.hevc_bitstream(self.tiles[0]).ok()?;
+            fast.begin(TileFormat::of(&first, self.tile, self.full)?)
+        });
         for (id, at) in self.places() {
             let stream = self.file.hevc_bitstream(id).map_err(damaged)?;
-            let frame = decode_picture(&stream, options).map_err(damaged)?;
+            let frame = match fast.as_mut().and_then(|fast| fast.tile(&stream, at)) {
+                Some(frame) => frame,
+                None => decode_picture(&stream, options).map_err(damaged)?,
+            };
             let depth_now = frame.bit_depth[0].max(frame.bit_depth[1]);
             if frame.widths[0] < self.tile.0 || frame.heights[0] < self.tile.1 || depth_now != depth
             {
@@ -279,9 +300,14 @@ impl<'a> Picture<'a> {
     }
 
     fn av1<'b>(&self, ffmpeg: Option<&Path>, budget: &'b Budget) -> Result<Pixels<'b>, Reason> {
-        let data = |id: &ItemId| self.file.item_data(*id).map_err(damaged);
-        let pictures = self.tiles.iter().map(data).collect::<Result<Vec<_>, _>>()?;
-        self.by_ffmpeg(ffmpeg, Input::Ivf(ivf(&pictures, self.tile)), budget)
+        let mut stream = ivf::header(*b"AV01", self.tile, self.tiles.len() as u32);
+        for (number, id) in (0..).zip(&self.tiles) {
+            stream.extend(ivf::packet(
+                number,
+                &self.file.item_data(*id).map_err(damaged)?,
+            ));
+        }
+        self.by_ffmpeg(ffmpeg, Input::Ivf(stream), budget)
     }
 
     fn by_ffmpeg<'b>(
@@ -381,24 +407,6 @@ impl<'a> Picture<'a> {
             _ => None,
         })
     }
-}
-
-/// AV1 pictures as a stream in an IVF container, which every version of ffmpeg reads.
-fn ivf(pictures: &[Cow<'_, [u8]>], size: (u32, u32)) -> Vec<u8> {
-    let mut out = b"DKIF\0\0\x20\0AV01".to_vec();
-    for edge in [size.0, size.1] {
-        out.extend(u16::try_from(edge).unwrap_or(u16::MAX).to_le_bytes());
-    }
-    // 25 pictures a second, their number, and an unused field.
-    for number in [25, 1, pictures.len() as u32, 0] {
-        out.extend(number.to_le_bytes());
-    }
-    for (n, picture) in pictures.iter().enumerate() {
-        out.extend((picture.len() as u32).to_le_bytes());
-        out.extend((n as u64).to_le_bytes());
-        out.extend(&**picture);
-    }
-    out
 }
 
 #[cfg(test)]

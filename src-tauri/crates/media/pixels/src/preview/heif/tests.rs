@@ -18,6 +18,7 @@ fn heifer_and_ffmpeg_draw_the_same_picture_from_each_public_file() {
         return harness::skip::because("the public photos or ffmpeg are missing");
     };
     let budget = Budget::new(BUDGET_BYTES, LARGE_PX);
+    let fast = FastDecoder::new(ffmpeg.clone());
     let mut compared = 0;
     for entry in walkdir::WalkDir::new(folder) {
         let path = entry.unwrap().into_path();
@@ -36,9 +37,12 @@ fn heifer_and_ffmpeg_draw_the_same_picture_from_each_public_file() {
         else {
             continue;
         };
-        let Ok(first) = picture.hevc_by_heifer(&bytes, &budget) else {
+        let Ok(first) = picture.hevc(&bytes, None, &budget) else {
             continue;
         };
+        let faster = picture.hevc(&bytes, Some(&fast), &budget).unwrap();
+        assert!(faster.data == first.data, "{path:?}");
+        drop(faster);
         let second = picture.hevc_by_ffmpeg(Some(&ffmpeg), &budget).unwrap();
         // ffmpeg applies the loop filters and converts every pixel, so this is also what halving costs a preview.
         let [first, second] = [first, second].map(|pixels| pixels.fit(LARGE_PX).unwrap());
@@ -64,12 +68,12 @@ fn ffmpeg_draws_a_picture_that_heifer_refuses() {
     let budget = Budget::new(BUDGET_BYTES, LARGE_PX);
     let path = harness::tools::project("tests/it/cases/heic-named-jpg/photo.heic");
     let mut bytes = std::fs::read(path).unwrap();
-    let expected = decode(&bytes, None, &budget).unwrap();
+    let expected = decode(&bytes, None, None, &budget).unwrap();
     bytes[LENGTH_AT] += STRAY_UNIT.len() as u8;
     bytes[END_AT..][..STRAY_UNIT.len()].copy_from_slice(&STRAY_UNIT);
 
-    assert!(decode(&bytes, Some(Path::new("no ffmpeg")), &budget).is_err());
-    let drawn = decode(&bytes, Some(&ffmpeg), &budget).unwrap();
+    assert!(decode(&bytes, Some(Path::new("no ffmpeg")), None, &budget).is_err());
+    let drawn = decode(&bytes, Some(&ffmpeg), None, &budget).unwrap();
     assert!(drawn.fault.is_some());
     let mean = mean_distance(&expected, &drawn);
     assert!(mean < 4.0, "{mean}");
