@@ -9,6 +9,7 @@
 
 mod claims;
 
+use std::collections::BTreeSet;
 use std::io;
 use std::panic::resume_unwind;
 use std::sync::Arc;
@@ -25,6 +26,7 @@ use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
 use kinfolio_environment::now_ms;
 use kinfolio_node::Height;
+use tokio::sync::Semaphore;
 use tokio::time::Instant;
 use tokio_util::task::AbortOnDropHandle;
 
@@ -37,11 +39,21 @@ use crate::{Backup, bundles, new_versions, previews};
 pub(crate) use claims::task;
 use claims::{Claimed, claim, free, renew};
 
-/// Originals claimed together. While the bucket has a problem, only one is tried.
-const CLAIMED_AT_ONCE: usize = 64;
+/// Parallel uploads of large originals. Each uses at most 24 MiB of memory.
+const UPLOADS_AT_ONCE: u32 = 3;
 
-/// Parallel uploads. Each uses at most 24 MiB of memory.
-const UPLOADS_AT_ONCE: usize = 3;
+/// So many small originals take the place of a large one. Their time goes to waiting: for answers of a cloud, or for
+/// syncs, which a disk does together if they come together.
+const SMALL_PER_LARGE: u32 = 16;
+
+/// An original is small up to this size, and large from [`SMALL_PER_LARGE`] times as much.
+const SMALL_BYTES: u64 = 64 << 10;
+
+/// Large originals that are claimed together. While the bucket has a problem, only one is tried.
+const CLAIMED_AT_ONCE: u32 = 64;
+
+/// The same for small ones.
+const SMALL_CLAIMED_AT_ONCE: usize = 512;
 
 /// How long a stored original may wait to be recorded together with others.
 const RECORD_EVERY: Duration = Duration::from_secs(2);
@@ -141,8 +153,17 @@ async fn round(
     if !bucket.is_folder() && backup.node().traffic().state().paused {
         return Ok(false);
     }
-    let limit = if after_trouble { 1 } else { CLAIMED_AT_ONCE };
-    let ready = waiting.ready(limit, Instant::now());
+    let limit = if after_trouble {
+        1
+    } else {
+        SMALL_CLAIMED_AT_ONCE
+    };
+    let mut ready = waiting.ready(limit, Instant::now());
+    let mut claimed_weight = 0;
+    ready.retain(|(_, size, _)| {
+        claimed_weight += weight(*size);
+        claimed_weight <= CLAIMED_AT_ONCE * SMALL_PER_LARGE
+    });
     let free = free(backup, waiting, &address, ready).await?;
     if free.is_empty() && !after_trouble {
         return Ok(false);
@@ -166,6 +187,11 @@ async fn round(
     waiting.is_failing = stored.is_err();
     link.note(|status| status.waiting = Some(waiting.len()));
     stored.map(|()| true)
+}
+
+/// For how many small originals one of this size counts.
+fn weight(size: u64) -> u32 {
+    size.div_ceil(SMALL_BYTES).clamp(1, SMALL_PER_LARGE.into()) as u32
 }
 
 async fn look(backup: &Backup, waiting: &mut UploadQueue, address: &str) -> Result<()> {
@@ -197,16 +223,21 @@ async fn store(
     let mut stored = Vec::new();
     let mut recorded = Instant::now();
     let mut renewal = tokio::time::interval_at(recorded + RENEW_EVERY, RENEW_EVERY);
+    let room = Arc::new(Semaphore::new((UPLOADS_AT_ONCE * SMALL_PER_LARGE) as usize));
     let mut uploads = stream::iter(claimed)
         .map(|one| {
             // Each is a task, so that all cores hash and encrypt, and go on while others are recorded.
             let here = backup.clone();
             let files = files.clone();
             let bucket = bucket.clone();
-            let upload = async move { upload(&here, &*files, &bucket, one).await };
+            let room = Arc::clone(&room);
+            let upload = async move {
+                let _room = room.acquire_many(weight(one.size)).await;
+                upload(&here, &*files, &bucket, one).await
+            };
             AbortOnDropHandle::new(backup.tasks().spawn(upload))
         })
-        .buffer_unordered(UPLOADS_AT_ONCE);
+        .buffer_unordered((UPLOADS_AT_ONCE * SMALL_PER_LARGE) as usize);
     let ended = loop {
         let (one, put) = tokio::select! {
             _ = renewal.tick(), if !waiting.is_failing => {
@@ -316,7 +347,8 @@ async fn record(
     )
     .await?;
     let done = std::mem::take(stored);
-    held.retain(|one| !done.iter().any(|other| other.id == one.id));
+    let ids = BTreeSet::from_iter(done.iter().map(|one| one.id));
+    held.retain(|one| !ids.contains(&one.id));
     let count = done.len() as u64;
     backup.link().note(|status| status.stored += count);
     let finished = done.into_iter().map(async |one| {
