@@ -30,9 +30,9 @@ pub(crate) use windows::is_on_battery;
 pub use memory::{limit_freed_memory, release_freed_memory};
 pub use names::is_reserved_name;
 pub use native::{
-    changed_ns, clone_file, command, create_private_folder, file_id, file_id_at, host_name,
-    inherit_access, is_online_only, make_read_only, path_from_bytes, private_file, read_exact_at,
-    restrict_access, special_file, sync_folder, write_all_at,
+    changed_ns, clone_file, command, create_private_folder, drop_cached, file_id, file_id_at,
+    host_name, inherit_access, is_online_only, make_read_only, path_from_bytes, private_file,
+    read_exact_at, restrict_access, special_file, sync_folder, write_all_at,
 };
 pub use priority::{lower_thread_priority, spawn_at_usual_priority};
 pub use system::{System, bundled_folders};

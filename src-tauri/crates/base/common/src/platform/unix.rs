@@ -85,6 +85,15 @@ pub fn make_read_only(file: &File) -> io::Result<()> {
     file.set_permissions(Permissions::from_mode(0o444))
 }
 
+/// Tells the system that nobody will read a synced file soon, so that its memory serves for the next one.
+pub fn drop_cached(file: &File) {
+    // It is only advice.
+    #[cfg(target_os = "linux")]
+    let _ = rustix::fs::fadvise(file, 0, None, rustix::fs::Advice::DontNeed);
+    #[cfg(not(target_os = "linux"))]
+    let _ = file;
+}
+
 /// Makes new, renamed and deleted names in a folder durable.
 ///
 /// # Errors

@@ -57,6 +57,9 @@ pub fn make_read_only(file: &File) -> io::Result<()> {
     file.set_permissions(permissions)
 }
 
+/// Does nothing, because Windows takes no advice about a file that is open already.
+pub fn drop_cached(_: &File) {}
+
 /// When a file was created, in nanoseconds since 1601. The standard library cannot read the time of its last change.
 pub fn changed_ns(found: &fs::Metadata) -> i128 {
     i128::from(found.creation_time()) * 100

@@ -11,6 +11,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
 use kinfolio_common::files::{self, ignore_missing};
+use kinfolio_common::platform;
 use kinfolio_environment::threads;
 use kinfolio_formats::hash::Hash;
 use kinfolio_metadata::FileHash;
@@ -68,6 +69,10 @@ impl OriginalStore {
         let store = self.clone();
         blocking(move || {
             let stored = store.publish(vec![staged])?[0];
+            // A new device downloads many times its memory, which would push everything else out of the cache.
+            if let Ok(file) = File::open(store.stored().path(&id)) {
+                platform::drop_cached(&file);
+            }
             store.remove_partial(&id).map(|()| stored)
         })
         .await
