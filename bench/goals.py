@@ -6,7 +6,10 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import NamedTuple
 
+from bench.parts.rebuild import LARGER
+from bench.support import released
 from bench.support.results import Json, document, table, three_digits, verdict
+from bench.support.rounds import with_range
 
 DOCUMENTATION = Path("docs/performance.md")
 # Runs on one machine differ by up to this share.
@@ -31,14 +34,22 @@ def writes(part: Json, clients: int) -> Figure:
     return ratio(load["kinfolio"]["ops_per_s"], load["etcd"]["ops_per_s"], "writes/s")
 
 
+def of_rounds(figure: Json) -> Figure:
+    return Figure(figure["median"], with_range(figure))
+
+
 def imported(part: Json, peer: str = "vipsthumbnail") -> Figure:
-    return ratio(part["photos_per_s"]["kinfolio"], part["photos_per_s"][peer], "photos/s")
+    return of_rounds(part["ratio"][peer])
 
 
-def transferred(part: Json, work: str) -> Figure:
-    """The first row of each work is that of large files without delay."""
-    first = next(row for row in part if row["work"] == work)
-    return ratio(first["mb_s"], first["peer_mb_s"], "MB/s")
+def transferred(part: Json, work: str, files: int = 334) -> Figure:
+    """The first case of each kind is the one without delay."""
+    return of_rounds(next(case for case in part["cases"] if (case["work"], case["files"]) == (work, files))["ratio"])
+
+
+def of_program(program: str, name: str) -> Callable[[Json], Figure | None]:
+    """The last release is measured only where it is at hand."""
+    return lambda part: of_rounds(part["programs"][program][name]) if program in part["programs"] else None
 
 
 def tagged(part: Json) -> Figure:
@@ -48,10 +59,6 @@ def tagged(part: Json) -> Figure:
 
 def longest_pause(part: Json) -> Figure:
     return beside(max(part["gaps_ms"]["kinfolio"]), "etcd", max(part["gaps_ms"]["etcd"]))
-
-
-def replayed(part: Json) -> Figure:
-    return beside(part["made"]["records_per_s"], "SQLite", part["sqlite"]["records_per_s"])
 
 
 def slowest_search(part: Json) -> Figure:
@@ -74,7 +81,7 @@ def slowest_heic(part: Json) -> Figure:
 
 
 # The first column in the documentation, the part that measures it, and where its figure is in that part's result.
-GOALS: list[tuple[str, str, Callable[[Json], Figure]]] = [
+GOALS: list[tuple[str, str, Callable[[Json], Figure | None]]] = [
     ("ledger with 256 clients, × etcd", "ledger", lambda part: writes(part, 256)),
     ("ledger with 1 client, × etcd", "ledger", lambda part: writes(part, 1)),
     ("import, × sharp", "import", lambda part: imported(part, "sharp")),
@@ -84,11 +91,16 @@ GOALS: list[tuple[str, str, Callable[[Json], Figure]]] = [
     ("HEIC photos stored and on the timeline, per second", "heic", lambda part: Figure(part["timeline_per_s"])),
     ("1 GB to a new device, × Syncthing", "transfers", lambda part: transferred(part, "sync")),
     ("1 GB into an encrypted folder and read back, × restic", "transfers", lambda part: transferred(part, "backup")),
+    ("2,000 small files into that folder, × restic", "transfers", lambda part: transferred(part, "backup", 2000)),
     ("search during import, sync and backup, p95 ms", "household", lambda part: Figure(part[-1]["search p95 ms"])),
-    ("one tag on 100,000 photos, s", "tagging", tagged),
+    ("one tag on 100,000 photos until it is found, × bbfd3aa", "tagging", of_program(released.NAME, "tag_speedup")),
+    ("its undo, × bbfd3aa", "tagging", of_program(released.NAME, "undo_speedup")),
+    ("growth of the catalogue by both, %", "tagging", of_program("kinfolio", "growth_percent")),
     ("one tag on a million photos, s", "crowd", tagged),
     ("longest pause when one of three nodes is killed, ms", "ledger", longest_pause),
-    ("replay of a million edits, records/s", "search", replayed),
+    ("rebuilding from 100,000 records, × bbfd3aa", "rebuild", of_program(released.NAME, "speedup")),
+    ("rebuilding from a million, share of that rate", "rebuild", of_program(LARGER, "share")),
+    ("rebuilding from a million, records/s", "rebuild", of_program(LARGER, "records_per_s")),
     ("slowest kind of search in a million photos, p95 ms", "search", slowest_search),
     ("memory of `reindex`, 100,000 ÷ 10,000 photos", "reindex", memory_growth),
     ("window with 100,000 photos until the first thumbnail, s", "window", lambda part: Figure(part["script_s"])),

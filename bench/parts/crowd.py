@@ -4,7 +4,6 @@ Meanwhile a second client browses, searches and reads the progress.
 """
 
 import json
-import math
 import random
 import time
 from collections.abc import Callable
@@ -16,7 +15,7 @@ from bench.support.client import Client
 from bench.support.device import CROWDED_MONTH, Device, Server, generate_indexed_library
 from bench.support.results import Json, Result, Row, document, table
 from bench.support.settings import amount
-from bench.support.timing import milliseconds, quantile_low, sampling, seconds, wait_for
+from bench.support.timing import milliseconds, quantile_low, sampling, seconds
 
 PAGE = 500
 PAUSE_S = 0.25
@@ -24,19 +23,12 @@ IDLE_S = 20
 
 
 def measure(stack: ExitStack) -> Result:
-    return tag_and_undo(stack, amount("RECORDS", 1_000_000))
-
-
-def measure_tagging(stack: ExitStack) -> Result:
-    return tag_and_undo(stack, 100_000)
-
-
-def tag_and_undo(stack: ExitStack, records: int) -> Result:
+    records = amount("RECORDS", 1_000_000)
     work = folders.temporary(stack)
     generate_indexed_library(work, records, crowd=records)
     library = CrowdedLibrary(stack, Device(work))
     api = library.server.api
-    photos = library.count("")
+    photos = library.server.count("")
     tag_all = {"query": "", "change": {"add_tags": ["everything"]}}
     works = [
         library.observe("nothing", lambda: time.sleep(IDLE_S), {}),
@@ -44,7 +36,7 @@ def tag_and_undo(stack: ExitStack, records: int) -> Result:
         library.observe("undo", lambda: api.post("undo"), {"tag:everything": 0, "": photos}),
     ]
     library.server.stop()
-    restart = {"seconds": seconds(Server, stack, library.device), "catalogue_mb": library.catalogue_mb()}
+    restart = {"seconds": seconds(Server, stack, library.device), "catalogue_mb": library.device.catalogue_mb()}
     figures = {"photos": photos, "works": works, "restart": restart}
     return Result(figures, markdown(figures))
 
@@ -70,8 +62,7 @@ class CrowdedLibrary:
         with closing(self.server.new_client()) as client, sampling(lambda: self.sample(client), PAUSE_S) as samples:
             began = time.monotonic()
             shown_s = seconds(change)
-            wait_for(lambda: not self.server.api.get("ledger").get("indexing"), PAUSE_S, limit_s=math.inf)
-            wait_for(lambda: all(self.count(query) == count for query, count in expected.items()), PAUSE_S, limit_s=120)
+            self.server.wait_until_found(expected)
             found_s = time.monotonic() - began
         figures = {
             "name": name,
@@ -79,7 +70,7 @@ class CrowdedLibrary:
             "found_s": found_s,
             "steps": len({sample.percent_done for sample in samples} - {None}),
             "most_mb": max(sample.memory_mb for sample in samples),
-            "catalogue_mb": self.catalogue_mb(),
+            "catalogue_mb": self.device.catalogue_mb(),
             "page_ms": p95_and_max([sample.page_ms for sample in samples]),
             "search_ms": p95_and_max([sample.search_ms for sample in samples]),
         }
@@ -93,12 +84,6 @@ class CrowdedLibrary:
         progress = client.get("ledger").get("changing")
         percent_done = 100 * progress["done"] // max(1, progress["of"]) if progress else None
         return Sample(page_ms, search_ms, percent_done, system.memory_mb(self.server.pid, "RssAnon"))
-
-    def count(self, query: str) -> int:
-        return self.server.api.get("search", limit=1, q=query)["total"]
-
-    def catalogue_mb(self) -> float:
-        return folders.bytes_on_disk(self.device.library / "catalog/catalog.redb") / 1e6
 
 
 def p95_and_max(times: list[float]) -> list[float]:

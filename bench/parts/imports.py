@@ -17,6 +17,7 @@ from statistics import median
 from bench.support import folders, photos, system
 from bench.support.device import Device, Server
 from bench.support.results import Json, Result, document, expect, keyed_table
+from bench.support.rounds import alternate, speedup, spread, with_range
 from bench.support.settings import KINFOLIO, SEED, TOOLS, amount
 from bench.support.timing import milliseconds, seconds, wait_for
 
@@ -60,16 +61,19 @@ def measure_jpeg(stack: ExitStack) -> Result:
 
 
 def measure_heic(stack: ExitStack) -> Result:
-    comparison = Comparison(stack, camera_copies("heic", photos.HEIC, amount("PHOTOS", 60)))
+    count = amount("PHOTOS", 60)
+    comparison = Comparison(stack, camera_copies("heic", photos.HEIC, count))
     # sharp's packages have no decoder for HEIC.
     figures = comparison.run(with_sharp=False)
     figures["timeline_per_s"] = comparison.timeline_per_s(stack)
+    larger = Comparison(stack, camera_copies("heic", photos.HEIC, 10 * count))
+    figures["ten_times"] = {"photos_per_s": 10 * count / larger.kinfolio(), "most_mb": larger.most_mb[0]}
     return Result(figures, markdown(figures, "copies of three real HEIC photos"))
 
 
 def camera_copies(kind: str, originals: list[Path], count: int) -> Path:
     photos.need_camera_files()
-    return folders.cached(f"photos-{kind}-{count}", lambda folder: photos.write_copies(originals, folder, count))
+    return folders.cached(f"variants-{kind}-{count}", lambda folder: photos.write_copies(originals, folder, count))
 
 
 class Comparison:
@@ -79,9 +83,9 @@ class Comparison:
         self.work = folders.temporary(stack, folders.ON_DISK)
         self.source = source
         self.files = [str(path) for path in photos.photos_below(source)]
+        self.most_mb: list[float] = []
 
     def run(self, with_sharp: bool) -> Json:
-        rounds = amount("ROUNDS", 3)
         programs = {"kinfolio": self.kinfolio, "vipsthumbnail": self.vipsthumbnail}
         if with_sharp:
             programs["sharp"] = self.sharp
@@ -89,35 +93,36 @@ class Comparison:
         for file in self.files:
             Path(file).read_bytes()
 
-        times: dict[str, list[float]] = {name: [] for name in programs}
-        syncs_ms = []
-        for number in range(1, rounds + 1):
-            syncs_ms.append(fdatasync_ms(self.work / "sync"))
-            for name, program in programs.items():
-                took = program()
-                times[name].append(took)
-                print(f"round {number}: {name}: {took:.1f} s, {len(self.files) / took:.1f} photos/s")
-
+        times = alternate(programs | {"fdatasync": lambda: fdatasync_ms(self.work / "sync")})
+        syncs_ms = times.pop("fdatasync")
         rates = {name: len(self.files) / median(times[name]) for name in programs}
         return {
             "photos": len(self.files),
             "megapixels": MEGAPIXELS,
             "cores": system.CORES,
             "cpu": system.processor(),
-            "rounds": rounds,
+            "rounds": len(syncs_ms),
             "seconds": times,
             "photos_per_s": rates,
-            "ratio": {name: rates["kinfolio"] / rate for name, rate in rates.items() if name != "kinfolio"},
+            "ratio": {name: speedup(times["kinfolio"], times[name]) for name in programs if name != "kinfolio"},
+            "most_mb": spread(self.most_mb),
             "fdatasync_p50_ms": median(syncs_ms),
             "versions": versions(),
         }
 
     def kinfolio(self) -> float:
         device = self.new_device()
-        began = time.monotonic()
-        receipt = device.run_json("import", self.source)
-        took = time.monotonic() - began
+        with ExitStack() as stack:
+            began = time.monotonic()
+            process = system.start(stack, *device.command, "import", self.source, "--json", env=device.env)
+            memory = system.MemoryWatch(stack, process.pid)
+            receipt = json.loads(process.communicate()[0])
+            took = time.monotonic() - began
+            self.most_mb.append(memory.most_mb())
         expect("photos added", receipt["added"], len(self.files))
+        # Previews that were taken over from another photo would have cost nothing.
+        previews = {hash(path.read_bytes()) for path in folders.files_below(device.library / "thumbs")}
+        expect("enough different previews", len(previews) >= len(SIZES) * len(self.files), True)
         return took
 
     def vipsthumbnail(self) -> float:
@@ -191,7 +196,7 @@ def markdown(figures: Json, kind: str) -> str:
             "does": IMPORT_STEPS if name == "kinfolio" else "two previews",
             "photos/s": f"{rate:.1f}",
             "seconds each round": " · ".join(f"{took:.1f}" for took in figures["seconds"][name]),
-            "kinfolio is": "" if name == "kinfolio" else f"{figures['ratio'][name]:.2f} ×",
+            "kinfolio is, ×": "" if name == "kinfolio" else with_range(figures["ratio"][name]),
         }
         for name, rate in figures["photos_per_s"].items()
     ]
@@ -199,7 +204,10 @@ def markdown(figures: Json, kind: str) -> str:
         f"{figures['photos']} {kind} on {system.hardware()}, {figures['rounds']} interleaved rounds, medians.\n"
         f"fdatasync p50 {figures['fdatasync_p50_ms']:.2f} ms.",
         keyed_table(rows),
+        f"Kinfolio and the programs that it starts used at most {with_range(figures['most_mb'])} MB.",
     ]
+    if larger := figures.get("ten_times"):
+        paragraphs.append(f"Ten times as many took {larger['most_mb']:.0f} MB, at {larger['photos_per_s']:.1f} a second.")
     if rate := figures.get("timeline_per_s"):
         paragraphs.append(f"In one more run, {rate:.0f} photos a second were stored and on the timeline.")
     return document("# Import", *paragraphs)

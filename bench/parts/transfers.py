@@ -6,22 +6,23 @@ A backup is timed until all of it was read back. Each program has only loopback,
 
 import os
 import random
+import shutil
 import tempfile
 import time
 from collections.abc import Callable
 from contextlib import ExitStack
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import Path
-from statistics import median
 
+from bench.support import folders, system
 from bench.support.machines import PORTS, Machine, need_root, seconds_until_all_exist, two_pcs
-from bench.support.results import Result, document, keyed_table
-from bench.support.settings import amount
+from bench.support.results import Result, Row, document, expect, keyed_table
+from bench.support.rounds import alternate, speedup, spread, with_range
 from bench.support.system import LOOPBACK
 from bench.support.timing import wait_for
 
-# How many files, the bytes of each, and the round trips in milliseconds at which they are synced.
-FILE_SETS = [(334, 3_000_000, (0, 2, 30)), (2000, 50_000, (0, 30))]
+IMPORTED_BYTES = 1_100_000_000
 SYNCTHING_OFF = (
     "globalAnnounceEnabled",
     "localAnnounceEnabled",
@@ -34,73 +35,107 @@ SYNCTHING_OFF = (
 
 @dataclass
 class Work:
-    source: Path
-    round_trip_ms: int
+    count: int
+    size: int
+    round_trip_ms: int = 0
+
+    def write_files(self, folder: Path, numbers: range | None = None) -> Path:
+        """All files differ, and cannot be compressed."""
+        folder.mkdir()
+        noise = random.randbytes(2 * self.size)
+        for number in numbers or range(self.count):
+            mask = bytes(random.sample(range(256), 256))
+            start = random.randrange(self.size)
+            (folder / f"{number}.bin").write_bytes(noise[start : start + self.size].translate(mask))
+        return folder
 
 
-# Does the work, and returns its seconds.
-Program = Callable[[ExitStack, Work], float]
+@dataclass
+class Run:
+    seconds: float
+    # Of Kinfolio's devices together.
+    most_mb: float = 0
+
+
+Program = Callable[[ExitStack, Work], Run]
 
 
 def measure(_stack: ExitStack) -> Result:
     need_root()
-    figures = []
-    rows = []
-    for count, size, round_trips in FILE_SETS:
-        cases = [(sync, syncthing, ms) for ms in round_trips] + [(backup, restic, 0)]
-        with tempfile.TemporaryDirectory() as source:
-            for number in range(count):
-                Path(source, f"{number}.bin").write_bytes(random.randbytes(size))
-            for own, peer, ms in cases:
-                own_s, peer_s = median_seconds(own, peer, Work(Path(source), ms))
-                mb_s = count * size / 1e6 / own_s
-                peer_mb_s = count * size / 1e6 / peer_s
-                figures.append({"work": own.__name__, "bytes": size, "ms": ms, "mb_s": mb_s, "peer_mb_s": peer_mb_s})
-                print(figures[-1])
-                row = {
-                    "work": own.__name__,
-                    "files": f"{count} of {size // 1000} KB",
-                    "round trip, ms": ms,
-                    "MB/s": round(mb_s),
-                    "peer": peer.__name__,
-                    "its MB/s": round(peer_mb_s),
-                    "Kinfolio is": f"{mb_s / peer_mb_s:.2f}",
-                }
-                rows.append(row)
-    return Result(figures, document("# Sync and backup", keyed_table(rows)))
+    figures = [compare(own, peer, work) for own, peer, work in CASES]
+    larger = [ten_times(own, work) for own, work in [(sync, PHOTOS), (backup, SMALL_FILES)]]
+    rows = [
+        {
+            "work": case["work"],
+            "files": f"{case['files']} of {case['bytes'] // 1000} KB",
+            "round trip, ms": case["ms"],
+            "MB/s": with_range(case["mb_s"]),
+            "most memory, MB": with_range(case["most_mb"]),
+            "peer": case["peer"],
+            "its MB/s": with_range(case["peer_mb_s"]),
+            "Kinfolio is, ×": with_range(case["ratio"]),
+        }
+        for case in figures
+    ]
+    markdown = document("# Sync and backup", keyed_table(rows), "Single runs of ten times the size:", keyed_table(larger))
+    return Result({"cases": figures, "ten_times": larger}, markdown)
 
 
-def median_seconds(own: Program, peer: Program, work: Work) -> tuple[float, float]:
-    own_times = []
-    peer_times = []
-    for _ in range(amount("ROUNDS", 3)):
-        own_times.append(seconds_of(own, work))
-        peer_times.append(seconds_of(peer, work))
-    return median(own_times), median(peer_times)
+def compare(own: Program, peer: Program, work: Work) -> Row:
+    runs = alternate({program.__name__: partial(run_once, program, work) for program in (own, peer)})
+    own_s, peer_s = ([run.seconds for run in some] for some in runs.values())
+    megabytes = work.count * work.size / 1e6
+    return {
+        "work": own.__name__,
+        "peer": peer.__name__,
+        "files": work.count,
+        "bytes": work.size,
+        "ms": work.round_trip_ms,
+        "mb_s": spread(megabytes / took for took in own_s),
+        "peer_mb_s": spread(megabytes / took for took in peer_s),
+        "ratio": speedup(own_s, peer_s),
+        "most_mb": spread(run.most_mb for run in runs[own.__name__]),
+    }
 
 
-def with_library(pc: Machine, source: Path) -> list[str]:
+def ten_times(own: Program, usual: Work) -> Row:
+    work = Work(10 * usual.count, usual.size)
+    row = {"work": own.__name__, "files": f"{work.count} of {work.size // 1000} KB"}
+    if shutil.disk_usage(tempfile.gettempdir()).free < 2.4 * work.count * work.size:
+        return row | {"MB/s": "no room", "most memory, MB": ""}
+    run = run_once(own, work)
+    return row | {"MB/s": round(work.count * work.size / 1e6 / run.seconds), "most memory, MB": round(run.most_mb)}
+
+
+def with_library(pc: Machine, work: Work) -> tuple[list[str], int]:
+    """Returns the ids of its files, and its process. They are imported in parts, so they need room only once."""
     pc.kinfolio("init", "--name", "Bench", "--device", "First")
-    ids = pc.kinfolio("import", source)["ids"]
-    assert len(ids) == len(list(source.iterdir()))
-    pc.serve(PORTS[0])
-    return ids
+    ids = []
+    together = IMPORTED_BYTES // work.size
+    for first in range(0, work.count, together):
+        source = work.write_files(pc.folder / "source", range(first, min(first + together, work.count)))
+        ids += pc.kinfolio("import", source)["ids"]
+        folders.remove(source)
+    expect("imported files", len(ids), work.count)
+    os.sync()
+    return ids, pc.serve(PORTS[0])
 
 
-def sync(stack: ExitStack, work: Work) -> float:
+def sync(stack: ExitStack, work: Work) -> Run:
     sender, receiver = two_pcs(stack, work.round_trip_ms)
-    ids = with_library(sender, work.source)
+    ids, pid = with_library(sender, work)
     receiver.kinfolio("join", sender.kinfolio("invite")["invitation"], "--device", "Second")
     assert not any(receiver.library.glob("blobs/*/*"))
-    receiver.serve(PORTS[1])
+    memory = system.MemoryWatch(stack, pid, receiver.serve(PORTS[1]))
     wait_for(lambda: any(receiver.library.glob("blobs/*/*")), 0.01)
-    return seconds_until_all_exist(receiver.originals(ids))
+    return Run(seconds_until_all_exist(receiver.originals(ids)), memory.most_mb())
 
 
-def syncthing(stack: ExitStack, work: Work) -> float:
+def syncthing(stack: ExitStack, work: Work) -> Run:
     pcs = two_pcs(stack, work.round_trip_ms)
-    folders = [pc.folder / "photos" for pc in pcs]
-    pcs[0].run("cp", "-rl", work.source, folders[0])
+    shared = [pc.folder / "photos" for pc in pcs]
+    work.write_files(shared[0])
+    os.sync()
     for pc in pcs:
         pc.run("syncthing", "generate", f"--home={pc.folder}", "--no-default-folder")
     ids = [pc.run("syncthing", f"--home={pc.folder}", "--device-id") for pc in pcs]
@@ -108,7 +143,7 @@ def syncthing(stack: ExitStack, work: Work) -> float:
         f'<device id="{one}"><address>tcp://{LOOPBACK}:{port}</address></device>'
         for one, port in zip(ids, PORTS, strict=True)
     )
-    for pc, folder, port in zip(pcs, folders, PORTS, strict=True):
+    for pc, folder, port in zip(pcs, shared, PORTS, strict=True):
         (pc.folder / "config.xml").write_text(
             f"""<configuration version="36"><gui enabled="false"/>{devices}
             <folder id="photos" path="{folder}">{devices}</folder>
@@ -118,30 +153,44 @@ def syncthing(stack: ExitStack, work: Work) -> float:
         # Without its monitor, it is one process. The sender has hashed its files before the receiver starts.
         command = ["env", "STMONITORED=yes", "syncthing", f"--home={pc.folder}", "--no-browser", "--no-upgrade"]
         pc.start(*command, ready="Completed initial scan")
-    wait_for(lambda: any(folders[1].glob("*.bin*")), 0.01)
-    return seconds_until_all_exist([folders[1] / file.name for file in work.source.iterdir()])
+    wait_for(lambda: any(shared[1].glob("*.bin*")), 0.01)
+    return Run(seconds_until_all_exist([shared[1] / file.name for file in shared[0].iterdir()]))
 
 
-def backup(stack: ExitStack, work: Work) -> float:
+def backup(stack: ExitStack, work: Work) -> Run:
     pc = Machine(stack, "first")
-    ids = with_library(pc, work.source)
+    ids, pid = with_library(pc, work)
+    memory = system.MemoryWatch(stack, pid)
     began = time.monotonic()
     pc.start_backup()
-    wait_for(lambda: pc.backed_up() == len(ids), 0.1)
-    return time.monotonic() - began
+    wait_for(lambda: pc.backed_up() == len(ids), 0.05)
+    return Run(time.monotonic() - began, memory.most_mb())
 
 
-def restic(stack: ExitStack, work: Work) -> float:
+def restic(stack: ExitStack, work: Work) -> Run:
     pc = Machine(stack, "first")
+    source = work.write_files(pc.folder / "source")
     command = ["env", "RESTIC_PASSWORD=bench", "restic", "--no-cache", "--repo", str(pc.folder / "backup")]
     pc.run(*command, "init")
-    began = time.monotonic()
-    pc.run(*command, "backup", work.source)
-    pc.run(*command, "check", "--read-data")
-    return time.monotonic() - began
-
-
-def seconds_of(run: Program, work: Work) -> float:
     os.sync()
+    began = time.monotonic()
+    pc.run(*command, "backup", source)
+    pc.run(*command, "check", "--read-data")
+    return Run(time.monotonic() - began)
+
+
+def run_once(program: Program, work: Work) -> Run:
     with ExitStack() as stack:
-        return run(stack, work)
+        return program(stack, work)
+
+
+PHOTOS = Work(334, 3_000_000)
+SMALL_FILES = Work(2000, 50_000)
+CASES: list[tuple[Program, Program, Work]] = [
+    (sync, syncthing, PHOTOS),
+    (sync, syncthing, replace(PHOTOS, round_trip_ms=30)),
+    (sync, syncthing, SMALL_FILES),
+    (sync, syncthing, replace(SMALL_FILES, round_trip_ms=30)),
+    (backup, restic, PHOTOS),
+    (backup, restic, SMALL_FILES),
+]

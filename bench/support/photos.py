@@ -4,6 +4,7 @@ import struct
 from datetime import datetime, timedelta
 from pathlib import Path
 
+from bench.support import quantisation
 from bench.support.folders import files_below
 from bench.support.results import NotMeasured
 from bench.support.settings import SHARED
@@ -26,18 +27,12 @@ def photos_below(folder: Path) -> list[Path]:
 
 
 def write_copies(photos: list[Path], folder: Path, count: int) -> None:
-    """Each copy has its number in a comment or in an unused box."""
+    """Each copy has another picture, because an import takes over the previews of one that it knows."""
     folder.mkdir()
     for number in range(count):
         photo = photos[number % len(photos)]
-        content = photo.read_bytes()
-        if photo.suffix == ".jpg":
-            after_first_segment = 4 + int.from_bytes(content[4:6], "big")
-            comment = jpeg_segment(0xFE, b"%8d" % number)
-            content = content[:after_first_segment] + comment + content[after_first_segment:]
-        else:
-            content += struct.pack(">I4sI", 12, b"free", number)
-        (folder / f"{number}{photo.suffix.lower()}").write_bytes(content)
+        vary = quantisation.of_jpeg if photo.suffix == ".jpg" else quantisation.of_heic
+        (folder / f"{number}{photo.suffix.lower()}").write_bytes(vary(photo.read_bytes(), number // len(photos)))
 
 
 def write_tiny_jpegs(folder: Path, count: int) -> None:

@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
 
-from bench.support.results import Row
+from bench.support.results import Row, expect
 from bench.support.timing import quantile_high
 
 PAGE = 100
@@ -34,6 +34,9 @@ CREATE INDEX photo_by_rating ON photo(rating, taken, id);
 CREATE INDEX photo_by_iso ON photo(iso, taken, id);
 CREATE INDEX photo_by_gps ON photo(taken, id) WHERE lat IS NOT NULL;
 """
+WORDS = "rowid, name, caption, tags, albums, people, place, camera, lens"
+ADD_WORDS = f"INSERT INTO words({WORDS}) VALUES(?,?,?,?,?,?,?,?,?)"
+REMOVE_WORDS = f"INSERT INTO words(words, {WORDS}) VALUES('delete',?,?,?,?,?,?,?,?,?)"
 
 
 def create(path: Path, records: Path) -> Row:
@@ -65,6 +68,36 @@ def answer_all(path: Path, questions: Path) -> tuple[dict[str, Row], list[Row]]:
     return {kind: percentiles(ms) for kind, ms in times.items()}, differences
 
 
+def tag_all_and_undo(path: Path, tag: str) -> tuple[float, float]:
+    """Returns the seconds of both. Each is one durable transaction, whose rows are prepared beforehand."""
+    with closing(sqlite3.connect(path)) as database:
+        database.executescript("PRAGMA synchronous=FULL;" + LARGE_CACHE)
+        plain = [(n, json.loads(record)) for n, record in database.execute("SELECT n, record FROM record")]
+        tagged = [(n, one | {"tags": [*one["tags"], tag]}) for n, one in plain]
+
+        def change(before: list[tuple[int, Row]], after: list[tuple[int, Row]], of_tags: str, expected: int) -> float:
+            removed = [words_row(n, one) for n, one in before]
+            added = [words_row(n, one) for n, one in after]
+            records = [(json.dumps(one, ensure_ascii=False, separators=(",", ":")), n) for n, one in after]
+            began = time.perf_counter()
+            with database:
+                database.executemany("UPDATE record SET record = ? WHERE n = ?", records)
+                database.execute(of_tags, [tag])
+                database.executemany(REMOVE_WORDS, removed)
+                database.executemany(ADD_WORDS, added)
+            (found,) = database.execute("SELECT count(*) FROM words(?)", [f"tags:{tag}"]).fetchone()
+            expect("photos that SQLite finds", found, expected)
+            return time.perf_counter() - began
+
+        tag_s = change(plain, tagged, "INSERT INTO tag SELECT ?, taken, id, n FROM photo", len(plain))
+        return tag_s, change(tagged, plain, "DELETE FROM tag WHERE path = ?", 0)
+
+
+def words_row(n: int, one: Row) -> tuple[object, ...]:
+    texts = (" . ".join(one[name]) for name in ("tags", "albums", "people", "place"))
+    return (n, one["name"], one["caption"], *texts, one["camera"], one["lens"])
+
+
 def percentiles(times: list[float]) -> Row:
     return {f"p{percent}_ms": quantile_high(times, percent / 100) for percent in (50, 95, 99)}
 
@@ -82,8 +115,7 @@ def load(database: sqlite3.Connection, path: Path) -> int:
         "record": "INSERT INTO record VALUES(?,?)",
         "tag": "INSERT OR IGNORE INTO tag VALUES(?,?,?,?)",
         "place": "INSERT INTO place VALUES(?,?,?,?,?)",
-        "words": "INSERT INTO words(rowid, name, caption, tags, albums, people, place, camera, lens)"
-        " VALUES(?,?,?,?,?,?,?,?,?)",
+        "words": ADD_WORDS,
     }
 
     def flush() -> None:
@@ -103,8 +135,7 @@ def load(database: sqlite3.Connection, path: Path) -> int:
         rows["tag"].extend((path, taken, photo, n) for tag in one["tags"] for path in above(tag))
         if lat is not None:
             rows["place"].append((n, lat, lat, lon, lon))
-        texts = (" . ".join(one[name]) for name in ("tags", "albums", "people", "place"))
-        rows["words"].append((n, one["name"], one["caption"], *texts, one["camera"], one["lens"]))
+        rows["words"].append(words_row(n, one))
         if n % LOADED_TOGETHER == 0:
             flush()
     flush()

@@ -6,11 +6,13 @@ import re
 import signal
 import socket
 import subprocess
+import time
 from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
 from bench.support.results import Json
+from bench.support.timing import sampling, wait_for
 
 LOOPBACK = "127.0.0.1"
 CORES = os.cpu_count() or 1
@@ -58,6 +60,48 @@ def memory_bytes(pid: int, field: str) -> int:
 
 def memory_mb(pid: int, field: str) -> float:
     return memory_bytes(pid, field) / 1e6
+
+
+class MemoryWatch:
+    """The most own memory that some processes have used together, each with its children."""
+
+    def __init__(self, stack: ExitStack, *pids: int) -> None:
+        self.pids = list(pids)
+        self.samples = stack.enter_context(sampling(self.now_mb, 0.1))
+
+    def add(self, pid: int) -> None:
+        self.pids.append(pid)
+
+    def now_mb(self) -> float:
+        return sum(map(memory_of_tree_mb, self.pids))
+
+    def most_mb(self) -> float:
+        return max([*self.samples, self.now_mb()])
+
+
+def memory_of_tree_mb(pid: int) -> float:
+    try:
+        lists = Path(f"/proc/{pid}/task").glob("*/children")
+        children = [int(child) for one in lists for child in one.read_text().split()]
+        return memory_mb(pid, "RssAnon") + sum(map(memory_of_tree_mb, children))
+    except OSError:
+        # The process or one of its threads has ended.
+        return 0
+
+
+def wait_until_idle(pid: int) -> None:
+    """Waits until a process has used hardly any processor time for a second."""
+
+    def ticks() -> int:
+        fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+        return int(fields[11]) + int(fields[12])
+
+    def is_idle() -> bool:
+        before = ticks()
+        time.sleep(1)
+        return ticks() - before <= 5
+
+    wait_for(is_idle, 0)
 
 
 def reset_peak_memory(pid: int) -> None:

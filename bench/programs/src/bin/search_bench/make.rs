@@ -1,5 +1,5 @@
 //! Creates a library with a large ledger but without files, and measures how fast the catalogue and
-//! the index are built from it. Follows the chain in the same way as the library.
+//! the index are built from it. Unlike a library that opens, it builds one after the other.
 
 use std::error::Error;
 use std::fs::{self, File};
@@ -18,7 +18,7 @@ use crate::record::World;
 
 /// Photos per block, as in a fast import.
 const BLOCK_PHOTOS: u64 = 100;
-/// Blocks applied in one transaction, as in `follow`.
+/// Blocks that are read at once.
 const BLOCKS_PER_STEP: usize = 64;
 
 pub(crate) async fn make(
@@ -44,13 +44,12 @@ pub(crate) async fn make(
     let node = Node::open(&library)?;
     let began = Instant::now();
     let catalog = Catalog::open(&library.join("catalog"))?;
-    loop {
-        let next = catalog.height().map_or(0, |height| height + 1);
-        let blocks = node.blocks(next, BLOCKS_PER_STEP)?;
-        if blocks.is_empty() {
-            break;
+    while catalog.height() < Some(node.tip().height) {
+        let mut update = catalog.update()?;
+        while !update.is_full() && update.next_height() <= node.tip().height {
+            update.blocks(&node.blocks(update.next_height(), BLOCKS_PER_STEP)?)?;
         }
-        catalog.apply(&blocks)?;
+        update.commit()?;
     }
     catalog.sync()?;
     let catalogued = began.elapsed();
