@@ -40,7 +40,7 @@ use std::io;
 use std::panic;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 use kinfolio_chain::Block;
 use redb::backends::InMemoryBackend;
@@ -79,6 +79,9 @@ struct Inner {
     edits_unsynced: AtomicU64,
     calls_unsynced: AtomicU64,
     photos_changed: AtomicU64,
+    /// Whether the last transaction has replaced many pages. Readers kept those at its commit, so only a further sync
+    /// lets the next one reuse them.
+    has_old_pages: AtomicBool,
 }
 
 impl Inner {
@@ -234,6 +237,7 @@ impl Catalog {
                 edits_unsynced: AtomicU64::new(0),
                 calls_unsynced: AtomicU64::new(0),
                 photos_changed: AtomicU64::new(0),
+                has_old_pages: AtomicBool::new(false),
             }),
         }
     }

@@ -39,6 +39,9 @@ impl Catalog {
     /// If the file cannot be written.
     pub fn update(&self) -> Result<Update<'_>, CatalogError> {
         self.inner.expect_room()?;
+        if self.inner.has_old_pages.swap(false, Ordering::Relaxed) {
+            self.sync()?;
+        }
         let transaction = self.inner.database.begin_write()?;
         let next = self.inner.next.load(Ordering::Acquire);
         Ok(Update {
@@ -161,6 +164,8 @@ impl Update<'_> {
         if let Ok(files) = catalog.files() {
             let added = files.saturating_sub(self.files);
             let rewritten = (self.changed.len() as u64).saturating_sub(added);
+            let is_large = rewritten > EDITS_UNSYNCED_MAX;
+            catalog.has_old_pages.store(is_large, Ordering::Relaxed);
             compaction::consider(&catalog.path, rewritten, files);
         }
         Ok(Applied {
