@@ -136,7 +136,11 @@ fn system_a_disk_that_fills_up_during_a_rebuild_or_a_large_change_loses_nothing(
     let tag = json!({"query": "", "change": {"add_tags": ["all"]}});
     let answer = client.send("POST", "/api/v1/edits", &tag);
     assert!([200, 507].contains(&answer.status), "{}", answer.json());
-    client.get("/api/v1/ledger").is(200);
+    assert_eq!(client.get("/api/v1/ledger").status, 200);
+    assert_eq!(
+        client.get("/api/v1/timeline").is(200).json()["total"],
+        PHOTOS
+    );
     fs::remove_file(&filling).unwrap();
     eventually("the change is found without a restart", || {
         let found = client.get("/api/v1/search?limit=1&q=tag:all");

@@ -71,7 +71,13 @@ fn change() -> impl Strategy<Value = Box<PhotoChange>> {
 }
 
 fn step() -> impl Strategy<Value = Step> {
-    let photos = || prop_oneof![Just(u32::MAX), any::<u32>(), (0..24).prop_map(|n| 1 << n)];
+    let photos = || {
+        prop_oneof![
+            Just(u32::MAX),
+            any::<u32>(),
+            (0..24).prop_map(|n| 1_u32 << n)
+        ]
+    };
     prop_oneof![
         6 => (photos(), change()).prop_map(|(photos, change)| Step::Change(photos, change)),
         1 => (photos(), change()).prop_map(|(photos, change)| Step::Pending(photos, change)),
