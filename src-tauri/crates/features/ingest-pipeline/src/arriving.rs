@@ -1,5 +1,7 @@
 //! Judges files that arrive by themselves, in a watched folder or from a phone: whether they are photos or videos, and
 //! whether they are complete.
+//!
+//! Before macOS 14, iCloud Drive left placeholders such as `.IMG_1.HEIC.icloud`, which only Finder can download.
 
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom};

@@ -1,5 +1,7 @@
 //! The databases of digiKam, Lightroom, Shotwell and Apple Photos, and what they say about files. They are read from a
 //! copy, so that nothing is written beside them and their programs can stay open.
+//!
+//! The photos of a database are looked for where it says, on the database's own disk, and beside the database.
 
 mod apple;
 mod database;

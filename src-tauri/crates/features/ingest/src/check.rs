@@ -1,4 +1,7 @@
 //! Answers "Can I delete this folder?": compares the files of folders, cards and archives with the library.
+//!
+//! Pictures, videos and archives count wherever they are, also in the trash or the cache of another program. A `.zip`
+//! or `.tgz` is opened unless it is in the library itself, but archives inside it are not.
 
 mod copies;
 

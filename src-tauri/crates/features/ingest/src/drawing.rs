@@ -2,6 +2,16 @@
 //! storing it, so an import stores all files first.
 //!
 //! The catalogue lists the undrawn photos, so nothing is forgotten if an import ends early or its device is lost.
+//!
+//! An import that a person starts ends only when its previews are drawn. Those of a watched folder, or of an import
+//! that was cancelled or interrupted, are drawn in the background. While that device is off, any other one with the
+//! original draws them. A restored device draws only those that are opened, until a person changes something on it.
+//! Uploads get their previews at once. So do imports on a device that keeps only some originals, or below feature level
+//! 3.
+//!
+//! An undrawn photo has an empty thumbhash. A request for its thumbnail waits for the real preview, unless it has
+//! `placeholder=true` and the file contains a small picture of the same shape. That picture can be wrong or show what
+//! was cropped away, so it is never stored. The viewer, links, other devices, recognition and look-alikes never use it.
 
 use std::collections::VecDeque;
 use std::iter;

@@ -1,4 +1,7 @@
 //! Records the further folders in which the file of a photo was found.
+//!
+//! Further folders, and dates from the names of folders, are recorded only from feature level 3 on. For photos that
+//! were imported earlier and for further folders, *Tidy up* proposes those dates.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -3,6 +3,13 @@
 //! A file that has moved is found again. One that has changed is imported, usually as a new version of its photo. One
 //! that is gone is recorded as lost, and its original is downloaded if the household has a copy and no version has
 //! taken its place. A disk that is not connected changes nothing.
+//!
+//! An overwritten file is no loss if a later version has all its parts. If the other program has dropped a part, such
+//! as the video of a motion photo, the earlier version is downloaded, and it is lost if there is no copy. A file in the
+//! system's trash counts as deleted. Another disk at the same path is taken for the same one with changed files.
+//!
+//! A file in place is no copy, so a phone that has the same photo sends it until the household has one. Devices with a
+//! release before 0.3 call such a photo lost until then.
 
 mod moves;
 mod successors;

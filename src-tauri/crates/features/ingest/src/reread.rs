@@ -4,6 +4,14 @@
 //! One device does this for the household: the first by its id of those that are within reach and hold the original.
 //! If it is off, the next one does it. All results are collected in a journal first and then written together, so that
 //! the user can undo them as one action.
+//!
+//! Values from people, sidecars and exports stay, and the history of each photo shows what has changed. Reading again
+//! has these limits:
+//!
+//! - What only a database or an export knows needs another import of it.
+//! - Edited versions, Pixel pairs and scans that were imported before version 0.3 stay separate photos, because people
+//!   may have put them into different albums.
+//! - A date that was misread from an ambiguous name stays, because the file's own time is no longer known.
 
 mod journal;
 

@@ -1,5 +1,9 @@
 //! Finds the photos and JSON files of a Google Takeout that earlier imports have added, so that its archives can be
 //! imported in any order.
+//!
+//! If the archives are imported one by one, an album misses the photos that were already in the library. It also misses
+//! those of other archives if its own archive has some. A photo from the trash of Google Photos is left out only if its
+//! JSON is imported together with it.
 
 use std::sync::OnceLock;
 

@@ -6,6 +6,22 @@
 //! - the photo's file has been moved or renamed: it is gone from its place, or from the folder that is imported.
 //!
 //! An equal picture from anywhere else is another photo. Everything here blocks.
+//!
+//! A file also takes the place of a file in place whose disk is not connected, if it has the same name and folder.
+//! Uploads have no path, so they never become versions. Neither does a file in place that is overwritten before its
+//! picture hash is recorded, unless this device has a copy of the earlier file.
+//!
+//! Some files that are no versions still take over the state of a photo:
+//!
+//! - An equal picture from elsewhere is hidden if that photo is. In a watched folder it also follows that photo into
+//!   the trash, and is left out if that was purged.
+//! - In a watched or followed folder, a file with the name and capture time of a hidden photo is hidden.
+//! - Below feature level 4, a changed file is a new photo that is hidden, archived or trashed if the earlier one is. A
+//!   device with an older release and without a vote shows each version as a photo.
+//!
+//! A picture that another program has compressed again is a new photo, even if the earlier one was trashed or purged. A
+//! picture of one colour must also have the same capture time to be a version, unless it has stayed at its path and is
+//! not in a `DCIM` folder.
 
 use std::collections::HashSet;
 use std::path::Path;

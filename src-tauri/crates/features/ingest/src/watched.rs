@@ -1,5 +1,9 @@
 //! Watched folders: this device imports the photos and videos that appear in them. The list is this device's own,
 //! because paths mean nothing on others.
+//!
+//! A folder that is not followed in place has its new files copied, but files that are in place already stay there. The
+//! status names the first 1,000 files that are left out or unreadable, and a hidden folder or a trash counts as one.
+//! The API shows these paths only with the scope `admin`.
 
 mod left_out;
 mod scanner;

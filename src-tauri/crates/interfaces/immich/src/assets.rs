@@ -1,4 +1,7 @@
 //! Uploads, and what a client may know about them.
+//!
+//! `visibility=archive` archives an upload, and `locked` hides it. The ids of assets come from the SHA-1 of their
+//! files. The check for known files does not find an older photo until its SHA-1 has been recorded in the background.
 
 use axum::Json;
 use axum::body::Body;

@@ -1,4 +1,6 @@
 //! Albums and tags, for clients that sort their uploads. A phone's token sees only the albums that it has asked for.
+//!
+//! Album sync for such a token works only once all voting devices are updated.
 
 use axum::Json;
 use axum::extract::{Path, Query, State};

@@ -3,6 +3,13 @@
 //!
 //! [`router`] answers Immich's mobile app and command lines. Each token is a user who sees only its own uploads.
 //! [`moving_in`] is a client that copies a library from an Immich server.
+//!
+//! The sync stream follows the description of version 3, and most other calls that of 1.137. Albums and the order of
+//! confirmations follow the protocol notes of <https://github.com/gumnut-ai/immich-adapter>. The system tests replay
+//! the app's calls with only its cookies.
+//!
+//! Signing in sets the cookie `immich_access_token`. It works at every device under the same host name, and only for
+//! these routes. Routes that Kinfolio lacks answer 404, because a 401 would sign the app out.
 
 mod account;
 mod assets;

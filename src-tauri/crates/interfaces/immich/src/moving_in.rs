@@ -1,5 +1,9 @@
 //! Copies the photos of one user from an Immich server, with albums, people, tags, favourites and descriptions. It only
 //! reads there. In Kinfolio, people cannot stack photos, so the photos of a stack get a tag below `Stacks`.
+//!
+//! If the key has `asset.statistics`, the import fails when fewer photos were listed than the server counts. That can
+//! happen if more than 1,000 have the same capture time, or if an old server does not list its archive. A download that
+//! differs from its checksum in Immich is rejected.
 
 use std::collections::{HashMap, HashSet};
 use std::io;

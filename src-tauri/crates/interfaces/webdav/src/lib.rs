@@ -1,5 +1,13 @@
 //! WebDAV at `/dav/`: an inbox for each token that may upload, and the library's folders for those that may read. The
 //! password is the token, with any user name.
+//!
+//! Empty files and temporary names in an inbox are not imported. A photo is imported when it gets its final name, and a
+//! damaged file with the name of a photo is imported too. Replacing a file deletes no photo, but if the new file is a
+//! longer form of the old one, the unfinished photo goes to the trash. Parts of a file (`Content-Range`) are refused.
+//!
+//! `X-OC-Mtime` sets the time of a file. So does `Win32LastModifiedTime`, which Windows Explorer sends after the bytes.
+//! A photo without a better date then gets that time as a change in its history. A time before 1995 is not used as a
+//! date.
 
 mod entry;
 mod file;

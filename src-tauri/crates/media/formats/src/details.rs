@@ -10,6 +10,9 @@
 //!
 //! All values are limited, because files can contain anything. This module does not depend on the catalogue or on how
 //! the details are used.
+//!
+//! A title without a caption becomes the caption, because devices and scripts from before version 0.3 find it only
+//! there.
 
 mod album_place;
 mod library_entry;

@@ -3,6 +3,9 @@
 //!
 //! The ledger keeps these hashes, so the rules for a format must never change. They use BLAKE3, because a second
 //! SHA-256 would slow imports down by a tenth on processors without instructions for it.
+//!
+//! CR3, RAF, GIF, HEIF with the compact `mini` header, and videos that are cut off have no such hash. If one of them
+//! changes, it is a new photo. Changes of its sidecar are still followed.
 
 mod heif;
 mod jpeg;

@@ -1,5 +1,8 @@
 //! Reads the database of Apple Photos from macOS 10.15 on. The names of some tables and columns change with each
 //! version, so they are searched for.
+//!
+//! A library is also recognised inside an imported folder. An original that the database does not list is imported
+//! without details, and an invalid date in the database is ignored.
 
 use std::collections::{HashMap, HashSet};
 use std::path::Path;

@@ -1,5 +1,11 @@
 //! Accounts for every file of a source: in folders, in archives, and in the databases of other programs. Imports and
 //! checks both start from this.
+//!
+//! A folder that cannot be read, a folder of snapshots and a link that is not followed each count as one file. Sidecars
+//! and the databases of other programs are read without asking, even if that downloads them from a cloud.
+//!
+//! Memory grows with the number of folders, and with the number of files in one folder, database or set of archives,
+//! because their names are compared to find sidecars.
 
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::path::{Path, PathBuf};

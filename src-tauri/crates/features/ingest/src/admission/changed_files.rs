@@ -1,4 +1,8 @@
 //! Decides what it means for a photo that another program has written into its file or its sidecar.
+//!
+//! The same change on two PCs counts once. If their files differ, each is a version with an entry in the history. A
+//! change by the id of an earlier version applies to the photo. Undoing a value that a person has set does not bring
+//! back a value that the file got in between.
 
 use kinfolio_catalog::{
     Contents, FeatureLevel, FileChange, FileHash, FileValues, LibraryEdit, Metadata, PhotoAdded,

@@ -1,4 +1,6 @@
 //! Reads captions and other texts in EXIF, including Windows' own fields.
+//!
+//! `UserComment` is not read as a caption, because cameras and apps fill it with their own data.
 
 use exif::{Context, In, Tag, Value};
 

@@ -2,6 +2,9 @@
 //!
 //! These files are only ever read. One is trusted from the moment that it was hashed until the system reports any
 //! change of it. The ledger knows which originals are in place, but their paths stay on this device.
+//!
+//! A change means another length or another time. Windows does not report a change that keeps both. Such a change is
+//! noticed when the whole file is read, and by the scrub.
 
 mod journal;
 mod search;
