@@ -27,13 +27,16 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The packages run on systems whose C library is at least as new as these ones'.
         include:
-          - { name: linux, runner: ubuntu-22.04, page_bits: 12 }
-          - { name: linux-arm, runner: ubuntu-22.04-arm, page_bits: 16 }
+          - { name: linux, runner: ubuntu-24.04, page_bits: 12 }
+          - { name: linux-arm, runner: ubuntu-24.04-arm, page_bits: 16 }
     runs-on: ${{ matrix.runner }}
+    container:
+      # The packages run on systems whose C library is at least as new as that of Debian 12.
+      image: rust:1.95-bookworm
+      # buildah mounts file systems for the image of the server.
+      options: --privileged
     env:
-      CARGO_TARGET_DIR: ${{ github.workspace }}/target
       # jemalloc refuses pages that are larger than it was built for.
       JEMALLOC_SYS_WITH_LG_PAGE: ${{ matrix.page_bits }}
     steps:
@@ -41,9 +44,9 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 22
-      - uses: actions/setup-python@v5
-        with:
-          python-version: "3.11"
+      # In a container, `github.workspace` is the path on the host.
+      - run: echo "CARGO_TARGET_DIR=$PWD/target" >>"$GITHUB_ENV"
+      - run: git config --global --add safe.directory "$PWD"
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
       - name: Check that the tag names this version
         if: github.ref_type == 'tag'
@@ -53,7 +56,7 @@ jobs:
           DOWNLOAD: "1"
           # The AppImage tools then need no FUSE.
           APPIMAGE_EXTRACT_AND_RUN: "1"
-      - run: sudo apt-get install -qy xvfb dbus libimage-exiftool-perl
+      - run: apt-get install -qy xvfb xauth dbus libimage-exiftool-perl
       - run: xvfb-run dbus-run-session scripts/start-window target/release
       - run: cargo install --locked --debug cargo-nextest
       - run: scripts/portable-tests
@@ -109,15 +112,16 @@ jobs:
       - name: Build and sign the installer, install it and start the window
         if: runner.os == 'Windows'
         env:
-          CERTIFICATE: ${{ secrets.WINDOWS_CERTIFICATE }}
-          PASSWORD: ${{ secrets.WINDOWS_CERTIFICATE_PASSWORD }}
+          # Keys for signing stay in hardware or at a service, and each of these has its own command.
+          SIGN_COMMAND: ${{ secrets.WINDOWS_SIGN_COMMAND }}
         run: |
           sign() {
-            [ -n "$CERTIFICATE" ] || return 0
-            base64 -d <<<"$CERTIFICATE" >"$RUNNER_TEMP/key.pfx"
-            tools=('/c/Program Files (x86)/Windows Kits/10/bin'/10.*/x64/signtool.exe)
-            "${tools[-1]}" sign -f "$RUNNER_TEMP/key.pfx" -p "$PASSWORD" -fd sha256 -td sha256 \
-              -tr http://timestamp.digicert.com "$@"
+            [ -n "$SIGN_COMMAND" ] || return 0
+            for file in "$@"; do
+              bash -euo pipefail -c "$SIGN_COMMAND" sign "$(cygpath -aw "$file")"
+              SIGNED=$(cygpath -aw "$file") pwsh -NoProfile -Command \
+                "exit [int]((Get-AuthenticodeSignature -LiteralPath \$env:SIGNED).Status -ne 'Valid')"
+            done
           }
           sign target/release/kinfolio{,-desktop}.exe
           # A new Windows lacks the C++ runtime, which the programs and ONNX Runtime need.
