@@ -1,4 +1,12 @@
 //! The numbered entries that list the branches in a bucket.
+//!
+//! The first branch begins with block 0. Every other one shares the blocks up to the height `fork` with an earlier
+//! branch, and its segment 0 begins with the block after that. An epoch begins when a restored device, or one that has
+//! lost its majority, continues alone. Its entries are in `epochs/`, and its segments in `ledger/<epoch>/`. A fork has
+//! its entry in `forks/`, and its segments in `ledger/<block>/`.
+//!
+//! The proof that confirms an epoch is the HMAC-SHA256 of the text in `epoch`, with the key `proofs` of the device's
+//! newest secret (`backup-store/encryption.rs`).
 
 use kinfolio_backup_store::{Bucket, BucketError, LedgerFile};
 use kinfolio_core::error::Result;

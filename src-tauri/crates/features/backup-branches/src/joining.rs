@@ -1,5 +1,5 @@
-//! Adopts the photos and edits of other branches into a ledger, each once. `docs/ledger.md` has the rules. A restore
-//! and a running device both read with [`Others`], and decide with an [`Adopter`].
+//! Adopts the photos and edits of other branches into a ledger, each once. `docs/internals/ledger.md` has the rules. A
+//! restore and a running device both read with [`Others`], and decide with an [`Adopter`].
 
 mod adopting;
 pub mod held;

@@ -2,6 +2,14 @@
 //! tells a device which ones it needs. No name is used twice, so writers need no conditional writes and no locks.
 //!
 //! In an encrypted bucket the folder has a hidden name, and the names in it are encrypted.
+//!
+//! A bundle has consecutive batches of one author, in the terms of `segment.rs`: `KFBUNDLE`, version 1 (4), the
+//! device's public key (32), a list of at most one edit that it follows (author and number, 40), a list of batches, and
+//! a CRC-32C of all that (4). It is deleted once its edits are in the ledger.
+//!
+//! The label has the author, the number of the first edit (8) and the number after the last one (8). In an encrypted
+//! bucket, the label with its random bytes and the content are each encrypted like an object with the real name
+//! `pending`.
 
 use bytes::Bytes;
 use futures_util::TryStreamExt;

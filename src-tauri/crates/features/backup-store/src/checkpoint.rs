@@ -4,6 +4,9 @@
 //! Each has a small manifest, `checkpoints/<number>`, which is created once and never deleted, so that
 //! the last one can be found without a list. Its content, `catalogues/<height>-<sha256>`, is
 //! written before the manifest, and deleted when there are newer checkpoints.
+//!
+//! The manifest is JSON (`backup/checkpoint_manifest.rs`). The content begins with `kinfolio catalogue`, and its rows
+//! differ between versions (`catalog/checkpoint.rs`). It follows from the ledger, so it only shortens a restore.
 
 use std::io;
 

@@ -16,6 +16,24 @@
 //!
 //! When the key is replaced, names stay those of the first key. The newest key encrypts, and each
 //! object is decrypted with the key that its header identifies.
+//!
+//! `docs/reference/backup.md` has the layout of a nonce and derives the keys `contents`, `tell` and `names`. Two more
+//! keys of 64 bytes are derived in the same way. `nonces` always comes from the first secret. For originals and
+//! catalogues, the nonce in the header is the start of the HMAC-SHA256 of the real name with that key. For other
+//! objects it is random. `proofs` confirms a branch (`backup-branches/entries.rs`). A spare copy is an object like any
+//! other, whose real name begins with `spare/`.
+//!
+//! The text of a recovery key has up to 1,023 characters. Case and white space have no meaning in it. To test a program
+//! of your own, use this key with one secret. The last line is where it stores `kinfolio-backup`.
+//!
+//! ```text
+//! key       kinfolio-key1qqqqwrs4rs3j5vfc8ary64zmvf5hqam7skxf8x4p4zhmd0wye0fdj7regk8
+//! secret    00070e151c232a31383f464d545b626970777e858c939aa1a8afb6bdc4cbd2d9
+//! root      7ab8229bbde55c594f34fab2fce8d7e55a0e09e5d103979a29a36cc6c9045760
+//! contents  32b4afe39d6e20a61249e8c2f97f2dd9de728de9248e16bcf070bebae6b91b2e
+//! key id    309ea1ebd88c06e0
+//! marker    sealed/4d/b0/4db00aaa03f157067bf69dd63194be207ae52ce7204da193abb0336f03c24710
+//! ```
 
 use aead_stream::{NewStream, StreamBE32, StreamPrimitive, aead::Payload};
 use bytes::{Bytes, BytesMut};

@@ -3,6 +3,9 @@
 //! On Windows, all files have the folder's rights.
 //!
 //! Rights that cannot be set do not stop a backup: exFAT has none, and only its owner can change those of a file.
+//!
+//! An account that is not in the folder's group keeps its own group. A share that makes the folder and all new files
+//! writable for everybody stays open.
 
 use std::ops::Range;
 use std::path::{Path as Folder, PathBuf};
@@ -25,7 +28,7 @@ use tokio::task::spawn_blocking;
 /// Bytes that are read at once.
 const PIECE_BYTES: u64 = 512 << 10;
 
-/// The folders that versions before bbfd3aa left open. The first write closes them.
+/// The folders that versions before 0.3 left open. The first write closes them.
 const RELEASED: [&str; 7] = [
     "catalogues",
     "checkpoints",

@@ -1,4 +1,6 @@
 //! Converts between a folder's path and its `file:` URL, which is the same text on every system.
+//!
+//! `E:\Backup` becomes `file:///E:/Backup`, and `\\nas\photos` becomes `file:///UNC/nas/photos`.
 
 use std::path::PathBuf;
 

@@ -1,4 +1,35 @@
 //! The names under which originals and the ledger are stored, and the length of an original's chunks.
+//!
+//! These are the real names of all files in a backup, each with the module that describes it. An encrypted backup hides
+//! them (`encryption.rs`). Hashes and ids are in lower-case hexadecimal. `<number>` and `<height>` are decimal with 20
+//! digits, and numbers count from 0 without gaps.
+//!
+//! - `README.txt` and `rescue-originals.py` are for people without Kinfolio. They are never encrypted or hidden.
+//! - `encrypted` exists only in an encrypted backup, and holds that word, encrypted. Its name is not hidden
+//!   (`lock.rs`).
+//! - `kinfolio-backup` is the marker of a folder (`mark.rs`).
+//! - `originals/aa/bb/<id>` is an original, byte for byte. `<id>` is its SHA-256, and `aa` and `bb` are the first two
+//!   pairs of digits. If the photo was purged and added again, `-<generation>` follows: the height of the block that
+//!   purged it, in decimal without leading zeros (`original.rs`).
+//! - `sums/aa/bb/<id>` has the hashes of the parts of an unencrypted original above 16 MiB (`sums.rs`).
+//! - `previews/aa/bb/<id>` belongs to a photo that was stored while it was pending. It has the length of the small
+//!   preview (4 bytes, little-endian), the small preview and the large one. Both are JPEG files.
+//! - `ledger/<number>` is a segment of the ledger's first branch. `ledger/<epoch>/<number>` and
+//!   `ledger/<block>/<number>` are segments of other branches (`segment.rs`).
+//! - `epochs/<number>` and `forks/<number>` are entries about such branches (`backup-branches/entries.rs`).
+//! - `spare/<name>` is a second copy of the segment or entry `<name>` (`spare.rs`).
+//! - `pending/<label>` is a bundle of edits that are not decided yet (`bundle.rs`).
+//! - `checkpoints/<number>` and `catalogues/<height>-<sha256>` are a checkpoint (`checkpoint.rs`).
+//! - `voter/<id>/key` and `voter/<id>/<epoch>/<height>` are the public key (32 bytes) and the votes of a backup that
+//!   votes (`register.rs`).
+//! - `replaced-keys/<key id>` is the notice about a replaced key (`replaced_keys.rs`).
+//! - `unconditional` is a line of text that marks a store without conditional writes (`unconditional.rs`).
+//! - `probe/<random>` and `probe/deletion` hold a word that tests the store, and are deleted again (`probe.rs`).
+//! - `.kinfolio-chosen` and `kinfolio-lock` are empty files in a folder, and are never hidden. The first stands in for
+//!   the marker until the first write. Writers lock the second on a disk without hard links (`folder.rs`).
+//!
+//! A file whose name ends with `#` and a number is an unfinished write. Versions up to 0.3 neither write nor read
+//! `README.txt`, the script, `spare/`, `forks/` and `ledger/<block>/`.
 
 use std::fmt;
 

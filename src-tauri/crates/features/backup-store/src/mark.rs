@@ -3,6 +3,10 @@
 //!
 //! A removed disk leaves an empty folder, and another disk may be mounted there. So both files are
 //! checked before each write, and after each write that counts. Clouds do not need this.
+//!
+//! The marker is JSON with `about`, `household` (its id), `disk` (4 random bytes), `made_ms` (Unix time) and `first`,
+//! which is false for a disk that was added. A file that is being written at the moment at which a disk is unmounted
+//! can be left below the mount point. It does not count as stored.
 
 use std::sync::Arc;
 

@@ -3,6 +3,10 @@
 //!
 //! They are stored under the bucket's id as a voter, `voter/<id>/`, together with the key that the
 //! id is derived from. If that key is missing, the bucket is another voter, or none.
+//!
+//! A vote has, in the terms of `segment.rs`: `kinfolio`, version 1 (1), the ids of household and epoch (32 each), the
+//! epoch's number (4), the voter's id (16), the height (8), and the promised ballot. If a block was accepted, its
+//! ballot and the block as a blob follow. A CRC-32C of all that ends it. A ballot is a round (8) and an author.
 
 use bytes::Bytes;
 use object_store::path::Path;

@@ -1,5 +1,11 @@
 //! Notices about replaced keys. They keep a device that was away from writing with an old key, and
 //! bring it the new one. Each is created once, and nothing that was stored before is changed.
+//!
+//! `replaced-keys/<key id>` says that the secret with this id is no longer the newest. Its name is hidden in an
+//! encrypted bucket, but its content has no header and no chunks. It is the ledger's record of the replacement
+//! (`chain/recovery/replacement.rs`): the public halves of the old key, the new key and the author's key (32 bytes
+//! each), and a list. Each item has a device's id (16 bytes) and a blob with the new recovery key, encrypted for that
+//! device. A restore does not need the content.
 
 use bytes::Bytes;
 use object_store::path::Path;

@@ -6,6 +6,27 @@
 //! with its name. The objects in `epochs/` list the epochs and are numbered in the same way.
 //!
 //! In a store without conditional writes, one number can have several objects: see `unconditional`.
+//!
+//! In the binary files of the ledger, numbers are little-endian. A *blob* is a length (4 bytes) and that many bytes. A
+//! *list* is a count (4 bytes) and that many items. An *author* is a device's id (16 bytes), and the counter and nonce
+//! of its incarnation (8 bytes each). Sizes in bytes are in brackets.
+//!
+//! - A segment has `kinfolio`, version 1 (1), the household's id (32), the heights of the first and the last block (8
+//!   each), each block as a blob, and a CRC-32C of all that (4).
+//! - A block has a header and a list of batches.
+//! - A header has version 1 (1), the height (8), the hash of the block before (32), the hashes of the members and of
+//!   the next members (32 each), the Merkle roots of the earlier blocks and of the edits (32 each), the number of edits
+//!   (4), 0 or 1 (1) and after a 1 the hash of the state (32), the Unix time in milliseconds (8), and the proposer and
+//!   the next one (an author each).
+//! - A batch has its author, the number of its epoch (4), the number of its first edit (8), the height that the author
+//!   had seen (8), an Ed25519 signature (64), and a list of edits.
+//! - An edit has a kind (1) and a blob. The kinds are 1 for the founding, 2 for an edit of the library, 3 for a change
+//!   of the members, 4 for a task and 5 for the start of an epoch.
+//!
+//! An edit of the library is a `LibraryEdit` of `proto/kinfolio/v1/library.proto`, unless it begins with a zero byte:
+//! then it is a note (`chain/note.rs`). `PhotoAdded` has an original's hash, file name and folder. A block's hash is
+//! the SHA-256 of `kinfolio block v1`, a zero byte and its header. `scripts/check-ledger.py` shows how all other hashes
+//! and the signatures are computed.
 
 use bytes::Bytes;
 

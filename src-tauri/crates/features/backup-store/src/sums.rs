@@ -4,6 +4,8 @@
 //! They are computed from bytes whose hash was right, and detect damage. They do not protect
 //! against someone who can write to the bucket, because they could forge both. Whole originals are
 //! always checked against their own id, which cannot be forged.
+//!
+//! The last hash covers `kinfolio sums v1`, a zero byte, the original's hash and the sums.
 
 use bytes::Bytes;
 use ring::digest::{Context, SHA256};

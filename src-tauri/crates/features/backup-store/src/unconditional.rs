@@ -7,6 +7,9 @@
 //!
 //! A marker tells readers that they have to list. It is written first and never deleted, so the
 //! bucket stays readable if it is copied, or if its store gains conditional writes.
+//!
+//! This needs a store that lists an object as soon as it is written. In an encrypted bucket, `.own/<random>` follows
+//! the hidden name, and the associated data is `<name>`.
 
 use bytes::Bytes;
 use futures_util::TryStreamExt;

@@ -2,10 +2,19 @@
 //! there. It may also be an empty mount point or another household's backup.
 //!
 //! Each backup has a marker file with an id. In the ledger, the first backup at an address has just
-//! the address as its name, as versions before bbfd3aa expect. Each further one has the address, `#` and
+//! the address as its name, as versions before 0.3 expect. Each further one has the address, `#` and
 //! its id. So the household knows what each disk holds. The user adds a disk explicitly. A disk
 //! that already holds this household's ledger is added automatically. A disk that replaces the first one gets its
 //! name, because only that name lets a device drop an original.
+//!
+//! Disks with one name share one record, which is corrected whenever one of them is connected. That happens with a copy
+//! that a file manager has made, with a replaced first disk that stays in use, and with two disks that two PCs set up
+//! at the same path without meeting. One of several disks that loses its marker may get another name, and
+//! `--replace-disk` then takes the old name off the list.
+//!
+//! A disk counts as connected if it is mounted where the backup's disk was, and is not the library's own. An empty
+//! mount point belongs to the disk above it, so `--replace-disk` refuses it. `--add-disk` starts a backup in any folder
+//! that exists.
 
 use std::collections::{BTreeMap, BTreeSet};
 

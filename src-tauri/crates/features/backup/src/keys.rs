@@ -1,5 +1,22 @@
 //! The keys with which this device opens backups. They follow the ledger. A device that has missed a
 //! replacement of the recovery key finds the new key in the backup, and can then read the ledger there.
+//!
+//! A replacement has these limits:
+//!
+//! - A device that knows nothing of it writes with the old key to a disk that has not been told either. One that keeps
+//!   running out of reach can store changes with the old key until it next reads the backup, about a minute later.
+//! - The notice in the backup brings only the recovery key. The household's other new secrets reach a device when it
+//!   meets another one.
+//! - A device takes a key from the backup only if its own ledger lists the author as a member. Otherwise its backup
+//!   stops until it meets another device.
+//! - Names in the backup still come from the first key. With that key and access to the backup, somebody can test
+//!   whether a file that they already have is there.
+//! - If two devices replace the key in separate branches, the one that later follows the other keeps both keys and asks
+//!   for another replacement. Until then, only the key that this device shows opens what both have written.
+//!
+//! The old key decrypts only the earlier files of a backup that was written to since, and a restore refuses it. It
+//! decrypts nothing in a backup that was begun later. Nothing is encrypted with the new key before a person confirms
+//! it, or changes something on a PC that was restored with it.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

@@ -3,6 +3,14 @@
 //! A cloud counts every request. So the pauses are short only while someone uses the app or changes arrive, and then
 //! they grow. All requests of an idle device come out of one budget, whichever worker sends them. If they exceed it,
 //! all pauses are stretched until it is kept again.
+//!
+//! Uploads and downloads never wait for the budget. In a simulated day with an encrypted backup without conditional
+//! writes, one PC made 118 reads and 192 listings. With a second PC that was off, it made 328 reads and 1,058 listings.
+//! An hour in use takes up to about 400 requests.
+//!
+//! Work that a cloud refuses is tried again after a quarter of the time for which it has failed, and at least once an
+//! hour. A person who looks at photos or enters new credentials has it tried at once. These attempts add nothing to the
+//! ledger.
 
 use std::time::Duration;
 

@@ -2,6 +2,9 @@
 //! bucket.
 //!
 //! The bytes are hashed as they arrive, and stored only if the hash matches the original's id.
+//!
+//! A download that was interrupted continues where it stopped. If the result has the wrong hash, it starts again. A
+//! file above 32 MiB that someone opens starts from its beginning.
 
 use std::io;
 

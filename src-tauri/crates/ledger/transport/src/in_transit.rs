@@ -24,7 +24,7 @@ const ANSWER_MAX: Duration = Duration::from_secs(60);
 #[derive(Debug, Default)]
 pub(crate) struct InTransit {
     sent: u64,
-    /// Versions before bbfd3aa confirm nothing.
+    /// Versions before 0.3 confirm nothing.
     pub(crate) peer_confirms: bool,
     /// Each with its number, and the time when it was queued.
     unconfirmed: VecDeque<(u64, Instant, Bytes)>,

@@ -197,7 +197,7 @@ impl Link {
         (link, sender, outbound)
     }
 
-    /// Whether the link is up, and its peer is not a version before bbfd3aa, which ignores the request.
+    /// Whether the link is up, and its peer is not a version before 0.3, which ignores the request.
     pub(crate) fn may_dial_back(&self) -> bool {
         !self.closed.is_cancelled() && self.in_transit.lock().peer_confirms
     }

@@ -1,4 +1,8 @@
 //! Which devices and backups hold each original, and whether that makes it safe.
+//!
+//! From feature level 3 on, each device records whether the backup's folder is on its own disk. Until a PC has done
+//! that, the folder may be one that it shares. So the others count a photo that is only there and on that PC as having
+//! one copy, and that stays so if the PC never sees the folder.
 
 pub mod copy_counts;
 pub mod download_progress;

@@ -1,4 +1,7 @@
 //! Settings for S3: the `AWS_*` variables, and the profiles of the AWS CLI.
+//!
+//! A profile gives the key, the region and the endpoint, from `~/.aws/credentials` and `~/.aws/config`. The profile
+//! `default` is used if the variables have no key and `AWS_PROFILE` is not set.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;

@@ -1,5 +1,7 @@
 //! Finds the backup's folder on this device. Copies in it are recorded under the path that it has here, so a PC with
 //! another path checks each original once itself.
+//!
+//! The device changes back to the household's path as soon as that exists.
 
 use kinfolio_backup_branches::as_bucket_error;
 use kinfolio_backup_store::{Bucket, BucketError};

@@ -3,6 +3,9 @@
 //! Programs keep naming the *data folder*: the usual one, or the one after `--data`. If the library is elsewhere, a
 //! file in that folder says where. Writing that file is the one step that moves the library: before it the old folder
 //! is complete, and after it the new one.
+//!
+//! The device keeps its vote. After a crash just behind that step, a person can delete what is left in the old folder,
+//! except `moved-to`. While the new disk is not connected, the app and the commands say so and create nothing.
 
 mod copying;
 

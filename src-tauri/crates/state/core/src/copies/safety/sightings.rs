@@ -1,5 +1,7 @@
 //! When the devices and backups that have copies were last seen. After [`UNSEEN_DAYS_MAX`] days their copies make no
 //! photo safe, because a disk in a drawer can be erased or dead without anyone knowing.
+//!
+//! A PC that has the backup disk tells the others about it at least once a month, by verifying one original there.
 
 use std::collections::BTreeMap;
 

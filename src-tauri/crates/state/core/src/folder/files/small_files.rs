@@ -1,8 +1,10 @@
-//! What the loss or damage of each small file of a library means. `docs/library-folder.md` has the same table, with the
-//! files that only save work.
+//! What the loss or damage of each small file of a library means. `docs/reference/household.md` has the same table,
+//! with the files that only save work.
 //!
 //! The folder `spare` has an entry for each of these files that has existed. So a file that has vanished is told from
 //! one that was never written, as in a new, restored or older library.
+//!
+//! The loss of a file together with its entry in `spare` goes unnoticed.
 
 use std::collections::BTreeSet;
 use std::fs::{self, File};
