@@ -1,5 +1,8 @@
 //! Albums as people arrange them: their photos in order, and their settings. [`labels`](crate::labels) creates, renames
 //! and removes albums.
+//!
+//! An open album shows its cover, its period and a small map, and can be played as a slideshow. *Add photos* offers the
+//! photos that are not in it yet, optionally only those from the same days.
 
 mod overview;
 mod waiting;

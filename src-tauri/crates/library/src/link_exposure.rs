@@ -1,6 +1,9 @@
 //! Which further photos a change would show to the visitors of links, so that people can be asked before it is made.
 //! Nothing is changed here. Each kind of edit says how it would leave the records, and [`of_files`] looks for those
 //! in the shared albums.
+//!
+//! Adding to an album, restoring and unhiding count, and so does another file of the same photo: if only the edited
+//! version goes to the trash, its original takes its place. The warning of `import --album` names no number of photos.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 

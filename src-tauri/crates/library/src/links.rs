@@ -1,6 +1,9 @@
 //! Links with which visitors see one album. They belong to the household, so every device accepts them.
 //!
 //! The ledger has only the hashes of a link's secret and password. A [`Visit`] is the only way from a secret to photos.
+//!
+//! A link that was made after a rename stays with the new name if the rename is undone, and then shows nothing. An
+//! error of the library reaches visitors only as its status, with the code `unavailable`.
 
 mod error;
 mod visit;

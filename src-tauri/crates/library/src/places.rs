@@ -1,4 +1,7 @@
 //! The household's own places, and the smart albums that a change of place names concerns.
+//!
+//! A place called "Paris" is found together with the city, and `paris france` finds only the city. A change of a place
+//! sends the event `photos` without ids, and `/changes` does not list the photos there.
 
 use kinfolio_catalog::own_place::OWN_PLACES_MAX;
 use kinfolio_catalog::{FeatureLevel, LibraryEdit, OwnPlace, PlaceChange};

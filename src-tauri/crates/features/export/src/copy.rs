@@ -1,5 +1,8 @@
 //! The one way out of a library. Folders, ZIP files and responses only carry what is made here, by the row of a
 //! [`Purpose`].
+//!
+//! A video that is rewritten loses its GPS tracks, subtitles, chapters and XMP. Without `clean_videos`, a video that is
+//! sent with its place leaves as its original, unless it names people or somebody has changed its position.
 
 use std::fs;
 use std::path::Path;

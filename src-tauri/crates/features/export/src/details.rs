@@ -2,6 +2,14 @@
 //!
 //! The sidecar that was imported with the photo is the start, so that it keeps everything that
 //! Kinfolio does not know.
+//!
+//! Titles, colour labels, develop settings and face regions stay, and only what has changed since is replaced. A
+//! damaged sidecar is exported as it came, with the ending `.damaged`. Each face that somebody has named gets a region,
+//! and people are also tags below `People`, where digiKam reads them. Tags, people, ratings and places that people have
+//! removed are noted, so that they do not return from the original when the export is imported.
+//!
+//! Details are embedded in files of up to 256 MB, whose pixels stay the same. When EXIF and IPTC are corrected, a
+//! changed position removes the names of places. A file in which that is not possible is listed.
 
 use std::collections::BTreeMap;
 use std::fs::File;

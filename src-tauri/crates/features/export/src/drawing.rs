@@ -1,4 +1,11 @@
 //! Draws JPEG copies of photos from their originals.
+//!
+//! A photo that needs more than 768 MiB to decode is listed as failed, and is not reduced. A raw file whose JPEG is
+//! smaller than its sensor gets a warning, and so does an animation, of which only the first frame is drawn.
+//!
+//! EXIF cannot say that only a year or month is known, so such a date is only in XMP. An undated photo gets no date.
+//! Named faces follow a crop or rotation. Other regions and develop settings are left out, because they describe the
+//! pixels of the original.
 
 use bytes::Bytes;
 use kinfolio_catalog::{Adjustments, Kind, PhotoFile};

@@ -3,6 +3,9 @@
 //! Each photo is one record, although its texts can have several lines. Spreadsheets run texts that
 //! start like a formula, so these get an apostrophe in front, as OWASP recommends. Numbers stay
 //! numbers.
+//!
+//! On a terminal, the command shows control characters other than line breaks as U+FFFD. The export dialog chooses the
+//! decimal comma by itself.
 
 use std::collections::{BTreeMap, HashSet, VecDeque};
 use std::path::Path;

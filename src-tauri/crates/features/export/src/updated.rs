@@ -1,6 +1,16 @@
 //! Folders that this device keeps up to date: all originals with sidecars, readable without Kinfolio. Hidden and
 //! trashed photos are not in them, nor the files that may contain a hidden one.
 //! The list is this device's own, because paths mean nothing on others.
+//!
+//! These rules hold for the files in a folder:
+//!
+//! - Undated photos go by the times of their files.
+//! - A file that somebody has changed stays for good. If its size differs, the original is written again.
+//! - A file that somebody has deleted is written again when its photo changes, or after the next start.
+//! - If another file has the name, it stays, and the photo gets a number.
+//! - A second device does not touch the files of the first. It reports each sidecar that lacks a change.
+//! - If the folder's list of files is gone, the folder is reported as missing. Choosing it again treats the list as
+//!   damaged, so the files are hashed once, and those of an earlier export are taken over too.
 
 mod letter_case;
 mod own_files;

@@ -1,6 +1,10 @@
 //! Streams copies as one ZIP file. Photos do not shrink, so they are stored as they are.
 //!
 //! A response cannot report an error once it has begun. So the last file in the ZIP lists what is missing.
+//!
+//! The reasons in the list are in English. If a token or link is revoked meanwhile, the remaining files are listed
+//! instead of sent. A file above 16 MiB can then end early, as it can when its PC is switched off, and is listed as
+//! incomplete. Photos that are hidden meanwhile are left out without a trace.
 
 use std::io::{self, Write};
 use std::mem;

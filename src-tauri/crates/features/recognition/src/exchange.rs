@@ -5,6 +5,8 @@
 //! believes to have models. A device works only while all in its plan have the same, and changes its plan only after
 //! it has stored what it did under the last one. So no photo is analysed twice, unless a device stays away with
 //! findings that nobody has copied.
+//!
+//! Two devices that cannot reach each other may analyse the same photo. The earlier result then counts on both.
 
 use std::collections::BTreeMap;
 use std::path::Path;

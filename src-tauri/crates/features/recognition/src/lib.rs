@@ -1,4 +1,4 @@
-//! Recognises faces, things and text, once per household. `docs/recognition.md` explains it.
+//! Recognises faces, things and text, once per household. `docs/reference/organising.md` explains it.
 //!
 //! Findings stay out of the ledger: each device stores them, and copies those of the others. What people decide about
 //! faces is in the ledger. The groups of faces are computed from both.

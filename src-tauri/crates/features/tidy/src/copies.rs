@@ -2,6 +2,8 @@
 //!
 //! At the same size, only equal picture data is a copy. A smaller file must match its original scaled down, and its
 //! name, or the camera's time to the millisecond, must say that it was made from that.
+//!
+//! A copy from a messenger has lost its name and time, so it is found as clutter and as a look-alike, and not here.
 
 use std::cmp::Reverse;
 

@@ -1,4 +1,7 @@
 //! The tree of imported folders, and the albums that their names suggest.
+//!
+//! Names such as `DCIM`, `100APPLE`, `New folder (2)`, `Backup`, `AirDrop` and `box 3` suggest no album, and neither do
+//! bare dates and the names of devices. A meaningless name in a language other than English or German does.
 
 use std::ops::RangeInclusive;
 

@@ -5,6 +5,10 @@
 //!
 //! [`doubts`] first sets aside the dates that cannot be trusted. From the others, [`whereabouts`] works out when and
 //! where the family was, and the cards about clocks, places and trips ask that.
+//!
+//! Devices differ in their proposals only while one lacks the original of a GPX track, or the previews that show a file
+//! to be a smaller or forwarded copy. Previews are compared again after each start. The shots stay in memory once the
+//! page *Tidy up* or *Folders* was opened.
 
 mod albums;
 mod captions;

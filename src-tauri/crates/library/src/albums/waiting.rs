@@ -1,4 +1,9 @@
 //! The photos that a smart album's links do not show yet, because only a later change of place names brought them in.
+//!
+//! "Later" is the order of the ledger, so a photo that a PC imported while it was away counts from when the devices
+//! meet. What a version before 0.3 showed is computed from its towns in today's data. A few of them are gone, so a link
+//! can hold back a photo that it showed, or show one from the next village. About 1,200 small towns have corrected
+//! positions since 0.3, and a link that names one of them or its neighbour follows these without asking.
 
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;

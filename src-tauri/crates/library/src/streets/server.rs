@@ -1,5 +1,8 @@
 //! Streets from a map server. It learns which areas are looked at, so nothing is sent to it before an admin has agreed
 //! on this device.
+//!
+//! The choice is in `streets/server.json`, and the tiles are in `streets/fetched`. The tests use a local server, and
+//! never ask `OpenFreeMap` itself.
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -1,4 +1,8 @@
 //! Copies of videos for other people: a new container with picture, sound, rotation and date, and nothing else.
+//!
+//! Progressive H.264 and HEVC in MP4, QuickTime, Matroska or MTS keep their frames, and Dolby Vision keeps only its
+//! base layer. All other videos, and trimmed ones that still hold the cut footage, are encoded again as H.264. A
+//! download begins only after that.
 
 use std::path::Path;
 use std::time::Duration;

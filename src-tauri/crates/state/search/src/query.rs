@@ -1,7 +1,7 @@
 //! The query language: parses a text to a tree, or reports an error with its position.
 //!
-//! This module contains the grammar (see `docs/searching.md`) and does not depend on photos or the index. The same
-//! text on the same day always gives the same tree.
+//! This module contains the grammar (see `docs/reference/search.md`) and does not depend on photos or the index.
+//! The same text on the same day always gives the same tree.
 
 mod amount;
 pub mod messages;

@@ -1,5 +1,8 @@
 //! Finds the photos that a camera took after it had lost its clock. It then begins at midnight on some 1 January, or
 //! at noon.
+//!
+//! A run that begins early in 1970, 1980 or 2000 is doubted too. A run is believed if the file before it is from just
+//! before, somebody else took photos that night, it has a position or the offset of a phone, or its folder agrees.
 
 use kinfolio_catalog::{Precision, WallTime};
 use kinfolio_formats::taken::is_near_factory_date;

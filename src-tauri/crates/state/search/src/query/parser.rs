@@ -1,7 +1,7 @@
 //! A recursive-descent parser for queries.
 //!
-//! Each rule of the grammar in `docs/searching.md` has its own function. [`value`](super::value) parses what follows
-//! a colon.
+//! Each rule of the grammar in `docs/reference/search.md` has its own function. [`value`](super::value) parses what
+//! follows a colon.
 
 mod rows;
 

@@ -1,5 +1,9 @@
 //! Reads words as a sentence, in English and German. In `Anna on the beach without Ben`, names and dates filter, small
 //! words connect them, and the rest describes the picture.
+//!
+//! The search box shows the library's people and places as chips. A single lower-case word after `a` is not read as a
+//! place, so `a nice sunset` need not be in Nice. A query of only small words is searched as text, and the answer says
+//! what to add.
 
 mod lists;
 mod small_words;
