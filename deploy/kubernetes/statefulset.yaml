@@ -1,4 +1,30 @@
-# Three devices of one household. docs/containers.md says how to create the secrets.
+# Three devices of one household. Push the image to your registry, and put its name into `image` below.
+#
+# First start the pods. kinfolio-0 creates the household, and the others wait:
+#
+#   kubectl create secret generic kinfolio-token --from-file=token=<(openssl rand -hex 32)
+#   kubectl create secret generic kinfolio-setup --from-literal=household=Home
+#   kubectl apply --filename deploy/kubernetes
+#   kubectl wait --for=condition=Ready pod/kinfolio-0 --timeout=5m
+#
+# Then replace the second secret with one that has an invitation for each waiting pod. They join as soon as Kubernetes
+# shows it to them, which can take a minute or two:
+#
+#   invite() { kubectl exec kinfolio-0 -- kinfolio invite --for-minutes 60; }
+#   kubectl delete secret kinfolio-setup
+#   kubectl create secret generic kinfolio-setup --from-file=kinfolio-1=<(invite) --from-file=kinfolio-2=<(invite)
+#   kubectl exec kinfolio-0 -- kinfolio devices
+#
+# The household's name is now gone from the secret. So if kinfolio-0 loses its volume, it waits for an invitation and
+# does not create a second household. To add all three pods to an existing household, create the secret with three
+# invitations from the start.
+#
+# The secrets:
+#   kinfolio-token   `token` is the admin's token for the HTTP API, the same on all pods.
+#   kinfolio-setup   has `household`, or an invitation under the name of each pod. Delete it when all have joined.
+#   kinfolio-backup  is optional, and has the variables of a cloud backup.
+#
+# docs/reference/server.md says what happens when a volume is copied, cloned or lost.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

@@ -86,6 +86,7 @@ impl Client {
         let is_tls = peer.is_some_and(|peer| peer.is_tls);
         let is_https = scheme.map_or(is_tls, |scheme| scheme.eq_ignore_ascii_case("https"));
         let host = || headers.get(header::HOST)?.to_str().ok();
+        // A trusted proxy that names no scheme counts as secure.
         Self {
             address,
             is_https,

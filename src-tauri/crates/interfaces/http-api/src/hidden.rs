@@ -2,6 +2,23 @@
 //!
 //! Handlers do not check this. The [`Library`] that they get knows hidden photos only while [`select`] says so.
 
+// What a caller without a key gets, beyond 404 for a hidden photo's routes:
+// - Edits about a hidden photo have no payload, and their proofs are refused. While any photo is hidden, so have edits
+//   that rename or remove a label, set a birthday, or change the settings of an album.
+// - The birthday of a person who is only in hidden photos is not listed. The undo of a renamed label that only hidden
+//   photos have needs the key, also for its preview.
+// - A search for the exact name of such a label gets no spelling suggestions and no near matches. That tells somebody
+//   who guesses the name that the label exists.
+// - An album, tag or person that was created on its own stays listed if only hidden photos have it.
+// - The counts of an undo include hidden photos. So do the numbers of originals and of safe photos, because they must
+//   cover everything.
+// - The event stream sends `ids: null` when a photo is hidden.
+// - Sending the file of a hidden photo again is answered as a duplicate. If the caller would need the password for a
+//   key, that changes nothing, also in a ZIP file, and the answer never says that the photo is in the trash.
+// - With a password, a change of hidden photos cannot be undone. Otherwise Ctrl+Z would show them again.
+//
+// A key is checked when a request begins, so a download goes on after the page has locked.
+
 use std::time::Duration;
 
 use axum::extract::Request;

@@ -5,7 +5,8 @@
 //! certificate says what its key can do.
 //!
 //! No clock ever replaces the root: its dates are fixed. A root of 088a1b0 has dates from the clock. While those do not
-//! fit, it is handed out with fixed dates and the same key, so that both forms stay trusted.
+//! fit, it is handed out with fixed dates and the same key, so that both forms stay trusted. The settings for
+//! phones then say that they must install it again. After a wrong clock, phones connect as soon as it is set.
 
 use std::collections::HashMap;
 use std::net::IpAddr;
