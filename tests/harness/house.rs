@@ -4,6 +4,22 @@
 //! is a simulated process on the test's thread, with real files, connections in memory and a clock that the test
 //! drives. Nothing happens between the test's calls. A test runs real programs instead if its name, or that of a module
 //! around it, begins with `system` or `smoke`.
+//!
+//! - The clock starts at the real time, because files get their times from the system. A write without a majority takes
+//!   its second on this clock.
+//! - `settle` lets workers finish pauses of up to two seconds, and ends after 1.1 seconds without a change.
+//! - `advance` plays up to two minutes completely. Of a longer time it plays up to 64 moments, and the devices sleep in
+//!   between. Time asleep does not count towards the month after which a silent device loses its vote, so test that
+//!   with a shorter `--prune-after`.
+//! - Random numbers have a fixed seed, so every story has the same device ids. Decoders and tantivy keep their threads,
+//!   so a story is not the same bit for bit in each run.
+//! - Other programs, such as exiftool and ffmpeg, can work on files. They cannot connect to a device: its port is only
+//!   reserved, so they would wait for ever.
+//! - Options must be given as flags. The variables that stand for them, such as `KINFOLIO_API`, work only with a real
+//!   program.
+//! - Only the test's own thread can talk to its devices. `client.begin` sends a request without waiting for its answer.
+//! - `Node::hold` takes the name of a type that implements `Worker`. Use it to assert what must not happen without that
+//!   worker.
 
 #![expect(
     clippy::panic,

@@ -1,4 +1,29 @@
-/** Entry point: chooses the backend and mounts the UI. */
+/**
+ * Entry point: chooses the backend and mounts the UI. `Root.svelte` shows the phase of the library, and
+ * `Library.svelte` the page. The first photos appear quickly because everything else waits: other pages are scripts of
+ * their own, and the library's workers that read all photos wait for `after_first_photos`.
+ *
+ * - `app/`: `App` and the parts that all folders share
+ * - `backend/`: the interface to the library, for the window, the browser and tests
+ * - `design/`: colours, sizes, base styles and shared controls
+ * - `navigation/`: the table of pages, the open page and its address, the sidebar and the phone's bottom bar
+ * - `commands/`: keyboard shortcuts, in one table
+ * - `timeline/`: the photo grid with its months, rows, scrolling and bursts
+ * - `selection/`: selected photos, and what is done to them
+ * - `viewer/`, `history/`, `edit/`: one photo with its details and history, and rotating, cropping and straightening
+ * - `search/`: the search box, results, facets and saved searches
+ * - `map/`, `places/`: the offline map, the page Places and own places
+ * - `organise/`, `alike/`, `trash/`: albums and tags, look-alikes, and the trash
+ * - `tidy/`, `folders/`, `hidden/`: the pages Tidy up, Folders, Other files, Hidden and Archive
+ * - `people/`: the People page, faces in the viewer, and the switches for recognition
+ * - `import/`, `export/`: files in and out
+ * - `links/`, `visit/`: links to albums, and the page for their visitors, which is built from `ui/share.html`
+ * - `arrivals/`: the settings for watched folders, phones and moving in
+ * - `phone/`: the page on which a phone uploads, which is built from `ui/phone.html`
+ * - `household/`: first start, joining, devices, backup and recovery
+ * - `settings/`, `access/`, `shell/`: settings, the password and tokens, and how the app behaves on the desktop
+ * - `i18n/`: all texts, in one file for each folder and language
+ */
 import './design/tokens.css';
 import './design/base.css';
 import { mount } from 'svelte';

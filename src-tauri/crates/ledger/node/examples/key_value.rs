@@ -1,5 +1,19 @@
 //! A key-value store on three nodes, none of which leads: `cargo run -p kinfolio-node --example key_value`.
-//! `docs/ledger-example.md` explains it.
+//!
+//! - `Founder::found_together` gives each folder a key and the first block, which names all members. Nodes on other
+//!   machines join through `Node::invite`.
+//! - `Node::open_with` listens, dials the others over TLS, and fetches the blocks that the node lacks.
+//! - `Node::submit` works on any node. If the receipt has a height, a majority has the block on disk. Otherwise the
+//!   write is pending: it is durable on this node, and enters a block exactly once when there is a majority.
+//! - `Node::wait_until_current` needs a majority. The blocks up to the height that it returns contain every write that
+//!   was committed before the call.
+//!
+//! An application's state is the result of applying the blocks in order, so it must depend on nothing else. Here the
+//! last write of a key wins, and the state is rebuilt at each start. Kinfolio itself keeps its state in a database,
+//! shows pending edits at once, and reads without asking the others.
+//!
+//! A payload has at most 1 MiB. Larger data stays outside the chain: an application serves it through the trait
+//! `Files`, and other members get it with `Node::fetch`. `docs/internals/ledger.md` explains how nodes agree.
 
 #![allow(clippy::disallowed_methods, reason = "it runs on the real system")]
 #![allow(clippy::print_stdout, reason = "the result goes to the terminal")]

@@ -1,4 +1,7 @@
 //! Chooses the pictures that fit a description.
+//!
+//! Each search reads the embeddings of pictures from the file of findings, on up to four cores. For 100,000 photos,
+//! keeping them in memory would cost 120 MB all day.
 
 use std::sync::Arc;
 

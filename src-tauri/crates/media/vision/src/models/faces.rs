@@ -28,6 +28,8 @@ const SCORE_MIN: f32 = 0.8;
 /// Smaller faces do not group well. Measured as the side of a square of the same size.
 const SIDE_PX_MIN: f32 = 32.0;
 /// See [`sharpness`]. Below it, a face hardly resembles its own sharp picture.
+/// Of 20 ORL faces about 150 pixels wide, a Gaussian blur with a radius of 3 pixels leaves all, one of 4 leaves 13, and
+/// one of 6 none. At 6, the median similarity of a face with its sharp picture is 0.44, too low to group it.
 const SHARPNESS_MIN: f32 = 0.45;
 /// The detector misses faces that fill the picture, so it also gets a copy of this size.
 const OVERVIEW_PX: usize = 320;

@@ -1,4 +1,9 @@
 //! Names things with a classifier for the 1,000 classes of ImageNet, and embeds pictures with its features.
+//!
+//! It stays beside SigLIP 2 for three reasons. It comes with the packages, so things and "More like this" work without
+//! a download. Stored searches and edits rely on its things, which are more precise. And it checks a face on a small
+//! crop, where SigLIP 2 would need as long as for a whole photo. For "More like this", SigLIP 2 would be better: the
+//! nearest picture answered the same search for 89 % of 79 pictures, and for 76 % with this model.
 
 use std::ops::RangeInclusive;
 use std::path::Path;
@@ -17,12 +22,23 @@ const IMAGENET: Channels = Channels {
 };
 
 /// A thing is named if the summed probability of its classes is high enough in two runs of the classifier.
-/// `docs/models.md` has the measurements.
+/// The second run gets a larger, mirrored picture.
+///
+/// The thresholds were chosen, and unreliable things removed, with 488 pictures. Of these, 101 got a tag, with 103
+/// right tags and 9 wrong ones. Of 201 pictures that were looked at only afterwards, 60 got a tag, with 63 right and 3
+/// wrong. Right and wrong are model-labelled: a language model judged contact sheets. With so few tags, the true
+/// precision may be several points higher or lower.
+///
+/// The first set has public sample and test photos, such as those of Immich and `PhotoPrism`, and pictures from
+/// Debian's packages of `GCompris`, OpenCV's examples, Palapeli and wallpapers. The second is from Tux Paint, Jigzo and
+/// Xfce, and mostly shows single objects on white. Neither was taken from ImageNet.
 const FIRST_RUN_MIN: f32 = 0.85;
 const SECOND_RUN_MIN: f32 = 0.5;
 /// In each run, the classifier gets about as many pixels as a square with this side.
 const FIRST_RUN_PX: f32 = 256.0;
 const SECOND_RUN_PX: f32 = 320.0;
+/// "More like this" compares the classifier's 2,048 features, projected to this many numbers. Among the 488 pictures,
+/// the median similarity of two is -0.01. Of all pairs, 95 % are below 0.20 and 99 % below 0.38.
 const EMBEDDING_LENGTH: usize = 256;
 
 /// The side of the classifier's input for a face, and how many times as wide as the face it is.
@@ -31,6 +47,8 @@ const FACE_MARGIN: f32 = 1.5;
 /// Animals, and the teddy bear. Apes (365 to 369) are not listed, because the classifier takes some people for them,
 /// and nobody must be left out for that.
 const ANIMALS: [RangeInclusive<usize>; 3] = [0..=364, 370..=397, 850..=850];
+/// This and `STATUE_MIN` were chosen on the 24 usable faces in the 488 pictures: 19 people, 3 animals and 2 statues
+/// (model-labelled). The check keeps exactly the people, and also all 400 ORL faces.
 const ANIMAL_MIN: f32 = 0.7;
 /// What statues are taken for: pedestal and totem pole.
 const STATUES: [RangeInclusive<usize>; 2] = [708..=708, 863..=863];

@@ -1,4 +1,9 @@
 //! Embeds pictures and descriptions with a pair of encoders that people add themselves.
+//!
+//! The image encoder, often published as `vision_model.onnx`, takes `[1, 3, size, size]`. The text encoder, often
+//! `text_model.onnx`, takes the tokens as 64-bit integers, and `attention_mask` if it has such an input. SigLIP is
+//! trained without masking the padding. The result is the output `image_embeds` or `text_embeds`, else `pooler_output`,
+//! else the first one. `docs/internals/models.md` lists the keys of `model.toml`.
 
 use std::path::{Path, PathBuf};
 use std::{fs, io, panic};

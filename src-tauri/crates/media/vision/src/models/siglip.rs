@@ -1,5 +1,18 @@
 //! The built-in model for descriptions: SigLIP 2, base, with 224 pixels, from the files that Google publishes.
-//! `docs/descriptions.md` has the measurements behind the numbers here.
+//! `docs/internals/models.md` says how well it finds photos.
+//!
+//! That is measured on 165 pictures from Debian's packages: 24 snapshots, 40 landscapes and scientific pictures, and
+//! 101 cut-out photos. Four of the 55 searches have no right answer. A language model labelled contact sheets before
+//! any search was run, and pictures that it found unclear count neither way. The labels are in
+//! `bench/parts/descriptions.tsv`.
+//!
+//! The weights stay floats. With 8 bits in blocks they are slower. With one scale for each row they are faster, but the
+//! cosine with the exact result falls to 0.96 for texts and 0.70 for pictures. The padding of a text cannot be skipped
+//! either: with 48 of its 64 tokens, the cosine falls to 0.98.
+//!
+//! While the text encoder is loaded, about 340 MB of the resident memory are pages of the model's file, which the
+//! system can take back at any time. Tests compare both encoders and the tokenizer with values from `transformers`
+//! 5.17.0. The tokens must be the same, and every cosine at least 0.999.
 
 mod graph;
 mod tokens;
@@ -39,6 +52,9 @@ const TEXT_THREADS_MAX: usize = 4;
 
 /// Some pictures resemble every text a little. This share of the mean text is subtracted from each description.
 const MEAN_SHARE: f32 = 0.85;
+/// These were chosen with 106 searches in 515 other pictures, which `scripts/bench descriptions` measures with
+/// `TUNING=games` and `TUNING=samples`. The samples are harder, because more of them show whole scenes. There, German
+/// guesses reached 84 % precision and 85 % recall, and `about:` reached 92 % and 78 %.
 const CUT_OFF: CutOff = CutOff {
     share: 0.65,
     least: 0.066,
