@@ -24,7 +24,7 @@ use crate::words::WordCache;
 use crate::{page, place_terms};
 
 /// Number of photos read from the catalogue at a time.
-const FOLLOW_PHOTOS: usize = 2_000;
+pub(super) const FOLLOW_PHOTOS: usize = 2_000;
 /// Number of photos in a commit, so that a long rebuild can resume after a crash.
 /// Smaller commits are slower, and save hardly any memory.
 const COMMIT_PHOTOS: usize = 100_000;
@@ -35,6 +35,9 @@ enum Reason {
     /// They are the next ones for an index that was empty, so all others follow too.
     Filling,
     Changed,
+    /// They have changed since an update that may have ended early. Other files may then reflect a state of theirs
+    /// that the index has never stored, so these files are compared too.
+    Resumed,
     /// An own place has changed, which their rows do not show.
     Misplaced,
 }
@@ -242,6 +245,7 @@ impl Index {
         view: &View,
         should_stop: &dyn Fn() -> bool,
     ) -> Result<(), IndexError> {
+        let was_complete = std::mem::take(&mut writer.is_complete);
         let mut cursor = self.cursor();
         let origin = view.tip()?;
         let mut uncommitted = 0;
@@ -261,10 +265,10 @@ impl Index {
             let misplaced = self.misplaced(&places)?;
             uncommitted += self.update(writer, view, misplaced, Reason::Misplaced)?;
         }
-        let reason = if was_empty {
-            Reason::Filling
-        } else {
-            Reason::Changed
+        let reason = match (was_empty, was_complete) {
+            (true, _) => Reason::Filling,
+            (false, true) => Reason::Changed,
+            (false, false) => Reason::Resumed,
         };
         *self.inner.progress.lock() = Some((0, view.count_changes(cursor)?));
         while cursor != view.cursor() {
@@ -284,6 +288,7 @@ impl Index {
         }
         *self.inner.cursor.lock() = cursor;
         *self.inner.own_places.lock() = Some(places);
+        writer.is_complete = cursor == view.cursor();
         Ok(())
     }
 
@@ -413,7 +418,7 @@ fn put_marks(
             Change::Nothing => {}
             _ => writer.marked.push(id),
         }
-        if !matches!(change, Change::Nothing | Change::OwnMarks) {
+        if reason == Reason::Resumed || !matches!(change, Change::Nothing | Change::OwnMarks) {
             work.influential.push(id);
         }
     })?)

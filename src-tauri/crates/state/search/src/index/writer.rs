@@ -21,6 +21,8 @@ pub(super) struct Writer {
     pub(super) marked: Vec<FileHash>,
     /// Whether an update has ended with an error or a panic. Then only the disk knows what is committed.
     pub(super) has_failed: bool,
+    /// Whether the last update is known to have taken all changes of its view.
+    pub(super) is_complete: bool,
 }
 
 impl Writer {
@@ -31,6 +33,7 @@ impl Writer {
             marks,
             marked: Vec::new(),
             has_failed: false,
+            is_complete: false,
         })
     }
 

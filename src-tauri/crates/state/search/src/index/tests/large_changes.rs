@@ -17,6 +17,7 @@ use super::library::{Library, photo, tags};
 use super::pending::waiting;
 use super::random::{ALBUMS, PEOPLE, TAGS, answer, ask, counts, library, pick, pictures, text};
 use crate::index::Index;
+use crate::index::follow::FOLLOW_PHOTOS;
 use crate::index::stored::StoredIndex;
 use crate::query::Sort;
 
@@ -310,6 +311,41 @@ fn marks_that_are_damaged_or_deleted_are_built_again() {
     );
     run.follow();
     run.library.finds(&[("tag:sea", "1 2")]);
+}
+
+#[test]
+fn a_file_is_shown_again_if_its_edited_version_is_purged_before_the_index_has_seen_it() {
+    let added = |photo| LibraryEdit::PhotoAdded(Box::new(photo));
+    let original = PhotoAdded {
+        tags: tags(&["original"]),
+        ..photo("IMG_98765.JPG", "2020-05-01T10:00:00")
+    };
+    let edited = photo("IMG_E98765.JPG", "2020-05-01T10:00:00");
+    let photos = vec![edited.id];
+    let mut library = Library::founded();
+    let first = (0..FOLLOW_PHOTOS).map(numbered).chain([original]);
+    library.append(first.map(added));
+    library.append([added(edited)]);
+    let shown = |library: &Library| {
+        let query = library.query("tag:original").of_whole_photos();
+        let view = library.catalog.view().unwrap();
+        let found = library.index.search(&view, &query, Sort::Newest, None, 1);
+        found.unwrap().total
+    };
+    let view = library.catalog.view().unwrap();
+    library.index.follow_until(&view, &|| true).unwrap();
+    assert_eq!(shown(&library), 0);
+
+    let trash = LibraryEdit::Change {
+        photos: photos.clone(),
+        change: PhotoChange {
+            trash: Some(true),
+            ..PhotoChange::default()
+        },
+    };
+    library.append([trash]);
+    library.edit([LibraryEdit::Purged { photos }]);
+    assert_eq!(shown(&library), 1);
 }
 
 #[test]
