@@ -10,8 +10,8 @@ use tantivy::{Result, Searcher, SegmentReader};
 use crate::marks::numbering::Numbering;
 use crate::marks::sets::MarkSets;
 use crate::marks::store::MarkStore;
-use crate::page::TimeOrder;
 use crate::schema::Fields;
+use crate::time_order::TimeOrder;
 
 /// With more changed photos, reading the marks of all segments again is faster than looking for these photos.
 const LOOKED_UP_MAX: usize = if cfg!(test) { 4 } else { 5_000 };

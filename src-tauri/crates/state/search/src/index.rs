@@ -34,6 +34,7 @@ use tantivy::{IndexReader, ReloadPolicy, TantivyError};
 
 use crate::alike::{Alike, LikenessCollector};
 use crate::compile::Compiler;
+use crate::cursor::CursorError;
 use crate::documents::Documents;
 use crate::filter::Filter;
 use crate::homes::{Homes, VisitsCollector};
@@ -43,7 +44,7 @@ use crate::map::{Cluster, ClusterCollector};
 use crate::marks::store::MarkStore;
 use crate::names::{Named, NamesCollector};
 use crate::own;
-use crate::page::{self, CursorError, Page};
+use crate::page::{self, Page};
 use crate::periods::{self, Periods};
 use crate::place_terms::{self, PlaceNode};
 use crate::query::{Flag, Node, Query, Sort};

@@ -1,18 +1,15 @@
 //! Pages of search results: their photos, their order, and where the next page starts.
 
 mod collect;
-mod cursor;
-mod order;
 
 use kinfolio_catalog::FileHash;
 
+use crate::cursor::{Cursor, CursorError};
 use crate::documents::Documents;
 use crate::filter::Filter;
+use crate::marks::numbering::Facets;
 use crate::query::Sort;
 use collect::Pass;
-use cursor::Cursor;
-pub use cursor::CursorError;
-pub(crate) use order::TimeOrder;
 
 /// Maximum number of photos on a page.
 pub const PAGE_LIMIT_MAX: usize = 20_000;
@@ -28,23 +25,6 @@ pub struct Page {
     pub next: Option<String>,
     /// Common properties of all matches; only on the first page.
     pub facets: Option<Facets>,
-}
-
-/// Counts over all matches, limited to the most frequent.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Facets {
-    /// Full tags, most frequent first.
-    pub tags: Vec<(String, u64)>,
-    /// Albums, most frequent first.
-    pub albums: Vec<(String, u64)>,
-    /// People, most frequent first.
-    pub people: Vec<(String, u64)>,
-    /// Cameras (manufacturer and model), most frequent first.
-    pub cameras: Vec<(String, u64)>,
-    /// Places by town, region and country, most frequent first.
-    pub places: Vec<(String, u64)>,
-    /// Years in local time, latest first.
-    pub years: Vec<(i16, u64)>,
 }
 
 /// Runs a compiled search and returns one page of its matches.

@@ -2,7 +2,8 @@
 //!
 //! After one failed write, redb refuses even reads until it is opened again, and readers keep it open. So redb does not
 //! hear of a full disk. That write and all later ones wait in memory, and reach the file in their order once there is
-//! room. Until then the file is as a crash would have left it. Writers ask [`Disk::expect_room`] often, so little waits.
+//! room. Until then the file is as a crash would have left it. Writers ask [`Disk::expect_room`] often, so little
+//! waits.
 
 use std::collections::VecDeque;
 use std::fs::File;

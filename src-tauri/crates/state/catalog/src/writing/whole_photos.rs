@@ -67,9 +67,9 @@ impl ReadWholePhotos for Tables<'_> {
 impl WriteWholePhotos for Tables<'_> {
     fn put_key(&mut self, key: u64, id: &FileHash, is_there: bool) -> Result<(), CatalogError> {
         if is_there {
-            self.whole_photos.clues.insert((key, &id.0), ())?
+            self.whole_photos.clues.insert((key, &id.0), ())?;
         } else {
-            self.whole_photos.clues.remove((key, &id.0))?
+            self.whole_photos.clues.remove((key, &id.0))?;
         };
         Ok(())
     }

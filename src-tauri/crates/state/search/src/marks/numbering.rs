@@ -8,8 +8,6 @@ use foldhash::fast::RandomState;
 use kinfolio_catalog::LabelKind;
 use parking_lot::RwLock;
 
-use crate::page::Facets;
-
 /// Maximum number of names of each kind in the facets.
 const FACET_NAMES_MAX: usize = 20;
 /// Maximum number of years in the facets.
@@ -22,6 +20,23 @@ pub(crate) enum Facet {
     Camera(String),
     Place(String),
     Year(i16),
+}
+
+/// Counts over all matches, limited to the most frequent.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Facets {
+    /// Full tags, most frequent first.
+    pub tags: Vec<(String, u64)>,
+    /// Albums, most frequent first.
+    pub albums: Vec<(String, u64)>,
+    /// People, most frequent first.
+    pub people: Vec<(String, u64)>,
+    /// Cameras (manufacturer and model), most frequent first.
+    pub cameras: Vec<(String, u64)>,
+    /// Places by town, region and country, most frequent first.
+    pub places: Vec<(String, u64)>,
+    /// Years in local time, latest first.
+    pub years: Vec<(i16, u64)>,
 }
 
 /// The values in a segment's matches, by their numbers, with their counts.

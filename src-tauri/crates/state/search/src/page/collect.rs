@@ -1,12 +1,11 @@
 //! Runs a search in one pass. It finds all matches and selects the photos on the page. For the first page, it also
 //! counts the facets.
 
-use super::Facets;
-use super::cursor::Key;
+use crate::cursor::Key;
 use crate::doc_set::DocSet;
 use crate::documents::{Documents, Segment};
 use crate::filter::{Filter, Scored};
-use crate::marks::numbering::Tally;
+use crate::marks::numbering::{Facets, Tally};
 use crate::query::Sort;
 
 /// Selects the first `limit` photos after a key.

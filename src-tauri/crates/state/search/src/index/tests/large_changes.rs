@@ -316,11 +316,16 @@ fn marks_that_are_damaged_or_deleted_are_built_again() {
 #[test]
 fn a_file_is_shown_again_if_its_edited_version_is_purged_before_the_index_has_seen_it() {
     let added = |photo| LibraryEdit::PhotoAdded(Box::new(photo));
+    let from_phone = |name| {
+        let mut photo = photo(name, "2020-05-01T10:00:00");
+        photo.metadata.camera_model = "iPhone 11".to_owned();
+        photo
+    };
     let original = PhotoAdded {
         tags: tags(&["original"]),
-        ..photo("IMG_98765.JPG", "2020-05-01T10:00:00")
+        ..from_phone("IMG_98765.JPG")
     };
-    let edited = photo("IMG_E98765.JPG", "2020-05-01T10:00:00");
+    let edited = from_phone("IMG_E98765.JPG");
     let photos = vec![edited.id];
     let mut library = Library::founded();
     let first = (0..FOLLOW_PHOTOS).map(numbered).chain([original]);

@@ -134,7 +134,7 @@ fn the_script_and_the_search_compare_names_alike() {
     assert!(known.len() > 5_000 && unknown.is_empty(), "{unknown:?}");
 }
 
-/// `docs/place-data.md` describes the table.
+/// `docs/internals/models.md` describes the table.
 #[test]
 fn typed_places_find_their_photo_and_hardly_any_other() {
     let rows = include_str!("typed-places.tsv").lines().skip(1);

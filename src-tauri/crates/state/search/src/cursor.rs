@@ -9,17 +9,17 @@ use crate::query::Sort;
 /// A photo's position in the order: smaller keys come first, for every kind of sorting. The key depends only on the
 /// photo and the query, so a page always starts where the previous one ended, even if photos were added.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Key {
+pub(crate) struct Key {
     /// The inverted score; 0 unless sorted by relevance.
-    pub(super) rank: u32,
+    pub(crate) rank: u32,
     /// The capture time, inverted if the latest comes first.
-    pub(super) time: u64,
+    pub(crate) time: u64,
     /// The four parts of the id, inverted in the same way.
-    pub(super) id: [u64; 4],
+    pub(crate) id: [u64; 4],
 }
 
 impl Key {
-    pub(super) fn rank(sort: Sort, score: f32) -> u32 {
+    pub(crate) fn rank(sort: Sort, score: f32) -> u32 {
         // Scores are never negative, and the bit patterns of non-negative floats have the same order as the numbers.
         if sort == Sort::Relevance {
             !score.to_bits()
@@ -28,16 +28,16 @@ impl Key {
         }
     }
 
-    pub(super) fn time(sort: Sort, wall_ms: i64) -> u64 {
+    pub(crate) fn time(sort: Sort, wall_ms: i64) -> u64 {
         let ascending = wall_ms.cast_unsigned() ^ (1 << 63);
         turned(sort, ascending)
     }
 
-    pub(super) fn id_part(sort: Sort, part: u64) -> u64 {
+    pub(crate) fn id_part(sort: Sort, part: u64) -> u64 {
         turned(sort, part)
     }
 
-    pub(super) fn id(&self, sort: Sort) -> FileHash {
+    pub(crate) fn id(&self, sort: Sort) -> FileHash {
         let mut id = [0; 32];
         for (bytes, &part) in id.chunks_exact_mut(8).zip(&self.id) {
             bytes.copy_from_slice(&turned(sort, part).to_be_bytes());
@@ -57,8 +57,8 @@ fn turned(sort: Sort, ascending: u64) -> u64 {
 /// The position of the last photo on a page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Cursor {
-    pub(super) sort: Sort,
-    pub(super) key: Key,
+    pub(crate) sort: Sort,
+    pub(crate) key: Key,
 }
 
 /// Why a cursor is not valid.
@@ -76,7 +76,7 @@ pub enum CursorError {
 const BYTES: usize = 1 + 4 + 8 + 32;
 
 impl Cursor {
-    pub(super) fn encode(&self) -> String {
+    pub(crate) fn encode(&self) -> String {
         let mut bytes = Vec::with_capacity(BYTES);
         bytes.push(letter(self.sort));
         bytes.extend(self.key.rank.to_be_bytes());
@@ -85,7 +85,7 @@ impl Cursor {
         URL_SAFE_NO_PAD.encode(bytes)
     }
 
-    pub(super) fn decode(text: &str, sort: Sort) -> Result<Cursor, CursorError> {
+    pub(crate) fn decode(text: &str, sort: Sort) -> Result<Cursor, CursorError> {
         let bytes = URL_SAFE_NO_PAD
             .decode(text)
             .map_err(|_| CursorError::Malformed)?;

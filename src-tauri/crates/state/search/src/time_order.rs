@@ -6,7 +6,7 @@ use std::sync::Arc;
 use tantivy::columnar::ColumnValues;
 use tantivy::{DocId, SegmentReader};
 
-use super::cursor::Key;
+use crate::cursor::Key;
 use crate::doc_set::DocSet;
 use crate::query::Sort;
 use crate::schema::{IdColumns, TAKEN};
@@ -49,7 +49,7 @@ impl TimeOrder {
         Ok(this)
     }
 
-    pub(super) fn key(&self, sort: Sort, rank: u32, document: DocId) -> Key {
+    pub(crate) fn key(&self, sort: Sort, rank: u32, document: DocId) -> Key {
         Key {
             rank,
             time: Key::time(sort, self.taken.get_val(document)),
@@ -61,7 +61,7 @@ impl TimeOrder {
     }
 
     /// Number of documents up to and including a key, ignoring its rank.
-    pub(super) fn passed(&self, sort: Sort, key: Key) -> usize {
+    pub(crate) fn passed(&self, sort: Sort, key: Key) -> usize {
         let mut low = 0;
         let mut high = self.order.len();
         while low < high {
@@ -80,7 +80,7 @@ impl TimeOrder {
     ///
     /// There are two methods: go through all documents in order until enough of them match, or sort the given ones.
     /// The one that is expected to read fewer documents is used.
-    pub(super) fn first(
+    pub(crate) fn first(
         &self,
         sort: Sort,
         documents: &DocSet,
