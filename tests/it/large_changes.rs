@@ -146,6 +146,13 @@ fn system_a_disk_that_fills_up_during_a_rebuild_or_a_large_change_loses_nothing(
         let found = client.get("/api/v1/search?limit=1&q=tag:all");
         (found.status == 200 && found.json()["total"] == PHOTOS).then_some(())
     });
+    node.kill();
+
+    fill(&filling, 0);
+    let node = home.serve();
+    let timeline = node.client().get("/api/v1/timeline");
+    assert_eq!(timeline.is(200).json()["total"], PHOTOS);
+    fs::remove_file(&filling).unwrap();
     node.terminate();
     expect_whole(&home, PHOTOS);
 }

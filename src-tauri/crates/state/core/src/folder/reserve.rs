@@ -28,6 +28,14 @@ pub(crate) fn fill(layout: &Layout) -> io::Result<()> {
     Ok(())
 }
 
+/// Releases some of it if the disk is full, for the small files that a node writes when it starts.
+pub(crate) fn make_room(layout: &Layout) -> io::Result<()> {
+    if fs4::available_space(layout.root())? < STEP_BYTES {
+        release(layout)?;
+    }
+    Ok(())
+}
+
 /// Releases some of it. Returns whether any was left.
 pub(crate) fn release(layout: &Layout) -> io::Result<bool> {
     let file = File::options().write(true).open(layout.reserve())?;

@@ -133,6 +133,9 @@ impl Locked {
     ) -> Result<Parts> {
         let root = self.layout.root();
         let is_node = options.is_some();
+        if is_node && let Err(error) = reserve::make_room(&self.layout) {
+            tracing::debug!(%error, "no disk space was released");
+        }
         let node = match options {
             None => Node::open_with_folder_marks(root, folder_marks().as_deref()),
             Some(mut options) => {
