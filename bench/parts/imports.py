@@ -207,7 +207,8 @@ def markdown(figures: Json, kind: str) -> str:
         f"Kinfolio and the programs that it starts used at most {with_range(figures['most_mb'])} MB.",
     ]
     if larger := figures.get("ten_times"):
-        paragraphs.append(f"Ten times as many took {larger['most_mb']:.0f} MB, at {larger['photos_per_s']:.1f} a second.")
+        most_mb, per_s = larger["most_mb"], larger["photos_per_s"]
+        paragraphs.append(f"Ten times as many took {most_mb:.0f} MB, at {per_s:.1f} a second.")
     if rate := figures.get("timeline_per_s"):
         paragraphs.append(f"In one more run, {rate:.0f} photos a second were stored and on the timeline.")
     return document("# Import", *paragraphs)

@@ -9,6 +9,7 @@ from statistics import median_high
 
 from bench.support import system
 from bench.support.results import Json, Result, Row, document, expect, keyed_table, megabytes, table
+from bench.support.rounds import spread, with_range
 from bench.support.settings import KINFOLIO, PROGRAMS, amount
 
 COMMANDS = {
@@ -66,9 +67,10 @@ def compare(clients: int, rounds: int) -> Row:
             runs[program].append(write(program, entries=entries, clients=clients))
     load: Row = {"clients": clients, **{program: medians(runs[program]) for program in COMMANDS}}
     load["fdatasync_p50_ms"] = median_high(run["fdatasync_p50_ms"] for run in runs["kinfolio"])
-    load["ratio"] = load["kinfolio"]["ops_per_s"] / load["etcd"]["ops_per_s"]
+    pairs = zip(load["kinfolio"]["runs"], load["etcd"]["runs"], strict=True)
+    load["ratio"] = spread(own / other for own, other in pairs)
     rates = ", ".join(f"{program} {load[program]['ops_per_s']:.0f}/s" for program in COMMANDS)
-    print(f"{clients} clients: {rates}, {load['ratio']:.2f} ×")
+    print(f"{clients} clients: {rates}, {with_range(load['ratio'])} ×")
     return load
 
 
@@ -113,7 +115,7 @@ def load_row(load: Row) -> list[object]:
     for program in COMMANDS:
         run = load[program]
         cells += [f"{run['ops_per_s']:.0f}", f"{run['p50_ms']:.2f}", f"{run['p99_ms']:.2f}"]
-    return [*cells, f"{load['ratio']:.2f} ×", f"{load['fdatasync_p50_ms']:.2f}"]
+    return [*cells, with_range(load["ratio"]), f"{load['fdatasync_p50_ms']:.2f}"]
 
 
 def household_row(run: Row) -> Row:

@@ -11,6 +11,8 @@ from contextlib import ExitStack
 from bench.support.device import all_vote
 from bench.support.machines import Machine, need_root
 from bench.support.results import Result, Row, document, table, yes_or_no
+from bench.support.rounds import spread, with_range
+from bench.support.settings import amount
 from bench.support.timing import wait_for
 
 FILES = 8
@@ -36,16 +38,26 @@ print(time.monotonic() - began)
 
 def measure(_stack: ExitStack) -> Result:
     need_root()
-    runs = []
-    for megabits in (1, 10):
-        for has_firewall in (False, True):
-            with ExitStack() as stack:
-                runs.append(transfer(stack, megabits, has_firewall))
+    cases = [compare(megabits, has_firewall) for megabits in (1, 10) for has_firewall in (False, True)]
     head = ["Mbit/s", "sender behind a firewall", "originals, share of TCP", "slowest edit, s"]
     rows = [
-        [run["megabits"], yes_or_no(run["firewall"]), f"{run['ratio']:.2f}", f"{run['edit_s']:.1f}"] for run in runs
+        [case["megabits"], yes_or_no(case["firewall"]), with_range(case["ratio"]), f"{case['edit_s']:.1f}"]
+        for case in cases
     ]
-    return Result(runs, document("# Slow networks", table(head, rows)))
+    return Result(cases, document("# Slow networks", table(head, rows)))
+
+
+def compare(megabits: int, has_firewall: bool) -> Row:
+    runs = []
+    for _ in range(amount("ROUNDS", 3)):
+        with ExitStack() as stack:
+            runs.append(transfer(stack, megabits, has_firewall))
+    return {
+        "megabits": megabits,
+        "firewall": has_firewall,
+        "ratio": spread(run["ratio"] for run in runs),
+        "edit_s": max(run["edit_s"] for run in runs),
+    }
 
 
 def pcs_on_slow_network(stack: ExitStack, megabits: int) -> tuple[Machine, Machine]:
@@ -96,4 +108,4 @@ def transfer(stack: ExitStack, megabits: int, has_firewall: bool) -> Row:
         edits += [edit(sender, receiver, f"there {len(edits)}"), edit(receiver, sender, f"back {len(edits)}")]
     wait_for(lambda: len(list(receiver.folder.glob("library/blobs/??/??/*"))) == FILES)
     ratio = plain_s / (time.monotonic() - began)
-    return {"megabits": megabits, "firewall": has_firewall, "plain_s": plain_s, "ratio": ratio, "edit_s": max(edits)}
+    return {"ratio": ratio, "edit_s": max(edits)}

@@ -77,7 +77,7 @@ def measure(_stack: ExitStack) -> Result:
         }
         for case in figures
     ]
-    markdown = document("# Sync and backup", keyed_table(rows), "Single runs of ten times the size:", keyed_table(larger))
+    markdown = document("# Sync and backup", keyed_table(rows), "Ten times the size, one run:", keyed_table(larger))
     return Result({"cases": figures, "ten_times": larger}, markdown)
 
 
