@@ -11,7 +11,7 @@ from bench.support import released
 from bench.support.results import Json, document, table, three_digits, verdict
 from bench.support.rounds import with_range
 
-DOCUMENTATION = Path("docs/performance.md")
+DOCUMENTATION = Path("docs/internals/performance.md")
 # Runs on one machine differ by up to this share.
 NOISE = 0.2
 
@@ -29,13 +29,16 @@ def beside(own: float, peer: str, other: float) -> Figure:
     return Figure(own, f"{peer} {three_digits(other)}")
 
 
-def writes(part: Json, clients: int) -> Figure:
-    load = next(load for load in part["beside"] if load["clients"] == clients)
-    return ratio(load["kinfolio"]["ops_per_s"], load["etcd"]["ops_per_s"], "writes/s")
-
-
 def of_rounds(figure: Json) -> Figure:
     return Figure(figure["median"], with_range(figure))
+
+
+def writes(part: Json, clients: int) -> Figure:
+    return of_rounds(next(load for load in part["beside"] if load["clients"] == clients)["ratio"])
+
+
+def slowest_network(part: Json) -> Figure:
+    return min(of_rounds(row["ratio"]) for row in part)
 
 
 def imported(part: Json, peer: str = "vipsthumbnail") -> Figure:
@@ -106,7 +109,7 @@ GOALS: list[tuple[str, str, Callable[[Json], Figure | None]]] = [
     ("window with 100,000 photos until the first thumbnail, s", "window", lambda part: Figure(part["script_s"])),
     ("one of three idle devices, % of a core", "idle", lambda part: idle(part, "cpu_percent")),
     ("one of three idle devices, wake-ups a second", "idle", lambda part: idle(part, "wakeups_per_s")),
-    ("originals at 1 and 10 Mbit/s, × plain TCP", "network", lambda part: Figure(min(row["ratio"] for row in part))),
+    ("originals at 1 and 10 Mbit/s, × plain TCP", "network", slowest_network),
     ("start of a ZIP of 5 GB, s", "copies", lambda part: Figure(part["zip"]["start_s"])),
     ("more memory for that ZIP, MB", "copies", lambda part: Figure(part["zip"]["more_mb"])),
     ("slowest HEIC photo until it is sharp, ms", "copies", slowest_heic),

@@ -85,7 +85,7 @@ def takeout(_):
 
 
 def queries(_):
-    yield from re.findall(rb"`([^`\n]+)`", (ROOT / "docs/searching.md").read_bytes())
+    yield from re.findall(rb"`([^`\n]+)`", (ROOT / "docs/reference/search.md").read_bytes())
 
 
 def released_logs():

@@ -35,7 +35,7 @@ export default ts.config(
           patterns: [
             {
               regex: '^([.]|.*/app)/app([.][jt]s)?$',
-              message: 'Take only the part of the app that you need. See docs/ui-code.md.',
+              message: 'Take only the part of the app that you need. See docs/internals/README.md.',
             },
           ],
         },

@@ -1,5 +1,6 @@
-//! README and the pages in `docs/`: their links lead somewhere, and the commands in them exist.
+//! README and the pages in `docs/`: their links lead somewhere, each can be reached, and their commands exist.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -13,11 +14,10 @@ fn root() -> PathBuf {
 
 /// README and all pages, with their texts.
 pub fn pages() -> Vec<(PathBuf, String)> {
-    let docs =
-        ["docs", "docs/guide"].map(|folder| fs::read_dir(root().join(folder)).expect("listed"));
-    let docs = docs
+    let folders = ["docs", "docs/guide", "docs/reference", "docs/internals"];
+    let docs = folders
         .into_iter()
-        .flatten()
+        .flat_map(|folder| fs::read_dir(root().join(folder)).expect("listed"))
         .map(|entry| entry.expect("read").path())
         .filter(|path| path.is_file());
     let top = ["README.md", "ARCHITECTURE.md"].map(|name| root().join(name));
@@ -36,34 +36,55 @@ fn anchor(heading: &str) -> String {
     kept.chars().filter(is_kept).collect()
 }
 
+/// The links of a page within the project: the file that each leads to, and the heading if it names one.
+fn links<'a>(page: &Path, text: &'a str) -> Vec<(PathBuf, &'a str)> {
+    let links = text.split("](").skip(1);
+    let links = links.map(|link| link.split(')').next().unwrap_or_default());
+    let resolve = |link: &'a str| match link.split_once('#').unwrap_or((link, "")) {
+        ("", heading) => (page.to_path_buf(), heading),
+        (path, heading) => (page.parent().expect("a folder").join(path), heading),
+    };
+    let is_local = |link: &&str| !link.contains("://");
+    links.filter(is_local).map(resolve).collect()
+}
+
 #[test]
 fn links_in_the_docs_resolve() {
-    let mut links = 0;
+    let mut count = 0;
     for (page, text) in pages() {
-        for link in text.split("](").skip(1) {
-            let link = link.split(')').next().unwrap_or_default();
-            if link.contains("://") {
-                continue;
-            }
-            links += 1;
-            let (path, heading) = link.split_once('#').unwrap_or((link, ""));
-            let target = match path {
-                "" => page.clone(),
-                path => page.parent().expect("a folder").join(path),
-            };
-            assert!(target.exists(), "{}: {link}", page.display());
+        for (target, heading) in links(&page, &text) {
+            count += 1;
+            let place = format!("{}: {}#{heading}", page.display(), target.display());
+            assert!(target.exists(), "{place}");
             if !heading.is_empty() {
                 let there = fs::read_to_string(&target).expect("a text");
                 let mut headings = there.lines().filter(|line| line.starts_with('#'));
-                assert!(
-                    headings.any(|line| anchor(line) == heading),
-                    "{}: {link}",
-                    page.display()
-                );
+                assert!(headings.any(|line| anchor(line) == heading), "{place}");
             }
         }
     }
-    assert!(links > 30, "{links} links");
+    assert!(count > 30, "{count} links");
+}
+
+#[test]
+fn every_page_can_be_reached_from_the_readme() {
+    let mut reached = BTreeSet::new();
+    let mut waiting = vec![root().join("README.md")];
+    while let Some(path) = waiting.pop() {
+        // The test above reports broken links.
+        let Ok(page) = path.canonicalize() else {
+            continue;
+        };
+        let is_page = page.extension().is_some_and(|ending| ending == "md");
+        if is_page && reached.insert(page.clone()) {
+            let text = fs::read_to_string(&page).expect("a text");
+            waiting.extend(links(&page, &text).into_iter().map(|(target, _)| target));
+        }
+    }
+    for (page, _) in pages() {
+        let is_reached = reached.contains(&page.canonicalize().expect("it exists"));
+        assert!(is_reached, "no link leads to {}", page.display());
+    }
 }
 
 /// A path is relative to the project or to `src-tauri`, or starts with the name of a crate.

@@ -16,13 +16,13 @@ use crate::documented::pages;
 
 /// The first page founds the household. Pages that are not named here follow.
 const ORDER: [&str; 7] = [
-    "command-line.md",
-    "http-api.md",
-    "importing.md",
-    "searching.md",
-    "organising.md",
-    "backup.md",
-    "households.md",
+    "reference/commands.md",
+    "reference/api.md",
+    "reference/files.md",
+    "reference/organising.md",
+    "reference/exports.md",
+    "reference/backup.md",
+    "reference/household.md",
 ];
 
 /// The script, with the Python that has the packages of `scripts/install`.
@@ -102,8 +102,8 @@ impl Drop for Machine {
 fn lines() -> Vec<(String, String)> {
     let mut by_page = BTreeMap::new();
     for (path, text) in pages() {
-        let page = path.file_name().unwrap().to_string_lossy().into_owned();
-        let place = ORDER.iter().position(|name| *name == page);
+        let page = path.display().to_string();
+        let place = ORDER.iter().position(|name| path.ends_with(name));
         let shell = text.split("```sh\n").skip(1);
         let lines = shell.flat_map(|block| block.split("```").next().unwrap_or_default().lines());
         let lines: Vec<_> = lines.map(|line| (page.clone(), line.to_owned())).collect();
@@ -164,7 +164,7 @@ fn system_every_command_in_the_docs_works() {
         match word {
             "serve" => {
                 here.serve(&switch);
-                if page == "households.md" {
+                if page.ends_with("reference/household.md") {
                     there.serve(&switch);
                 }
             }

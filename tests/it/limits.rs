@@ -1,4 +1,4 @@
-//! Input beyond the limits of `docs/limits.md` is refused, and the server goes on.
+//! Input beyond the limits of `docs/reference/limits.md` is refused, and the server goes on.
 
 use std::fs;
 use std::io::{BufRead, BufReader, Write};

@@ -195,7 +195,7 @@ fn the_network_cannot_hold_a_worker() {
     assert_eq!(found(&at_pc, ""), 1);
 }
 
-/// This is the example in `docs/testing.md`.
+/// This is the example in `docs/internals/testing.md`.
 #[test]
 fn a_laptop_that_was_off_learns_of_the_trash() {
     let [(pc, _at_pc), (laptop, at_laptop)] = Household::two();

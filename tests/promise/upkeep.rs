@@ -122,7 +122,8 @@ impl World {
     }
 
     pub fn with_released(&mut self, step: &PlannedStep, commit: &str) -> Option<String> {
-        // A released version that joins carries out the refused purges of the past in the backup: see docs/deleting.md.
+        // A released version that joins carries out the refused purges of the past in the backup: see
+        // docs/reference/deleting.md.
         let would_delete = self.backup.used && self.photos.iter().any(|photo| photo.was_purged);
         // It cannot join once the recovery key was replaced, which makes the key longer.
         let has_first_key = std::fs::read_to_string(self.recovery_key())

@@ -28,7 +28,7 @@ const RESULTS: &[&str] = &["total", "photos:", "facets."];
 /// The answer to a command that the release refused: its exit code, and the whole document, which has no name.
 const WHOLE_ANSWER: &[&str] = &["exit code: 2 became", ": None became"];
 
-/// Corrections of bbfd3aa. Give each new one a row in `docs/compatibility.md` too.
+/// Corrections of bbfd3aa. Give each new one a row in `docs/reference/compatibility.md` too.
 const SINCE_THIRD: &[Correction] = &[Correction {
     commands: &["search --limit 100 -- holiday"],
     fields: &["descriptions"],

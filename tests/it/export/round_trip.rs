@@ -1,5 +1,5 @@
 //! A library with random edits is exported and imported into an empty one. Every field of the API is the same there,
-//! unless `docs/organising.md` lists it.
+//! unless `docs/reference/exports.md` lists it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -15,7 +15,7 @@ use super::{export, ids, import, tag};
 
 /// The fields in the table of what does not come along.
 fn listed() -> BTreeSet<String> {
-    let page = fs::read_to_string(project("docs/organising.md")).unwrap();
+    let page = fs::read_to_string(project("docs/reference/exports.md")).unwrap();
     let section = page
         .split_once("### What does not come along")
         .unwrap()
@@ -63,7 +63,7 @@ fn value(field: &str, prng: &mut Prng, photos: &[String]) -> Value {
         "cover" => json!(photos),
         "folder" => json!(["Gifts \"2020\"", null]),
         _ => panic!(
-            "`{field}` is new: carry it in sidecars and add values here, or list it in docs/organising.md"
+            "`{field}` is new: carry it in sidecars and add values here, or list it in docs/reference/exports.md"
         ),
     };
     pick(prng, all.as_array().unwrap())

@@ -130,15 +130,17 @@ impl Guarded {
 
 /// The row about a file in the table of the docs.
 fn documented(name: &str) -> String {
-    let page = fs::read_to_string(project("docs/library-folder.md")).unwrap();
+    let page = fs::read_to_string(project("docs/reference/household.md")).unwrap();
     let has_it = |row: &&str| {
         row.split('|')
             .nth(1)
             .is_some_and(|files| files.contains(&format!("`{name}`")))
     };
     let row = page.lines().find(has_it);
-    row.unwrap_or_else(|| panic!("decide in docs/library-folder.md what the loss of {name} means"))
-        .to_owned()
+    row.unwrap_or_else(|| {
+        panic!("decide in docs/reference/household.md what the loss of {name} means")
+    })
+    .to_owned()
 }
 
 #[test]

@@ -47,7 +47,7 @@ fn rebuild(real: &Path, library: &Path) -> Vec<(String, String)> {
         .collect()
 }
 
-/// Compares a tile with what osxphotos reads. docs/moving-in.md has the reasons for the exceptions.
+/// Compares a tile with what osxphotos reads. docs/reference/files.md has the reasons for the exceptions.
 fn compare(tile: &Value, photo: &Value) {
     let names = |list: &Value| -> BTreeSet<_> {
         list.as_array()

@@ -1,5 +1,5 @@
 //! The limits on input from outside: requests, uploads, files and other programs' libraries. A test compares them with
-//! `docs/limits.md`, which also says what happens beyond each.
+//! `docs/reference/limits.md`, which also says what happens beyond each.
 
 use std::time::Duration;
 
@@ -164,7 +164,10 @@ mod tests {
 
     #[test]
     fn the_docs_have_the_same_limits() {
-        let page = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../../docs/limits.md");
+        let page = concat!(
+            env!("CARGO_MANIFEST_DIR"),
+            "/../../../../docs/reference/limits.md"
+        );
         let page = std::fs::read_to_string(page).unwrap();
         let rows = page.lines().filter_map(|line| {
             let (cells, name) = line.strip_suffix("` |")?.rsplit_once(" | `")?;

@@ -2,8 +2,8 @@
 //!
 //! Devices of one household are updated at different times. A rule or kind of record that is newer than the released
 //! versions has a required level, and is used only once every voting device supports that level. The level depends
-//! only on the chain, so all devices change their rules at the same block. `docs/compatibility.md` describes how to
-//! add one.
+//! only on the chain, so all devices change their rules at the same block. `docs/reference/compatibility.md`
+//! describes how to add one.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,5 +1,5 @@
 //! Makes a debug build on Linux follow Windows' rules for files, if `KINFOLIO_WINDOWS_RULES` is `on`. Wine does not
-//! enforce all of them. `docs/platforms.md` lists them.
+//! enforce all of them. `docs/internals/platforms.md` lists them.
 
 use std::cell::Cell;
 use std::path::{Path, PathBuf};

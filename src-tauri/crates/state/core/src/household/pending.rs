@@ -1,4 +1,5 @@
-//! Takes the pending edits of other devices from bundles, wherever those are. `docs/ledger.md` has the design.
+//! Takes the pending edits of other devices from bundles, wherever those are. `docs/internals/ledger.md` has the
+//! design.
 
 mod devices;
 
