@@ -23,7 +23,6 @@ def measure(stack: ExitStack) -> Result:
     records = amount("TAGGED", 100_000)
     work = folders.temporary(stack)
     generate_indexed_library(work / "device", records, crowd=records)
-    shutil.copytree(work / "device", work / "untouched")
     sqlite_search.create(work / "untouched.db", work / "device/records.jsonl")
     programs: dict[str, Callable[[], Row]] = {"kinfolio": partial(kinfolio, work, KINFOLIO, records)}
     if program := released.program():
@@ -36,11 +35,13 @@ def measure(stack: ExitStack) -> Result:
 
 def kinfolio(work: Path, program: Path, records: int) -> Row:
     folders.remove(work / "device")
-    shutil.copytree(work / "untouched", work / "device")
+    # A copy of a library may have no vote, and its edits would stay pending.
+    generate_indexed_library(work / "device", records, crowd=records)
     device = Device(work / "device", program=program)
-    # Each version has its own formats.
-    device.delete_catalogue_and_index()
-    device.run("search", "--limit", "1")
+    if program != KINFOLIO:
+        # Each version has its own formats.
+        device.delete_catalogue_and_index()
+        device.run("search", "--limit", "1")
     with ExitStack() as stack:
         server = Server(stack, device)
         expect("photos", server.count(""), records)
