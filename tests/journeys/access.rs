@@ -6,7 +6,7 @@ use harness::library::Household;
 use harness::session::{Kind, Preferences, UiSession};
 
 use crate::in_window_and_browser;
-use crate::steps::{click, named, open_page, until_said};
+use crate::steps::{click, named, open_fold, open_page, until_said};
 
 const PASSWORD: &str = "four words are enough";
 
@@ -38,7 +38,7 @@ fn password_and_tokens(kind: Kind) -> Result<(), Failure> {
     click(page, "password-go")?;
     session.give_token_again()?;
     page.wait(&named("remove-password"))?;
-    click(page, "settings-advanced")?;
+    open_fold(page, "settings-advanced")?;
     click(page, "new-token")?;
     enter(page, "token-name", "Photo frame")?;
     click(page, "new-token-go")?;

@@ -7,7 +7,7 @@ use harness::disk::other_disk;
 use harness::session::{Preferences, UiSession};
 
 use crate::looks::faults;
-use crate::steps::{click, named, open_page, until_drawn, until_gone, until_said};
+use crate::steps::{click, named, open_fold, open_page, until_drawn, until_gone, until_said};
 
 const CHOOSE_DISK: &str = "Choose a disk or folder for the library";
 
@@ -51,7 +51,7 @@ fn photos_stay_in_their_folder_while_the_library_changes_its_disk() -> Result<()
     click(page, "import-close")?;
 
     open_page(page, "settings")?;
-    click(page, "settings-advanced")?;
+    open_fold(page, "settings-advanced")?;
     click(page, "disk-back")?;
     page.wait(&named("disk-go"))?;
     session.picture("move-library")?;

@@ -53,6 +53,18 @@ pub(crate) fn open_page(page: &Page, name: &str) -> Result<(), Failure> {
     })
 }
 
+/// Opens a folded part of a page.
+pub(crate) fn open_fold(page: &Page, testid: &str) -> Result<(), Failure> {
+    let opened = format!("details[open] > {}", named(testid));
+    // While the sections above it load, its line moves and a click can miss.
+    page.until(&format!("{testid} is open"), || {
+        if page.all(&opened)?.is_empty() {
+            click(page, testid)?;
+        }
+        Ok(page.all(&opened)?.pop().map(drop))
+    })
+}
+
 /// Waits until an attribute of what a selector finds is this.
 pub(crate) fn until_attribute(
     page: &Page,
