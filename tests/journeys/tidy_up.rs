@@ -64,7 +64,10 @@ pub(crate) fn answer_all_cards(session: &UiSession, name: &str) -> Result<(), Fa
 
 #[test]
 fn a_mess_is_sorted_and_safe_within_thirty_clicks() -> Result<(), Failure> {
-    let home = Household::found();
+    let home = Household::nowhere();
+    // The manual's pictures show this name.
+    home.run(["init", "--name", "The Millers", "--device", "Study PC"])
+        .succeeded();
     let disk = harness::disk::other_disk();
     let patience = Duration::from_secs(600);
     home.json(["household", "--bucket", &disk.path().to_string_lossy()]);
