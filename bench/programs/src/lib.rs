@@ -1,4 +1,4 @@
-//! What the benchmarks' programs in `bin/` share. `docs/internals/performance.md` lists them.
+//! What the benchmarks' programs in `bin/` share.
 
 pub mod clients;
 pub mod photo;
