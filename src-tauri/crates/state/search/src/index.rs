@@ -8,6 +8,7 @@
 
 mod commit;
 mod follow;
+mod merging;
 mod naming;
 mod spelling;
 mod stale_results;

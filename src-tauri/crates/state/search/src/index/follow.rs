@@ -27,7 +27,7 @@ use crate::{page, place_terms};
 pub(super) const FOLLOW_PHOTOS: usize = 2_000;
 /// Number of photos in a commit, so that a long rebuild can resume after a crash.
 /// Smaller commits are slower, and save hardly any memory.
-const COMMIT_PHOTOS: usize = 100_000;
+pub(super) const COMMIT_PHOTOS: usize = 100_000;
 
 /// Why photos are compared with the catalogue.
 #[derive(Clone, Copy, PartialEq, Eq)]

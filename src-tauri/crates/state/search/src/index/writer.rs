@@ -4,15 +4,12 @@
 use std::path::Path;
 
 use kinfolio_catalog::{BlockMark, Cursor, FileHash};
-use tantivy::indexer::LogMergePolicy;
 use tantivy::query::AllQuery;
 use tantivy::{IndexWriter, TantivyError};
 
 use super::Commit;
+use super::merging::Merging;
 use crate::marks::store::MarkStore;
-
-/// Segments with more photos are not merged further. Each is searched by one thread, and merging takes time and memory.
-const MERGED_PHOTOS_MAX: usize = 50_000;
 
 pub(super) struct Writer {
     pub(super) documents: IndexWriter,
@@ -77,10 +74,7 @@ impl Writer {
 /// Makes a new writer ready.
 fn prepare(writer: &IndexWriter) -> Result<(), TantivyError> {
     skip_stamp_of_last_commit(writer)?;
-    let mut merging = LogMergePolicy::default();
-    merging.set_max_docs_before_merge(MERGED_PHOTOS_MAX);
-    merging.set_del_docs_ratio_before_merge(0.3);
-    writer.set_merge_policy(Box::new(merging));
+    writer.set_merge_policy(Box::new(Merging::default()));
     // Delete incomplete files of a killed process or a full disk, because new files can get the same names.
     writer.garbage_collect_files().wait()?;
     Ok(())
