@@ -104,32 +104,21 @@ impl Filter {
         if candidates.is_empty() {
             return Ok(candidates);
         }
-        let add = |found: DocSet, filter: &Filter| {
-            let more = filter.matches(segment, candidates.clone().without(&found))?;
-            Ok(found.or(&more))
-        };
         match self {
-            Filter::Term(term) => {
-                Ok(with_terms(segment, std::slice::from_ref(term))?.and(&candidates))
-            }
-            Filter::Terms(terms) => Ok(with_terms(segment, terms)?.and(&candidates)),
-            Filter::Labelled(labels) => {
+            Filter::Term(_)
+            | Filter::Terms(_)
+            | Filter::Labelled(_)
+            | Filter::Query(_)
+            | Filter::Any(_)
+            | Filter::Tiers(_) => {
                 let mut found = DocSet::empty(segment);
-                for &label in labels {
-                    found.extend(segment.marks.with_label(label));
-                }
+                self.add_matches(segment, &candidates, &mut found)?;
                 Ok(found.and(&candidates))
             }
             Filter::Bit(bit) => Ok(candidates.and(segment.marks.with_bit(*bit))),
             Filter::Rated(stars) => {
                 let sets = segment.marks.with_rating(stars);
                 Ok(candidates.and(&sets.fold(DocSet::empty(segment), DocSet::or)))
-            }
-            Filter::Query(weight) => {
-                let mut found = DocSet::empty(segment);
-                let weight = weight.as_ref().map_err(Clone::clone)?;
-                weight.for_each_no_score(segment, &mut |some| found.extend(some))?;
-                Ok(found.and(&candidates))
             }
             Filter::Range(field, range) => in_range(segment, *field, range, candidates),
             Filter::Position(holds) => {
@@ -146,14 +135,51 @@ impl Filter {
             Filter::All(filters) => filters
                 .iter()
                 .try_fold(candidates, |left, filter| filter.matches(segment, left)),
-            Filter::Any(filters) => filters.iter().try_fold(DocSet::empty(segment), add),
-            Filter::Tiers(tiers) => tiers
-                .iter()
-                .map(|(_, filter)| filter)
-                .try_fold(DocSet::empty(segment), add),
             Filter::Not(filter) => {
                 let excluded = filter.matches(segment, candidates.clone())?;
                 Ok(candidates.without(&excluded))
+            }
+        }
+    }
+
+    /// Adds the candidates that match, and perhaps other matches. A word stands for many lists of documents, so they
+    /// all go into one set.
+    fn add_matches(
+        &self,
+        segment: &Segment,
+        candidates: &DocSet,
+        found: &mut DocSet,
+    ) -> Result<()> {
+        match self {
+            Filter::Term(term) => add_with_term(segment, term, found),
+            Filter::Terms(terms) => terms
+                .iter()
+                .try_for_each(|term| add_with_term(segment, term, found)),
+            Filter::Labelled(labels) => {
+                for &label in labels {
+                    found.extend(segment.marks.with_label(label));
+                }
+                Ok(())
+            }
+            Filter::Query(weight) => {
+                let weight = weight.as_ref().map_err(Clone::clone)?;
+                weight.for_each_no_score(segment, &mut |some| found.extend(some))
+            }
+            Filter::Any(filters) => filters
+                .iter()
+                .try_for_each(|filter| filter.add_matches(segment, candidates, found)),
+            Filter::Tiers(tiers) => tiers
+                .iter()
+                .try_for_each(|(_, filter)| filter.add_matches(segment, candidates, found)),
+            Filter::Bit(_)
+            | Filter::Rated(_)
+            | Filter::Range(..)
+            | Filter::Position(_)
+            | Filter::All(_)
+            | Filter::Not(_) => {
+                let left = candidates.clone().without(found);
+                *found = self.matches(segment, left)?.or(found);
+                Ok(())
             }
         }
     }
@@ -233,18 +259,15 @@ impl Scored {
     }
 }
 
-fn with_terms(segment: &SegmentReader, terms: &[Term]) -> Result<DocSet> {
-    let mut found = DocSet::empty(segment);
-    for term in terms {
-        let index = segment.inverted_index(term.field())?;
-        if let Some(mut blocks) = index.read_block_postings(term, IndexRecordOption::Basic)? {
-            while !blocks.docs().is_empty() {
-                found.extend(blocks.docs());
-                blocks.advance();
-            }
+fn add_with_term(segment: &SegmentReader, term: &Term, found: &mut DocSet) -> Result<()> {
+    let index = segment.inverted_index(term.field())?;
+    if let Some(mut blocks) = index.read_block_postings(term, IndexRecordOption::Basic)? {
+        while !blocks.docs().is_empty() {
+            found.extend(blocks.docs());
+            blocks.advance();
         }
     }
-    Ok(found)
+    Ok(())
 }
 
 fn in_range(
