@@ -21,6 +21,11 @@
 
   const complete = $derived([household, device].every((name) => name.trim() !== '' && !isTooLong(name)));
 
+  /** Browsers apply `autofocus` later, when somebody may already be typing in the other field. */
+  function focusIfFree(input: HTMLInputElement) {
+    if (document.activeElement === document.body) input.focus();
+  }
+
   async function start(event: SubmitEvent) {
     event.preventDefault();
     if (!complete || busy) return;
@@ -39,7 +44,6 @@
 <form class="sheet" onsubmit={start}>
   <label class="field">
     <span>{t('start.household')}</span>
-    <!-- svelte-ignore a11y_autofocus -->
     <input
       class="input"
       name="household"
@@ -50,8 +54,8 @@
       aria-invalid={isTooLong(household)}
       aria-describedby="{id}-household"
       autocomplete="off"
-      autofocus={document.activeElement === document.body}
       required
+      {@attach focusIfFree}
     />
   </label>
   <LongName id="{id}-household" name={household} />
