@@ -57,7 +57,7 @@ def measure_generated(stack: ExitStack) -> Result:
 def measure_jpeg(stack: ExitStack) -> Result:
     source = camera_copies("jpeg", photos.JPEG, amount("PHOTOS", 300))
     figures = Comparison(stack, source).run(with_sharp=True)
-    return Result(figures, markdown(figures, "copies of three real JPEG photos"))
+    return Result(figures, markdown(figures, "copies of two real JPEG photos"))
 
 
 def measure_heic(stack: ExitStack) -> Result:

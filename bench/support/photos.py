@@ -14,7 +14,8 @@ HEIC = [
     SHARED / "public-photos/immich/formats/heic/IMG_2682.heic",
     SHARED / "public-photos/photoprism/assets/examples/iphone_7.heic",
 ]
-JPEG = [SHARED / "photos/large" / name for name in ("iptc-mess.jpg", "IMG_20180725_163423.jpg", "canon-dslr.jpg")]
+# A photo that is nearly black does not fit here, because its variants have equal previews.
+JPEG = [SHARED / "photos/large" / name for name in ("iptc-mess.jpg", "IMG_20180725_163423.jpg")]
 
 
 def need_camera_files() -> None:
