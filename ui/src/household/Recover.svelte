@@ -82,6 +82,7 @@
           <li>{t('recover.means.edits')}</li>
           <li>{t('recover.means.tips')}</li>
           <li class="warning">{t('recover.means.rivals')}</li>
+          <li class="warning">{t('recover.means.stolen')}</li>
         {/if}
       </ul>
     </section>

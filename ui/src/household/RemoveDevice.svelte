@@ -76,7 +76,8 @@
         </label>
       </li>
     {/if}
-    {#if onrecover}
+    <!-- Recovering alone would leave a thief with the keys, so a theft is reported first. -->
+    {#if onrecover && !isStolen}
       <li>
         <button class="link" type="button" data-testid="recover-open" onclick={onrecover}
           >{t('recover.open')}</button

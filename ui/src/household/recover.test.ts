@@ -28,14 +28,19 @@ async function askToRemove(): Promise<void> {
   await screen.findByTestId('remove-device');
 }
 
-/** Turns the other devices off for long enough, and opens the recovery page. Only removing a device leads there. */
-async function openRecover(): Promise<ScriptedBackend> {
+/** Turns the other devices off for long enough, and asks to remove one. Only that leads to the recovery page. */
+async function askToRemoveLost(): Promise<ScriptedBackend> {
   const backend = await open(false);
   const later = Date.now() + 60_000;
   vi.spyOn(Date, 'now').mockReturnValue(later);
   await waitFor(() => expect(app?.household.now).toBe(later));
   expect(screen.queryByTestId('recover-open')).toBeNull();
   await askToRemove();
+  return backend;
+}
+
+async function openRecover(): Promise<ScriptedBackend> {
+  const backend = await askToRemoveLost();
   await fireEvent.click(await screen.findByTestId('recover-open'));
   await screen.findByTestId('recover');
   return backend;
@@ -81,6 +86,16 @@ describe('a lost majority', () => {
     await fireEvent.click(screen.getByTestId('recover-go'));
     const fault = await screen.findByTestId('recover-fault');
     expect(fault.textContent).toContain('Nothing was changed: enough devices are within reach');
+  });
+
+  it('is not recovered from in place of reporting a theft', async () => {
+    await askToRemoveLost();
+    await screen.findByTestId('recover-open');
+    await fireEvent.click(screen.getByTestId('remove-stolen'));
+    expect(screen.queryByTestId('recover-open')).toBeNull();
+    await fireEvent.click(screen.getByTestId('remove-stolen'));
+    await fireEvent.click(screen.getByTestId('recover-open'));
+    expect((await screen.findByTestId('recover')).textContent).toContain('does not lock out a thief');
   });
 
   it('is not mentioned while there is a majority', async () => {

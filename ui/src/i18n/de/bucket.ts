@@ -314,6 +314,8 @@ export const bucket: In<typeof english> = {
     'Änderungen, die es nur auf den verlorenen Geräten gibt, fehlen. Taucht eines dieser Geräte wieder auf, holt es auf, und seine Änderungen kommen zurück.',
   'recover.means.tips':
     'Ein verlorenes Gerät, das irgendwo noch läuft, behält seinen alten Stand, bis es sich mit diesem verbindet.',
+  'recover.means.stolen':
+    'Das sperrt keinen Dieb aus. Wurde ein Gerät gestohlen, entfernen Sie es zuerst, und kreuzen Sie „Es wurde gestohlen“ an.',
   'recover.means.rivals':
     'Tun Sie das nur auf einem Gerät. Tun Sie es auf zweien, die einander nicht erreichen, müssen Sie sich später für eines entscheiden.',
   'recover.type': 'Geben Sie zur Bestätigung den Namen des Haushalts ein: {household}',

@@ -293,6 +293,8 @@ export const bucket = {
     'Changes that exist only on the lost devices are missing. If one of these devices turns up again, it catches up and its changes come back.',
   'recover.means.tips':
     'A lost device that is still running somewhere keeps its old state until it connects to this one.',
+  'recover.means.stolen':
+    'This does not lock out a thief. If a device was stolen, first remove it and tick “It was stolen”.',
   'recover.means.rivals':
     'Do this on one device only. If you do it on two that cannot reach each other, you will have to choose one of them later.',
   'recover.type': 'To continue, type the name of the household: {household}',
