@@ -1,6 +1,7 @@
 <script lang="ts">
   import { reason } from '../access/reason';
   import { getConnection, getHousehold } from '../app/parts';
+  import { codeOf } from '../backend/backend';
   import type { Live } from '../backend/live.svelte';
   import type { PhoneConnected, Phones } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
@@ -41,12 +42,15 @@
     }
   }
 
+  const whyNot = (error: unknown) =>
+    codeOf(error) === 'token_name_taken' ? t('phones.name.taken') : reason(error);
+
   async function connect(family: boolean) {
     const name = typed.trim() || suggested;
     await acting.run(async () => {
       await switchOn();
       connected = { ...(await token.with((given) => arrivals.connectPhone(name, family, given))), family };
-    }, reason);
+    }, whyNot);
     await phones.load();
   }
 </script>

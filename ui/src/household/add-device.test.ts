@@ -123,6 +123,17 @@ describe('adding a device', () => {
     await expectSent(connectPhone, 'Phone 2', true);
     expect(await faults()).toEqual([]);
   });
+
+  it('says what to do if the name of a phone is taken', async () => {
+    const backend = scriptedBackend();
+    backend.arrivals.phones.mockResolvedValue(PHONES);
+    backend.arrivals.connectPhone.mockRejectedValue(
+      new BackendError('token_name_taken', 'there is already a token with this name', { status: 409 }),
+    );
+    await add(backend, 'phone');
+    await click('phone-family');
+    await waitFor(() => expect(text('phone-fault')).toContain('Remove it first, or choose another name'));
+  });
 });
 
 describe('someone who can only look', () => {

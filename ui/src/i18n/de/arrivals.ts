@@ -33,6 +33,8 @@ export const arrivals: In<typeof english> = {
   'phones.free':
     'Für Backup-Apps wie Immich ist ein Foto gesichert, sobald ein Computer es hat. Lassen Sie sie nur dann Platz auf dem Handy freigeben, wenn Kinfolio sagt, dass alle Fotos sicher sind.',
   'phones.name': 'Wessen Handy ist es?',
+  'phones.name.taken':
+    'Ein Handy oder ein Programm heißt schon so. Entfernen Sie es zuerst, oder wählen Sie einen anderen Namen.',
   'phones.name.default': 'Handy',
   'phones.off': 'Handys sind in den Einstellungen ausgeschaltet.',
   'phones.switches.on': 'Damit erreichen Handys, die Sie hinzufügen, Ihre Computer in Ihrem Netzwerk.',

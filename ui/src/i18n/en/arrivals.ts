@@ -26,6 +26,7 @@ export const arrivals = {
   'phones.free':
     'Backup apps such as Immich count a photo as backed up as soon as one computer has it. Let them free up space on the phone only while Kinfolio says that all photos are safe.',
   'phones.name': 'Whose phone is it?',
+  'phones.name.taken': 'A phone or a program already has this name. Remove it first, or choose another name.',
   'phones.name.default': 'Phone',
   'phones.off': 'Phones are switched off in the settings.',
   'phones.switches.on': 'This lets the phones that you add reach your computers in your network.',
