@@ -166,6 +166,7 @@ jobs:
           name=kinfolio-server-$version-${{ matrix.name }}-$(uname -m)
           cp -R target/bundled/${{ matrix.name }} "target/$name"
           cp target/release/kinfolio${{ matrix.suffix }} LICENSE-* "target/$name"
+          [ "$RUNNER_OS" != Windows ] || cp target/release/*.dll "target/$name"
           node scripts/licences.mjs >"target/$name/THIRD-PARTY-LICENCES"
           tar -C target -czf "target/package/$name.tar.gz" "$name"
       - uses: actions/upload-artifact@v4
