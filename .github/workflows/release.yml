@@ -18,7 +18,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
-      - run: cargo install --locked cargo-audit
+      - run: cargo install --locked cargo-audit@0.23.0
       - run: cargo audit
       - run: npm --prefix ui audit --audit-level=high
 
@@ -58,7 +58,7 @@ jobs:
           APPIMAGE_EXTRACT_AND_RUN: "1"
       - run: apt-get install -qy xvfb xauth dbus libimage-exiftool-perl
       - run: xvfb-run dbus-run-session scripts/start-window target/release
-      - run: cargo install --locked --debug cargo-nextest
+      - run: cargo install --locked --debug cargo-nextest@0.9.143
       - run: scripts/portable-tests
       - uses: actions/upload-artifact@v4
         with:
@@ -158,7 +158,7 @@ jobs:
           cp target/release/bundle/dmg/*.dmg target/package
           scripts/start-window target/release/bundle/macos/Kinfolio.app/Contents/MacOS
 
-      - run: cargo install --locked --debug cargo-nextest
+      - run: cargo install --locked --debug cargo-nextest@0.9.143
       - run: PATH=$PWD/target/bundled/${{ matrix.name }}:$PATH scripts/portable-tests
       - name: Pack the command
         run: |
