@@ -8,6 +8,7 @@ from typing import Any
 from urllib.request import Request, urlopen
 
 import schemathesis
+from schemathesis.core.failures import Failure, ServerError
 
 API = "http://127.0.0.1:8787/api/v1"
 REAL_SHARE = 0.7
@@ -42,3 +43,12 @@ def before_call(_context: schemathesis.HookContext, case: schemathesis.Case, _kw
     # A random path such as / would become a real backup.
     if isinstance(case.body, dict) and str(case.body.get("bucket")).strip().startswith("/"):
         case.body["bucket"] = os.path.abspath("backup")
+
+
+@schemathesis.hook
+def filter_failure(
+    _context: schemathesis.HookContext, failure: Failure, _case: schemathesis.Case, response: schemathesis.Response
+) -> bool:
+    """The fuzzer can set up a map server that does not exist, and 503 is then the right answer."""
+    is_unavailable = isinstance(failure, ServerError) and response.status_code == 503
+    return not (is_unavailable and response.json()["code"] == "street_server_unreachable")
