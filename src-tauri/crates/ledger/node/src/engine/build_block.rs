@@ -199,7 +199,7 @@ impl<S: Store> Engine<S> {
             _ => None,
         })?;
         let void = self.state.members_after(edit);
-        let overtaken = matches!(void, Err(Void::Outdated { .. }));
+        let overtaken = matches!(void, Err(Void::Outdated { .. } | Void::LastVoter { .. }));
         let own_here = own && batch.branch == self.state.branch().number;
         let again = match &edit.change {
             // Whether a voter is still silent is checked again then.
@@ -267,17 +267,38 @@ impl<S: Store> Engine<S> {
     /// Writes a membership change again that another change made void while it was pending, if it
     /// would still change anything. The new one is durable: the user was told that the device will
     /// be removed, and relies on it.
+    ///
+    /// If the device to remove has become the last voter, this device first asks for a vote. The
+    /// removal is then void once more, and comes back here.
     pub(super) fn write_again(&mut self, clock: Clock, change: Change) -> Result<(), NodeError> {
-        let config_hash = self.state.config_hash();
-        let again = Membership {
-            config_hash,
-            change,
+        let own_vote = Change::Role {
+            device: self.me.device,
+            role: Role::Voter,
         };
-        if self.state.members_after(&again).is_ok() {
-            self.write_change(clock, again.change, Vec::new());
-            self.store_fresh(clock)?;
+        match (&change, self.why_void(&change)) {
+            (_, None) => {}
+            (Change::Remove { .. }, Some(Void::LastVoter { .. }))
+                if self.why_void(&own_vote).is_none() =>
+            {
+                // A device that has lost votes could not continue as the only voter. The blocks with
+                // its void removals take the chain past the heights of those votes.
+                if self.has_all_votes() {
+                    self.write_change(clock, own_vote, Vec::new());
+                }
+            }
+            (_, Some(_)) => return Ok(()),
         }
-        Ok(())
+        self.write_change(clock, change, Vec::new());
+        self.store_fresh(clock)
+    }
+
+    /// Why a change would have no effect if it were written now.
+    fn why_void(&self, change: &Change) -> Option<Void> {
+        let edit = Membership {
+            config_hash: self.state.config_hash(),
+            change: change.clone(),
+        };
+        self.state.members_after(&edit).err()
     }
 
     /// Writes a change that somebody waits for, after signing everything queued before.

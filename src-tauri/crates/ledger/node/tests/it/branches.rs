@@ -61,6 +61,31 @@ fn a_device_that_has_not_met_its_majority_since_the_fork_switches_automatically(
     assert_eq!(cluster.branches(1), 2);
 }
 
+/// The removal is still pending when the other device recovers, which makes that one the only voter.
+#[test]
+fn a_removal_holds_although_its_device_has_become_the_last_voter() {
+    for has_lost_votes in [false, true] {
+        let mut cluster = Cluster::new(2);
+        let device = cluster.devices[0].id;
+        let change = Change::Remove { device };
+        cluster.take(1, Event::Change { ticket: 5, change });
+        cluster.recover(0);
+        cluster.pass(4 * SECONDS);
+        if has_lost_votes {
+            cluster.devices[1].engine.forget_votes().unwrap();
+        }
+        cluster.link(0, 1);
+        cluster.pass(20 * SECONDS);
+        assert!(cluster.devices[1].engine.state().is_removed(device));
+
+        cluster.cut(0, 1);
+        let height = cluster.height(1);
+        cluster.write(1);
+        cluster.pass(SECONDS);
+        assert_eq!(cluster.height(1), height + 1, "it continues alone");
+    }
+}
+
 fn newcomer(role: Role) -> Change {
     let key = SigningKey::from_bytes(&[99; 32]);
     Change::Join {
