@@ -282,8 +282,10 @@ impl World {
         let begun_at = self.checker.author_device(begun.epoch).map(|(_, at)| at);
         let voters: Vec<_> = engine.state().configuration().voters().collect();
         let lives = |voter: &&DeviceId| {
-            let device = self.devices.iter().find(|one| one.id == **voter);
-            let left = device.is_some_and(|one| {
+            let other = self.devices.iter().position(|one| one.id == **voter);
+            // A voter that has removed this device does not tell it that it has left.
+            let other = other.filter(|&other| !self.are_strangers(index, other));
+            let left = other.map(|other| &self.devices[other]).is_some_and(|one| {
                 one.is_up() && one.branches.seen != self.devices[index].branches.seen
             });
             let heard = engine
