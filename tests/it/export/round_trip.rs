@@ -13,6 +13,9 @@ use serde_json::{Value, json};
 
 use super::{export, ids, import, tag};
 
+/// A seed that gives a position to a photo whose offset from UTC is unknown.
+const PLACES_A_PHOTO_WITHOUT_OFFSET: u64 = 6_019_736_390_017_305_845;
+
 /// The fields in the table of what does not come along.
 fn listed() -> BTreeSet<String> {
     let page = fs::read_to_string(project("docs/reference/exports.md")).unwrap();
@@ -187,7 +190,8 @@ fn seen(client: &Client, photos: &[String]) -> BTreeMap<String, Value> {
 #[test]
 fn an_imported_export_shows_the_same_except_what_the_documentation_lists() {
     let mut seeds = harness::size(Prng::new(1), Prng::seeded());
-    for seed in (0..harness::size(2, 30)).map(|_| seeds.below(u64::MAX)) {
+    let random = (0..harness::size(2, 30)).map(|_| seeds.below(u64::MAX));
+    for seed in random.chain([PLACES_A_PHOTO_WITHOUT_OFFSET]) {
         let old = Household::found();
         let new = Household::found();
         let prng = &mut Prng::new(seed);

@@ -207,6 +207,10 @@ impl DetailSources {
             dates.sidecar = self.embedded.original;
             dates.is_corrected = true;
         }
+        dates.is_position_corrected = match self.sidecar.position {
+            Some(_) => self.sidecar.is_position_corrected,
+            None => self.embedded.is_position_corrected,
+        };
         dates.xmp = self.embedded.original;
         dates.xmp_created = self.embedded.created;
         dates.takeout = self.takeout.original;

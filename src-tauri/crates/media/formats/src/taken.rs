@@ -66,6 +66,9 @@ pub struct DateSources {
     pub(crate) sidecar_created: Option<Evidence>,
     /// Whether a person corrected `sidecar` in Kinfolio, so that no other source changes it.
     pub(crate) is_corrected: bool,
+    /// Whether a person set the position in Kinfolio. That gave the camera's clock no offset there, so an import of the
+    /// export must not give it one.
+    pub(crate) is_position_corrected: bool,
     /// EXIF's `DateTimeOriginal`.
     pub original: Option<Evidence>,
     /// XMP and IPTC inside the file.
@@ -98,6 +101,7 @@ impl DateSources {
         let named = past(from_name(file.name));
         let surroundings = Surroundings {
             position,
+            is_position_corrected: self.is_position_corrected,
             gps: self.gps,
             named,
             duration_ms: self.video_duration_ms.unwrap_or(0),

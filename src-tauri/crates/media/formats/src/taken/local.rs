@@ -18,6 +18,7 @@ const OFFSETS: std::ops::RangeInclusive<i64> = -720..=840;
 /// What tells the local time of a photo.
 pub(super) struct Surroundings<'a> {
     pub(super) position: Option<Position>,
+    pub(super) is_position_corrected: bool,
     pub(super) gps: Option<Evidence>,
     /// The date in the file's name.
     pub(super) named: Option<Evidence>,
@@ -44,6 +45,7 @@ impl Surroundings<'_> {
         }
         let there = self
             .position
+            .filter(|_| !self.is_position_corrected)
             .and_then(|place| kinfolio_places::offset_of_wall(place.lat, place.lon, at.wall_ms));
         let by_gps = || match self.gps? {
             Evidence::Instant(unix_ms) => between(unix_ms, at.wall_ms, APART_MS),

@@ -54,6 +54,7 @@ const NONE: DateSources = DateSources {
     sidecar: None,
     sidecar_created: None,
     is_corrected: false,
+    is_position_corrected: false,
     original: None,
     xmp: None,
     xmp_created: None,
