@@ -30,7 +30,7 @@ pub(crate) fn look(session: &UiSession, name: &str) -> Result<(), Failure> {
             "document.documentElement.dataset.theme = '{theme}'"
         ))?;
         page.until("the end of transitions", || {
-            Ok((page.eval("return document.getAnimations().length")? == 0).then_some(()))
+            Ok(page.is_still()?.then_some(()))
         })?;
         assert_eq!(faults(page)?, [""; 0], "{name}, {theme}");
         session.picture(&format!("backup-{name}-{theme}"))?;

@@ -19,9 +19,8 @@ pub(crate) fn open_editor(page: &Page) -> Result<(), Failure> {
     page.until("the picture", || {
         let script =
             "return document.querySelector('[data-testid=editor-picture]')?.naturalWidth > 0
-            && document.querySelector('[data-testid=crop]').clientWidth > 100
-            && document.getAnimations().length === 0";
-        Ok((page.eval(script)? == true).then_some(()))
+            && document.querySelector('[data-testid=crop]').clientWidth > 100";
+        Ok((page.eval(script)? == true && page.is_still()?).then_some(()))
     })
 }
 

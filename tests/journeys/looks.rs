@@ -169,9 +169,7 @@ pub(crate) fn until_shown(page: &Page, name: &str) -> Result<(), Failure> {
 pub(crate) fn look_at_all_sizes(page: &Page, name: &str) -> Result<(), Failure> {
     for (width, height) in harness::looks([(390, 844), (820, 1180), (1440, 900)], 1) {
         resize(page, width, height)?;
-        page.until("no movement", || {
-            Ok((page.eval("return document.getAnimations().length")? == 0).then_some(()))
-        })?;
+        page.until("no movement", || Ok(page.is_still()?.then_some(())))?;
         assert_eq!(faults(page)?, [""; 0], "{name}, {width}");
         page.picture(&format!("{name}-{width}"))?;
     }

@@ -346,16 +346,26 @@ impl Page {
         )
     }
 
+    /// Whether nothing visible is animated. WebKit lists a finished transition until it has drawn its end, which never
+    /// happens inside a closed `details`.
+    ///
+    /// # Errors
+    /// The page does not answer.
+    pub fn is_still(&self) -> Result<bool, Failure> {
+        let script =
+            "return document.getAnimations().every(a => !a.effect.target.checkVisibility())";
+        Ok(self.eval(script)? == true)
+    }
+
     /// Keeps a picture of the page as `target/shots/NAME.png`, once nothing on it moves any more. Without
     /// `KINFOLIO_SHOTS` it only waits for that.
     ///
     /// # Errors
     /// It cannot be taken or written.
     pub fn picture(&self, name: &str) -> Result<(), Failure> {
-        let still = "return document.getAnimations().every(a => a.playState !== 'running')";
         // Something that turns for ever is no reason to take no picture.
         let _ = wait_for("a page at rest", REST_LIMIT, || {
-            Ok((self.eval(still)? == true).then_some(()))
+            Ok(self.is_still()?.then_some(()))
         });
         // What the page has decided is on the screen some frames later.
         self.eval("window.isDrawn = false; requestAnimationFrame(() => requestAnimationFrame(() => { window.isDrawn = true }))")?;
