@@ -357,6 +357,35 @@ fn the_removal_waits_for_a_device_that_has_the_last_photo_of_the_stolen_one() {
     three.homes[0].finds("", 1);
 }
 
+#[test]
+fn a_stolen_laptop_gets_nothing_new_while_its_removal_waits() {
+    for is_on_at_the_report in [false, true] {
+        let mut three = Three::found();
+        three.kill(2);
+        if !is_on_at_the_report {
+            three.kill(1);
+        }
+        house::advance(seconds(30));
+        assert_ne!(three.homes[0].run(STOLEN).code, Some(0));
+        if !is_on_at_the_report {
+            three.start(1);
+        }
+        import(&three.homes[0], 1);
+        house::advance(seconds(30));
+        assert_eq!(three.found_by(1, ""), 0);
+
+        three.kill(0);
+        three.start(0);
+        house::advance(seconds(30));
+        assert_eq!(three.found_by(1, ""), 0, "the report outlasts a restart");
+
+        three.kill(1);
+        three.start(2);
+        shows(&three.homes[0], THEFT, "removing", false);
+        three.homes[2].finds("", 1);
+    }
+}
+
 /// Each file shows that another step has begun or ended. The node is killed as soon as it has this text.
 const STEPS: [(&str, &str); 6] = [
     ("removals.json", "Laptop"),

@@ -99,6 +99,7 @@ impl Opened {
         let secrets = Arc::new(Secrets::read(layout.secrets())?);
         let findings = Arc::new(kinfolio_recognition::State::new(layout));
         if let Some(options) = &mut options {
+            options.banned = crate::household::removal::reported_as_stolen(layout)?;
             let secrets = secrets.clone();
             let findings = findings.clone();
             let files =

@@ -239,6 +239,11 @@ impl EventLoop {
                 drop(done.send(listening));
                 return (false, None);
             }
+            Request::Ban(device) => {
+                self.network.ban(device);
+                self.take(Event::Down(device));
+                return (false, None);
+            }
             Request::Room {
                 free_bytes,
                 disk_full,
@@ -305,6 +310,7 @@ impl EventLoop {
             Request::Room { .. }
             | Request::PruneAfter(_)
             | Request::Listen { .. }
+            | Request::Ban(_)
             | Request::Close { .. } => {}
         }
         (false, None)

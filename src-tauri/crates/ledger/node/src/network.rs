@@ -1,6 +1,7 @@
 //! The links to the other devices, as the event loop uses them: which devices may connect, and
 //! which are dialled at which address.
 
+mod admission;
 mod clocks;
 mod conditions;
 mod options;
@@ -29,9 +30,10 @@ use crate::engine::Event;
 use crate::error::NodeError;
 use crate::pairing::PairingListener;
 use crate::published::Published;
+use admission::{KnownDevices, admission};
 use conditions::Conditions;
 pub use options::NetworkOptions;
-use options::{EntryQueue, KnownDevices, ListenerContext, admission};
+use options::{EntryQueue, ListenerContext};
 
 /// Maximum number of events that wait for the loop before the readers pause.
 const EVENTS_MAX: usize = 4096;
@@ -101,7 +103,12 @@ impl Network {
         let (news, events) = mpsc::channel(EVENTS_MAX);
         let (queue, entries) = mpsc::unbounded_channel();
         let members = configuration.members().map(|member| member.id).collect();
-        let known = Arc::new(RwLock::new(KnownDevices { members, removed }));
+        let banned = options.as_ref().map(|options| options.banned.clone());
+        let known = Arc::new(RwLock::new(KnownDevices {
+            members,
+            removed,
+            banned: banned.unwrap_or_default(),
+        }));
         let mut listener = None;
         let mut given = Vec::new();
         let mut advertised = Vec::new();
@@ -209,6 +216,12 @@ impl Network {
     /// at its other end may be a new incarnation.
     pub(crate) fn translate(&mut self, event: LinkEvent) -> Option<Event> {
         match event {
+            // These were on their way when the device was banned.
+            LinkEvent::Up { device, .. } | LinkEvent::Received { device, .. }
+                if self.is_banned(device) =>
+            {
+                None
+            }
             LinkEvent::Up { device, link } => {
                 tracing::info!(%device, "a device is within reach");
                 if let Some(files) = self.frame.as_ref().and_then(|frame| frame.files.as_ref()) {
@@ -295,29 +308,6 @@ impl Network {
         }
     }
 
-    /// Closes the links to devices that are no longer members, and allows new members. Returns
-    /// whether anything changed.
-    pub(crate) fn admit(
-        &mut self,
-        configuration: &Configuration,
-        removed: impl Iterator<Item = DeviceId>,
-    ) -> bool {
-        if *configuration == self.admitted {
-            return false;
-        }
-        self.admitted = configuration.clone();
-        let members: BTreeSet<_> = configuration.members().map(|member| member.id).collect();
-        let up: Vec<_> = self.links.devices().collect();
-        for device in up.into_iter().filter(|device| !members.contains(device)) {
-            self.links.close(device);
-        }
-        let removed = removed.collect();
-        let known = KnownDevices { members, removed };
-        *self.known.write() = known;
-        self.dial();
-        true
-    }
-
     /// Adds addresses that a device reported.
     fn hear(&mut self, from: DeviceId, mut contacts: Vec<Contact>) {
         contacts.retain(|contact| contact.device != self.me);
@@ -347,16 +337,15 @@ impl Network {
         let Some(frame) = &self.frame else {
             return;
         };
-        let admitted = &self.admitted;
-        self.dialers
-            .retain(|device, _| admitted.member(*device).is_some());
+        let is_wanted = |device| device != self.me && self.known.read().may_connect(device);
+        self.dialers.retain(|&device, _| is_wanted(device));
         let up: BTreeSet<_> = self.links.devices().collect();
         // Every PC has the same loopback address, and this one may have got another's old address.
         let own = self
             .listens_at()
             .map(|local| reachable_at(local, &[]))
             .unwrap_or_default();
-        for member in admitted.members().filter(|member| member.id != self.me) {
+        for member in self.admitted.members().filter(|one| is_wanted(one.id)) {
             let mut addresses = self.contacts.addresses(member.id);
             addresses.retain(|address| !own.contains(address));
             if let Some(files) = &frame.files {

@@ -66,6 +66,13 @@ pub(super) fn unfinished(library: &Library) -> Result<BTreeMap<String, Removal>>
         .unwrap_or_default())
 }
 
+/// The stolen devices whose removal is not finished. This device must not connect to them meanwhile.
+pub(crate) fn reported_as_stolen(layout: &Layout) -> Result<BTreeSet<DeviceId>> {
+    let all = file(layout).read_if_intact()?.unwrap_or_default();
+    let stolen = all.iter().filter(|(_, removal)| removal.is_stolen);
+    Ok(stolen.filter_map(|(id, _)| id.parse().ok()).collect())
+}
+
 fn note(library: &Library, device: DeviceId, removal: Option<&Removal>) -> Result<()> {
     let mut all = unfinished(library)?;
     match removal {
@@ -147,6 +154,10 @@ async fn finish(
             true if status(library.core()).quorum => remove(library, device).await,
             true => Ok(CommitState::Pending),
         };
+        // Until now its vote could help to remove it.
+        if is_member(library, device) {
+            library.core().node().ban(device).await;
+        }
         removal.is_waiting = true;
         note(library, device, Some(&removal))?;
         removed?;

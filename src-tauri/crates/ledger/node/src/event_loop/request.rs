@@ -67,6 +67,8 @@ pub(crate) enum Request {
         listener: TcpListener,
         done: oneshot::Sender<Result<(), NodeError>>,
     },
+    /// Refuse all connections with a member.
+    Ban(DeviceId),
     /// The free bytes on this device's disk, and whether it is full.
     Room {
         free_bytes: u64,
@@ -128,6 +130,7 @@ impl Request {
             | Self::Room { .. }
             | Self::PruneAfter(_)
             | Self::Listen { .. }
+            | Self::Ban(_)
             | Self::Close { .. } => {}
         }
     }

@@ -8,13 +8,14 @@ use std::sync::Arc;
 use kinfolio_chain::DeviceId;
 use kinfolio_transport::{
     Address, Dialer, Entries, Entry, EntryOptions, FileConnections, FileOptions, Identity,
-    LinkEvent, MemberState, Members, Replies, Server, Token,
+    LinkEvent, Replies, Server, Token,
 };
 use parking_lot::RwLock;
 use tokio::sync::mpsc;
 use tokio_util::sync::{CancellationToken, DropGuard};
 
 use super::IncomingEntries;
+use super::admission::{KnownDevices, admission};
 use crate::error::NodeError;
 use crate::pairing::PairingListener;
 
@@ -29,6 +30,8 @@ pub struct NetworkOptions {
     pub advertised: Vec<Address>,
     /// Addresses of other devices, in addition to those that they report.
     pub peers: Vec<(DeviceId, Vec<SocketAddr>)>,
+    /// Members that are [banned](crate::Node::ban) from the start.
+    pub banned: BTreeSet<DeviceId>,
     /// Exchanges files with the other devices, if set.
     pub files: Option<FileOptions>,
     /// The folder outside the library that is used to tell a restart from a folder that was
@@ -103,26 +106,4 @@ impl ListenerContext {
         });
         Ok((local, guard))
     }
-}
-
-/// The devices that the household knows.
-#[derive(Debug, Default)]
-pub(super) struct KnownDevices {
-    pub(super) members: BTreeSet<DeviceId>,
-    pub(super) removed: BTreeSet<DeviceId>,
-}
-
-/// Looks up whether a device may connect, at the time of each connection.
-pub(super) fn admission(known: &Arc<RwLock<KnownDevices>>) -> Members {
-    let known = Arc::clone(known);
-    Arc::new(move |device| {
-        let known = known.read();
-        if known.members.contains(&device) {
-            MemberState::Member
-        } else if known.removed.contains(&device) {
-            MemberState::Removed
-        } else {
-            MemberState::Stranger
-        }
-    })
 }

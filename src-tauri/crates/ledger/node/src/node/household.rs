@@ -97,6 +97,13 @@ impl Node {
         listening.await.map_err(|_| NodeError::Closed)?
     }
 
+    /// Refuses all connections with a member until the node is closed. Unlike a removal, this needs
+    /// no majority, and the other devices do not learn of it. It takes effect before any later edit.
+    pub async fn ban(&self, device: DeviceId) {
+        // A closed node has no connections.
+        drop(self.requests.send(Request::Ban(device)).await);
+    }
+
     /// Reports the free bytes on this device's disk, and whether it is full, to the other devices.
     pub async fn set_disk_space(&self, free_bytes: u64, disk_full: bool) {
         self.published.set_disk_space(free_bytes, disk_full);
