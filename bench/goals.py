@@ -99,7 +99,7 @@ GOALS: list[tuple[str, str, Callable[[Json], Figure | None]]] = [
     ("one tag on 100,000 photos until it is found, × version 0.3", "tagging", of_program(released.NAME, "tag_speedup")),
     ("its undo, × version 0.3", "tagging", of_program(released.NAME, "undo_speedup")),
     ("growth of the catalogue by both, %", "tagging", of_program("kinfolio", "growth_percent")),
-    ("one tag on a million photos, s", "crowd", tagged),
+    ("one tag on a million photos until it shows, s", "crowd", tagged),
     ("longest pause when one of three nodes is killed, ms", "ledger", longest_pause),
     ("rebuilding from 100,000 records, × version 0.3", "rebuild", of_program(released.NAME, "speedup")),
     ("rebuilding from a million, share of that rate", "rebuild", of_program(LARGER, "share")),
