@@ -2,13 +2,18 @@
 //! devices hold the others back.
 
 use std::sync::atomic::Ordering;
+use std::time::Duration;
 
 use kinfolio_catalog::{FeatureLevel, LibraryEdit};
 use kinfolio_node::{MemberStatus, Role};
+use tokio::time::timeout;
 
 use crate::Core;
 use crate::error::{LibraryError, Result};
 use crate::tasks::worker::{Errors, Next, Trigger, Worker};
+
+/// How long a change waits for a device that has just joined to announce its level.
+const ANNOUNCEMENT_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The household's feature level compared with this version's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,10 +81,33 @@ pub async fn need(core: &Core, level: FeatureLevel) -> Result<()> {
     core.projection()
         .wait_until_shown(core.node().tip().height)
         .await?;
+    if let Ok(waited) = timeout(ANNOUNCEMENT_TIMEOUT, wait_for_newcomers(core)).await {
+        waited?;
+    }
     if features(core).await?.level >= level {
         Ok(())
     } else {
         Err(LibraryError::OutdatedDevices)
+    }
+}
+
+/// Waits for the levels of the voters in reach. A new device can get its vote before it has announced its level, and
+/// until then it counts as the first release.
+async fn wait_for_newcomers(core: &Core) -> Result<()> {
+    let mut shown = core.projection().watch_shown();
+    loop {
+        let levels = core.read(|view| Ok(view.levels()?)).await?;
+        let status = core.node().status();
+        let is_awaited = |one: &MemberStatus| {
+            one.role == Role::Voter
+                && one.reachable
+                && !one.first_release
+                && levels.announced_by(one.id).is_none()
+        };
+        let waits = status.quorum && status.members.iter().any(is_awaited);
+        if !waits || shown.changed().await.is_err() {
+            return Ok(());
+        }
     }
 }
 
