@@ -386,6 +386,54 @@ fn a_stolen_laptop_gets_nothing_new_while_its_removal_waits() {
     }
 }
 
+/// The laptop is reported as stolen while the NAS is off, and then purges one of two photos. It can reach the backup.
+fn three_with_a_purge_by_the_thief(recovers: bool) -> (Three, PathBuf) {
+    let mut three = Three::found();
+    let backup = start_backup(&three.homes[0], "backup", "yes");
+    add(&three.homes[0], 1);
+    add(&three.homes[0], 2);
+    house::settle();
+    three.kill(1);
+    three.kill(2);
+    house::advance(seconds(30));
+    let said = three.homes[0].run(STOLEN).exited(3).stdout;
+    assert!(said.contains("replace its credentials now"), "{said}");
+
+    three.start(1);
+    let laptop = &three.homes[1];
+    if recovers {
+        laptop.run(["devices", "recover"]).succeeded();
+    }
+    let found = laptop.json(["search", ""]);
+    let photo = found["photos"][0]["id"].as_str().unwrap();
+    laptop.json(["edit", photo, "--trash", "on"]);
+    laptop.json(["purge", photo, "--yes"]);
+    house::advance(seconds(120));
+    (three, backup)
+}
+
+#[test]
+fn a_purge_by_a_stolen_laptop_deletes_nothing_after_the_report() {
+    let (mut three, backup) = three_with_a_purge_by_the_thief(false);
+    three.kill(1);
+    three.start(2);
+    shows(&three.homes[0], THEFT, "removing", false);
+    house::advance(seconds(120));
+    for home in [&three.homes[0], &three.homes[2]] {
+        home.finds("", 2);
+        assert_eq!(home.json(["verify", "--deep"])["ok"], true);
+    }
+    backed_up(&three.homes[0], 2);
+    restores(&backup, &key(&three.homes[0]), 2);
+}
+
+#[test]
+fn a_stolen_laptop_that_recovers_the_household_cannot_delete_originals_here() {
+    let (three, _) = three_with_a_purge_by_the_thief(true);
+    three.homes[0].finds("", 2);
+    assert_eq!(three.homes[0].json(["verify", "--deep"])["ok"], true);
+}
+
 /// Each file shows that another step has begun or ended. The node is killed as soon as it has this text.
 const STEPS: [(&str, &str); 6] = [
     ("removals.json", "Laptop"),

@@ -11,6 +11,7 @@ use std::time::Duration;
 use kinfolio_catalog::{FileHash, Height, LibraryEdit, PhotoAdded};
 use kinfolio_core::error::{IoContext, Result, preview_error};
 use kinfolio_core::household::pending;
+use kinfolio_core::household::stolen::StolenDevices;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::purge_conflict::{self, Fate, add_again, fate};
 use kinfolio_core::writing::submit::send;
@@ -52,13 +53,15 @@ impl Worker<Replication> for Purging {
         let here = replication.device();
         let mut others = purge_conflict::others(replication);
         let others_before = others.clone();
+        let stolen = StolenDevices::read(replication)?;
         let look = replication.read(move |view| {
             let mut due = Vec::new();
             let mut is_awaited = false;
             for id in left {
                 is_awaited |= view.snapshot().unheard_since_purge(&id)?.contains(&here)
                     && view.unheard_since_purge(&id)?.contains(&here);
-                due.extend((fate(view, &others_before, &id)? != Fate::Wait).then_some(id));
+                let fate = fate(view, &others_before, &stolen, &id)?;
+                due.extend((fate != Fate::Wait).then_some(id));
             }
             Ok((due, is_awaited))
         });
@@ -97,7 +100,7 @@ impl Worker<Replication> for Purging {
 enum PurgeDecision {
     /// Nothing: it is deleted, or it must stay.
     Settled,
-    /// Keep it: somebody edited the photo without knowing of the purge.
+    /// Keep it, see [`Fate::Restore`].
     Wanted {
         /// The photo's record in the ledger.
         photo: Box<PhotoAdded>,
@@ -124,7 +127,7 @@ async fn delete(
         if view.contains_unpurged(&id)? || view.snapshot().contains_unpurged(&id)? {
             return Ok(PurgeDecision::Settled);
         }
-        let fate = fate(&view, &others, &id)?;
+        let fate = fate(&view, &others, &StolenDevices::read(&here)?, &id)?;
         if fate == Fate::Wait {
             return Ok(PurgeDecision::Undecided);
         }

@@ -11,6 +11,7 @@ use kinfolio_catalog::album::AlbumSetting;
 use kinfolio_core::error::Result;
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::folder::layout::Layout;
+use kinfolio_core::household::stolen::StolenDevices;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::submit::{CommitState, record_settings};
 use kinfolio_node::{DeviceId, Role};
@@ -115,6 +116,7 @@ pub async fn remove_device(
         removal.name = names
             .remove(&device)
             .ok_or(HouseholdError::DeviceUnknown { device })?;
+        StolenDevices::report(library.core(), device)?;
         kinfolio_backup::note_removal(library.backup(), device)?;
         note(library, device, Some(&removal))?;
         return finish(library, device, removal).await;

@@ -3,3 +3,4 @@
 pub mod peers;
 pub mod pending;
 pub mod settings;
+pub mod stolen;

@@ -1,4 +1,4 @@
-//! Keeps a photo that one device deleted for good while another one edited it.
+//! Keeps a photo that one device deleted for good while another one edited it, or after it was stolen.
 
 use kinfolio_catalog::{
     FeatureLevel, FileHash, HistoryEntry, HistoryEvent, Levels, LibraryEdit, PhotoAdded, View,
@@ -7,6 +7,7 @@ use kinfolio_node::{MemberStatus, Role};
 
 use crate::Core;
 use crate::error::Result;
+use crate::household::stolen::StolenDevices;
 use crate::writing::submit::send;
 
 /// What becomes of the copies of a purged original.
@@ -14,7 +15,7 @@ use crate::writing::submit::send;
 pub enum Fate {
     /// They are deleted.
     Delete,
-    /// Somebody worked on the photo without knowing of the purge, so it is added again.
+    /// Somebody worked on the photo without knowing of the purge, or a stolen device purged it. It is added again.
     Restore,
     /// Such work is not decided yet, or may be on a device that is off and has no copy of its own.
     Wait,
@@ -42,7 +43,15 @@ pub fn is_older(levels: &Levels, member: &MemberStatus) -> bool {
 
 /// Decides about a purged original, for devices and backups alike. The view must have the edits of those `others`
 /// that are in reach.
-pub fn fate(view: &View, others: &[MemberStatus], id: &FileHash) -> Result<Fate> {
+pub fn fate(
+    view: &View,
+    others: &[MemberStatus],
+    stolen: &StolenDevices,
+    id: &FileHash,
+) -> Result<Fate> {
+    if stolen.have_purged(view, id)? {
+        return Ok(Fate::Restore);
+    }
     let unheard = view.snapshot().unheard_since_purge(id)?;
     let levels = view.levels()?;
     // Older versions do not confirm a purge.
@@ -96,7 +105,7 @@ pub async fn add_again(core: &Core, photo: PhotoAdded) -> Result<()> {
         );
     }
     send(core, edits).await?;
-    tracing::warn!(%id, name, "a photo was purged while somebody edited it; it was restored from its original");
+    tracing::warn!(%id, name, "a photo was purged while somebody edited it, or by a stolen device; it was restored from its original");
     Ok(())
 }
 

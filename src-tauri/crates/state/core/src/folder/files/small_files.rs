@@ -52,10 +52,11 @@ pub const SECRETS: &str = "secrets.json";
 const TOKEN: &str = "api-token";
 
 /// All files whose loss matters.
-pub const ALL: [SmallFile; 15] = [
+pub const ALL: [SmallFile; 16] = [
     file(SECRETS, OnLoss::Close(messages::SECRETS_LOST)),
     file("access.json", OnLoss::Close(messages::SESSIONS_LOST)),
     file("removals.json", OnLoss::PutBack),
+    file("stolen.json", OnLoss::PutBack),
     file("updated-folders.json", OnLoss::PutBack),
     file("purges.json", OnLoss::PutBack),
     file("held-changes", OnLoss::PutBack),
