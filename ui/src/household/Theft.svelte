@@ -54,6 +54,15 @@
   </li>
 {/snippet}
 
+<!-- This cannot wait for the removal: until then, the stolen device takes part through the backup. -->
+{#snippet credentials()}
+  {#if ledger.bucket && isFolder(ledger.bucket)}
+    <li>{t('theft.folder')}</li>
+  {:else if ledger.bucket}
+    {@render step(t('theft.cloud'), 'theft-cloud', t('theft.cloud.go'), oncredentials)}
+  {/if}
+{/snippet}
+
 <!-- What people have to do after a device was stolen. Every device shows it until somebody closes it. -->
 {#if steps && (steps.device || steps.needs_key)}
   <section data-testid="theft" class:urgent={steps.needs_key || steps.needs_password}>
@@ -67,7 +76,9 @@
       {/if}
     {/each}
     {#if !steps.needs_key}<p class="done">{t('theft.key.done')}</p>{/if}
-    {#if !steps.removing}
+    {#if steps.removing}
+      {#if ledger.bucket}<ul>{@render credentials()}</ul>{/if}
+    {:else}
       <ul>
         {#if steps.needs_key && steps.outdated.length > 0}
           <li>{t('theft.key.outdated', { names: names(steps.outdated) })}</li>
@@ -88,11 +99,7 @@
           )}
         {/if}
         {#if steps.device}
-          {#if ledger.bucket && isFolder(ledger.bucket)}
-            <li>{t('theft.folder')}</li>
-          {:else if ledger.bucket}
-            {@render step(t('theft.cloud'), 'theft-cloud', t('theft.cloud.go'), oncredentials)}
-          {/if}
+          {@render credentials()}
           {#if ledger.bucket && !ledger.bucket.encrypted}<li>{t('theft.plain')}</li>{/if}
           {#each steps.webhooks as { name, secret } (name)}
             <li>

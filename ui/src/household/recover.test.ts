@@ -98,6 +98,16 @@ describe('a lost majority', () => {
     expect((await screen.findByTestId('recover')).textContent).toContain('does not lock out a thief');
   });
 
+  it('leaves the removal of a stolen device waiting, but not the new credentials', async () => {
+    const backend = await open(false);
+    const steps = await backend.theftSteps();
+    backend.theftSteps.mockResolvedValue({ ...steps, device: 'Laptop', removing: true, needs_key: true });
+    backend.setBucket('s3://family/photos');
+    await app?.connection.check();
+    await screen.findByTestId('theft-cloud');
+    expect(screen.queryByTestId('theft-key')).toBeNull();
+  });
+
   it('is not mentioned while there is a majority', async () => {
     await open(true);
     vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 60_000);

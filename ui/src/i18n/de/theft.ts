@@ -34,7 +34,7 @@ export const theft: In<typeof english> = {
   'theft.password': 'Wählen Sie ein neues Passwort. Das gestohlene Gerät könnte das bisherige verraten.',
   'theft.password.go': 'Passwort ändern …',
   'theft.cloud':
-    'Erstellen Sie bei Ihrem Cloud-Anbieter neue Zugangsdaten, und löschen Sie die alten: Mit ihnen kann das gestohlene Gerät das Backup löschen. Geben Sie die neuen auf jedem Gerät ein.',
+    'Erstellen Sie bei Ihrem Cloud-Anbieter neue Zugangsdaten, und löschen Sie die alten: Mit ihnen kann das gestohlene Gerät das Backup lesen und löschen. Geben Sie die neuen auf jedem Gerät ein.',
   'theft.cloud.go': 'Zugangsdaten eingeben …',
   'theft.folder': 'Liegt das Backup auf einem Netzlaufwerk, ändern Sie dessen Passwort.',
   'theft.plain': 'Das Backup ist nicht verschlüsselt. Wer es erreicht, kann es ohne Schlüssel lesen.',

@@ -26,7 +26,7 @@ export const theft = {
   'theft.password': 'Choose a new password. The stolen device may give away the current one.',
   'theft.password.go': 'Change password…',
   'theft.cloud':
-    'At your cloud provider, create new sign-in details and delete the old ones, with which the stolen device can delete the backup. Enter the new ones on each device.',
+    'At your cloud provider, create new sign-in details and delete the old ones, with which the stolen device can read and delete the backup. Enter the new ones on each device.',
   'theft.cloud.go': 'Enter sign-in details…',
   'theft.folder': 'If the backup is on a network drive, change the password of that drive.',
   'theft.plain': 'The backup is not encrypted, so anybody who can reach it can read it without a key.',

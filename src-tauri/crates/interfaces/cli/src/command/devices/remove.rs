@@ -117,7 +117,9 @@ fn describe(Stolen { steps, new_key }: &Stolen) -> String {
         push_line!(
             text,
             "{name:?} is NOT removed yet. Start the other devices, then run this command again.\n\
-             If they are lost too, connect the backup and run `kinfolio devices recover` first."
+             If they are lost too, connect the backup and run `kinfolio devices recover` first.\n\
+             If the backup is in a cloud or on a NAS, replace its credentials now. Until then the stolen device can \
+             read new photos and send changes through it."
         );
         return text;
     }
