@@ -420,17 +420,17 @@ fn a_purge_by_a_stolen_laptop_deletes_nothing_after_the_report() {
     shows(&three.homes[0], THEFT, "removing", false);
     house::advance(seconds(120));
     for home in [&three.homes[0], &three.homes[2]] {
-        home.finds("", 2);
+        home.finds("is:trashed", 1);
         assert_eq!(home.json(["verify", "--deep"])["ok"], true);
     }
     backed_up(&three.homes[0], 2);
-    restores(&backup, &key(&three.homes[0]), 2);
+    restores(&backup, &key(&three.homes[0]), 1).finds("is:trashed", 1);
 }
 
 #[test]
 fn a_stolen_laptop_that_recovers_the_household_cannot_delete_originals_here() {
     let (three, _) = three_with_a_purge_by_the_thief(true);
-    three.homes[0].finds("", 2);
+    three.homes[0].finds("is:trashed", 1);
     assert_eq!(three.homes[0].json(["verify", "--deep"])["ok"], true);
 }
 

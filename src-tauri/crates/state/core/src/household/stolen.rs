@@ -1,7 +1,7 @@
 //! The devices that were reported as stolen on this one.
 //!
 //! Until its removal is decided, a stolen device can still write through the backup or through a device that does not
-//! know of the theft. This device keeps the originals that it purges meanwhile.
+//! know of the theft. This device keeps the photos that it purges meanwhile, in the trash.
 
 use std::collections::BTreeMap;
 

@@ -1,14 +1,15 @@
 //! Keeps a photo that one device deleted for good while another one edited it, or after it was stolen.
 
 use kinfolio_catalog::{
-    FeatureLevel, FileHash, HistoryEntry, HistoryEvent, Levels, LibraryEdit, PhotoAdded, View,
+    FeatureLevel, FileHash, HistoryEntry, HistoryEvent, Levels, LibraryEdit, PhotoAdded,
+    PhotoChange, View,
 };
 use kinfolio_node::{MemberStatus, Role};
 
 use crate::Core;
 use crate::error::Result;
 use crate::household::stolen::StolenDevices;
-use crate::writing::submit::send;
+use crate::writing::submit::{edit_context, payloads, send};
 
 /// What becomes of the copies of a purged original.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -103,6 +104,15 @@ pub async fn add_again(core: &Core, photo: PhotoAdded) -> Result<()> {
             }
             .encode(),
         );
+    }
+    // The household itself may have trashed what a thief has purged, so it must not reappear in albums with links.
+    let stolen = StolenDevices::read(core)?;
+    if core.read(move |view| stolen.have_purged(view, &id)).await? {
+        let change = PhotoChange {
+            trash: Some(true),
+            ..PhotoChange::default()
+        };
+        edits.extend(payloads(&[id], &change, edit_context()));
     }
     send(core, edits).await?;
     tracing::warn!(%id, name, "a photo was purged while somebody edited it, or by a stolen device; it was restored from its original");
