@@ -62,6 +62,8 @@ pub(super) enum Continuity {
     /// It continues in a later incarnation, while an earlier one is still considered within reach.
     /// The earlier one may be a process whose folder was copied.
     Restarted,
+    /// A later hello of the same incarnation has arrived first, over another link.
+    Overtaken,
     /// Its disk went back in time: it is behind what it had reported as durable, or in an
     /// incarnation that had ended.
     WentBack,
@@ -177,10 +179,11 @@ impl Peers {
             if twin && peer.greeted {
                 return Continuity::Cloned;
             }
-            if twin
-                || now < before
-                || (hello.has_all_votes && hello.height < peer.durable_height_max)
-            {
+            let is_shorter = hello.has_all_votes && hello.height < peer.durable_height_max;
+            if is_shorter && now == before && peer.greeted {
+                return Continuity::Overtaken;
+            }
+            if twin || now < before || is_shorter {
                 return Continuity::WentBack;
             }
         }

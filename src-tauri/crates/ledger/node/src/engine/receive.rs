@@ -160,6 +160,8 @@ impl<S: Store> Engine<S> {
                 self.outgoing.without_hello.insert(from);
                 self.send_hellos();
             }
+            // A device whose disk did go back learns that from this one's hello.
+            Continuity::Overtaken => return Ok(()),
             Continuity::WentBack => {
                 let detail = "its library is older than before: it was restored from a backup, or is a copy. It \
                 catches up before it votes again. If the original library is still in use, stop one of the two";

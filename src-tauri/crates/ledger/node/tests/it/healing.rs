@@ -11,9 +11,11 @@ use kinfolio_chain::history::History;
 use kinfolio_chain::store::disk::DiskStore;
 use kinfolio_chain::store::{Record, Store};
 use kinfolio_chain::{Block, BlockHash};
-use kinfolio_node::engine::VotingStatus;
+use kinfolio_node::engine::{Event, VotingStatus};
 use kinfolio_node::{EditState, Node, NodeError, verify};
+use kinfolio_transport::PeerMessage;
 
+use crate::cluster::{Cluster, SECONDS};
 use crate::household::{Household, write};
 
 /// A household with `edits` edits of each device, of which the last one was closed.
@@ -391,4 +393,25 @@ async fn a_household_of_one_continues_after_a_power_cut_that_left_a_hole() {
     std::fs::write(segment(root), &damaged).expect("written");
     assert!(Node::open_with(root, kinfolio_node::NetworkOptions::default()).is_err());
     assert_eq!(std::fs::read(segment(root)).expect("readable"), damaged);
+}
+
+/// Hellos go over all links, and one of them may be full of edits.
+#[test]
+fn a_late_hello_over_a_second_link_is_no_sign_of_an_older_library() {
+    let mut cluster = Cluster::new(2);
+    cluster.link(0, 1);
+    cluster.pass(SECONDS);
+    let hello = cluster.heard.iter().find_map(|(_, from, _, message)| {
+        (*from == 0 && matches!(message, PeerMessage::Hello(_))).then(|| message.clone())
+    });
+    cluster.write(0);
+    cluster.pass(SECONDS);
+    cluster.link(0, 1);
+    cluster.pass(SECONDS);
+
+    let from = cluster.devices[0].id;
+    let message = hello.expect("it has sent a hello");
+    cluster.take(1, Event::Received { from, message });
+    cluster.pass(SECONDS);
+    assert_eq!(cluster.devices[1].engine.counts().refused, 0);
 }
