@@ -251,6 +251,11 @@ fn system_devices_with_much_to_tell_meet_on_a_slow_network_without_multicast() {
         machines.switch.plug(n);
     }
     let plugged = Instant::now();
+    // A device whose edits are overdue reports no quorum, and so seems to be at rest.
+    eventually("all edits are decided", || {
+        let is_done = |home: &Household| home.json(["status"])["pending"] == 0;
+        machines.homes.iter().all(is_done).then_some(())
+    });
     machines.agree();
     eprintln!("agreed after {} s", plugged.elapsed().as_secs());
     let original = machines.homes[1].blob(added["ids"][0].as_str().unwrap());
