@@ -15,8 +15,14 @@ async fn write(node: &Node, text: &str) -> EditState {
 
 /// Recovers a device whose household is gone.
 async fn recover(node: &Node) -> Recovered {
-    until("no quorum", || !node.status().quorum).await;
-    node.recover().await.expect("recovered")
+    loop {
+        until("no quorum", || !node.status().quorum).await;
+        match node.recover().await {
+            // A device that has just started can read the others' hellos after they have closed.
+            Err(SubmitError::HasQuorum) => {}
+            recovered => return recovered.expect("recovered"),
+        }
+    }
 }
 
 fn voters(node: &Node) -> usize {
