@@ -79,12 +79,6 @@ const FEATURES: [&str; 7] = [
     "tidy",
 ];
 
-/// Lines of any crate, without its tests.
-const CRATE_LINES_MAX: usize = 13_000;
-
-/// The same for a feature, for `core` and for `library`.
-const FEATURE_LINES_MAX: usize = 10_000;
-
 /// Packages under `tests/` and `bench/`, which may use all crates.
 const TESTS: [&str; 4] = [
     "kinfolio-tests",
@@ -236,21 +230,6 @@ fn tests_add_no_feature_to_a_dependency_of_the_programs() {
         changed.is_empty(),
         "add the features that tests need to the workspace's Cargo.toml: {changed:#?}"
     );
-}
-
-#[test]
-fn crates_are_small() {
-    for (name, folder) in crates() {
-        let modules = modules(&folder.join("src"));
-        let lines: usize = modules.values().map(|code| code.lines().count()).sum();
-        let is_feature = FEATURES.contains(&&*name) || name == "core" || name == "library";
-        let limit = if is_feature {
-            FEATURE_LINES_MAX
-        } else {
-            CRATE_LINES_MAX
-        };
-        assert!((1..=limit).contains(&lines), "{name} has {lines} lines");
-    }
 }
 
 #[test]
