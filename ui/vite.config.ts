@@ -20,6 +20,14 @@ const proxied = { target: api, changeOrigin: false };
 const mark = new URL('../icons/kinfolio.svg', import.meta.url);
 const icon = new URL('../icons/icon.png', import.meta.url);
 
+/** The product's version from the workspace's `Cargo.toml`, the only place that sets it. */
+function productVersion(): string {
+  const manifest = readFileSync(new URL('../Cargo.toml', import.meta.url), 'utf8');
+  const version = /^version = "(.+)"/m.exec(manifest)?.[1];
+  if (!version) throw new Error('Cargo.toml has no version for the workspace');
+  return version;
+}
+
 /** Serves and emits the product's mark from `icons/`, its only home. */
 function sharedMark(): Plugin {
   return {
@@ -89,6 +97,7 @@ const mocking = readdirSync(new URL('src', import.meta.url), { recursive: true, 
 
 export default defineConfig({
   plugins: [svelte(), svelteTesting(), sharedMark(), worldMaps()],
+  define: { KINFOLIO_VERSION: JSON.stringify(productVersion()) },
   server: {
     proxy: { '/api': proxied, '/docs': proxied, '/openapi.json': proxied },
     fs: { allow: ['.', '../icons'] },

@@ -232,6 +232,26 @@ fn tests_add_no_feature_to_a_dependency_of_the_programs() {
     );
 }
 
+/// A second number is forgotten at the next release. Without its own, Tauri takes that of the crate.
+#[test]
+fn only_the_workspace_sets_the_version() {
+    let read = |path: &str| fs::read_to_string(root().join(path)).unwrap();
+    for path in [
+        "src-tauri/tauri.conf.json",
+        "deploy/desktop/tauri.bundle.json",
+        "ui/package.json",
+    ] {
+        let settings: Value = serde_json::from_str(&read(path)).unwrap();
+        assert_eq!(settings.get("version"), None, "{path}");
+    }
+    // People apply this file as it is, so it has to name the image.
+    let image = format!("image: kinfolio:{}\n", env!("CARGO_PKG_VERSION"));
+    assert!(
+        read("deploy/kubernetes/statefulset.yaml").contains(&image),
+        "statefulset.yaml lacks {image}"
+    );
+}
+
 #[test]
 fn the_modules_of_a_crate_form_no_cycle() {
     let desktop = ("desktop".to_owned(), root().join("src-tauri"));

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { version } from '../../package.json';
   import AccessSettings from '../access/AccessSettings.svelte';
   import AdminSettings from '../access/AdminSettings.svelte';
   import TokenSettings from '../access/TokenSettings.svelte';
   import { getBrowsing, getConnection, getHousehold, getShell } from '../app/parts';
+  import { version } from '../app/version';
   import MovingIn from '../arrivals/MovingIn.svelte';
   import PhoneSettings from '../arrivals/PhoneSettings.svelte';
   import WatchedSettings from '../arrivals/WatchedSettings.svelte';

@@ -3,6 +3,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
 import type { OwnField } from '../backend/types';
+import description from '../generated/openapi.json';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
 import { scriptedBackend, type BackendOptions, type ScriptedBackend } from '../testing/backend';
@@ -161,6 +162,11 @@ describe("the household's own fields", () => {
 });
 
 describe('the rest of the settings', () => {
+  it("shows the same version as the API's description", async () => {
+    await open();
+    expect(screen.getByTestId('settings-about').textContent).toContain(`Version ${description.info.version}`);
+  });
+
   it('links to the shortcuts, and credits data sources', async () => {
     await open();
     expect(screen.getByTestId('settings-about').textContent).toMatch(/Natural Earth.*GeoNames.*ODbL/s);

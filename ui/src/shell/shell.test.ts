@@ -106,7 +106,7 @@ describe('the menu', () => {
   it('shows the version', async () => {
     const { shell } = await open({ library: false });
     choose(shell, 'about');
-    expect((await screen.findByTestId('about-version')).textContent.trim()).toBe('Version 0.1.0');
+    expect((await screen.findByTestId('about-version')).textContent.trim()).toBe('Version 1.2.3');
     expect(await faults()).toEqual([]);
   });
 

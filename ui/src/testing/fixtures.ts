@@ -260,7 +260,7 @@ export function aRecognition(): RecognitionStatus {
 }
 
 export const INTEGRATION: DesktopIntegration = {
-  version: '0.1.0',
+  version: '1.2.3',
   background: false,
   tray: true,
   open_with: false,
