@@ -1,4 +1,4 @@
-"""The last release, as a peer. It is not part of the project."""
+"""Version 0.3, as a peer. It is not part of the project."""
 
 import lzma
 import os

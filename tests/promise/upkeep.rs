@@ -154,7 +154,8 @@ impl World {
         until("the older device has the new version", || {
             (client.get(&path).status != 200).then(String::new)
         });
-        if commit == "bbfd3aa" {
+        // The first two releases cannot hide photos.
+        if !["72c6356", "088a1b0"].contains(&commit) {
             assert_eq!(client.get(&path).json()["hidden"], true);
         }
 

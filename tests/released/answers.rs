@@ -38,6 +38,8 @@ fn lost(at: &str, released: &Value, today: &Value) -> Vec<String> {
 
 fn system_command_output_keeps_all_released_fields(release: &Release) {
     let home = release.stored();
+    // The session of the fourth release starts a backup there.
+    std::fs::create_dir(home.folder("backup")).unwrap();
     let session: Value = serde_json::from_str(&release.text("answers.json")).unwrap();
     let mut faults = Vec::new();
     for step in session.as_array().unwrap() {

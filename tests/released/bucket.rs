@@ -49,7 +49,7 @@ fn unpacked(release: &Release) -> (TempDir, String) {
 fn a_released_bucket_restores_completely(release: &Release) {
     let (_dir, url) = unpacked(release);
     let (home, done) = restored(release, &url);
-    assert_eq!(done["originals"], release.records().len());
+    assert_eq!(done["originals"], release.current_files());
     all_are_as_released(release, &home, |before, record| {
         on_a_new_device(before, record);
         // The device that had left a file in place is gone.
@@ -86,7 +86,7 @@ fn system_a_restored_bucket_stays_usable(release: &Release) {
     let (third, done) = restored(release, &url);
     assert_eq!(
         (&done["tip"], &done["originals"]),
-        (&tip, &json!(release.records().len() + 3))
+        (&tip, &json!(release.current_files() + 3))
     );
     assert_eq!(third.json(["search", "Restored"])["total"], 1);
     all_are_decided(release, &third);

@@ -97,9 +97,11 @@ impl Flag {
     fn read(row: &str) -> Self {
         let row = row.trim_start();
         let (typed, about) = row.split_once("  ").unwrap_or((row, ""));
+        // A value that may be left out is shown as `[<DISK>]`.
+        let typed = typed.replace(['[', ']'], "");
         let (names, value) = match typed.split_once(" <") {
             Some((names, value)) => (names, Some(value.trim_end_matches('>').to_owned())),
-            None => (typed, None),
+            None => (typed.as_str(), None),
         };
         let possible = about.split_once("[possible values: ");
         let possible = possible.and_then(|(_, rest)| rest.split_once(']'));

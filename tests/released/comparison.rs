@@ -12,7 +12,7 @@ use harness::program::Program;
 use harness::skip;
 use harness::tools::project;
 
-use crate::release::{FIRST, Release, SECOND, THIRD};
+use crate::release::{FIRST, FOURTH, Release, SECOND, THIRD};
 
 /// Answers that differ from those of a release on purpose.
 struct Correction {
@@ -28,7 +28,10 @@ const RESULTS: &[&str] = &["total", "photos:", "facets."];
 /// The answer to a command that the release refused: its exit code, and the whole document, which has no name.
 const WHOLE_ANSWER: &[&str] = &["exit code: 2 became", ": None became"];
 
-/// Corrections of bbfd3aa. Give each new one a row in `docs/reference/compatibility.md` too.
+/// Corrections of 68e0502. Give each new one a row in `docs/reference/compatibility.md` too.
+const SINCE_FOURTH: &[Correction] = &[];
+
+/// Corrections of bbfd3aa that 68e0502 has.
 const SINCE_THIRD: &[Correction] = &[Correction {
     commands: &["search --limit 100 -- holiday"],
     fields: &["descriptions"],
@@ -125,17 +128,26 @@ impl Correction {
 
 #[test]
 fn system_answers_of_the_first_release_differ_only_where_corrected() {
-    compare(&FIRST, SINCE_FIRST, &[SINCE_SECOND, SINCE_THIRD]);
+    compare(
+        &FIRST,
+        SINCE_FIRST,
+        &[SINCE_SECOND, SINCE_THIRD, SINCE_FOURTH],
+    );
 }
 
 #[test]
 fn system_answers_of_the_second_release_differ_only_where_corrected() {
-    compare(&SECOND, SINCE_SECOND, &[SINCE_THIRD]);
+    compare(&SECOND, SINCE_SECOND, &[SINCE_THIRD, SINCE_FOURTH]);
 }
 
 #[test]
 fn system_answers_of_the_third_release_differ_only_where_corrected() {
-    compare(&THIRD, SINCE_THIRD, &[]);
+    compare(&THIRD, SINCE_THIRD, &[SINCE_FOURTH]);
+}
+
+#[test]
+fn system_answers_of_the_fourth_release_differ_only_where_corrected() {
+    compare(&FOURTH, SINCE_FOURTH, &[]);
 }
 
 /// Checks that each changed answer is a correction of this release or of a later one, and that each of its `own`

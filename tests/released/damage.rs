@@ -1,6 +1,7 @@
 //! Each file of a small backup is deleted, emptied and damaged in turn, and no device is left. Every photo whose
 //! original is intact comes back, and a photo that was hidden reaches no link or token.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -47,21 +48,35 @@ fn ids(node: &Node, query: &str) -> Vec<String> {
         .collect()
 }
 
+/// The ids of all files, also in the trash, with all their versions.
+fn with_versions(node: &Node) -> BTreeSet<String> {
+    let client = node.client().with_hidden();
+    let mut all = BTreeSet::new();
+    for id in [ids(node, ""), ids(node, "is:trashed")].concat() {
+        let record = client.get(&format!("/api/v1/photos/{id}")).is(200).json();
+        let versions = record["versions"].as_array().unwrap().iter();
+        all.extend(versions.map(|version| version.as_str().unwrap().to_owned()));
+        all.insert(id);
+    }
+    all
+}
+
 impl Backup {
     /// Learns what an intact restore brings back.
     fn at(folder: PathBuf, key: PathBuf, access: Option<(String, String)>) -> Self {
         let (home, code, done) = restore(&folder, &key);
         assert_eq!(code, 0, "{done}");
         let node = home.serve_unfound([]);
-        let all = [ids(&node, ""), ids(&node, "is:trashed")].concat();
+        let all = with_versions(&node);
+        // A version that was overwritten before there was a backup is nowhere.
         let with_length = |id: String| {
-            let length = fs::metadata(home.blob(&id)).unwrap().len();
-            (id, length)
+            let length = fs::metadata(home.blob(&id)).ok()?.len();
+            Some((id, length))
         };
         Self {
             folder,
             key,
-            originals: all.into_iter().map(with_length).collect(),
+            originals: all.into_iter().filter_map(with_length).collect(),
             hidden: ids(&node, "is:hidden"),
             access,
         }
@@ -91,7 +106,7 @@ impl Backup {
         eprintln!("{case}");
         let (home, code, done) = restore(&self.folder, &self.key);
         let node = home.serve_unfound([]);
-        let shown = [ids(&node, ""), ids(&node, "is:trashed")].concat();
+        let shown = with_versions(&node);
         let is_missing = |(id, _): &&(String, u64)| !shown.contains(id) || !home.blob(id).exists();
         match Vec::from_iter(self.originals.iter().filter(is_missing))[..] {
             [] => {}

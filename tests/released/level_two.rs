@@ -6,11 +6,11 @@ use harness::http::Client;
 use serde_json::{Value, json};
 
 use crate::records::differences;
-use crate::release::{SECOND, THIRD};
+use crate::release::{FOURTH, SECOND, THIRD};
 
 #[test]
 fn albums_people_and_watched_folders_are_as_released() {
-    for release in [SECOND, THIRD] {
+    for release in [SECOND, THIRD, FOURTH] {
         let home = release.stored();
         // A command ends only after it has rebuilt the index. A node would answer before that.
         assert_eq!(home.json(["search", "album:Tuscany"])["total"], 3);
@@ -20,16 +20,22 @@ fn albums_people_and_watched_folders_are_as_released() {
         for (route, released) in answers.as_object().unwrap() {
             assert_eq!(differences(route, released, &get(route)), [""; 0]);
         }
-        assert_eq!(
-            get("/watched")["folders"][0]["path"],
-            "/srv/miller-family/Scans"
+        let watched = get("/watched");
+        let mut folders = watched["folders"].as_array().unwrap().iter();
+        assert!(
+            folders.any(|folder| folder["path"] == "/srv/miller-family/Scans"),
+            "{watched}"
         );
     }
 }
 
 #[test]
 fn password_tokens_and_link_still_let_people_in() {
-    for (release, uploaded) in [(SECOND, "IMG_0009.jpg"), (THIRD, "P0011.JPG")] {
+    for (release, uploaded) in [
+        (SECOND, "IMG_0009.jpg"),
+        (THIRD, "P0011.JPG"),
+        (FOURTH, "P0011.JPG"),
+    ] {
         let home = release.recovered();
         let node = home.serve();
         let with = |name: &str| Client::new(node.api(), Some(&release.secret(name)));

@@ -19,6 +19,7 @@ mod damage;
 mod household;
 mod http_api;
 mod interrupted;
+mod level_four;
 mod level_three;
 mod level_two;
 mod library;

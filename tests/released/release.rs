@@ -96,6 +96,37 @@ pub const THIRD: Release = Release {
     in_place: Some("aece4ab64a7d08d750012bd097a15375718cfabb4cf0ffd3d09da37c2371e6d3"),
 };
 
+/// It has the same as the third, and its key was replaced after a theft. Its folder in place is followed, and one file
+/// there was deleted. Another program has tagged two photos: both versions of `P0014.JPG` are stored, and the first
+/// version of the file in place is nowhere.
+pub const FOURTH: Release = Release {
+    commit: "68e0502",
+    level: 4,
+    blocks: 73,
+    edits: 107,
+    shown: 14,
+    finds: &[
+        ("is:trashed", 1),
+        ("is:hidden", 1),
+        ("is:archived", 1),
+        ("is:favorite", 1),
+        ("tag:journey", 7),
+        ("tag:from-laptop", 1),
+        ("tag:\"tagged in place\"", 1),
+        ("album:Tuscany", 3),
+        ("person:\"Anna Miller\"", 1),
+        ("place:\"Holiday home\"", 1),
+        ("field.Box:>3", 3),
+        ("taken:1965", 1),
+        ("\"At the lake\"", 1),
+        ("\"Written alone\"", 1),
+        ("\"Before the stars\" rating:3", 1),
+        ("note.txt", 1),
+    ],
+    photo: "cd682f4757dc29bac3a10d95c8a97b44065533f5f1a2b5241b5466984a15377f",
+    in_place: Some("7af5fd20306c7aa5b3810452cdd9414ef409b8ad6cf19f58382c88861eecad49"),
+};
+
 /// Makes a test for each release of each function that takes one.
 macro_rules! for_each_release {
     ($($test:ident),* $(,)?) => {
@@ -111,6 +142,10 @@ macro_rules! for_each_release {
             #[test]
             fn third() {
                 super::$test(&crate::release::THIRD);
+            }
+            #[test]
+            fn fourth() {
+                super::$test(&crate::release::FOURTH);
             }
         })*
     };
@@ -152,6 +187,14 @@ impl Release {
         serde_json::from_str(&self.text("records.json")).unwrap()
     }
 
+    /// The number of its records without those of earlier versions. Searches and restores count each photo once.
+    pub fn current_files(&self) -> usize {
+        let records = self.records().into_values();
+        records
+            .filter(|record| record["current_version"].is_null())
+            .count()
+    }
+
     /// Its library in a folder of its own. As it was made elsewhere, it counts as moved, and a file in place is not
     /// where the library expects it.
     pub fn stored(&self) -> Household {
@@ -176,8 +219,13 @@ impl Release {
 
     /// Unpacks one of the folders of `library.tar.gz`.
     pub fn unpack(&self, folder: &str, to: &Path) {
+        self.unpack_from("library.tar.gz", folder, to);
+    }
+
+    /// Unpacks one folder of an archive in its folder.
+    pub fn unpack_from(&self, archive: &str, folder: &str, to: &Path) {
         let mut tar = Command::new("tar");
-        tar.arg("-xzf").arg(self.file("library.tar.gz"));
+        tar.arg("-xzf").arg(self.file(archive));
         ran(tar.arg("-C").arg(to).arg(folder)).succeeded();
     }
 }

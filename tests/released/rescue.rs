@@ -85,8 +85,9 @@ fn check_release(folder: &Path) {
     assert_eq!(done.stderr, "");
 
     let records = json("records.json").unwrap();
-    let records = records.as_object().unwrap().iter();
+    let records = records.as_object().unwrap();
     let mut expected: BTreeSet<_> = records
+        .iter()
         .map(|(id, record)| rescued_name(id, record["name"].as_str().unwrap()))
         .collect();
     // The records may leave out a hidden photo.
@@ -95,7 +96,15 @@ fn check_release(folder: &Path) {
     {
         expected.insert(rescued_name(id, "hidden.jpg"));
     }
-    assert_eq!(rescued(&output), expected);
+    // They may also leave out an earlier version, which the backup has unless it was overwritten first.
+    let rescued = rescued(&output);
+    for record in records.values() {
+        let name = record["name"].as_str().unwrap();
+        let versions = record["versions"].as_array().into_iter().flatten();
+        let names = versions.map(|id| rescued_name(id.as_str().unwrap(), name));
+        expected.extend(names.filter(|name| rescued.contains(name)));
+    }
+    assert_eq!(rescued, expected);
 }
 
 fn a_released_backup_gives_all_originals(release: &Release) {
