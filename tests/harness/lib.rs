@@ -4,6 +4,7 @@
 pub mod desktop;
 pub mod disk;
 pub mod emulator;
+pub mod failures;
 pub mod gateway;
 pub mod generated;
 pub mod house;

@@ -1,9 +1,9 @@
 //! One history of a household: played, told, and shortened where it fails.
 
 use std::fmt::{Display, Formatter};
-use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::{Duration, Instant};
 
+use harness::failures::Fault;
 use harness::house;
 
 use crate::step::{Kind, PlannedStep, plan};
@@ -23,7 +23,11 @@ pub struct History {
 pub struct Failed {
     history: History,
     story: String,
-    fault: String,
+    /// The step at which it failed.
+    step: String,
+    /// What each device said of itself then.
+    devices: String,
+    pub fault: Fault,
 }
 
 impl History {
@@ -63,7 +67,7 @@ impl History {
         }
         let mut world = None;
         let mut reached = (0, String::from("founding"));
-        let played = catch_unwind(AssertUnwindSafe(|| {
+        let played = Fault::catch(|| {
             let devices = 1 + usize::try_from(self.seed % 3).unwrap_or_default();
             let world = world.insert(World::found(devices));
             for step in &self.steps {
@@ -81,44 +85,44 @@ impl History {
             reached.1 = "all come together in the end".to_owned();
             world.settle();
             world.check();
-        }));
-        if let (Err(_), Some(world)) = (&played, &world) {
-            for device in &world.devices {
-                let status = device
-                    .on
-                    .as_ref()
-                    .and_then(|(_, client)| client.try_ask("GET", "/api/v1/ledger", &[], &[]).ok());
-                eprintln!(
-                    "{}: {}",
-                    device.name,
-                    status.map_or("off".to_owned(), |answer| answer.json().to_string())
-                );
-            }
-        }
-        let story = world.map_or(String::new(), |world| world.story.join("\n"));
-        let Err(cause) = played else {
+        });
+        let story = world.as_ref().map(|world| world.story.join("\n"));
+        let story = story.unwrap_or_default();
+        let Err(fault) = played else {
             return Ok(story);
         };
-        let text = cause.downcast_ref::<String>().map(String::as_str);
-        let text = text.or_else(|| cause.downcast_ref::<&str>().copied());
+        // A device that is in trouble may fail again here, which must not end a long run.
+        let devices = Fault::catch(|| world.as_ref().map(statuses).unwrap_or_default());
         let mut history = self.clone();
         let (number, what) = reached;
         history.steps.retain(|step| step.number <= number);
         Err(Box::new(Failed {
             history,
             story,
-            fault: format!(
-                "at step {number}, {what}: {}",
-                text.unwrap_or("an unknown fault")
-            ),
+            step: format!("step {number}, {what}"),
+            devices: devices.unwrap_or_else(|fault| fault.message),
+            fault,
         }))
     }
 }
 
+/// A line for each device with its status.
+fn statuses(world: &World) -> String {
+    let lines = world.devices.iter().map(|device| {
+        let client = device.on.as_ref().map(|(_, client)| client);
+        let answer =
+            client.and_then(|client| client.try_ask("GET", "/api/v1/ledger", &[], &[]).ok());
+        let status = answer.map_or("off".to_owned(), |answer| answer.json().to_string());
+        format!("{}: {status}", device.name)
+    });
+    Vec::from_iter(lines).join("\n")
+}
+
 impl Failed {
-    /// The shortest history found that fails as well: steps are left out, many at a time at first.
+    /// The shortest history found that fails in the same way: steps are left out, many at a time at first.
     pub fn shortened(self: Box<Self>) -> Box<Self> {
-        eprintln!("{self}\nLooking for a shorter history that fails …");
+        let kind = self.fault.kind();
+        eprintln!("Looking for a shorter history that fails with: {kind}");
         let seconds = number_from("KINFOLIO_SHORTEN_SECONDS").unwrap_or(SHORTEN_SECONDS);
         let begun = Instant::now();
         let mut shortest = self;
@@ -133,8 +137,8 @@ impl Failed {
                 let to = shorter.steps.len().min(from + lot);
                 shorter.steps.drain(from..to);
                 match shorter.play() {
-                    Err(failed) => shortest = failed,
-                    Ok(_) => from += lot,
+                    Err(failed) if failed.fault.kind() == kind => shortest = failed,
+                    _ => from += lot,
                 }
             }
             lot /= 2;
@@ -153,10 +157,12 @@ impl Display for Failed {
         let numbers: Vec<_> = numbers.collect();
         write!(
             to,
-            "{}\n{}\n\nReplay it with\nKINFOLIO_WINDOWS_RULES=on KINFOLIO_SEED={} KINFOLIO_STEPS={} \
+            "{}\n\n{}\nat {}: {}\n\nReplay it with\nKINFOLIO_WINDOWS_RULES=on KINFOLIO_SEED={} KINFOLIO_STEPS={} \
              cargo test -p kinfolio-tests --test promise -- --nocapture --ignored --exact {}replay",
+            self.devices,
             self.story,
-            self.fault,
+            self.step,
+            self.fault.message,
             self.history.seed,
             numbers.join(","),
             if house::is_story() { "" } else { "system_" }

@@ -37,10 +37,11 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use harness::failures::Failures;
 use harness::house;
 use harness::prng::Prng;
 
-use crate::history::{History, number_from};
+use crate::history::{Failed, History, number_from};
 use crate::step::{Fate, Kind, Way, Work};
 
 harness::link_kinfolio!();
@@ -50,6 +51,7 @@ const STEPS: usize = 40;
 
 fn lives(seed: u64) {
     if let Err(failed) = History::of(seed, STEPS).play() {
+        eprintln!("{failed}");
         panic!("{}", failed.shortened());
     }
 }
@@ -235,23 +237,21 @@ fn system_soak() {
     explore();
 }
 
-/// Seed after seed, one on each core, for `KINFOLIO_SECONDS_MAX`.
+/// Seed after seed, one on each core, for `KINFOLIO_SECONDS_MAX`. It goes on after a failure, and in the end lists
+/// each kind of failure with its shortest history.
 fn explore() {
     let seconds = number_from("KINFOLIO_SECONDS_MAX").unwrap_or(600);
     let begun = Instant::now();
     let prng = Mutex::new(Prng::seeded());
-    let failed = Mutex::new(None);
+    let failures = Mutex::new(Failures::default());
     let histories = AtomicU64::new(0);
     let play = || {
-        while begun.elapsed() < Duration::from_secs(seconds) && failed.lock().unwrap().is_none() {
+        while begun.elapsed() < Duration::from_secs(seconds) {
             let seed = prng.lock().unwrap().below(1 << 32);
-            match History::of(seed, STEPS).play() {
-                Ok(_) => histories.fetch_add(1, Ordering::Relaxed),
-                Err(fault) => {
-                    failed.lock().unwrap().get_or_insert(fault);
-                    return;
-                }
-            };
+            if let Err(failed) = History::of(seed, STEPS).play() {
+                failures.lock().unwrap().add(&failed.fault.clone(), failed);
+            }
+            histories.fetch_add(1, Ordering::Relaxed);
         }
     };
     let cores = thread::available_parallelism().map_or(1, usize::from);
@@ -263,10 +263,9 @@ fn explore() {
             thread.spawn_scoped(scope, play).unwrap();
         }
     });
-    if let Some(fault) = failed.into_inner().unwrap() {
-        panic!("{}", fault.shortened());
-    }
     let histories = histories.into_inner();
     let per_minute = (histories * STEPS as u64 * 60) / begun.elapsed().as_secs().max(1);
-    eprintln!("{histories} households lost nothing, at {per_minute} steps a minute");
+    eprintln!("{histories} histories were played, at {per_minute} steps a minute");
+    let failures = failures.into_inner().unwrap();
+    failures.map(Failed::shortened).expect_none();
 }

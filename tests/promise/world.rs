@@ -386,6 +386,7 @@ const WAIT_MAX: Duration = TIMEOUT.saturating_add(Duration::from_secs(120));
 ///
 /// # Panics
 /// There is one for too long.
+#[track_caller]
 pub fn until(what: &str, mut reason: impl FnMut() -> Option<String>) {
     let mut last = None;
     if house::is_story() {
@@ -403,5 +404,7 @@ pub fn until(what: &str, mut reason: impl FnMut() -> Option<String>) {
             last.is_none().then_some(())
         });
     }
-    assert_eq!(last, None, "waited in vain until {what}");
+    if let Some(reason) = last {
+        panic!("waited in vain until {what}: {reason}");
+    }
 }

@@ -1,8 +1,10 @@
 //! Thousands of seeds, each a household of its own with faults of its own.
 
 use std::sync::Mutex;
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
+
+use harness::failures::{self, Failures};
 
 use crate::checker::Violation;
 use crate::plan::{Fault, Plan};
@@ -83,38 +85,45 @@ fn how_to_replay(kind: Kind, seed: u64) -> String {
     )
 }
 
-/// Runs seeds on two threads while `go_on` says so; what happened in all, and the failing seeds.
+/// Runs one seed. A failed assertion of the engine counts like a violation.
+fn run_one(kind: Kind, seed: u64) -> Result<Tally, failures::Fault> {
+    let outcome = failures::Fault::catch(|| World::new(kind.plan(seed)).and_then(World::run))?;
+    outcome.map_err(|Violation(message)| failures::Fault {
+        message,
+        place: None,
+    })
+}
+
+/// Runs seeds on two threads while `go_on` says so, also after a failure. Returns what happened in all, and the
+/// failures, each with the command that replays it.
 fn run_many(
     first: u64,
     kind_of: impl Fn(u64) -> Kind + Sync,
     go_on: impl Fn(u64) -> bool + Sync,
-) -> (Tally, Vec<(u64, Violation)>) {
+) -> (Tally, Failures<String>) {
     let began = Instant::now();
     let next = AtomicU64::new(first);
-    let failed = AtomicBool::new(false);
-    let results = Mutex::new((Tally::default(), Vec::new()));
+    let results = Mutex::new((Tally::default(), Failures::default()));
     let work = || {
         loop {
             let seed = next.fetch_add(1, Ordering::Relaxed);
-            if failed.load(Ordering::Relaxed) || !go_on(seed) {
+            if !go_on(seed) {
                 return;
             }
             if seed > first && (seed - first).is_multiple_of(TELL_EVERY) {
                 eprintln!("{} seeds in {} s", seed - first, began.elapsed().as_secs());
             }
             let kind = kind_of(seed);
-            let outcome = World::new(kind.plan(seed)).and_then(World::run);
+            let outcome = run_one(kind, seed);
             let mut results = results.lock().unwrap();
             results.0.one("seeds");
             match outcome {
                 Ok(tally) => results.0.take_in(&tally),
-                Err(violation) => {
-                    eprintln!("{violation}\nreplay: {}", how_to_replay(kind, seed));
-                    results.1.push((seed, violation));
-                    failed.store(
-                        results.1.len() >= number("KINFOLIO_FAILURES_MAX").unwrap_or(5) as usize,
-                        Ordering::Relaxed,
-                    );
+                Err(fault) => {
+                    let replay = how_to_replay(kind, seed);
+                    results
+                        .1
+                        .add(&fault, format!("{}\nreplay: {replay}", fault.message));
                 }
             }
         }
@@ -137,7 +146,7 @@ fn come_to_rest(kind: Kind, usual: u64, expected: &[String]) {
     let began = Instant::now();
     let (tally, failures) = run_many(first, |_| kind, |seed| seed < first + seeds);
     eprintln!("{tally}{:>12.1}  seconds", began.elapsed().as_secs_f64());
-    assert!(failures.is_empty(), "{} seeds failed", failures.len());
+    failures.expect_none();
     if seeds < usual {
         return;
     }
@@ -281,5 +290,5 @@ fn soak() {
     };
     let (tally, failures) = run_many(first, kind_of, |_| began.elapsed() < lasts);
     eprintln!("{tally}");
-    assert!(failures.is_empty(), "{} seeds failed", failures.len());
+    failures.expect_none();
 }
