@@ -114,3 +114,23 @@ impl Drop for Server {
         let _ = self.0.wait();
     }
 }
+
+/// Does `work` while another thread starts one program after the other. Each has a copy of this process's open files
+/// for a moment.
+///
+/// # Panics
+/// The programs cannot be started.
+#[cfg(unix)]
+pub fn while_programs_start(work: impl FnOnce()) {
+    // The channel closes when the work ends, also with a panic.
+    let (working, ended) = std::sync::mpsc::channel::<()>();
+    std::thread::scope(|scope| {
+        scope.spawn(move || {
+            while ended.try_recv() == Err(std::sync::mpsc::TryRecvError::Empty) {
+                Command::new("true").status().expect("`true` runs");
+            }
+        });
+        let _working = working;
+        work();
+    });
+}

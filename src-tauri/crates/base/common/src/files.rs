@@ -3,6 +3,7 @@
 //! Windows refuses all three while a virus scanner holds a file, and may refuse them for a read-only one. These
 //! functions deal with both. But before a folder is renamed or deleted, the caller must close its own files in it.
 
+mod lock;
 #[cfg(feature = "tokio")]
 pub mod nonblocking;
 
@@ -15,6 +16,7 @@ use tempfile::{NamedTempFile, TempPath};
 
 pub use crate::platform::sync_folder;
 use crate::platform::{self, System, windows_rules};
+pub use lock::FileLock;
 
 /// The pauses between attempts double from 1 ms, so they add up to four seconds.
 const RETRIES: u32 = 12;

@@ -7,7 +7,7 @@ pub mod permissions;
 pub(crate) mod reserve;
 pub mod token;
 
-use std::fs::File;
+use kinfolio_common::files::FileLock;
 
 use device_settings::DeviceSettings;
 use layout::Layout;
@@ -17,5 +17,5 @@ pub(crate) struct Folder {
     pub(crate) layout: Layout,
     pub(crate) settings: DeviceSettings,
     /// Held while the library is open. The system releases it when the process ends.
-    pub(crate) _lock: File,
+    pub(crate) _lock: FileLock,
 }

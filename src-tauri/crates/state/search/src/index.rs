@@ -7,6 +7,7 @@
 //! from.
 
 mod commit;
+mod directory;
 mod follow;
 mod merging;
 mod naming;
@@ -28,7 +29,6 @@ use kinfolio_catalog::{BlockMark, CatalogError, Cursor, Height, OwnPlace, View};
 use kinfolio_common::files::{self, is_disk_full};
 use parking_lot::Mutex;
 use tantivy::collector::Collector;
-use tantivy::directory::MmapDirectory;
 use tantivy::directory::error::{LockError, OpenWriteError};
 use tantivy::indexer::IndexWriterOptions;
 use tantivy::{IndexReader, ReloadPolicy, TantivyError};
@@ -53,6 +53,7 @@ use crate::rows::{self, Rows};
 use crate::schema::{Fields, PLACE_LEAF};
 use crate::vocabulary::Vocabulary;
 use commit::Commit;
+use directory::IndexDirectory;
 use writer::Writer;
 
 /// Memory for documents that are not written to a segment yet.
@@ -427,7 +428,7 @@ fn open_sound(dir: &Path, fields: &Fields) -> Result<Opened, TantivyError> {
 }
 
 fn open_files(dir: &Path, fields: &Fields) -> Result<Opened, TantivyError> {
-    let directory = MmapDirectory::open(dir)?;
+    let directory = IndexDirectory::open(dir)?;
     let mut index = tantivy::Index::open_or_create(directory, fields.schema.clone())?;
     expect_checksums(&index)?;
     // The segments of a large library are searched in parallel.

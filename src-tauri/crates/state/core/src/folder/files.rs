@@ -4,11 +4,12 @@ mod append_log;
 pub mod small_files;
 mod state_file;
 
-use std::fs::{self, File, TryLockError};
+use std::fs::{self, TryLockError};
 use std::io;
 use std::path::Path;
 
-use kinfolio_common::{files, platform};
+use kinfolio_common::files::{self, FileLock};
+use kinfolio_common::platform;
 
 use crate::error::{IoContext, LibraryError, Result};
 use crate::folder::layout::Layout;
@@ -24,7 +25,7 @@ pub fn write_durably(path: &Path, bytes: &[u8]) -> Result<()> {
 
 /// Takes the library's lock, or reports who may hold it. From then on no other account can open the
 /// folder. If the access of other accounts cannot be removed, a new library is not created there.
-pub fn lock(layout: &Layout) -> Result<File> {
+pub fn lock(layout: &Layout) -> Result<FileLock> {
     let root = layout.root();
     if let Err(source) = permissions::restrict_access(root) {
         if !layout.settings().exists() {
@@ -39,8 +40,8 @@ pub fn lock(layout: &Layout) -> Result<File> {
         .truncate(false)
         .open(&path)
         .doing("open", &path)?;
-    match file.try_lock() {
-        Ok(()) => Ok(file),
+    match FileLock::try_take(file) {
+        Ok(lock) => Ok(lock),
         Err(TryLockError::WouldBlock) => Err(LibraryError::InUse {
             path: layout.root().to_path_buf(),
         }),

@@ -1,10 +1,10 @@
 //! Turns a folder into a library: either for the first device of a new household, or for another
 //! device that a household has invited.
 
-use std::fs::{self, File};
+use std::fs;
 use std::path::{Path, PathBuf};
 
-use kinfolio_common::files;
+use kinfolio_common::files::{self, FileLock};
 use kinfolio_common::platform;
 use kinfolio_node::{
     Contact, Founder, IDENTITY_FOLDER, Invitation, JoinError, JoinRefused, Joined, Newcomer,
@@ -74,7 +74,7 @@ struct Reserved {
     /// Whether the folder existed before. If joining fails, it is left as it was.
     was_there: bool,
     had_key: bool,
-    _lock: File,
+    _lock: FileLock,
 }
 
 impl Joining {
@@ -226,7 +226,7 @@ pub fn make_library(layout: &Layout, mark: &Path) -> Result<()> {
 
 /// Deletes what an unfinished setup left behind, except the paths in `keep`. As long as the folder
 /// has the setup's marker it was never a library, so nothing in it was ever in use.
-pub fn reset_unfinished(layout: &Layout, keep: &[PathBuf]) -> Result<File> {
+pub fn reset_unfinished(layout: &Layout, keep: &[PathBuf]) -> Result<FileLock> {
     let root = layout.root();
     let lock = lock(layout)?;
     let entries = fs::read_dir(root).doing("read", root)?;
@@ -246,7 +246,7 @@ pub fn reset_unfinished(layout: &Layout, keep: &[PathBuf]) -> Result<File> {
 }
 
 /// Creates the folder and takes its lock. The folder may contain only the allowed names.
-pub fn prepare(layout: &Layout, allowed: &[&str]) -> Result<File> {
+pub fn prepare(layout: &Layout, allowed: &[&str]) -> Result<FileLock> {
     let root = layout.root();
     layout.expect_access()?;
     let was_there = root.exists();

@@ -12,7 +12,8 @@ mod copying;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use kinfolio_common::{files, platform};
+use kinfolio_common::files::{self, FileLock};
+use kinfolio_common::platform;
 
 use crate::error::{Code, FeatureError, IoContext, LibraryError, Result};
 use crate::folder::files::{StateFile, lock, write_durably};
@@ -190,7 +191,7 @@ fn place_in(data: &Path, chosen: &Path) -> Result<Layout> {
 }
 
 /// Locks an empty folder for a library. What an interrupted move of the same library has left there is deleted.
-fn claim(old: &Layout, new: &Layout, allowed: &[&str]) -> Result<fs::File> {
+fn claim(old: &Layout, new: &Layout, allowed: &[&str]) -> Result<FileLock> {
     let device = kinfolio_node::device(old.root()).map(|id| id.to_string());
     let mark = StateFile::text(new.moving());
     let lock = if device.is_some() && mark.read_cache() == device {

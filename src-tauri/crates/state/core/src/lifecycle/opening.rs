@@ -1,12 +1,11 @@
 //! Opens a library: takes its lock, starts its node, brings its catalogue to the chain's tip, and
 //! starts the background tasks.
 
-use std::fs::File;
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, OnceLock};
 
 use kinfolio_catalog::{Catalog, CatalogError, Settings};
-use kinfolio_common::files;
+use kinfolio_common::files::{self, FileLock};
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{NetworkOptions, Node, RestorePermission};
 use kinfolio_search::Index;
@@ -49,7 +48,7 @@ pub struct Locked {
     /// What other devices can be served from.
     pub served: Served,
     in_place: Arc<InPlace>,
-    lock: File,
+    lock: FileLock,
 }
 
 /// What answers to other devices need. They can come before the library is open.

@@ -614,6 +614,17 @@ fn an_index_has_one_writer() {
     check(&library, "athens", &["athens"]);
 }
 
+#[cfg(unix)]
+#[test]
+fn an_index_can_be_opened_again_while_programs_start() {
+    let folder = tempfile::tempdir().unwrap();
+    harness::tools::while_programs_start(|| {
+        for _ in 0..200 {
+            Index::open(&folder.path().join("index")).unwrap();
+        }
+    });
+}
+
 /// Copies an index in a consistent state. If segments are merged during the copy, it starts again.
 fn copy_dir(from: &Path, to: &Path) {
     let meta = || fs::read(from.join("meta.json")).unwrap();

@@ -167,3 +167,16 @@ fn system_a_full_or_read_only_disk_is_reported_and_loses_nothing() {
     assert_eq!(file.read().unwrap(), Some(OLD));
     assert_eq!(open(&path).1, ["one", "two"]);
 }
+
+/// A restore locks its folder, and then opens it as a library.
+#[cfg(unix)]
+#[test]
+fn a_library_can_be_locked_again_while_programs_start() {
+    let folder = TempDir::new().unwrap();
+    let layout = crate::folder::layout::Layout::new(folder.path());
+    harness::tools::while_programs_start(|| {
+        for _ in 0..20_000 {
+            super::lock(&layout).unwrap();
+        }
+    });
+}
