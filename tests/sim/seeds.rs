@@ -236,6 +236,14 @@ fn households_with_a_voting_bucket_stay_consistent_and_each_device_makes_progres
     come_to_rest(Kind::Bucket, BUCKET, &expected.map(str::to_owned));
 }
 
+/// A asks for its own removal. Before that is decided, B is taken away, and the seed would destroy it.
+#[test]
+fn the_last_device_that_stays_is_not_destroyed() {
+    let outcome = World::new(Plan::with_bucket(1_799_054_508_144_691)).and_then(World::run);
+    let tally = outcome.unwrap_or_else(|violation| panic!("{violation}"));
+    assert!(tally.of("majorities lost") > 0, "{tally}");
+}
+
 #[test]
 fn devices_that_take_turns_lose_nothing_and_keep_the_order() {
     let expected = [

@@ -77,8 +77,12 @@ impl World {
 
     /// Loses a device, for a while or for good.
     fn take_away(&mut self, index: usize, lasts: u64) {
-        let left = self.devices.iter().filter(|one| one.fate == Fate::Here);
-        if self.prng.permille(150) && left.count() > 1 {
+        // One device has to stay. If A is being removed while B is destroyed, nobody is left once that is decided.
+        let another_stays = self.devices.iter().enumerate().any(|(other, device)| {
+            let is_leaving = self.household.leaving.contains(&device.id);
+            other != index && device.fate == Fate::Here && !is_leaving
+        });
+        if self.prng.permille(150) && another_stays {
             self.devices[index].fate = Fate::Lost;
             self.stop(index);
             self.tally.one("devices lost for good");

@@ -1,6 +1,7 @@
 //! Changes of the household: devices join as observers, get a vote, lose it, and leave. One after
 //! the other, and never so that those who are lost for good could stop the rest.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use kinfolio_chain::edit::Change;
@@ -24,6 +25,8 @@ pub(super) struct Household {
     pub(super) members: Configuration,
     /// Whether a change was asked for and has not been seen yet.
     pub(super) changing: bool,
+    /// The members whose removal was asked for. It can be decided at any later time.
+    pub(super) leaving: BTreeSet<DeviceId>,
     /// Whether everyone was asked for the last time.
     pub(super) asked_last: bool,
     /// Whether all were parted at last, and who must get on all the same.
@@ -41,6 +44,7 @@ impl Household {
             reached: (1, 0),
             members,
             changing: false,
+            leaving: BTreeSet::new(),
             asked_last: false,
             parted_last: false,
             must_commit: Vec::new(),
@@ -152,6 +156,9 @@ impl World {
         }
         self.tell(|| format!("asked of {}: {change:?}", self.devices[device].name));
         self.household.changing = true;
+        if let Change::Remove { device } = change {
+            self.household.leaving.insert(device);
+        }
         self.ask(device, None, Request::Change, |ticket| Event::Change {
             ticket,
             change,
