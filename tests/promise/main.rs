@@ -162,6 +162,12 @@ fn files_that_two_devices_change_apart_stay_one_photo() {
 }
 
 #[test]
+fn all_versions_of_a_file_are_trashed_and_purged_together() {
+    use Kind::{ChangedElsewhere, Purge, Settle, Trash};
+    plays(1, [ChangedElsewhere, Trash, Settle, Purge, Settle]);
+}
+
+#[test]
 fn a_new_recovery_key_alone_brings_everything_back() {
     use Kind::{Backup, Burn, Import, NewKey, Settle};
     plays(1, [Import, Backup, Settle, NewKey, Import, Settle, Burn]);

@@ -235,21 +235,28 @@ impl World {
             return format!("{what}: {}", refused(&answer));
         }
         // Somebody may have worked on it whom this device has not heard of.
-        let purged = &self.photos[photo];
-        let rescuers = purged.rescuers_unknown_to(
-            &device
-                .client()
-                .get(&format!("/api/v1/photos/{id}/history"))
-                .json(),
-        );
-        let kept = self.devices.iter().any(|one| {
-            !purged.spoiled_on.contains(&one.id)
-                && one.id != device.id
-                && rescuers.contains(&one.id)
-        });
-        self.photos[photo].safe &= kept;
-        self.photos[photo].was_purged = true;
-        self.photos[photo].disputed |= kept;
+        let history = device
+            .client()
+            .get(&format!("/api/v1/photos/{id}/history"))
+            .json();
+        let versions = self.versions_of(photo);
+        let rescuers: Vec<_> = versions
+            .iter()
+            .flat_map(|&version| self.photos[version].rescuers_unknown_to(&history))
+            .collect();
+        let mut kept = false;
+        for version in versions {
+            let purged = &mut self.photos[version];
+            let is_rescued = self.devices.iter().any(|one| {
+                !purged.spoiled_on.contains(&one.id)
+                    && one.id != device.id
+                    && rescuers.contains(&one.id)
+            });
+            purged.safe &= is_rescued;
+            purged.was_purged = true;
+            purged.disputed |= is_rescued;
+            kept |= is_rescued;
+        }
         let but = if kept {
             ", which another device has rescued"
         } else {

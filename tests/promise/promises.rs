@@ -8,6 +8,8 @@ use serde_json::{Value, json};
 pub struct Photo {
     /// Never given to another.
     pub number: usize,
+    /// The number of the first version of its file. That is its own, unless another program has changed that file.
+    pub first_version: usize,
     /// SHA-256 of its file, hex.
     pub id: String,
     /// Its file, as on the card.
@@ -64,6 +66,7 @@ impl Photo {
     pub fn new(number: usize, id: String, bytes: Vec<u8>) -> Self {
         Self {
             number,
+            first_version: number,
             id,
             bytes,
             safe: false,

@@ -21,7 +21,11 @@ impl World {
             .get("/api/v1/search?q=is:trashed&limit=200")
             .is(200)
             .json();
-        for photo in self.photos.iter().filter(|photo| !photo.is_unwanted) {
+        for (place, photo) in self.photos.iter().enumerate() {
+            let versions = self.versions_of(place);
+            if versions.iter().any(|&one| self.photos[one].is_unwanted) {
+                continue;
+            }
             assert!(
                 found["photos"]
                     .as_array()

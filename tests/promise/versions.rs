@@ -58,8 +58,19 @@ impl World {
         let bytes = with_xmp(&self.photos[photo].bytes, &xmp);
         let number = self.photos[photo].number + stars;
         assert_eq!(number / 10, step.number);
-        self.photos.push(Photo::new(number, sha256(&bytes), bytes));
+        self.photos.push(Photo {
+            first_version: self.photos[photo].first_version,
+            ..Photo::new(number, sha256(&bytes), bytes)
+        });
         self.photos.len() - 1
+    }
+
+    /// All versions of a photo's file, by their places in the list. Trashing or purging one applies to all.
+    pub fn versions_of(&self, photo: usize) -> Vec<usize> {
+        let first = self.photos[photo].first_version;
+        let all = 0..self.photos.len();
+        all.filter(|&one| self.photos[one].first_version == first)
+            .collect()
     }
 
     fn own_folder(&self, step: &PlannedStep, at: usize) -> PathBuf {
