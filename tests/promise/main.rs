@@ -168,6 +168,11 @@ fn all_versions_of_a_file_are_trashed_and_purged_together() {
 }
 
 #[test]
+fn devices_that_recover_in_turn_lose_nothing() {
+    plays(1, [Kind::Recover; 4]);
+}
+
+#[test]
 fn a_new_recovery_key_alone_brings_everything_back() {
     use Kind::{Backup, Burn, Import, NewKey, Settle};
     plays(1, [Import, Backup, Settle, NewKey, Import, Settle, Burn]);

@@ -182,6 +182,14 @@ impl Photo {
         }
     }
 
+    /// Forgets in which blocks its edits above `fork` are, because their branch is left. Each of them still has to be
+    /// in the history of its author, and then on all devices in the one block that the new branch gives it.
+    pub fn leave_branch(&mut self, fork: u64) {
+        for told in &mut self.told {
+            told.height = told.height.filter(|&height| height <= fork);
+        }
+    }
+
     /// The last block that tells of it.
     pub fn height(&self) -> u64 {
         let heights = self.told.iter().filter_map(|told| told.height);

@@ -96,7 +96,14 @@ impl World {
         );
         self.check();
         self.leave_alone(at);
+        let fork = self.devices[at].ledger()["height"].as_u64()?;
         let done = self.devices[at].home.run(["devices", "recover"]);
+        if done.code == Some(0) {
+            // The other device may have decided its edit alone, as the only voter after an earlier recovery.
+            for photo in &mut self.photos {
+                photo.leave_branch(fork);
+            }
+        }
         self.edit(at, photo, &json!({ "add_tags": ["after the recovery"] }));
         self.switch(|_| true);
         // Devices that still have a majority go on by themselves until a person decides.
