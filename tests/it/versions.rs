@@ -5,12 +5,14 @@ use std::path::{Path, PathBuf};
 
 use harness::disk::{Disk, other_disk};
 use harness::house::{self, seconds};
+use harness::http::Answer;
 use harness::library::{Household, Node, ran};
 use harness::pictures::{heic, put, sidecar, small, with_xmp};
 use harness::prng::Prng;
 use harness::tools::project;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
+use tempfile::TempDir;
 
 use crate::sidecars::exiftool;
 
@@ -81,6 +83,18 @@ impl Family {
     fn get(&self, path: &str) -> Value {
         let client = self.node.client().with_hidden();
         client.get(&format!("/api/v1/{path}")).is(200).json()
+    }
+
+    fn original(&self, id: &str) -> Answer {
+        let path = format!("/api/v1/photos/{id}/original");
+        self.node.client().get(&path)
+    }
+
+    fn use_new_backup(&self, folder: &Path) {
+        fs::create_dir(folder).unwrap();
+        let mut set = self.home.command(["household", "--yes", "--bucket"]);
+        ran(set.arg(folder)).succeeded();
+        self.notice();
     }
 
     fn record(&self, bytes: &[u8]) -> Value {
@@ -381,6 +395,80 @@ fn a_restore_has_the_photos_whose_new_versions_were_not_backed_up() {
         ran(new.command(["export", "--to"]).arg(&out)).succeeded();
         assert_eq!(out.read_dir().unwrap().count(), 12);
     }
+}
+
+/// The first version of `a.png` is only in the backup on the returned disk, and the photo has a later one.
+fn with_first_version_only_in_backup(way: Way) -> (Family, TempDir) {
+    let family = Family::with_pictures(way);
+    let disk = other_disk();
+    let backup = disk.path().join("first");
+    fs::create_dir(&backup).unwrap();
+    ran(family.home.command(["household", "--bucket"]).arg(backup)).succeeded();
+    family.notice();
+    family.write("a.png", &rated(1, "2"));
+    if way != Way::InPlace {
+        family
+            .home
+            .json(["household", "--placement", "Here=on-demand", "--yes"]);
+        family.notice();
+    }
+    assert!(!family.home.blob(&id_of(&picture(1))).exists());
+    (family, disk)
+}
+
+#[test]
+fn a_version_that_is_only_in_the_backup_keeps_its_bytes() {
+    for way in [Way::InPlace, Way::SecondImport] {
+        let (family, _disk) = with_first_version_only_in_backup(way);
+        let first = id_of(&picture(1));
+        assert_eq!(id_of(&family.original(&first).is(200).body), first);
+
+        let (family, _disk) = with_first_version_only_in_backup(way);
+        let out = family.home.folder("out");
+        ran(family.home.command(["export", &first, "--to"]).arg(&out)).succeeded();
+        assert_eq!(Vec::from_iter(ids_in(&out)), [first]);
+    }
+}
+
+#[test]
+fn a_version_in_a_backup_that_is_not_connected_is_refused_and_not_replaced() {
+    let (family, disk) = with_first_version_only_in_backup(Way::InPlace);
+    fs::rename(disk.path().join("first"), disk.path().join("drawer")).unwrap();
+    family.notice();
+    assert_eq!(family.original(&id_of(&picture(1))).status, 503);
+    assert_eq!(family.original(&id_of(&rated(1, "2"))).status, 200);
+}
+
+#[test]
+fn a_version_that_is_nowhere_is_replaced_by_the_current_one() {
+    let family = Family::with_pictures(Way::InPlace);
+    family.write("a.png", &rated(1, "2"));
+    let sent = family.original(&id_of(&picture(1))).is(200).body;
+    assert_eq!(id_of(&sent), id_of(&rated(1, "2")));
+}
+
+#[test]
+fn a_version_that_is_only_in_the_backup_moves_to_a_new_backup() {
+    for way in [Way::InPlace, Way::SecondImport] {
+        let (family, disk) = with_first_version_only_in_backup(way);
+        family.use_new_backup(&disk.path().join("second"));
+        fs::remove_dir_all(disk.path().join("first")).unwrap();
+        let first = id_of(&picture(1));
+        assert_eq!(id_of(&family.original(&first).is(200).body), first);
+    }
+}
+
+#[test]
+fn a_new_backup_is_complete_without_a_version_from_a_lost_backup() {
+    let (family, disk) = with_first_version_only_in_backup(Way::InPlace);
+    fs::remove_dir_all(disk.path().join("first")).unwrap();
+    family.use_new_backup(&disk.path().join("second"));
+    let bucket = &family.get("ledger")["bucket"];
+    assert_eq!(
+        json!([bucket["waiting"], bucket["trouble"]]),
+        json!([0, null])
+    );
+    family.home.finds("is:lost", 0);
 }
 
 #[test]

@@ -168,6 +168,23 @@ fn all_versions_of_a_file_are_trashed_and_purged_together() {
 }
 
 #[test]
+fn versions_that_no_device_keeps_come_from_the_backup() {
+    use Kind::{Backup, Burn, ChangedElsewhere, Drop, NewAddress, Settle};
+    plays(
+        1,
+        [
+            ChangedElsewhere,
+            Backup,
+            Drop,
+            Drop,
+            Settle,
+            NewAddress,
+            Burn,
+        ],
+    );
+}
+
+#[test]
 fn devices_that_recover_in_turn_lose_nothing() {
     plays(1, [Kind::Recover; 4]);
 }

@@ -50,6 +50,8 @@ struct Candidate {
     /// The other addresses at which it was stored.
     addresses: Vec<String>,
     is_on_a_device: bool,
+    /// Whether another version can take its place. It is copied if possible, but its loss is no trouble.
+    is_needless: bool,
 }
 
 impl Worker<Backup> for Moving {
@@ -156,7 +158,7 @@ impl Moving {
             }
             if is_there {
                 stored.push((one.generation, one.id));
-            } else if !one.is_on_a_device && !one.addresses.is_empty() {
+            } else if !one.is_on_a_device && !one.is_needless && !one.addresses.is_empty() {
                 stranded.push(one.id);
                 self.stranded.1.extend(one.addresses);
             }
@@ -183,7 +185,7 @@ async fn absent(
     let look = backup.read(move |view| {
         let mut found = Vec::new();
         let mut awaited = Awaited::new();
-        for (id, generation) in view.not_stored(&name, &ids)? {
+        for (id, generation) in view.not_stored_with_needless(&name, &ids)? {
             if here.stores().originals.can_read(&id) {
                 continue;
             }
@@ -199,6 +201,7 @@ async fn absent(
                     generation,
                     addresses,
                     is_on_a_device,
+                    is_needless: view.is_needless(&id)?,
                 });
             }
         }

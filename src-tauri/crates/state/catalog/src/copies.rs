@@ -1,6 +1,8 @@
 //! Locations of originals, as devices have reported them: results of their scrubs, later downloads, dropped
 //! originals, and the content of the bucket.
 
+mod buckets;
+
 use std::collections::BTreeMap;
 
 use kinfolio_chain::{DeviceId, Height};
@@ -47,7 +49,8 @@ impl RecordedCopies {
         self.substitute.is_some() && self.devices.is_empty() && self.in_place.is_empty()
     }
 
-    fn is_anywhere(&self) -> bool {
+    /// Whether a device, a file in place or a bucket has it.
+    pub fn is_anywhere(&self) -> bool {
         !(self.devices.is_empty() && self.in_place.is_empty() && self.buckets.is_empty())
     }
 }
@@ -424,60 +427,6 @@ impl Snapshot {
             ids.push(FileHash(*row?.0.value().1));
         }
         Ok(ids)
-    }
-
-    /// Those of `ids` whose originals are not known to be in the bucket, without purged and needless ones. Each
-    /// has its generation, see [`Snapshot::generation`].
-    pub fn not_stored(
-        &self,
-        bucket: &str,
-        ids: &[FileHash],
-    ) -> Result<Vec<(FileHash, Height)>, CatalogError> {
-        let stored = self.transaction.open_table(tables::STORED)?;
-        let mut missing = Vec::new();
-        for id in ids {
-            if stored.get((&id.0, bucket))?.is_some() || self.is_needless(id)? {
-                continue;
-            }
-            let row = self.row(id)?.filter(|row| row.purged.is_none());
-            missing.extend(row.map(|row| (*id, row.generation)));
-        }
-        Ok(missing)
-    }
-
-    /// The generation of a photo: 0, or the height at which it was purged before its file was added again. Copies of
-    /// one generation in a bucket do not count for the next.
-    pub fn generation(&self, id: &FileHash) -> Result<Height, CatalogError> {
-        Ok(self.row(id)?.map_or(0, |row| row.generation))
-    }
-
-    /// The earliest purged originals that this bucket may still hold, from a height on.
-    pub fn leftovers(&self, bucket: &str, from: Height) -> Result<Option<Leftovers>, CatalogError> {
-        let leftovers = self.transaction.open_table(tables::LEFTOVERS)?;
-        let mut first: Option<Leftovers> = None;
-        for row in leftovers.range((bucket, &[0; 32], 0)..=(bucket, &[255; 32], u64::MAX))? {
-            let (key, since) = row?;
-            let (_, id, generation) = key.value();
-            let since = since.value();
-            let one = (FileHash(*id), generation);
-            match &mut first {
-                _ if since < from => {}
-                Some(first) if first.since == since => first.originals.push(one),
-                Some(first) if first.since < since => {}
-                _ => {
-                    let originals = vec![one];
-                    first = Some(Leftovers { since, originals });
-                }
-            }
-        }
-        Ok(first)
-    }
-
-    /// How often the bucket's copy of an original was reported missing or damaged.
-    pub fn times_lost(&self, bucket: &str, id: &FileHash) -> Result<u64, CatalogError> {
-        let losses = self.transaction.open_table(tables::LOSSES)?;
-        let times = losses.get((&id.0, bucket))?;
-        Ok(times.map_or(0, |times| times.value()))
     }
 
     fn copies(&self) -> Result<Read, CatalogError> {

@@ -1,4 +1,4 @@
-//! Which version of a photo is read when no device has the one that was asked for.
+//! Which version of a photo is read when no device and no backup has the one that was asked for.
 
 use kinfolio_catalog::{FileHash, RecordedCopies, View};
 
@@ -6,6 +6,9 @@ use crate::Core;
 use crate::error::Result;
 
 /// The file itself, or the version that takes its place. It blocks.
+///
+/// A version that a backup has is never replaced, because its id is the hash of its bytes. For example, devices that
+/// keep originals on demand leave the first version of a tagged photo only in the backup, and read it from there.
 pub fn available_version(core: &Core, view: &View, id: FileHash) -> Result<FileHash> {
     if view.count_other_versions()? == 0 || core.stores().originals.holds(&id) {
         return Ok(id);
@@ -13,7 +16,7 @@ pub fn available_version(core: &Core, view: &View, id: FileHash) -> Result<FileH
     let copies = recorded(core, view, &id)?;
     Ok(copies
         .substitute
-        .filter(|_| copies.is_needless())
+        .filter(|_| !copies.is_anywhere())
         .unwrap_or(id))
 }
 
