@@ -459,6 +459,22 @@ fn a_version_that_is_only_in_the_backup_moves_to_a_new_backup() {
 }
 
 #[test]
+fn a_version_that_is_opened_before_it_has_moved_reaches_the_new_backup() {
+    for way in [Way::InPlace, Way::SecondImport] {
+        let (family, disk) = with_first_version_only_in_backup(way);
+        let first = id_of(&picture(1));
+        family.node.hold("Moving");
+        family.use_new_backup(&disk.path().join("second"));
+        assert_eq!(family.original(&first).status, 200);
+        family.notice();
+        family.node.release("Moving");
+        family.notice();
+        let folder = format!("second/originals/{}/{}", &first[..2], &first[2..4]);
+        assert_eq!(Vec::from_iter(ids_in(&disk.path().join(folder))), [first]);
+    }
+}
+
+#[test]
 fn a_new_backup_is_complete_without_a_version_from_a_lost_backup() {
     let (family, disk) = with_first_version_only_in_backup(Way::InPlace);
     fs::remove_dir_all(disk.path().join("first")).unwrap();

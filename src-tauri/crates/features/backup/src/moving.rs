@@ -186,7 +186,9 @@ async fn absent(
         let mut found = Vec::new();
         let mut awaited = Awaited::new();
         for (id, generation) in view.not_stored_with_needless(&name, &ids)? {
-            if here.stores().originals.can_read(&id) {
+            // The upload queue leaves out a needless version, even if it was just downloaded on demand.
+            let is_needless = view.is_needless(&id)?;
+            if here.stores().originals.can_read(&id) && !is_needless {
                 continue;
             }
             let addresses = other_addresses(view.stored(&id)?, &name);
@@ -201,7 +203,7 @@ async fn absent(
                     generation,
                     addresses,
                     is_on_a_device,
-                    is_needless: view.is_needless(&id)?,
+                    is_needless,
                 });
             }
         }

@@ -79,7 +79,14 @@ impl UploadQueue {
             for id in &ids {
                 self.unasked.remove(id);
             }
-            for (id, generation) in catalog.not_stored(bucket, &ids)? {
+            for (id, generation) in catalog.not_stored_with_needless(bucket, &ids)? {
+                if catalog.is_needless(&id)? {
+                    // No device has this version. But if another backup does, a person can bring it here by opening it.
+                    if !catalog.stored(&id)?.is_empty() {
+                        self.skipped.get_or_insert(self.seen);
+                    }
+                    continue;
+                }
                 let here = originals.len(&id).map_err(LibraryError::Blob)?;
                 // An original that is not here may be on the device that added it.
                 if let Some(size) = here {
