@@ -397,6 +397,23 @@ fn a_restore_has_the_photos_whose_new_versions_were_not_backed_up() {
     }
 }
 
+#[test]
+fn the_first_change_after_a_restore_can_trash_a_photo_with_versions() {
+    let family = Family::with_pictures(Way::SecondImport);
+    family.write("a.png", &rated(1, "2"));
+    let disk = other_disk();
+    let backup = disk.path().to_string_lossy();
+    family.home.json(["household", "--bucket", &backup]);
+    family.notice();
+    house::switch_off(family.node);
+
+    let new = Household::nowhere();
+    let mut restore = new.command(["restore", &backup, "--key"]);
+    ran(restore.arg(family.home.recovery_key())).succeeded();
+    new.json(["edit", &id_of(&rated(1, "2")), "--trash", "on"]);
+    new.finds("is:trashed rating:2", 1);
+}
+
 /// The first version of `a.png` is only in the backup on the returned disk, and the photo has a later one.
 fn with_first_version_only_in_backup(way: Way) -> (Family, TempDir) {
     let family = Family::with_pictures(way);

@@ -71,6 +71,21 @@ pub async fn announce(core: &Core) -> Result<()> {
     Ok(())
 }
 
+/// Announces the level before an edit if the library has photos with several versions. Other libraries can wait until
+/// an edit is decided.
+///
+/// The catalogue ignores the trashing and purging of such a photo by a device that seems too old to know versions. A
+/// restored device, for example, has announced nothing before its first change.
+pub(crate) async fn announce_if_needed_first(core: &Core) -> Result<()> {
+    if core.writing().is_level_announced.load(Ordering::Relaxed) {
+        return Ok(());
+    }
+    if core.read(|view| Ok(view.count_other_versions()?)).await? > 0 {
+        announce(core).await?;
+    }
+    Ok(())
+}
+
 /// Checks that all devices that vote support a level.
 pub async fn need(core: &Core, level: FeatureLevel) -> Result<()> {
     if level == FeatureLevel::FIRST || features(core).await?.level >= level {

@@ -98,6 +98,7 @@ pub async fn write(core: &Core, payloads: Vec<Bytes>, photos: u64) -> Result<Don
 
 /// Submits `payloads` to the ledger together and waits until the library shows them.
 pub async fn send(core: &Core, payloads: Vec<Bytes>) -> Result<Sent> {
+    feature_level::announce_if_needed_first(core).await?;
     let receipt: Receipt = core
         .node()
         .submit(payloads)
