@@ -273,13 +273,19 @@ impl World {
         let here = |photo: &Photo| photo.safe && is_good(&home.blob(&photo.id), &photo.id);
         let photo = self.photo_of(step.photo, here)?;
         self.switch(|_| true);
-        // Work that a device has not shown yet keeps the photo out of its trash.
-        until("all show the same height", || {
-            let path = format!("/api/v1/photos/{}", self.photos[photo].id);
-            let shown = |device: &Device| device.client().get(&path).json()["as_of"].clone();
-            let heights: Vec<_> = self.devices.iter().map(shown).collect();
-            let same = heights.iter().all(|height| *height == heights[0]);
-            (!same).then(|| format!("{heights:?}"))
+        // Work that a device has not shown yet keeps the photo out of its trash. So does work that is still pending on
+        // a device that was alone until now.
+        until("all show all work", || {
+            let ledgers: Vec<_> = self.devices.iter().map(Device::ledger).collect();
+            if let Some(late) = ledgers.iter().find(|ledger| ledger["pending"] != 0) {
+                return Some(format!("{} has pending edits", late["device"]["name"]));
+            }
+            let heights = ledgers.iter().map(|ledger| ledger["height"].as_u64());
+            let last = heights.max()?;
+            let shown = |at| self.record(at, photo)["as_of"].as_u64();
+            let shown: Vec<_> = (0..self.devices.len()).map(shown).collect();
+            let is_late = shown.iter().any(|height| *height != last);
+            is_late.then(|| format!("they show {shown:?} of {last:?}"))
         });
         let trashed = self.edit(purger, photo, &json!({ "trash": true }));
         until("all know what is in the trash", || {
