@@ -219,6 +219,15 @@ fn a_removal_holds_on_a_branch_that_has_removed_its_author() {
     );
 }
 
+/// A removes D, while C and D go on with a longer branch. C is told to follow A, and fetches its old blocks from D
+/// again on the way. The edits of D cannot enter A's chain.
+#[test]
+fn the_members_in_the_end_are_those_of_the_branch_that_all_follow() {
+    let outcome = World::new(Plan::with_losses(1_799_063_863_081_330)).and_then(World::run);
+    let tally = outcome.unwrap_or_else(|violation| panic!("{violation}"));
+    assert!(tally.of("devices gone back to a fork") > 1, "{tally}");
+}
+
 #[test]
 fn households_with_a_voting_bucket_stay_consistent_and_each_device_makes_progress() {
     let expected = [

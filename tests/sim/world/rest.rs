@@ -9,7 +9,7 @@ use super::load::Request;
 use super::losses::PERSON_AFTER;
 use super::{Due, World, seconds};
 use crate::checker::{Places, Violation, line_at, must};
-use crate::device::Fate;
+use crate::device::{Device, Fate};
 use crate::history::{self, Append, Read, Span};
 use crate::plan::{Fault, MILLIS, SECONDS};
 
@@ -130,8 +130,25 @@ impl World {
         tip.is_none().then(|| "nobody is left".to_owned())
     }
 
+    /// Takes the members from the branch on which all have come to rest. The longest history that was seen may be
+    /// another one: a device that goes back to a fork can fetch its old branch once more before it follows.
+    fn take_members_at_rest(&mut self) {
+        let members = &self.household.members;
+        let stays =
+            |device: &&Device| device.fate == Fate::Here && members.member(device.id).is_some();
+        let mut engines = self
+            .devices
+            .iter()
+            .filter(stays)
+            .filter_map(|device| device.engine.as_ref());
+        if let Some(engine) = engines.find(|engine| *engine.standing() == VotingStatus::Good) {
+            self.household.members = engine.state().configuration().clone();
+        }
+    }
+
     /// Reads all chains through, and checks what clients were told.
     pub(super) fn conclude(&mut self) -> Result<(), Violation> {
+        self.take_members_at_rest();
         let mut places = Places::default();
         let mut branches = Vec::new();
         let mut chain = Vec::new();
