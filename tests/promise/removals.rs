@@ -338,13 +338,19 @@ impl World {
                 &before["adjustments"]
             ]
         );
+        let is_trashed = |&file: &usize| self.is(at, &self.photos[file], "trashed");
+        let trashed: Vec<_> = files.iter().map(is_trashed).collect();
         assert_eq!(
-            files
-                .iter()
-                .map(|&file| self.is(at, &self.photos[file], "trashed"))
-                .collect::<Vec<_>>(),
-            [true, false, false],
+            trashed[1..],
+            [false, false],
             "the only RAW file and video stay"
+        );
+        // Only its original shows that a PNG is no animation, so a device that has dropped it keeps the photo.
+        let device = &self.devices[at];
+        let is_dropped = device.drops && !device.home.blob(&self.photos[files[0]].id).exists();
+        assert!(
+            trashed[0] || is_dropped,
+            "the replaced picture is not in the trash"
         );
         Some(format!(
             "{} keeps {} as the best",
