@@ -3,6 +3,7 @@
 #[cfg(unix)]
 pub mod desktop;
 pub mod disk;
+pub mod drives;
 pub mod emulator;
 pub mod failures;
 pub mod gateway;

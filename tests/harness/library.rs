@@ -33,6 +33,8 @@ pub struct Household {
     root: PathBuf,
     program: Program,
     state: PathBuf,
+    /// The folder with the drive letters of its PC, if a test plugs disks in.
+    drives: Option<PathBuf>,
     /// Where it listens for the others, from the first time on that it does.
     peer: OnceLock<String>,
 }
@@ -105,6 +107,7 @@ impl Household {
             root,
             program,
             state: state(),
+            drives: None,
             peer: OnceLock::new(),
         }
     }
@@ -114,6 +117,29 @@ impl Household {
     pub fn on_another_machine(mut self) -> Self {
         self.state = self.folder("state");
         self
+    }
+
+    /// Gives its PC drive letters for a [`Drive`](crate::drives::Drive), and the home folder `home`. It sees no other disks.
+    #[must_use]
+    pub fn with_drives(self) -> Self {
+        let drives = self.folder("drives");
+        self.with_drives_at(&drives)
+    }
+
+    /// The same with the letters in this folder, so that a PC which replaces another one has the same paths.
+    #[must_use]
+    pub fn with_drives_at(mut self, drives: &Path) -> Self {
+        for folder in [drives, &self.folder("home")] {
+            std::fs::create_dir_all(folder).expect("a folder");
+        }
+        self.drives = Some(drives.to_owned());
+        self
+    }
+
+    /// The folder with its drive letters.
+    #[must_use]
+    pub fn drives(&self) -> &Path {
+        self.drives.as_deref().expect("a PC with drives")
     }
 
     fn founded(self) -> Self {
@@ -266,6 +292,11 @@ impl Household {
     pub fn command<S: AsRef<OsStr>>(&self, args: impl IntoIterator<Item = S>) -> Command {
         let mut command = self.program.command();
         command.env("XDG_STATE_HOME", &self.state);
+        if let Some(drives) = &self.drives {
+            command
+                .env("KINFOLIO_MOUNTS", drives)
+                .env("HOME", self.folder("home"));
+        }
         command.arg("--data").arg(&self.root).args(args);
         command
     }

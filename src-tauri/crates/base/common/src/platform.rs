@@ -17,7 +17,10 @@ mod unix;
 mod windows;
 pub(crate) mod windows_rules;
 
-pub use disks::{is_mounted, is_same_file_system, mount_point, mounted_disks};
+pub use disks::{
+    Disk, connected_disks, disk_of, is_mounted, is_same_file_system, mount_point, mount_points,
+    mounted_disks,
+};
 #[cfg(feature = "tokio")]
 pub use signals::StopSignals;
 #[cfg(unix)]
@@ -30,12 +33,19 @@ pub(crate) use windows::is_on_battery;
 pub use memory::{limit_freed_memory, release_freed_memory};
 pub use names::is_reserved_name;
 pub use native::{
-    changed_ns, clone_file, command, create_private_folder, drop_cached, file_id, file_id_at,
-    host_name, inherit_access, is_online_only, make_read_only, path_from_bytes, private_file,
-    read_exact_at, restrict_access, special_file, sync_folder, write_all_at,
+    CHANGED_NS_AT_1970, changed_ns, clone_file, command, create_private_folder, drop_cached,
+    file_id, file_id_at, has_online_only_mark, host_name, inherit_access, make_read_only,
+    path_from_bytes, private_file, read_exact_at, restrict_access, special_file, sync_folder,
+    write_all_at,
 };
 pub use priority::{lower_thread_priority, spawn_at_usual_priority};
 pub use system::{System, bundled_folders};
+
+/// Whether reading a file would download it, from OneDrive or iCloud for example.
+pub fn is_online_only(path: &std::path::Path) -> bool {
+    path.metadata()
+        .is_ok_and(|found| has_online_only_mark(&found))
+}
 
 /// Identifies a file or folder, whatever its name is. A copy has another id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -21,8 +21,10 @@ mod streams;
 pub mod threads;
 
 use std::ffi::OsString;
+use std::path::PathBuf;
 
 use jiff::Timestamp;
+use kinfolio_common::platform::{self, Disk};
 
 pub use per_process::PerProcess;
 pub use signals::{StopSignals, interrupted};
@@ -73,6 +75,12 @@ pub fn variables() -> Vec<(OsString, OsString)> {
         Some(process) => process.variables.clone().into_iter().collect(),
         None => std::env::vars_os().collect(),
     }
+}
+
+/// The connected disks, or the entries of the folder that `KINFOLIO_MOUNTS` names. It blocks.
+pub fn connected_disks() -> Vec<Disk> {
+    let named = variable("KINFOLIO_MOUNTS").map(PathBuf::from);
+    platform::connected_disks(named.as_deref())
 }
 
 /// Whether this code runs in a simulated process.

@@ -132,6 +132,15 @@ pub fn wait<T>(future: impl Future<Output = T>) -> T {
     }
 }
 
+/// Runs work that may never end on a thread that nothing waits for, not even the end of the runtime.
+///
+/// # Errors
+/// The system's error.
+pub fn detach(name: &'static str, work: impl FnOnce() + Send + 'static) -> io::Result<()> {
+    let thread = thread::Builder::new().name(name.to_owned());
+    thread.spawn(inheriting(work)).map(drop)
+}
+
 /// Gives the environment of this thread to work that will run on a new one.
 pub fn inheriting<T>(work: impl FnOnce() -> T) -> impl FnOnce() -> T {
     let inherited = Inherited::current();

@@ -1,53 +1,68 @@
-//! The disks that are mounted, and which one a path is on.
+//! The disks that are connected, and which one a path is on.
+//!
+//! A drive letter or mount point does not identify a disk: Windows gives each disk the first free letter, so a camera's
+//! card can be where the photo disk was a minute ago. [`Disk::id`] identifies it.
+
+#[cfg(target_os = "macos")]
+mod macos;
+#[cfg(all(unix, not(target_os = "macos")))]
+mod mount_table;
+#[cfg(windows)]
+mod volumes;
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-use super::file_id_at;
+#[cfg(target_os = "macos")]
+use macos as native;
+#[cfg(all(unix, not(target_os = "macos")))]
+use mount_table as native;
+#[cfg(windows)]
+use volumes as native;
 
-/// File systems that keep files, but whose source is no device.
-const WITHOUT_DEVICE: [&str; 9] = [
-    "9p",
-    "cifs",
-    "fuse.mergerfs",
-    "fuse.sshfs",
-    "nfs",
-    "nfs4",
-    "smb3",
-    "virtiofs",
-    "zfs",
-];
+use super::{file_id_at, windows_rules};
 
-/// What is mounted in these folders belongs to the system.
-const SYSTEM_FOLDERS: [&str; 9] = [
-    "/boot",
-    "/efi",
-    "/etc",
-    "/snap",
-    "/usr",
-    "/var/cache",
-    "/var/lib",
-    "/var/log",
-    "/var/snap",
-];
+/// A volume or a network share, at the place where it is connected.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Disk {
+    /// Its drive letter or mount point.
+    pub root: PathBuf,
+    /// Its serial number or UUID, or the server and name of a share. `None` if the system does not tell. A clone of a
+    /// disk has the same id, and formatting a disk changes it.
+    pub id: Option<String>,
+    /// Whether a server or another program answers for it, so that a request can block for minutes.
+    pub may_hang: bool,
+}
 
-/// The mount points of internal, removable and network disks, sorted. If a folder is `named`, the entries of that
-/// folder instead.
+/// The internal, removable and network disks, sorted by their roots. If a folder is `named`, its entries are the disks.
 ///
-/// On Linux this touches none of the disks. Looking into one can block for long, if it is on a NAS that is off.
-pub fn mounted_disks(named: Option<&Path>) -> Vec<PathBuf> {
+/// This does not wait for a share whose server is off.
+pub fn connected_disks(named: Option<&Path>) -> Vec<Disk> {
     let mut disks = match named {
         Some(folder) => entries(folder),
-        None if cfg!(windows) => {
-            let drives = ('A'..='Z').map(|letter| PathBuf::from(format!("{letter}:\\")));
-            drives.filter(|drive| drive.is_dir()).collect()
-        }
-        None if cfg!(target_os = "macos") => entries("/Volumes".as_ref()),
-        None => disks_in(&mount_table()),
+        None => native::connected(),
     };
-    disks.sort();
-    disks.dedup();
+    disks.sort_by(|a, b| a.root.cmp(&b.root));
+    disks.dedup_by(|a, b| a.root == b.root);
     disks
+}
+
+/// The roots of the [`connected_disks`].
+pub fn mounted_disks(named: Option<&Path>) -> Vec<PathBuf> {
+    let disks = connected_disks(named).into_iter();
+    disks.map(|disk| disk.root).collect()
+}
+
+/// The disk that a file or folder is on. Its root is a canonical path.
+///
+/// # Errors
+/// The file does not exist or cannot be looked at.
+pub fn disk_of(path: &Path) -> io::Result<Disk> {
+    let real = path.canonicalize()?;
+    match windows_rules::drive_of(&real) {
+        Some(drive) => Ok(drive),
+        None => native::around(&real),
+    }
 }
 
 /// Whether two files or folders are on one file system. Two subvolumes of Btrfs are, two partitions of a disk are not.
@@ -55,12 +70,11 @@ pub fn mounted_disks(named: Option<&Path>) -> Vec<PathBuf> {
 /// # Errors
 /// One of them does not exist or cannot be looked at.
 pub fn is_same_file_system(a: &Path, b: &Path) -> io::Result<bool> {
-    if file_id_at(a)?.device == file_id_at(b)?.device {
-        return Ok(true);
+    let (a, b) = (a.canonicalize()?, b.canonicalize()?);
+    if windows_rules::drive_of(&a) != windows_rules::drive_of(&b) {
+        return Ok(false);
     }
-    let table = mount_table();
-    let device = device_in(&table, &a.canonicalize()?);
-    Ok(device.is_some() && device == device_in(&table, &b.canonicalize()?))
+    Ok(file_id_at(&a)?.device == file_id_at(&b)?.device || native::are_on_one_device(&a, &b))
 }
 
 /// The topmost folder of the file system that a file is on.
@@ -76,6 +90,9 @@ pub fn mount_point(path: &Path) -> io::Result<PathBuf> {
 
 /// Whether a file system begins at this folder. A disk that is unplugged may leave an ordinary folder behind.
 pub fn is_mounted(folder: &Path) -> bool {
+    if windows_rules::drive_at(folder).is_some() {
+        return true;
+    }
     let device = |path: &Path| file_id_at(path).ok().map(|id| id.device);
     match folder.parent() {
         None => folder.is_dir(),
@@ -85,88 +102,46 @@ pub fn is_mounted(folder: &Path) -> bool {
     }
 }
 
-/// A line of the mount table.
-struct Mount<'a> {
-    device: Option<&'a str>,
-    point: PathBuf,
-    file_system: &'a str,
+/// The folders in which other file systems are mounted. A search leaves them out, because even a look at such a folder
+/// waits for its server.
+pub fn mount_points() -> Vec<PathBuf> {
+    native::mount_points()
 }
 
-/// Linux's table in the format of fstab(5). Empty on other systems.
-fn mount_table() -> String {
-    String::from_utf8_lossy(&fs::read("/proc/self/mounts").unwrap_or_default()).into_owned()
-}
-
-fn mounts(table: &str) -> impl Iterator<Item = Mount<'_>> {
-    table.lines().filter_map(|line| {
-        let mut fields = line.split(' ');
-        let source = fields.next()?;
-        let point = fields.next()?;
-        let point = point.replace("\\040", " ").replace("\\011", "\t");
-        Some(Mount {
-            device: source.strip_prefix("/dev/").filter(|name| *name != "fuse"),
-            point: point.replace("\\012", "\n").replace("\\134", "\\").into(),
-            file_system: fields.next()?,
-        })
-    })
-}
-
-fn disks_in(table: &str) -> Vec<PathBuf> {
-    mounts(table)
-        .filter(|mount| mount.device.is_some() || WITHOUT_DEVICE.contains(&mount.file_system))
-        .map(|mount| mount.point)
-        .filter(|point| !point.starts_with("/run") || point.starts_with("/run/media"))
-        .filter(|point| {
-            !SYSTEM_FOLDERS
-                .iter()
-                .any(|folder| point.starts_with(folder))
-        })
-        .collect()
-}
-
-fn device_in<'a>(table: &'a str, path: &Path) -> Option<&'a str> {
-    let above = mounts(table).filter(|mount| path.starts_with(&mount.point));
-    above
-        .max_by_key(|mount| mount.point.as_os_str().len())?
-        .device
-}
-
-fn entries(folder: &Path) -> Vec<PathBuf> {
+/// The entries of a folder as disks. An entry at which nothing is mounted has no id.
+fn entries(folder: &Path) -> Vec<Disk> {
+    let real = folder.canonicalize().unwrap_or_else(|_| folder.to_owned());
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
-    entries.map(|entry| entry.path()).collect()
+    let entries = entries.filter(|entry| !entry.file_type().is_ok_and(|kind| kind.is_file()));
+    let disk = |entry: fs::DirEntry| {
+        let point = real.join(entry.file_name());
+        let mounted = windows_rules::drive_at(&point).or_else(|| native::mounted_at(&point));
+        Disk {
+            root: entry.path(),
+            ..mounted.unwrap_or_default()
+        }
+    };
+    entries.map(disk).collect()
+}
+
+/// The id of a share, from `\\nas\Photos`, `//anna@nas/Photos` or `nas:/photos`. It is the same for all accounts.
+fn share_id(source: &str) -> String {
+    let source = source.replace('\\', "/");
+    let source = source.trim_matches('/');
+    let (server, name) = source.split_once('/').unwrap_or((source, ""));
+    let server = server.rsplit('@').next().unwrap_or(server);
+    format!("share:{}/{name}", server.trim_end_matches(':')).to_lowercase()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    const TABLE: &str = r"proc /proc proc rw 0 0
-/dev/sda2 / btrfs rw,subvol=/root 0 0
-/dev/sda2 /home btrfs rw,subvol=/home 0 0
-/dev/sda1 /boot/efi vfat rw 0 0
-/dev/loop3 /snap/firefox/1 squashfs ro 0 0
-tmpfs /run tmpfs rw 0 0
-/dev/sda2 /run/netns btrfs rw 0 0
-/dev/fuse /run/user/1000/doc fuse rw 0 0
-/dev/sdb1 /run/media/anna/My\040Disk fuseblk rw 0 0
-//nas/photos /mnt/nas cifs rw 0 0";
-
     #[test]
-    fn disks_are_listed_without_the_mounts_of_the_system() {
-        let expected = ["/", "/home", "/run/media/anna/My Disk", "/mnt/nas"];
-        assert_eq!(disks_in(TABLE), expected.map(PathBuf::from));
-    }
-
-    #[test]
-    fn subvolumes_are_on_one_device() {
-        let paths = [
-            "/srv",
-            "/home/anna",
-            "/run/media/anna/My Disk/a",
-            "/mnt/nas",
-        ];
-        let devices = paths.map(|path| device_in(TABLE, path.as_ref()));
-        assert_eq!(devices, [Some("sda2"), Some("sda2"), Some("sdb1"), None]);
+    fn a_share_has_one_id_on_all_systems() {
+        for source in [r"\\NAS\Photos\", "//anna@nas/Photos", "nas:/photos"] {
+            assert_eq!(share_id(source), "share:nas/photos", "{source}");
+        }
     }
 
     #[test]
@@ -176,6 +151,17 @@ tmpfs /run tmpfs rw 0 0
         fs::write(&file, "a").unwrap();
         assert!(is_mounted(&mount_point(&file).unwrap()));
         assert!(!is_mounted(folder.path()) && !is_mounted(&folder.path().join("none")));
+    }
+
+    #[test]
+    fn a_file_is_below_the_root_of_its_disk() {
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join("a.jpg");
+        fs::write(&file, "a").unwrap();
+        let disk = disk_of(&file).unwrap();
+        assert!(file.canonicalize().unwrap().starts_with(&disk.root));
+        assert_eq!(disk_of(folder.path()).unwrap(), disk);
+        assert!(disk_of(&folder.path().join("none")).is_err());
     }
 
     #[test]

@@ -141,8 +141,14 @@ fn id_of(found: &Metadata) -> FileId {
     }
 }
 
+/// The result of [`changed_ns`] for the start of 1970.
+pub const CHANGED_NS_AT_1970: i128 = 0;
+
 /// When a file or its attributes last changed, in Unix nanoseconds. Programs cannot set this time.
 pub fn changed_ns(found: &Metadata) -> i128 {
+    if let Some(created_ns) = super::windows_rules::created_ns(found) {
+        return created_ns;
+    }
     i128::from(found.ctime()) * 1_000_000_000 + i128::from(found.ctime_nsec())
 }
 
@@ -226,17 +232,15 @@ pub fn command(program: &Path, gently: bool) -> Command {
     command
 }
 
-/// Whether reading a file would download it, from iCloud or OneDrive for example.
+/// Whether reading the file would download it, from iCloud or OneDrive for example.
 #[cfg(target_os = "macos")]
-pub fn is_online_only(path: &Path) -> bool {
+pub fn has_online_only_mark(found: &Metadata) -> bool {
     const SF_DATALESS: u32 = 0x4000_0000;
-    fs::metadata(path)
-        .is_ok_and(|found| std::os::macos::fs::MetadataExt::st_flags(&found) & SF_DATALESS != 0)
+    std::os::macos::fs::MetadataExt::st_flags(found) & SF_DATALESS != 0
 }
 
-/// Whether reading a file would download it. Linux has no mark for that, so tests use the sticky bit.
+/// Whether reading the file would download it. Linux has no mark for that, so tests use the sticky bit.
 #[cfg(not(target_os = "macos"))]
-pub fn is_online_only(path: &Path) -> bool {
-    super::windows_rules::are_on()
-        && fs::metadata(path).is_ok_and(|found| found.is_file() && found.mode() & 0o1000 != 0)
+pub fn has_online_only_mark(found: &Metadata) -> bool {
+    super::windows_rules::are_on() && found.is_file() && found.mode() & 0o1000 != 0
 }

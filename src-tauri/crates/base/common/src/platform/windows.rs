@@ -60,6 +60,9 @@ pub fn make_read_only(file: &File) -> io::Result<()> {
 /// Does nothing, because Windows takes no advice about a file that is open already.
 pub fn drop_cached(_: &File) {}
 
+/// The result of [`changed_ns`] for the start of 1970.
+pub const CHANGED_NS_AT_1970: i128 = 11_644_473_600 * 1_000_000_000;
+
 /// When a file was created, in nanoseconds since 1601. The standard library cannot read the time of its last change.
 pub fn changed_ns(found: &fs::Metadata) -> i128 {
     i128::from(found.creation_time()) * 100
@@ -170,12 +173,12 @@ pub fn command(program: &Path, gently: bool) -> Command {
     command
 }
 
-/// Whether reading a file would download it, from OneDrive or iCloud for example.
-pub fn is_online_only(path: &Path) -> bool {
+/// Whether reading the file would download it, from OneDrive or iCloud for example. Such a file keeps its length and
+/// its times.
+pub fn has_online_only_mark(found: &fs::Metadata) -> bool {
     const OFFLINE: u32 = 0x1000;
     const RECALL_ON_DATA_ACCESS: u32 = 0x40_0000;
-    fs::metadata(path)
-        .is_ok_and(|found| found.file_attributes() & (OFFLINE | RECALL_ON_DATA_ACCESS) != 0)
+    found.file_attributes() & (OFFLINE | RECALL_ON_DATA_ACCESS) != 0
 }
 
 #[expect(unsafe_code, reason = "the standard library does not wrap this call")]

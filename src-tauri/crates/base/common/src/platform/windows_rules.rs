@@ -6,6 +6,8 @@ use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 use std::{env, fs, io};
 
+use super::Disk;
+
 /// A virus scanner is in the way of one in this many attempts.
 const SCANNER_PERIOD: u32 = 4;
 
@@ -13,6 +15,34 @@ pub(crate) fn are_on() -> bool {
     static IS_SET: LazyLock<bool> =
         LazyLock::new(|| env::var_os("KINFOLIO_WINDOWS_RULES").is_some_and(|value| value == "on"));
     cfg!(all(debug_assertions, target_os = "linux")) && *IS_SET
+}
+
+/// The drive at a folder. A folder `E` is one while a file `E.volume` lies beside it, which holds its serial number or
+/// nothing. So a test can plug a disk in by renaming a folder, without the right to mount.
+pub(crate) fn drive_at(folder: &Path) -> Option<Disk> {
+    if !are_on() {
+        return None;
+    }
+    let serial = fs::read_to_string(folder.with_added_extension("volume")).ok()?;
+    Some(Disk {
+        root: folder.to_owned(),
+        id: (!serial.is_empty()).then(|| format!("volume:{serial}")),
+        may_hang: false,
+    })
+}
+
+/// The drive that a canonical path is on.
+pub(crate) fn drive_of(real: &Path) -> Option<Disk> {
+    real.ancestors().find_map(drive_at)
+}
+
+/// When a file was created. On Windows, that takes the place of the time of its last change. So a file keeps all its
+/// times when OneDrive removes its content from the disk.
+#[cfg(unix)]
+pub(crate) fn created_ns(found: &fs::Metadata) -> Option<i128> {
+    let created = are_on().then(|| found.created())?.ok()?;
+    let since = created.duration_since(std::time::UNIX_EPOCH).ok()?;
+    since.as_nanos().try_into().ok()
 }
 
 /// Fails if Windows might refuse to rename or delete this now.
