@@ -1,7 +1,5 @@
 //! Judges files that arrive by themselves, in a watched folder or from a phone: whether they are photos or videos, and
 //! whether they are complete.
-//!
-//! Before macOS 14, iCloud Drive left placeholders such as `.IMG_1.HEIC.icloud`, which only Finder can download.
 
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom};
@@ -11,6 +9,7 @@ use kinfolio_formats::containers::{jpeg, length};
 use kinfolio_formats::endings::has_media_name;
 use kinfolio_formats::ignored_paths::is_passed_over;
 use kinfolio_formats::names::escaped;
+use kinfolio_formats::placeholders;
 use kinfolio_formats::sniff::{Format, sniff};
 use kinfolio_messages::Message;
 use kinfolio_metadata::Kind;
@@ -67,10 +66,14 @@ pub(crate) fn has_temporary_ending(path: &Path) -> bool {
         .any(|ending| name.ends_with(ending))
 }
 
-/// Whether a file is what macOS leaves behind when it moves a file to iCloud Drive: `.IMG_1.HEIC.icloud`.
-pub(crate) fn is_icloud_placeholder(path: &Path) -> bool {
-    let name = lowercase_name(path);
-    name.starts_with('.') && name.ends_with(".icloud")
+/// Why a file is not imported, if it only stands for one that a sync client keeps on its server.
+pub(crate) fn why_placeholder(path: &Path) -> Option<Message> {
+    if placeholders::is_of_icloud(path) {
+        return Some(messages::ICLOUD_PLACEHOLDER.into());
+    }
+    let may_be_one = placeholders::has_placeholder_name(path) || has_media_name(path);
+    let size = may_be_one.then(|| path.metadata().ok())??.len();
+    placeholders::is_placeholder(path, size).then(|| messages::PLACEHOLDER.into())
 }
 
 fn lowercase_name(path: &Path) -> String {
@@ -90,9 +93,10 @@ pub fn why_left_out(path: &Path) -> Message {
     if is_passed_over(path, path.is_dir(), Path::exists) {
         return messages::PASSED_OVER.with("name", escaped(path.file_name().unwrap_or_default()));
     }
-    let reason = if is_icloud_placeholder(path) {
-        messages::ICLOUD_PLACEHOLDER
-    } else if is_temporary(path) {
+    if let Some(reason) = why_placeholder(path) {
+        return reason;
+    }
+    let reason = if is_temporary(path) {
         messages::TEMPORARY
     } else if path.metadata().is_ok_and(|file| file.len() == 0) {
         messages::EMPTY

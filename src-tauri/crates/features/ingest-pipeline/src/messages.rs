@@ -63,6 +63,7 @@ kinfolio_messages::messages! {
     DATABASE_VERSION = "this database cannot be read, so albums, tags and people from it are missing. It may be from a version of its program that Kinfolio does not know: update Kinfolio, or export the photos from there with sidecars";
     PHOTO_ABSENT = "the photo that it describes has not arrived. If the Takeout has another part, import that too";
     ICLOUD_PLACEHOLDER = "it only stands for a file in iCloud: download that file, then try again";
+    PLACEHOLDER = "it only stands for a file on the server of a sync program, such as Nextcloud: download that file, then try again";
     ONLINE_ONLY = "it is only in OneDrive or iCloud, and was not downloaded";
     IN_USE = "another program has it open: close that program, then try again";
     END_MISSING = "its end is missing. It is imported when it is complete, or after a day as it is";

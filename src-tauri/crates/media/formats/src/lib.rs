@@ -20,6 +20,7 @@ pub mod messages;
 pub mod names;
 pub mod picasa;
 pub mod picture;
+pub mod placeholders;
 pub mod position;
 pub mod sidecars;
 pub mod sniff;

@@ -17,6 +17,7 @@ use super::Pipeline;
 use super::archives::{self, Unpacked};
 use super::scan::Scan;
 use super::walk::{Found, reason};
+use crate::arriving::why_placeholder;
 use crate::messages;
 
 /// The endings of pictures and videos that an import keeps as plain files.
@@ -96,6 +97,8 @@ fn content(path: &Path, left_out: Option<Message>) -> io::Result<Content> {
         _ if kinfolio_common::platform::is_online_only(path) => {
             return Ok(Content::Unknown(messages::ONLINE_ONLY.into()));
         }
+        // Deleting it deletes the file on the server, also in a folder that an import leaves out.
+        _ if let Some(reason) = why_placeholder(path) => return Ok(Content::Unknown(reason)),
         Some(reason) if !before.is_file() || !may_be_picture(path, before.len())? => {
             return Ok(Content::LeftOut(reason));
         }

@@ -18,7 +18,7 @@ use kinfolio_stores::cancel::Cancel;
 use super::archives::{self, Unpacked};
 use super::doubt;
 use super::walk::{Found, Walk, left_out, rejected};
-use crate::arriving::{has_temporary_ending, is_icloud_placeholder};
+use crate::arriving::{has_temporary_ending, why_placeholder};
 use crate::messages;
 use crate::other_libraries::{self, Libraries};
 
@@ -64,8 +64,9 @@ impl Scan<'_> {
                     opened.push(path.clone());
                     continue;
                 }
-                Found::File { path, .. } if is_icloud_placeholder(path) => {
-                    found = rejected(path, messages::ICLOUD_PLACEHOLDER);
+                Found::File { path, .. } if let Some(reason) = why_placeholder(path) => {
+                    libraries.take_entry(path);
+                    found = rejected(path, reason);
                 }
                 Found::File { path, .. } if is_unfinished_archive(path) => {
                     found = rejected(path, messages::ARCHIVE_UNFINISHED);
