@@ -29,6 +29,8 @@ pub fn is_withheld(view: &View, payload: &Payload, is_admin: bool) -> Result<boo
         }
         // These name a file that has left an inbox, or a label, without the ids of the photos.
         Ok(LibraryEdit::Uploads(_) | LibraryEdit::LabelMoved(_)) => view.withholds_any()?,
+        // A path tells what a PC has, and its name or albums may be those of hidden photos.
+        Ok(LibraryEdit::FolderInPlace { .. }) => !is_admin || view.withholds_any()?,
         Ok(_) => false,
         Err(_) => !is_admin,
     };

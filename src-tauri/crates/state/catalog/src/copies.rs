@@ -399,6 +399,21 @@ impl Snapshot {
         self.without_copy(device, true)
     }
 
+    /// The devices that have ever reported an original as missing or in place, including those that were removed since.
+    pub fn devices_without_copies(&self) -> Result<Vec<DeviceId>, CatalogError> {
+        let absent = self.transaction.open_table(tables::ABSENT)?;
+        let mut devices = Vec::new();
+        let mut next = Some(0_u128);
+        while let Some(from) = next.map(u128::to_be_bytes)
+            && let Some(row) = absent.range((&from, &[0; 32])..)?.next()
+        {
+            let device = *row?.0.value().0;
+            devices.push(DeviceId(device));
+            next = u128::from_be_bytes(device).checked_add(1);
+        }
+        Ok(devices)
+    }
+
     /// Whether an original is one of [`Snapshot::in_place`].
     pub fn is_in_place(&self, device: DeviceId, id: &FileHash) -> Result<bool, CatalogError> {
         self.copies()?.is_in_place(device, id)

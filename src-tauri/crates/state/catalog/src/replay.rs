@@ -210,6 +210,15 @@ impl<'t> Replay<'t> {
                 self.state.put_payload(place.at(), payload)?;
                 self.step(place, None)
             }
+            LibraryEdit::FolderInPlace { .. }
+                if place.author.level < FeatureLevel::FOLDERS_IN_PLACE =>
+            {
+                Ok(())
+            }
+            LibraryEdit::FolderInPlace { record, taken_from } => {
+                let device = place.author.stamp.edit().device;
+                self.state.put_folder_in_place(device, *record, taken_from)
+            }
             LibraryEdit::BackupFound(folder) => self
                 .state
                 .put_backup_folder(place.author.stamp.edit().device, folder),

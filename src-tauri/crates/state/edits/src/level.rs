@@ -82,9 +82,11 @@ impl FeatureLevel {
     pub const TRIP_AREAS: Self = Self(4);
     /// A change says on which phone it was made.
     pub const PHONES_IN_HISTORY: Self = Self(4);
+    /// [`LibraryEdit::FolderInPlace`](crate::LibraryEdit::FolderInPlace) is supported.
+    pub const FOLDERS_IN_PLACE: Self = Self(5);
 
     /// The highest level that this version supports.
-    pub const NEWEST: Self = Self(4);
+    pub const NEWEST: Self = Self(5);
 }
 
 /// The household's feature level, with the data that determines it.

@@ -8,6 +8,7 @@ mod author;
 pub mod burst;
 mod conflict;
 pub mod field;
+pub mod folder_in_place;
 pub mod guess;
 pub mod ids;
 pub mod instant;
@@ -35,6 +36,7 @@ pub use kinfolio_metadata::{
 };
 
 pub use field::{FieldError, FieldType};
+pub use folder_in_place::{FolderId, FolderLog, FolderRecord, FolderState, Following};
 pub use guess::{Answer, Guess, GuessSource};
 pub use ids::{ActionId, FileHash, ImportId};
 pub use label::{LabelError, LabelKind, LabelRename};

@@ -14,6 +14,7 @@ use kinfolio_chain::{Batch, Block, DeviceId, Height, Payload, Summary};
 pub use kinfolio_common::limits::CAPTION_CHARS_MAX;
 use kinfolio_metadata::{Contents, Drawing, Metadata};
 
+use crate::folder_in_place::FolderRecord;
 pub use crate::ids::ActionName;
 use crate::ids::{ActionId, FileHash, ImportId};
 use crate::label::{LabelKind, LabelRename};
@@ -162,6 +163,13 @@ pub enum LibraryEdit {
     Uploads(Vec<UploadNote>),
     /// The author has found the backup in a folder. Needs [`FeatureLevel::BACKUP_FOLDERS`].
     BackupFound(BackupFolder),
+    /// The author describes one of its folders in place. Needs [`FeatureLevel::FOLDERS_IN_PLACE`].
+    FolderInPlace {
+        /// The folder.
+        record: Box<FolderRecord>,
+        /// The device that had it before, if the author has taken it over.
+        taken_from: Option<DeviceId>,
+    },
     /// One of the household's own places is made, changed or removed. Needs [`FeatureLevel::OWN_PLACES`].
     Place(PlaceChange),
     /// Household settings are changed.

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use kinfolio_chain::DeviceId;
 use kinfolio_edits::album::{AlbumLog, LinkHash};
+use kinfolio_edits::folder_in_place::FolderLog;
 use kinfolio_edits::level::{FeatureLevel, Levels};
 use kinfolio_edits::own_place::OwnPlace;
 use kinfolio_edits::payload::BackupFolder;
@@ -25,6 +26,14 @@ impl Snapshot {
         read_or_default(
             &self.transaction.open_table(tables::SETTINGS)?,
             tables::FOLDERS_KEY,
+        )
+    }
+
+    /// The folders in place of all devices.
+    pub fn folders_in_place(&self) -> Result<FolderLog, CatalogError> {
+        read_or_default(
+            &self.transaction.open_table(tables::SETTINGS)?,
+            tables::IN_PLACE_KEY,
         )
     }
 

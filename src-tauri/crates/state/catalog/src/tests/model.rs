@@ -100,6 +100,7 @@ impl Model {
             | LibraryEdit::ContentsRead(..)
             | LibraryEdit::FilesMoved(_)
             | LibraryEdit::BackupFound(_)
+            | LibraryEdit::FolderInPlace { .. }
             | LibraryEdit::Supports(_) => return,
             LibraryEdit::Place(_) => (Vec::new(), Vec::new(), None),
             LibraryEdit::PhotoAdded(photo) => {

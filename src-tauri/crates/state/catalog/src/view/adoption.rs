@@ -58,6 +58,7 @@ impl View {
             LibraryEdit::Verified { .. }
             | LibraryEdit::Kept { .. }
             | LibraryEdit::InPlace { .. }
+            | LibraryEdit::FolderInPlace { .. }
             | LibraryEdit::Lost { bucket: None, .. } => {
                 return Ok(if is_own {
                     Divided::default()

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use kinfolio_chain::edit::Change as MemberChange;
 use kinfolio_chain::{DeviceId, Epoch, EpochAuthor, Height, Member};
+use kinfolio_edits::folder_in_place::{FolderLog, FolderRecord};
 use kinfolio_edits::merge::{Author, Stamp};
 use kinfolio_edits::own_place::PlaceLog;
 use kinfolio_edits::payload::BackupFolder;
@@ -116,6 +117,17 @@ impl Tables<'_> {
         let mut folders: BTreeMap<_, _> = read_or_default(&self.settings, tables::FOLDERS_KEY)?;
         folders.insert(device.0, folder);
         self.put_row(tables::FOLDERS_KEY, &folders)
+    }
+
+    pub(crate) fn put_folder_in_place(
+        &mut self,
+        device: DeviceId,
+        record: FolderRecord,
+        taken_from: Option<DeviceId>,
+    ) -> Result<(), CatalogError> {
+        let mut log: FolderLog = read_or_default(&self.settings, tables::IN_PLACE_KEY)?;
+        log.write(device, record, taken_from);
+        self.put_row(tables::IN_PLACE_KEY, &log)
     }
 
     /// Applies a change of the settings and records its author. If it replaced a value that the author had not seen,

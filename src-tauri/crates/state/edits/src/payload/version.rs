@@ -58,7 +58,7 @@ pub struct FileMove {
     pub photos: Vec<FileHash>,
     /// Their folder, relative to the imported path.
     pub from: String,
-    /// Their new folder, which may be the same.
+    /// Their new folder, which may be the same. If it is empty, they only leave a folder that is not their first.
     pub to: String,
     /// Their new name.
     pub name: Option<String>,

@@ -6,6 +6,7 @@
 mod added;
 mod album;
 mod change;
+mod folder_in_place;
 mod grouping;
 mod guess;
 mod place;
@@ -55,6 +56,9 @@ pub enum DecodeError {
         "the undo does not specify an action: 16 bytes for the device and 8 for its action are expected"
     )]
     ActionName,
+    /// The id of a folder in place has another length.
+    #[error("the id of a folder is not 8 bytes long")]
+    FolderId,
     /// A device's id has the wrong length.
     #[error("the edit has a device id of {0} bytes; 16 are expected")]
     DeviceId(usize),
@@ -198,6 +202,9 @@ pub(super) fn encode(edit: &LibraryEdit, context: EditContext) -> Bytes {
             device: name.device.0.to_vec(),
             action: name.action.0.to_vec(),
         }),
+        LibraryEdit::FolderInPlace { record, taken_from } => {
+            folder_in_place::to_wire(record, *taken_from)
+        }
         LibraryEdit::BackupFound(folder) => {
             proto::library_edit::Edit::BackupFound(proto::BackupFound {
                 address: folder.address.clone(),
@@ -266,6 +273,7 @@ pub(super) fn decode(payload: &[u8]) -> Result<DecodedEdit, DecodeError> {
                 is_on_own_disk: found.on_own_disk,
             })
         }
+        proto::library_edit::Edit::FolderInPlace(folder) => folder_in_place::from_wire(folder)?,
         proto::library_edit::Edit::PlaceChanged(change) => place::from_wire(change)?,
         proto::library_edit::Edit::LabelMade(made) => change::made_from_wire(&made)?,
         proto::library_edit::Edit::LabelMoved(moved) => change::moved_from_wire(&moved)?,
