@@ -249,8 +249,9 @@ fn changed_and_deleted_files_come_back_and_a_new_version_stays_hidden() {
 fn without_a_copy_a_changed_file_is_never_served_and_its_photo_is_lost_until_it_is_back() {
     let home = Household::found();
     let [one, ..] = leave(&home, &home.folder("own/Photos"));
-    // The length and the time stay, as some programs keep them.
+    // The length and the time stay, as some programs keep them when they replace a file.
     let modified = one.path.metadata().unwrap().modified().unwrap();
+    fs::remove_file(&one.path).unwrap();
     fs::write(&one.path, vec![7; one.bytes.len()]).unwrap();
     File::options()
         .write(true)

@@ -19,7 +19,7 @@ use kinfolio_node::{
 use kinfolio_replication::scrub;
 
 use crate::error::HouseholdError;
-use crate::{Library, household};
+use crate::{Library, household, in_place};
 
 pub use kinfolio_core::copies::copy_counts::Overdue;
 
@@ -67,6 +67,8 @@ pub struct Status {
     pub lost: Option<u64>,
     /// Photos whose files in place were deleted, and that people have to be asked about.
     pub deleted_files: u64,
+    /// What needs attention among the folders in place.
+    pub folders: in_place::Summary,
     /// How many photos are safe. `None` until they are counted.
     pub safety: Option<SafetyCounts>,
     /// The devices and backup disks whose copies no longer count, because they were not seen for too long.
@@ -82,6 +84,8 @@ pub struct Status {
 /// # Errors
 /// The catalogue cannot be read.
 pub async fn status(library: &Library) -> Result<Status> {
+    // This looks for the folders in place if nothing has yet, and the counts depend on that.
+    let folders = in_place::summary(library).await?;
     copy_counts::wait_for_first(library.core()).await;
     copy_counts::refresh(library.core()).await?;
     let photos = library.core().read(|catalog| Ok(catalog.count()?)).await?;
@@ -98,6 +102,7 @@ pub async fn status(library: &Library) -> Result<Status> {
         is_access_paused: kinfolio_backup::restore::is_access_paused(library.backup()),
         lost_files: lost_files(library).await?,
         deleted_files: deleted_files(library).await?,
+        folders,
         photos,
         scrub: scrub::status(library.replication()),
         bucket: kinfolio_backup::status(library.backup()),
@@ -119,7 +124,6 @@ pub async fn status(library: &Library) -> Result<Status> {
     })
 }
 
-/// The loss of the secrets is reported for as long as it keeps access closed, and no longer.
 async fn deleted_files(library: &Library) -> Result<u64> {
     let ingest = library.ingest().clone();
     let ids = library
@@ -128,6 +132,7 @@ async fn deleted_files(library: &Library) -> Result<u64> {
     Ok(ids.await?.len() as u64)
 }
 
+/// The loss of the secrets is reported for as long as it keeps access closed, and no longer.
 async fn lost_files(library: &Library) -> Result<Vec<LostFile>> {
     let root = library.core().layout().root().to_owned();
     let mut lost = library

@@ -23,6 +23,7 @@ pub mod fields;
 pub mod folder_view;
 pub mod household;
 pub mod household_tasks;
+pub mod in_place;
 pub mod labels;
 pub mod ledger;
 mod link_exposure;
@@ -107,6 +108,7 @@ struct Inner {
     tidy: kinfolio_tidy::Tidy,
     events: broadcast::Sender<Event>,
     albums: albums::Cache,
+    suggestions: in_place::Suggestions,
     conversions: videos::Conversions,
     phones: phones::State,
     map_server: streets::server::State,

@@ -186,6 +186,7 @@ impl Opened {
             events,
             tidy: kinfolio_tidy::Tidy::new(&core, Arc::new(recognizer.clone())),
             albums: Default::default(),
+            suggestions: Default::default(),
             conversions: Default::default(),
             phones: Default::default(),
             network: self.network.into(),

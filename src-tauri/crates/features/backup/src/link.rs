@@ -16,7 +16,7 @@ use kinfolio_core::backup_name::address_of;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::folder::layout::Layout;
 use kinfolio_core::lifecycle::opening::Parts;
-use kinfolio_core::services::BackupPlace;
+use kinfolio_core::services::{BackupPlace, RestoreMode};
 use kinfolio_environment::now_ms;
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_messages::Trouble;
@@ -442,6 +442,10 @@ impl BackupPlace for Link {
 
     fn origin_address(&self) -> Option<&str> {
         self.origin.address()
+    }
+
+    fn restore_mode(&self) -> Option<RestoreMode> {
+        self.origin.mode()
     }
 
     fn origin_name(&self) -> Option<&str> {

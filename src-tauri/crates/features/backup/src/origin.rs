@@ -11,6 +11,7 @@ use kinfolio_backup_store::{Bucket, BucketError, Contents, Seal};
 use kinfolio_core::error::{LibraryError, Result, node_error};
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::folder::layout::Layout;
+use kinfolio_core::services::RestoreMode;
 use kinfolio_node::{Height, recovery_key};
 use tokio::sync::OnceCell;
 
@@ -19,6 +20,7 @@ use crate::keys::{Keys, seal_of};
 use crate::marker::mark_of;
 
 const READ_ONLY: &str = "read-only";
+const ASK_FOR_FOLDERS: &str = "ask-for-folders";
 
 /// The saved data about that bucket.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,14 +33,18 @@ pub(crate) struct Noted {
     pub(crate) height: Height,
     /// The household's name for it, if that differs from the address because disks alternate there.
     pub(crate) name: Option<String>,
-    /// Whether this device must never write to it.
-    pub(crate) is_read_only: bool,
+    /// What this device was restored for.
+    pub(crate) mode: RestoreMode,
 }
 
 impl Noted {
     pub(crate) fn write(&self, layout: &Layout) -> Result<()> {
         let name = self.name.as_deref().unwrap_or_default();
-        let mode = if self.is_read_only { READ_ONLY } else { "" };
+        let mode = match self.mode {
+            RestoreMode::LookOnly => READ_ONLY,
+            RestoreMode::CopyAll => "",
+            RestoreMode::AskForFolders => ASK_FOR_FOLDERS,
+        };
         let bucket = &self.bucket;
         let told = self.told;
         let height = self.height;
@@ -62,7 +68,11 @@ impl Noted {
                     .next()
                     .filter(|name| !name.is_empty())
                     .map(str::to_owned),
-                is_read_only: lines.next() == Some(READ_ONLY),
+                mode: match lines.next() {
+                    Some(READ_ONLY) => RestoreMode::LookOnly,
+                    Some(ASK_FOR_FOLDERS) => RestoreMode::AskForFolders,
+                    _ => RestoreMode::CopyAll,
+                },
             })
         };
         let noted = noted();
@@ -133,7 +143,12 @@ impl SourceBucket {
 
     /// Whether the library was restored only to look at it.
     pub(crate) fn is_read_only(&self) -> bool {
-        self.noted.as_ref().is_some_and(|noted| noted.is_read_only)
+        self.mode() == Some(RestoreMode::LookOnly)
+    }
+
+    /// What the library was restored for. `None` if it was not restored.
+    pub(crate) fn mode(&self) -> Option<RestoreMode> {
+        self.noted.as_ref().map(|noted| noted.mode)
     }
 
     /// The household's name for it.

@@ -45,6 +45,7 @@ pub(crate) use gap::RepeatingPurges;
 
 pub use continuation::ContinuationCheck;
 pub use gap::{is_access_paused, resume_access};
+pub use kinfolio_core::services::RestoreMode;
 
 /// What no backup holds, so that people have to set it up again after a restore.
 pub const NOT_RESTORED: [&str; 4] = ["password", "certificate", "webhooks", "watched_folders"];
@@ -156,8 +157,8 @@ pub fn is_read_only(backup: &Backup) -> bool {
 pub struct NewDevice<'a> {
     /// Its name.
     pub name: &'a str,
-    /// Whether it only shows the backup: it never writes there, and refuses changes.
-    pub is_read_only: bool,
+    /// What it is restored for.
+    pub mode: RestoreMode,
 }
 
 /// Restores the library of the household with this recovery key from the bucket at `url`, as a new
@@ -237,7 +238,7 @@ pub async fn restore(
             ledger.tip.height.max(rest.end.saturating_sub(1))
         },
         name: origin::name(&bucket).await?,
-        is_read_only: device.is_read_only,
+        mode: device.mode,
     };
     noted.write(&layout)?;
     made.catalog.sync()?;
@@ -311,7 +312,7 @@ pub async fn originals(backup: &Backup, progress: impl Fn(u64, u64)) -> Result<O
             let purged = gap::purges(backup.layout().root());
             let failed = now.failed.iter().filter(|(id, _)| !purged.contains(id));
             return Ok(Originals {
-                here: all.saturating_sub(now.missing.unwrap_or(all)),
+                here: all.saturating_sub(now.missing.unwrap_or(all) + now.held_back),
                 missing: failed.map(|(&id, why)| (id, why.to_string())).collect(),
                 trouble: now.trouble,
             });

@@ -16,10 +16,10 @@ use kinfolio_catalog::{
 use kinfolio_core::error::Result;
 use kinfolio_core::household::settings::{self, settings};
 use kinfolio_core::reading::photo::GUEST_FOLDER;
+use kinfolio_core::stores::in_place::Move;
 use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::{Sent, edit_context};
 use kinfolio_formats::Described;
-use kinfolio_formats::names::escaped;
 use kinfolio_ingest_pipeline::{Candidate, Pipeline, PipelineOptions};
 use kinfolio_messages::Message;
 use kinfolio_stores::FileInPlace;
@@ -75,10 +75,10 @@ pub(crate) struct Admission {
     batch: Batch,
     /// The files that stay in place, until that is written with the batch.
     in_place: Vec<(FileHash, FileInPlace)>,
-    /// The same for files whose original this device has already.
+    /// The same for files whose original this device can read already, so that the ledger stays as it is.
     duplicates_in_place: Vec<(FileHash, FileInPlace)>,
     /// New versions in place whose earlier files were at these other paths.
-    moved: Vec<(FileHash, PathBuf)>,
+    moved: Vec<Move>,
     /// What is at the paths of the files, until that is written after their edits.
     sources: Vec<(PathBuf, Source)>,
     /// [`crate::versions::hidden_shots`], once they were needed.
@@ -235,10 +235,7 @@ impl Admission {
         if self.origin != Origin::WatchedFolder {
             return None;
         }
-        let top = self.ingest.stores().in_place.folder_around(&file.path)?;
-        let above = top.parent().unwrap_or(&top);
-        let parts = file.path.parent()?.strip_prefix(above).ok()?.iter();
-        Some(Vec::from_iter(parts.map(escaped)).join("/"))
+        self.ingest.stores().in_place.listed_folder(&file.path)
     }
 
     /// All edits of an import are undone together.

@@ -32,15 +32,29 @@ fn with_list<T>(ingest: &Ingest, work: impl FnOnce(&mut Answered) -> T) -> Resul
     Ok(result)
 }
 
-/// Notes which files are deleted, and which are back. It blocks.
-pub(crate) fn note(ingest: &Ingest, deleted: &[FileHash], back: &[FileHash]) -> Result<()> {
+/// Notes that the files of these originals are deleted. It blocks.
+///
+/// # Errors
+/// The list cannot be written.
+pub fn note(ingest: &Ingest, deleted: &[FileHash]) -> Result<()> {
     with_list(ingest, |list| {
         for id in deleted {
             list.entry(id.to_string()).or_default();
         }
-        for id in back {
-            list.remove(&id.to_string());
-        }
+    })
+}
+
+/// Forgets the files that are back, so that people are asked again if one is deleted again. It blocks.
+pub(crate) fn forget_returned(ingest: &Ingest) -> Result<()> {
+    let ids = with_list(ingest, |list| {
+        Vec::from_iter(list.keys().filter_map(|id| id.parse().ok()))
+    })?;
+    let back = ids
+        .iter()
+        .filter(|id| ingest.stores().in_place.is_there(id));
+    let back = Vec::from_iter(back.map(FileHash::to_string));
+    with_list(ingest, |list| {
+        list.retain(|id, _| back.binary_search(id).is_err());
     })
 }
 
@@ -58,6 +72,7 @@ pub fn unanswered(ingest: &Ingest, view: &View) -> Result<Vec<FileHash>> {
         let photo = view.photo(&id)?.filter(versions::is_latest);
         if photo.is_some_and(|photo| !photo.trashed && !photo.purged)
             && !view.is_in_place(ingest.device(), &id)?
+            && ingest.stores().in_place.folders_of(&id).is_empty()
         {
             ids.push(id);
         }

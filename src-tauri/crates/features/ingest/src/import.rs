@@ -252,15 +252,10 @@ pub async fn start(ingest: &Ingest, request: Request) -> Result<Job> {
         .tasks()
         .blocking(move || {
             if request.in_place {
-                let folder_of = |path: &PathBuf| {
-                    if path.is_file() {
-                        path.parent().map(PathBuf::from)
-                    } else {
-                        Some(path.clone()).filter(|path| path.is_dir())
-                    }
-                };
-                let folders = Vec::from_iter(request.paths.iter().filter_map(folder_of));
-                here.stores().in_place.add_folders(folders)?;
+                let folders = request.paths.iter().filter(|path| path.is_dir());
+                here.stores()
+                    .in_place
+                    .add_folders(&Vec::from_iter(folders.cloned()))?;
             }
             let plan = Plan {
                 download: request.download,

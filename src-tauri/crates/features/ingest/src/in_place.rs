@@ -1,26 +1,25 @@
-//! Follows the files that were left in place, and keeps the ledger true about them.
+//! Follows the folders and files that were left in place, and keeps the ledger true about them.
 //!
-//! A file that has moved is found again. One that has changed is imported, usually as a new version of its photo. One
-//! that is gone is recorded as lost, and its original is downloaded if the household has a copy and no version has
-//! taken its place. A disk that is not connected changes nothing.
-//!
-//! An overwritten file is no loss if a later version has all its parts. If the other program has dropped a part, such
-//! as the video of a motion photo, the earlier version is downloaded, and it is lost if there is no copy. A file in the
-//! system's trash counts as deleted. Another disk at the same path is taken for the same one with changed files.
+//! `core/stores/in_place.rs` finds out where they are. This module acts on that. A file that has changed is imported,
+//! usually as a new version of its photo. What it means that files are gone is decided in [`absences`]. A disk that is
+//! not connected changes nothing.
 //!
 //! A file in place is no copy, so a phone that has the same photo sends it until the household has one. Devices with a
 //! release before 0.3 call such a photo lost until then.
 
+mod absences;
+mod deleted;
+pub(crate) mod folders;
 mod moves;
 mod successors;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::path::PathBuf;
 use std::time::Duration;
 
-use kinfolio_catalog::{FileHash, LibraryEdit, View};
+use kinfolio_catalog::{FileHash, FolderId, LibraryEdit, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::stores::in_place::Presence;
+use kinfolio_core::stores::in_place::{Absence, Instead, Mark};
 use kinfolio_core::tasks::worker::{Errors, Next, Worker};
 use kinfolio_core::writing::submit::send;
 use kinfolio_ingest_pipeline::arriving::{self, Arrival};
@@ -30,12 +29,15 @@ use tokio::time::Instant;
 use crate::import::{self, Request};
 use crate::{Ingest, deleted_files};
 
-/// Files that are looked at and recorded together.
+/// Files that are recorded together.
 const STEP: usize = 1024;
 
 /// The pause after a round is this many times as long as looking at the files took, within these limits.
 const REST_PER_ROUND: u32 = 600;
 const REST: (Duration, Duration) = (Duration::from_secs(10), Duration::from_secs(3600));
+
+/// How long a round hashes files whose times have changed, before it attends to the rest.
+const HASHING_TIME: Duration = Duration::from_secs(10);
 
 /// How long a file must stay changed or missing before that counts. Programs save in several steps.
 const SETTLE_TIME: Duration = Duration::from_secs(3);
@@ -43,60 +45,59 @@ const SETTLE_TIME: Duration = Duration::from_secs(3);
 /// The same for a file whose end is missing.
 const WRITING_TIME_MAX: Duration = Duration::from_secs(60);
 
+/// If this many files go from a folder, it must stay as it is for this long before they count as deleted. A file manager
+/// may be moving the whole folder, and be busy with a large video.
+const MANY: (usize, Duration) = (5, Duration::from_secs(15));
+
 #[derive(Default)]
 pub(crate) struct FollowingFiles {
-    /// What the last round has found instead of the missing originals, and since when.
-    missing: BTreeMap<FileHash, (Presence, Instant)>,
-    /// The missing originals for which no moved and changed file was found.
+    /// What the last round has found at the paths of absent files, and since when.
+    absent: HashMap<(FileHash, PathBuf), (Instead, Instant)>,
+    /// The absent originals for which no moved and changed file was found.
     untraced: BTreeSet<FileHash>,
     /// How long the last round without any change took.
     quiet_round: Duration,
 }
 
-/// What to do about some of the originals.
-#[derive(Default)]
-struct Findings {
-    /// The ledger lacks that they are in place.
-    present: Vec<FileHash>,
-    /// The ledger still says so.
-    gone: Vec<FileHash>,
-    /// Somebody has deleted their files.
-    deleted: Vec<FileHash>,
-    /// This device has a recorded copy now, or another version has taken their place.
-    done: Vec<FileHash>,
+/// The absent files of one round.
+struct Settled {
+    /// Those that have stayed the same for long enough.
+    absences: Vec<Absence>,
+    /// The folders from which files are still going.
+    changing: BTreeSet<FolderId>,
+    /// Whether nothing else is absent, and no folder is changing.
+    is_all: bool,
+    /// Whether they are other files than in the round before.
+    has_news: bool,
 }
 
 impl Worker<Ingest> for FollowingFiles {
+    const IS_BULK: bool = true;
     const ERRORS: Errors<Ingest> = Errors::Log("cannot check the files that were left in place");
     const COLLECT: Duration = Duration::from_secs(1);
 
     fn own_changes(ingest: &Ingest) -> Option<watch::Receiver<()>> {
-        Some(ingest.stores().in_place.news())
+        Some(ingest.stores().in_place.file_news())
     }
 
     async fn round(&mut self, ingest: &Ingest) -> Result<Next> {
         ingest.tasks().after_first_photos().await;
-        let began = Instant::now();
         let here = ingest.clone();
-        let ids = ingest.read(move |view| followed(&here, view)).await?;
-        if ids.is_empty() {
+        ingest
+            .read(move |view| folders::repair_list(&here, view))
+            .await?;
+        if ingest.stores().in_place.is_empty() {
             return Ok(Next::Change);
         }
-        let mut missing = BTreeMap::new();
-        for step in ids.chunks(STEP) {
-            let here = ingest.clone();
-            let step = step.to_vec();
-            let (findings, absent) = ingest.tasks().blocking(move || look(&here, &step)).await?;
-            missing.extend(absent);
-            record(ingest, findings).await?;
-        }
-        let has_news = missing.keys().ne(self.missing.keys());
-        let settled = self.settle(ingest, missing).await?;
-        let is_settled = settled.len() == self.missing.len();
+        let began = Instant::now();
+        let here = ingest.clone();
+        let (absences, is_hashing) = ingest.tasks().blocking(move || look(&here)).await?;
+        record_present(ingest).await?;
+        let settled = self.settle(ingest, absences).await?;
         let mut paths = moves::record(ingest).await?;
-        paths.extend(self.changed_files(ingest, &settled).await?);
+        paths.extend(self.changed_files(ingest, &settled.absences).await?);
         // Hashing changed files takes far longer than the usual round.
-        if !has_news && paths.is_empty() {
+        if !settled.has_news && !is_hashing && paths.is_empty() {
             self.quiet_round = began.elapsed();
         }
         // The first change of a restored device is for a person to make.
@@ -109,13 +110,21 @@ impl Worker<Ingest> for FollowingFiles {
             // What fails here is tried again in the next round.
             import::automatically(ingest, request).await;
         }
-        for step in settled.chunks(STEP) {
-            let here = ingest.clone();
-            let step = step.to_vec();
-            let findings = ingest.read(move |view| judge(&here, view, step)).await?;
-            record(ingest, findings).await?;
-        }
-        Ok(if is_settled {
+        let here = ingest.clone();
+        let Settled {
+            absences,
+            changing,
+            is_all,
+            ..
+        } = settled;
+        let decide = move |view: &View| {
+            let awaited = absences::settle(&here, view, absences, &changing)?;
+            deleted_files::forget_returned(&here)?;
+            Ok(awaited)
+        };
+        let awaited = ingest.read(decide).await?;
+        deleted::follow_up(ingest, awaited).await?;
+        Ok(if is_all && !is_hashing {
             Next::Within((self.quiet_round * REST_PER_ROUND).clamp(REST.0, REST.1))
         } else {
             Next::After(SETTLE_TIME)
@@ -124,54 +133,77 @@ impl Worker<Ingest> for FollowingFiles {
 }
 
 impl FollowingFiles {
-    /// Notes what was found instead of originals. Returns what has stayed the same for long enough.
-    async fn settle(
-        &mut self,
-        ingest: &Ingest,
-        missing: BTreeMap<FileHash, Presence>,
-    ) -> Result<Vec<(FileHash, Presence)>> {
-        let before = std::mem::take(&mut self.missing);
-        for (id, presence) in missing {
-            let known = before.get(&id).filter(|(was, _)| *was == presence);
+    /// Notes what was found instead of files. Returns what has stayed the same for long enough.
+    async fn settle(&mut self, ingest: &Ingest, absences: Vec<Absence>) -> Result<Settled> {
+        let before = std::mem::take(&mut self.absent);
+        let mut aged = Vec::new();
+        let mut going = BTreeMap::<FolderId, Vec<Duration>>::new();
+        let mut has_news = before.len() != absences.len();
+        for absence in absences {
+            let key = (absence.file.id, absence.file.path.clone());
+            let known = before.get(&key).filter(|(was, _)| *was == absence.instead);
+            has_news |= known.is_none();
             let since = known.map_or_else(Instant::now, |(_, since)| *since);
-            self.missing.insert(id, (presence, since));
+            self.absent.insert(key, (absence.instead, since));
+            if absence.instead == Instead::Nothing && absence.file.mark() == Mark::Listed {
+                going
+                    .entry(absence.file.folder())
+                    .or_default()
+                    .push(since.elapsed());
+            }
+            aged.push((absence, since.elapsed()));
         }
-        self.untraced.retain(|id| self.missing.contains_key(id));
-        let missing = self.missing.iter();
-        let missing =
-            missing.map(|(id, (presence, since))| (*id, presence.clone(), since.elapsed()));
-        let mut missing = Vec::from_iter(missing);
+        let ids = HashSet::<_>::from_iter(self.absent.keys().map(|(id, _)| id));
+        self.untraced.retain(|id| ids.contains(id));
+        going.retain(|_, ages| {
+            let time = if ages.len() < MANY.0 {
+                SETTLE_TIME
+            } else {
+                MANY.1
+            };
+            ages.iter().any(|age| *age < time)
+        });
+        let in_place = ingest.stores().in_place.clone();
         let settled = move || {
-            missing.retain(|(_, presence, age)| match presence {
+            let all = aged.len();
+            aged.retain(|(absence, age)| match absence.instead {
                 _ if *age < SETTLE_TIME => false,
-                Presence::Changed(path, _) if *age < WRITING_TIME_MAX => {
-                    arriving::look_at(path, path).is_ok_and(|file| file != Arrival::Incomplete)
+                Instead::File(_) if *age < WRITING_TIME_MAX => {
+                    let path = absence.file.path.clone();
+                    let look = move || {
+                        arriving::look_at(&path, &path)
+                            .is_ok_and(|file| file != Arrival::Incomplete)
+                    };
+                    in_place.unless_hanging(&absence.file, look) == Some(true)
                 }
                 _ => true,
             });
-            let settled = missing.into_iter().map(|(id, presence, _)| (id, presence));
-            Ok(settled.collect())
+            Ok(Settled {
+                is_all: aged.len() == all && going.is_empty(),
+                absences: aged.into_iter().map(|(absence, _)| absence).collect(),
+                changing: going.into_keys().collect(),
+                has_news,
+            })
         };
         ingest.tasks().blocking(settled).await
     }
 
-    /// The files to import: those that missing originals have become, and those whose sidecars have changed.
+    /// The files to import: those that absent ones have become, and those whose sidecars have changed.
     async fn changed_files(
         &mut self,
         ingest: &Ingest,
-        missing: &[(FileHash, Presence)],
+        absences: &[Absence],
     ) -> Result<BTreeSet<PathBuf>> {
         let here = ingest.clone();
-        let missing = missing.to_vec();
+        let absences = absences.to_vec();
         let mut untraced = std::mem::take(&mut self.untraced);
         let find = ingest.read(move |view| {
             let mut paths = successors::with_changed_sidecars(&here, view)?;
-            for (id, presence) in missing {
-                if let Presence::Changed(path, now) = &presence
-                    && successors::is_wanted(&here, view, id, path, *now)?
-                {
-                    paths.insert(path.clone());
-                } else if presence == Presence::Gone && untraced.insert(id) {
+            for absence in absences {
+                let id = absence.file.id;
+                if successors::is_wanted(&here, view, &absence)? {
+                    paths.insert(absence.file.path);
+                } else if absence.instead == Instead::Nothing && untraced.insert(id) {
                     paths.extend(successors::moved_and_changed(&here, view, id)?);
                 }
             }
@@ -183,120 +215,56 @@ impl FollowingFiles {
     }
 }
 
-/// The originals that this device or the ledger lists as in place.
-fn followed(ingest: &Ingest, view: &View) -> Result<Vec<FileHash>> {
+/// Looks at all files, and for those that are gone. Returns the absent ones, and whether some are still to be hashed.
+fn look(ingest: &Ingest) -> Result<(Vec<Absence>, bool)> {
     let in_place = &ingest.stores().in_place;
-    for id in view.in_place(ingest.device())? {
-        if !in_place.contains(&id)
-            && let Some(photo) = view.photo(&id)?
-        {
-            in_place.expect(id, photo.size);
-        }
+    in_place.locate_all()?;
+    in_place.list_older_copies()?;
+    let survey = in_place.survey()?;
+    let is_hashing = in_place.check(&survey, HASHING_TIME)?;
+    if !in_place.search(&survey)? {
+        return Ok((Vec::new(), true));
     }
-    in_place.search_again();
-    Ok(Vec::from_iter(in_place.ids()))
+    Ok((in_place.absences(&survey)?, is_hashing))
 }
 
-/// Looks for the files of some originals. Returns what to do about those that are there, and the missing ones.
-fn look(ingest: &Ingest, ids: &[FileHash]) -> Result<(Findings, Vec<(FileHash, Presence)>)> {
-    let mut presences = Vec::new();
-    for &id in ids {
-        let presence = ingest.stores().in_place.find(id)?;
-        presences.extend(presence.map(|presence| (id, presence)));
-    }
-    // Finding may have taken long, so the catalogue is read afterwards.
-    let view = ingest.projection().view();
-    let mut findings = Findings::default();
-    let mut missing = Vec::new();
-    for (id, presence) in presences {
-        let is_recorded = view.is_in_place(ingest.device(), &id)?;
-        let is_held = ingest.stores().originals.holds(&id);
-        let is_there = matches!(presence, Presence::Here | Presence::Away);
-        if is_there && is_recorded && !is_held || !view.contains_unpurged(&id)? {
-            continue;
-        }
-        if !is_there {
-            missing.push((id, presence));
-        } else if !is_held {
-            findings.present.push(id);
-        } else if view.holders(&id, &[ingest.device()])?.is_empty() {
-            ingest.copies().suspects.here(id);
-        } else if presence == Presence::Here {
-            findings.done.push(id);
-        }
-    }
-    Ok((findings, missing))
+/// Brings the watched folders and the ledger up to date after a person's answer. A short command has no workers that
+/// would do that.
+///
+/// # Errors
+/// One of them cannot be written.
+pub async fn record_answer(ingest: &Ingest) -> Result<()> {
+    folders::publish(ingest).await?;
+    record_present(ingest).await?;
+    deleted::follow_up(ingest, HashSet::new()).await
 }
 
-/// What to do about missing originals, after their changed files were imported.
-fn judge(ingest: &Ingest, view: &View, missing: Vec<(FileHash, Presence)>) -> Result<Findings> {
-    let mut findings = Findings::default();
-    for (id, presence) in missing {
-        let copies = view.copy_locations(&[id], ingest.device())?.pop();
-        // The import may have brought the file back.
-        let is_back = ingest.stores().in_place.find(id)? == Some(Presence::Here);
-        let Some((_, copies)) = copies.filter(|(_, copies)| !copies.purged && !is_back) else {
-            continue;
-        };
-        if ingest.stores().originals.holds(&id) {
-            let is_awaited = matches!(&presence, Presence::Changed(path, now)
-                if successors::is_wanted(ingest, view, id, path, *now)?);
-            if !copies.held {
-                ingest.copies().suspects.here(id);
-            } else if !is_awaited {
-                findings.done.push(id);
-            }
-            continue;
-        }
-        findings.gone.extend(copies.in_place.then_some(id));
-        if let Some(substitute) = view.copies_in_household(&id)?.substitute {
-            if view.current(&id)? != id {
-                findings.done.push(id);
-                continue;
-            }
-            // The photo depends on an earlier version now.
-            if !ingest.stores().originals.can_read(&substitute) {
-                ingest.copies().suspects.here(substitute);
-            }
-        }
-        if presence == Presence::Gone {
-            findings.deleted.push(id);
-        }
-        if copies.held_elsewhere {
-            ingest.copies().suspects.here(id);
-        }
-    }
-    Ok(findings)
-}
-
-async fn record(ingest: &Ingest, findings: Findings) -> Result<()> {
-    let mut edits = Vec::new();
-    if !findings.present.is_empty() {
-        edits.extend(LibraryEdit::left_in_place(&findings.present));
-    }
-    if !findings.gone.is_empty() {
-        tracing::warn!(
-            count = findings.gone.len(),
-            "files in place were changed or deleted"
-        );
-        let lost = LibraryEdit::Lost {
-            originals: findings.gone,
-            bucket: None,
-        };
-        edits.push(lost.encode());
-    }
-    if !edits.is_empty() {
-        if !ingest.may_record() {
-            return Ok(());
-        }
-        send(ingest, edits).await?;
-    } else if findings.deleted.is_empty() && findings.done.is_empty() {
-        return Ok(());
-    }
+async fn record_present(ingest: &Ingest) -> Result<()> {
     let here = ingest.clone();
-    let note = move || {
-        deleted_files::note(&here, &findings.deleted, &findings.present)?;
-        here.stores().in_place.forget(findings.done)
-    };
-    ingest.tasks().blocking(note).await
+    let present = ingest.read(move |view| unrecorded(&here, view)).await?;
+    for step in present.chunks(STEP).filter(|_| ingest.may_record()) {
+        send(ingest, LibraryEdit::left_in_place(step).into()).await?;
+    }
+    Ok(())
+}
+
+/// The originals of which the ledger lacks that they are in place. It blocks.
+fn unrecorded(ingest: &Ingest, view: &View) -> Result<Vec<FileHash>> {
+    let stores = ingest.stores();
+    let recorded = HashSet::<_>::from_iter(view.in_place(ingest.device())?);
+    let mut present = Vec::new();
+    for id in stores.in_place.ids() {
+        if stores.originals.holds(&id) {
+            // The check records that this device has a copy.
+            if view.contains_unpurged(&id)? && view.holders(&id, &[ingest.device()])?.is_empty() {
+                ingest.copies().suspects.here(id);
+            }
+        } else if !recorded.contains(&id)
+            && stores.in_place.is_there(&id)
+            && view.contains_unpurged(&id)?
+        {
+            present.push(id);
+        }
+    }
+    Ok(present)
 }

@@ -38,6 +38,7 @@ use kinfolio_core::services::Findings;
 use kinfolio_core::tasks::worker;
 
 pub use error::IngestError;
+pub use in_place::record_answer;
 pub use origin::{Guest, Origin};
 pub use takeout_parts::with_takeout_jsons;
 
@@ -72,8 +73,12 @@ impl Ingest {
             state: Arc::default(),
             listener,
         };
+        if let Err(error) = watched::follow_listed(&ingest) {
+            tracing::error!(%error, "cannot read which folders in place are followed");
+        }
         if is_node {
             worker::start(&ingest, upload::resumable::Expiring);
+            worker::start(&ingest, in_place::folders::LocatingFolders);
             worker::start(&ingest, in_place::FollowingFiles::default());
             worker::start(&ingest, hashing::Hashing::default());
             worker::start(&ingest, contents::ReadingContents::default());

@@ -24,13 +24,12 @@
 //! not in a `DCIM` folder.
 
 use std::collections::HashSet;
-use std::path::Path;
 use std::time::UNIX_EPOCH;
 
 use kinfolio_catalog::{Contents, FileHash, HistoryEvent, Metadata, PhotoFile, View};
 use kinfolio_common::platform;
 use kinfolio_core::error::Result;
-use kinfolio_core::stores::in_place::{PathKey, Presence};
+use kinfolio_core::stores::in_place::{PathKey, Presence, is_on_card};
 use kinfolio_ingest_pipeline::SourceFile;
 
 use crate::sources::values_mark;
@@ -93,10 +92,6 @@ impl Earlier {
     }
 }
 
-fn is_on_card(path: &Path) -> bool {
-    path.iter().any(|name| name.eq_ignore_ascii_case("DCIM"))
-}
-
 fn relation(was: &Metadata, contents: Option<&Contents>, now: &Metadata) -> Relation {
     let times = contents.zip(now.contents.as_ref());
     let has_same_time = times.map_or(was.taken.at == now.taken.at, |(was, now)| {
@@ -150,7 +145,7 @@ pub(crate) fn hidden_shots(view: &View) -> Result<HashSet<(String, i64)>> {
 pub(crate) fn at_path(ingest: &Ingest, key: &PathKey) -> Result<Vec<FileHash>> {
     let imported = ingest.state.sources.at(ingest.layout(), key)?;
     let imported = imported.map(|source| source.id);
-    let in_place = ingest.stores().in_place.with_key(key);
+    let in_place = ingest.stores().in_place.read_at(key);
     let mut ids = Vec::from_iter(imported.into_iter().chain(in_place));
     ids.dedup();
     Ok(ids)
@@ -252,10 +247,7 @@ pub(crate) fn is_at_home(
 /// Whether the file in place of an original is missing.
 pub(crate) fn is_gone(ingest: &Ingest, id: &FileHash) -> Result<bool> {
     let presence = ingest.stores().in_place.find(*id)?;
-    Ok(matches!(
-        presence,
-        Some(Presence::Gone | Presence::Changed(..))
-    ))
+    Ok(matches!(presence, Some(Presence::Gone | Presence::Missing)))
 }
 
 /// Whether a file in place seems to have changed while its disk got another drive letter.

@@ -1,6 +1,9 @@
 //! Watched folders: this device imports the photos and videos that appear in them. The list is this device's own,
 //! because paths mean nothing on others.
 //!
+//! Which folders in place are followed, and where they are now, is kept with those folders. The list here repeats that,
+//! so that older versions can read it.
+//!
 //! A folder that is not followed in place has its new files copied, but files that are in place already stay there. The
 //! status names the first 1,000 files that are left out or unreadable, and a hidden folder or a trash counts as one.
 //! The API shows these paths only with the scope `admin`.
@@ -9,13 +12,13 @@ mod left_out;
 mod scanner;
 mod seen;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 use std::time::Duration;
 
-use kinfolio_catalog::{LabelKind, labels};
+use kinfolio_catalog::{FolderId, FolderState, Following, LabelKind, labels};
 use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::folder::layout::Layout;
@@ -53,6 +56,18 @@ pub struct Folder {
     /// Whether its files stay in place instead of being copied.
     #[serde(default)]
     pub in_place: bool,
+    /// The folder in place that it stands for. Older versions do not write this.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub follows: Option<FolderId>,
+}
+
+impl Folder {
+    fn following(&self) -> Following {
+        Following {
+            tags: self.tags.clone(),
+            albums: self.albums.clone(),
+        }
+    }
 }
 
 /// How watching a folder goes.
@@ -159,27 +174,6 @@ pub async fn add(ingest: &Ingest, mut folder: Folder) -> Result<(), WatchError> 
     Ok(replace(ingest, folder.path.clone(), Some(folder)).await?)
 }
 
-/// Watches folders in place at their new paths, if they have moved with these files.
-pub(crate) async fn follow_moves(ingest: &Ingest, moves: Vec<(PathBuf, PathBuf)>) -> Result<()> {
-    for folder in folders(ingest)?.into_iter().filter(|one| one.in_place) {
-        let new_path = |(from, to): &(PathBuf, PathBuf)| {
-            let inside = from.strip_prefix(&folder.path).ok()?;
-            let path = to.ancestors().nth(inside.iter().count())?;
-            (to.ends_with(inside) && path.to_str().is_some()).then(|| path.to_owned())
-        };
-        // Files that were sorted into several other folders do not say where it is.
-        let paths = BTreeSet::from_iter(moves.iter().filter_map(new_path));
-        if let (1, Some(path)) = (paths.len(), paths.first().cloned())
-            && !folder.path.starts_with(&path)
-            && tokio::fs::metadata(&folder.path).await.is_err()
-        {
-            replace(ingest, folder.path.clone(), None).await?;
-            replace(ingest, path.clone(), Some(Folder { path, ..folder })).await?;
-        }
-    }
-    Ok(())
-}
-
 /// Stops watching a folder. Its photos stay.
 ///
 /// # Errors
@@ -198,33 +192,110 @@ async fn replace(ingest: &Ingest, path: PathBuf, with: Option<Folder>) -> Result
     let here = ingest.clone();
     let change = move || {
         let _changing = here.state.watched.changing.lock();
-        let mut all = folders(&here)?;
-        if with.as_ref().is_some_and(|folder| all.contains(folder)) {
-            return Ok(());
-        }
+        let before = folders(&here)?;
+        let mut all = before.clone();
         all.retain(|folder| folder.path != path);
-        all.extend(with.clone());
-        if all.len() > FOLDERS_MAX {
+        if with.is_some() && all.len() >= FOLDERS_MAX {
             return Err(LibraryError::TooMany {
                 what: "watched folders",
                 max: FOLDERS_MAX,
             });
         }
-        list_file(here.layout()).write(&all)?;
-        if with.as_ref().is_some_and(|folder| folder.in_place) {
-            here.stores().in_place.add_folders([path.clone()])?;
+        match with.as_ref().filter(|folder| folder.in_place) {
+            Some(folder) => here.stores().in_place.follow(&path, folder.following())?,
+            None => here.stores().in_place.unfollow(&path)?,
         }
-        if let Some((stop, _)) = here.state.watched.running.lock().remove(&path) {
+        // A folder that is watched already keeps its position.
+        let position = before.iter().position(|folder| folder.path == path);
+        if let Some(folder) = with {
+            all.insert(position.unwrap_or(all.len()), folder);
+        }
+        save(&here, &before, &with_followed(&here, &all))
+    };
+    ingest.tasks().blocking(change).await?;
+    crate::in_place::folders::publish(ingest).await
+}
+
+/// Watches the followed folders in place at the paths that they have now. It blocks.
+pub(crate) fn follow_folders(ingest: &Ingest) -> Result<()> {
+    let _changing = ingest.state.watched.changing.lock();
+    let before = folders(ingest)?;
+    save(ingest, &before, &with_followed(ingest, &before))
+}
+
+/// Follows the folders in place that only this list has, because an older version has written it or the list of folders
+/// in place was damaged. Call it before those are looked for: once one has moved, its path here no longer names it.
+pub(crate) fn follow_listed(ingest: &Ingest) -> Result<()> {
+    let in_place = &ingest.stores().in_place;
+    let _changing = ingest.state.watched.changing.lock();
+    let before = folders(ingest)?;
+    // A folder that was taken off that list on purpose is gone from its path.
+    let is_lost = |folder: &Folder, id| in_place.folder(id).is_none() && folder.path.is_dir();
+    let is_new = |one: &&Folder| one.in_place && one.follows.is_none_or(|id| is_lost(one, id));
+    let new = Vec::from_iter(before.iter().filter(is_new));
+    if new.is_empty() {
+        return Ok(());
+    }
+    for folder in new {
+        in_place.follow_listed(&folder.path, folder.following())?;
+    }
+    save(ingest, &before, &with_followed(ingest, &before))
+}
+
+/// The same list with the followed folders in place as they are now.
+fn with_followed(ingest: &Ingest, all: &[Folder]) -> Vec<Folder> {
+    let in_place = &ingest.stores().in_place;
+    let mut followed = in_place.folders();
+    followed.retain(|one| {
+        one.state != FolderState::GivenUp
+            && one.folder.path.is_absolute()
+            && one.folder.path.to_str().is_some()
+    });
+    // Two disks can have a folder at the same path. It is watched for the one that is connected.
+    followed.sort_by_key(|one| one.state != FolderState::Here);
+    let position = |path: &Path| {
+        all.iter()
+            .position(|folder| folder.path == path)
+            .unwrap_or(usize::MAX)
+    };
+    let mut list = Vec::from_iter(all.iter().filter(|folder| !folder.in_place).cloned());
+    for status in followed {
+        let folder = status.folder;
+        if let Some(Following { tags, albums }) = folder.following
+            && list.iter().all(|one| one.path != folder.path)
+        {
+            list.push(Folder {
+                path: folder.path,
+                tags,
+                albums,
+                in_place: true,
+                follows: Some(folder.id),
+            });
+        }
+    }
+    list.sort_by_key(|folder| position(&folder.path));
+    list
+}
+
+/// Writes the list if it has changed, and watches its folders instead of those `before`.
+fn save(ingest: &Ingest, before: &[Folder], all: &[Folder]) -> Result<()> {
+    if before == all {
+        return Ok(());
+    }
+    list_file(ingest.layout()).write(&all.to_vec())?;
+    for folder in before.iter().filter(|folder| !all.contains(folder)) {
+        if let Some((stop, _)) = ingest.state.watched.running.lock().remove(&folder.path) {
             stop.cancel();
         }
-        match with {
-            Some(folder) if here.state.watched.started.get().is_some() => spawn(&here, folder),
-            Some(_) => {}
-            None => Seen::delete(&seen_file(here.layout(), &path)),
+        if all.iter().all(|one| one.path != folder.path) {
+            Seen::delete(&seen_file(ingest.layout(), &folder.path));
         }
-        Ok(())
-    };
-    ingest.tasks().blocking(change).await
+    }
+    if ingest.state.watched.started.get().is_some() {
+        let new = all.iter().filter(|folder| !before.contains(folder));
+        new.for_each(|folder| spawn(ingest, folder.clone()));
+    }
+    Ok(())
 }
 
 /// Begins to watch, until the library closes.
@@ -271,9 +342,21 @@ async fn watch(ingest: &Ingest, folder: &Folder) -> Option<()> {
         // Files in place were read by their import. Only albums would be new to their photos.
         let has_albums = !folder.albums.is_empty() && !folder.in_place;
         let in_place = ingest.stores().in_place.clone();
+        let followed = folder.in_place.then(|| folder.path.clone());
         let look = tokio::task::spawn_blocking(move || {
-            let is_read = |path: &Path| !has_albums && in_place.is_unchanged_at(path);
-            (scanner.look(Instant::now(), &is_read), scanner)
+            // A camera's card may have got the letter of the folder's disk, before the look or during it.
+            let is_here = || {
+                followed
+                    .as_ref()
+                    .is_none_or(|path| in_place.is_followed_at(path).unwrap_or(false))
+            };
+            let is_read = |path: &Path| !has_albums && in_place.is_listed_at(path);
+            let ready = is_here().then(|| scanner.look(Instant::now(), &is_read));
+            let ready = ready.filter(|ready| ready.is_empty() || is_here());
+            if ready.is_none() {
+                scanner.note_missing();
+            }
+            (ready.unwrap_or_default(), scanner)
         });
         let ready;
         (ready, scanner) = look.await.ok()?;

@@ -8,7 +8,7 @@ mod mark;
 mod pending;
 mod seen;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -17,6 +17,7 @@ use kinfolio_catalog::{Cursor, DeviceId, FileHash, Height, Placement, View};
 use kinfolio_core::copies::download_progress::DownloadProgress;
 use kinfolio_core::copies::substitutes::is_skipped;
 use kinfolio_core::error::Result;
+use kinfolio_core::household::former_folders;
 use kinfolio_core::household::peers::within_reach;
 use kinfolio_core::household::settings::placement;
 use kinfolio_core::projection::replay::next_blocks;
@@ -98,8 +99,11 @@ pub(crate) struct Downloads {
     pending_seen: Cursor,
     /// The originals of pending photos that are here, of which the household was not told yet.
     pending_here: Vec<FileHash>,
-    /// The overwritten versions that are not downloaded. A report about their blocks has to leave them out.
+    /// The originals that are not downloaded: overwritten versions, and those that wait for a person to say where their
+    /// folder is. A report about their blocks has to leave them out.
     needless: Vec<FileHash>,
+    /// Those that wait for a person. They are downloaded after all if no folder gets them.
+    held_back: BTreeMap<FileHash, Missing>,
     missing: BTreeMap<FileHash, Missing>,
     /// How many files of the checked blocks are here.
     here: u64,
@@ -117,8 +121,12 @@ pub(crate) struct Downloads {
 impl Worker<Replication> for Downloads {
     const IS_BULK: bool = true;
     const ERRORS: Errors<Replication> = Errors::Log("cannot download what other devices added");
-    const TRIGGERS: &'static [Trigger] =
-        &[Trigger::Catalogue, Trigger::Household, Trigger::BackupDisk];
+    const TRIGGERS: &'static [Trigger] = &[
+        Trigger::Catalogue,
+        Trigger::Household,
+        Trigger::BackupDisk,
+        Trigger::FolderInPlace,
+    ];
 
     async fn round(&mut self, replication: &Replication) -> Result<Next> {
         replication.tasks().after_first_photos().await;
@@ -187,6 +195,7 @@ impl Downloads {
             pending_seen: Cursor::default(),
             pending_here: Vec::new(),
             needless: Vec::new(),
+            held_back: BTreeMap::new(),
             missing: BTreeMap::new(),
             here: 0,
             has_unreported: false,
@@ -277,15 +286,29 @@ impl Downloads {
         }
     }
 
-    /// Purged photos are not downloaded, and neither are originals in place and versions that nobody needs.
+    /// Purged photos are not downloaded, and neither are originals in place and versions that nobody needs. Originals
+    /// whose folder in place is asked for wait for the answer.
     async fn forget_unwanted(&mut self, replication: &Replication) -> Result<()> {
+        let was_held_back = BTreeSet::from_iter(self.held_back.keys().copied());
+        self.missing.append(&mut self.held_back);
+        self.needless.retain(|id| !was_held_back.contains(id));
         let ids: Vec<_> = self.missing.keys().copied().collect();
         let what = self.what;
         let here = replication.device();
         let core = replication.core.clone();
         let unwanted = replication.read(move |view| {
+            let awaited = match what {
+                DownloadKind::Originals if !ids.is_empty() => former_folders::held_back(&core)?,
+                _ => HashSet::new(),
+            };
+            let is_awaited = |id: &FileHash| {
+                let stores = core.stores();
+                what == DownloadKind::Originals
+                    && (awaited.contains(id) || stores.in_place.is_awaited(id))
+            };
             let mut unwanted = Vec::new();
             let mut needless = Vec::new();
+            let mut held_back = Vec::new();
             for id in ids {
                 if view.contains(&id)? && !view.contains_unpurged(&id)?
                     || what.is_in_place(view, here, &id)?
@@ -293,16 +316,21 @@ impl Downloads {
                     unwanted.push(id);
                 } else if is_skipped(&core, view, &id)? {
                     needless.push(id);
+                } else if is_awaited(&id) {
+                    held_back.push(id);
                 }
             }
-            Ok((unwanted, needless))
+            Ok((unwanted, needless, held_back))
         });
-        let (unwanted, needless) = unwanted.await?;
+        let (unwanted, needless, held_back) = unwanted.await?;
         for id in unwanted.iter().chain(&needless) {
             self.missing.remove(id);
         }
+        for id in &held_back {
+            self.held_back.extend(self.missing.remove_entry(id));
+        }
         if what == DownloadKind::Originals {
-            self.needless.extend(needless);
+            self.needless.extend(needless.into_iter().chain(held_back));
         }
         Ok(())
     }
@@ -392,6 +420,7 @@ impl Downloads {
         let missing = self.missing.len() as u64;
         replication.copies().downloads.send_modify(|coming| {
             (coming.here, coming.missing) = (self.here, Some(missing));
+            coming.held_back = self.held_back.len() as u64;
             if settled {
                 let failed = self.missing.iter();
                 let failed = failed.filter_map(|(&id, one)| Some((id, one.why.clone()?)));
@@ -402,7 +431,8 @@ impl Downloads {
     }
 
     fn advance(&mut self, replication: &Replication) {
-        let lowest = self.missing.values().map(|one| one.height).min();
+        let missing = self.missing.values().chain(self.held_back.values());
+        let lowest = missing.map(|one| one.height).min();
         let done = lowest.map_or(self.looked_at, |lowest| {
             lowest.saturating_sub(1).min(self.looked_at)
         });
@@ -447,6 +477,13 @@ async fn record_all(
     }
     let _held = replication.state.copies_lock.lock().await;
     back.retain(|id| replication.stores().originals.holds(id));
-    scrub::record(replication, from, to, needless).await?;
+    // The report makes a copy of each original that it does not name, unless the ledger has that one in place.
+    let mut lacking = needless.to_vec();
+    let lacking = replication.read(move |view| {
+        let in_place = HashSet::<_>::from_iter(view.in_place(here)?);
+        lacking.retain(|id| !in_place.contains(id));
+        Ok(lacking)
+    });
+    scrub::record(replication, from, to, &lacking.await?).await?;
     records::record(replication, &back, &[]).await.map(drop)
 }

@@ -26,6 +26,14 @@ pub enum RepairError {
         /// The photo.
         id: FileHash,
     },
+    /// The original was left in place, and its folder is missing.
+    #[error(
+        "the original of {id} was left in its folder, which Kinfolio cannot find: say where that is on the page Household, or with `kinfolio in-place`"
+    )]
+    InPlaceMissing {
+        /// The photo.
+        id: FileHash,
+    },
     /// The original was left in place, and is not there any more.
     #[error(
         "the original of {id} was left in its folder, and that file was changed or deleted before a copy was made: put it back, or import the folder that has it now"
@@ -41,6 +49,7 @@ impl FeatureError for RepairError {
         match self {
             Self::OriginalDamaged { .. } => Code::Unreachable("original_damaged"),
             Self::InPlaceAway { .. } => Code::Unreachable("in_place_away"),
+            Self::InPlaceMissing { .. } => Code::NotFound("in_place_missing"),
             Self::InPlaceGone { .. } => Code::NotFound("in_place_gone"),
         }
     }

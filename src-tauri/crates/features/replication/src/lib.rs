@@ -9,6 +9,7 @@ mod confirm;
 mod downloads;
 mod error;
 mod file_provider;
+pub mod in_place;
 mod incoming;
 mod original;
 mod placement;
@@ -53,6 +54,7 @@ struct State {
     recently_used: recently_used::RecentlyUsed,
     /// The originals that are being downloaded. Each token is cancelled once somebody waits for the original.
     in_background: parking_lot::Mutex<HashMap<FileHash, CancellationToken>>,
+    in_place: in_place::State,
     /// The status of the current or latest scrub.
     scrub: watch::Sender<scrub::Status>,
 }
@@ -71,6 +73,7 @@ impl Replication {
         worker::start(&replication, purging::Purging::default());
         worker::start(&replication, recheck::Repairing::default());
         worker::start(&replication, renewal::RenewingPreviews::default());
+        worker::start(&replication, in_place::WritingFolders);
         scrub::start(&replication);
         replication
     }

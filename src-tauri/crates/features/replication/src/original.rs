@@ -269,6 +269,7 @@ async fn explained(replication: &Replication, id: FileHash, error: LibraryError)
     };
     match find_in_place(replication, id, false).await {
         Ok(Some(Presence::Away)) => RepairError::InPlaceAway { id }.into(),
+        Ok(Some(Presence::Missing)) => RepairError::InPlaceMissing { id }.into(),
         Ok(Some(_)) if away.is_empty() && disk.is_none() => RepairError::InPlaceGone { id }.into(),
         _ => error,
     }

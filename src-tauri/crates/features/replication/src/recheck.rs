@@ -4,12 +4,13 @@
 //! Code that finds an original missing or damaged only reports it here. Reports from a short period
 //! are checked together and recorded in one edit.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::time::Duration;
 
 use kinfolio_catalog::{FileHash, LibraryEdit, PhotoFile, Placement};
 use kinfolio_core::copies::suspects::DOUBTS_MAX;
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::household::former_folders;
 use kinfolio_core::household::settings::placement;
 use kinfolio_core::stores::in_place::Presence;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
@@ -129,6 +130,16 @@ impl Named {
     ) -> Result<()> {
         let mut lost = Vec::new();
         let mut back = Vec::new();
+        let here = replication.clone();
+        let is_needed = !self.here.is_empty();
+        let held_back = move || {
+            if is_needed {
+                former_folders::held_back(&here)
+            } else {
+                Ok(HashSet::new())
+            }
+        };
+        let held_back = replication.tasks().blocking(held_back).await?;
         for id in self.here.clone() {
             let Some((photo, held)) = look_up(replication, id).await? else {
                 self.here.remove(&id);
@@ -138,13 +149,14 @@ impl Named {
             let is_in_place = !is_stored
                 && matches!(
                     find_in_place(replication, id, false).await?,
-                    Some(Presence::Here | Presence::Away)
+                    Some(Presence::Here | Presence::Away | Presence::Missing)
                 );
             if is_in_place && held {
                 lost.push(photo);
                 continue;
             }
-            let wanted = held || placement(replication) == Placement::All;
+            let wanted =
+                held || placement(replication) == Placement::All && !held_back.contains(&id);
             if is_in_place || !wanted && !is_stored {
                 // It is not stored, as planned.
                 self.here.remove(&id);

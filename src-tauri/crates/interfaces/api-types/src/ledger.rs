@@ -79,6 +79,18 @@ pub struct LedgerStatus {
     /// How many photos `GET /api/v1/deleted-files` lists.
     #[serde(default)]
     pub deleted_files: u64,
+    /// For how many of the folders in `GET /api/v1/in-place` a person has to say where they are now.
+    #[serde(default)]
+    pub folder_questions: u64,
+    /// How many of those were not seen for 90 days.
+    #[serde(default)]
+    pub folders_overdue: u64,
+    /// How many followed folders have new photos that cannot be imported. `GET /api/v1/watched` says why.
+    #[serde(default)]
+    pub folders_with_trouble: u64,
+    /// How many files are still to be written from the backup into a folder in place.
+    #[serde(default)]
+    pub files_to_get_back: u64,
     /// How many of the other photos in `safety.one_copy` are on this device.
     #[serde(default)]
     pub only_here: Option<u64>,
@@ -291,11 +303,18 @@ impl LedgerStatus {
             photos: status.photos,
             coming: status.coming,
             lost: status.lost,
-            safety: status.safety.map(SafetyBody::from),
+            safety: status.safety.map(|counts| SafetyBody {
+                folders_away: status.folders.away,
+                ..counts.into()
+            }),
             overdue: super::bodies(status.overdue.clone()),
             in_place: status.safety.map(|safety| safety.in_place),
             in_place_backed_up: status.safety.map(|safety| safety.in_place_backed_up),
             deleted_files: status.deleted_files,
+            folder_questions: status.folders.questions,
+            folders_overdue: status.folders.overdue,
+            folders_with_trouble: status.folders.with_trouble,
+            files_to_get_back: status.folders.wanted,
             only_here: status.safety.map(|safety| safety.only_here),
             other_files: status.safety.map(|safety| safety.other_files),
             other_files_in_place: status.safety.map(|safety| safety.other_files_in_place),

@@ -40,6 +40,7 @@ pub mod foreseen;
 pub mod history;
 pub mod household;
 pub mod import;
+pub mod in_place;
 pub mod labels;
 pub mod ledger;
 pub mod links;

@@ -20,6 +20,9 @@ pub struct SafetyBody {
     pub one_copy: u64,
     /// Without a known copy (`is:lost`).
     pub lost: u64,
+    /// The folders in place whose disks are not connected to this device. Their files still count, for up to 90 days.
+    #[serde(default)]
+    pub folders_away: u64,
 }
 
 impl From<SafetyCounts> for SafetyBody {
@@ -29,6 +32,7 @@ impl From<SafetyCounts> for SafetyBody {
             safe: counts.safe,
             one_copy: counts.one_copy,
             lost: counts.lost,
+            folders_away: 0,
         }
     }
 }

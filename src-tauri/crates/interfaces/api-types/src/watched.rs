@@ -110,6 +110,7 @@ impl From<(Folder, Option<Status>)> for WatchedFolder {
                 tags,
                 albums,
                 in_place,
+                ..
             },
             status,
         ): (Folder, Option<Status>),

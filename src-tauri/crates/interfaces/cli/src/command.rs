@@ -14,6 +14,7 @@ pub(crate) mod fields;
 pub(crate) mod history;
 pub(crate) mod household;
 pub(crate) mod import;
+mod in_place;
 pub(crate) mod init;
 pub(crate) mod invite;
 pub(crate) mod join;
@@ -118,6 +119,8 @@ pub(crate) enum Command {
     Recognition(recognition::RecognitionArgs),
     /// List the phones that upload; allow them, or add or revoke one
     Phones(phones::PhonesArgs),
+    /// List the folders whose photos are left in place; say where a missing one is now
+    InPlace(in_place::InPlaceArgs),
     /// List the links to albums; add or revoke one
     Links(links::LinksArgs),
     /// Undo this device's last change on every device; run it again to undo the change before that
@@ -197,6 +200,7 @@ pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode> {
         Command::Fields(args) => with_api!(fields::run, &args, output),
         Command::Recognition(args) => with_api!(recognition::run, &args, output),
         Command::Phones(args) => with_api!(phones::run, &args, output),
+        Command::InPlace(args) => with_api!(in_place::run, &args, output),
         Command::Links(args) => with_api!(links::run, &args, output),
         Command::Undo(args) => with_api!(undo::run, &args, output),
         Command::Purge(args) => with_api!(purge::run, &args, output),

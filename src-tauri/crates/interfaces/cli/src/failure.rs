@@ -115,6 +115,16 @@ pub(crate) enum Failure {
     /// A path to import or check does not exist.
     #[error("cannot read {path} ({source}): check the path")]
     BadPath { path: String, source: io::Error },
+    /// No folder in place has a name, or several have it.
+    #[error(
+        "{count} folders in place are called “{name}” on this device: give the id that `kinfolio in-place` lists"
+    )]
+    WhichFolder { name: String, count: usize },
+    /// Files could not be written into a folder in place, or its copies not be deleted.
+    #[error(
+        "the work for {path} is not finished: {reason}. Kinfolio goes on writing files while the app or `kinfolio serve` runs, and `kinfolio in-place` shows what is left"
+    )]
+    FolderUnfinished { path: String, reason: String },
     /// Cannot listen on the address.
     #[error("cannot listen on {address}: {source}; choose another address with {option} ADDR")]
     CannotListen {
@@ -160,7 +170,7 @@ impl Failure {
     pub(crate) fn exit_code(&self) -> u8 {
         match self {
             Self::BadQuery { .. } | Self::BadPath { .. } => WRONG_USAGE,
-            Self::NoPhotos | Self::MixedPhotos => WRONG_USAGE,
+            Self::NoPhotos | Self::MixedPhotos | Self::WhichFolder { .. } => WRONG_USAGE,
             Self::Api(problem) if matches!(problem.status, 400 | 422) => WRONG_USAGE,
             Self::Library(LibraryError::BadName { .. }) => WRONG_USAGE,
             Self::BadKey(_) | Self::KeyUnread { .. } => WRONG_USAGE,

@@ -8,12 +8,13 @@ use crate::Caller;
 const PREFIX: &str = "/api/v1/";
 
 /// Routes that only an admin may even read, by their beginning.
-const ADMIN_ONLY: [&str; 12] = [
+const ADMIN_ONLY: [&str; 13] = [
     "household/theft",
     "checks",
     "backup/disks",
     "backup/folder",
     "phones",
+    "in-place",
     "watched",
     "cards",
     "tokens",
@@ -85,6 +86,8 @@ fn is_local_only(method: &Method, route: &str) -> bool {
         "file-list",
         "exports",
         "household/recovery-key",
+        "in-place/{id}/choose",
+        "in-place/{id}/get-back",
     ]) || starts(&["watched", "import"]) && method != Method::GET
 }
 

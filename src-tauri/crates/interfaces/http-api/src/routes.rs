@@ -18,6 +18,7 @@ mod health;
 mod hidden;
 mod household;
 mod imports;
+mod in_place;
 mod labels;
 mod ledger;
 mod links;
@@ -287,6 +288,11 @@ api! {
         GET "/api/v1/watched" => watched::watched_folders,
         POST "/api/v1/watched" => watched::watch,
         DELETE "/api/v1/watched" => watched::unwatch,
+        GET "/api/v1/in-place" => in_place::folders_in_place,
+        POST "/api/v1/in-place/{id}/choose" => in_place::choose_folder,
+        POST "/api/v1/in-place/{id}/get-back" => in_place::get_folder_back,
+        POST "/api/v1/in-place/{id}/give-up" => in_place::give_folder_up,
+        POST "/api/v1/in-place/{id}/free-room" => in_place::free_room,
         GET "/api/v1/cards" => watched::cards,
         GET "/api/v1/deleted-files" => watched::list_deleted_files,
         POST "/api/v1/deleted-files" => watched::answer_deleted_files,

@@ -196,6 +196,9 @@ struct Source {
     /// Only look at the backup: never write to it, and refuse changes.
     #[serde(default)]
     read_only: bool,
+    /// Copy no photo that was left in place before a person has said where its folder is now.
+    #[serde(default)]
+    ask_for_folders: bool,
 }
 
 /// The restored household. Its originals are downloaded afterwards.
@@ -240,7 +243,7 @@ async fn restore(
     };
     let device = restore::NewDevice {
         name: &source.device,
-        is_read_only: source.read_only,
+        mode: restore::RestoreMode::of(source.read_only, source.ask_for_folders),
     };
     let restored = tokio::select! {
         restored = restore::restore(&root, url, credentials, &key, device, &show) => restored?,

@@ -217,8 +217,9 @@ impl OriginalStore {
     }
 
     fn file_in_place(&self, id: &FileHash) -> Option<FileInPlace> {
-        let file = self.in_place.as_ref()?.unchanged(id);
-        file.filter(|_| !self.holds(id))
+        // The store's own copy comes first, so that a share that is slow or off does not delay it.
+        let files = self.in_place.as_ref()?;
+        (files.contains(id) && !self.holds(id)).then(|| files.unchanged(id))?
     }
 
     /// Length of the original in bytes; `None` if it is neither stored nor in place.

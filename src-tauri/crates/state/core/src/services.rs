@@ -72,6 +72,11 @@ pub trait BackupPlace: Send + Sync {
         None
     }
 
+    /// What this device was restored for. `None` if it was not restored.
+    fn restore_mode(&self) -> Option<RestoreMode> {
+        None
+    }
+
     /// The household's name for that backup.
     fn origin_name(&self) -> Option<&str> {
         None
@@ -90,6 +95,28 @@ pub trait BackupPlace: Send + Sync {
     /// Changes when some work with the backup succeeds again after a failure.
     fn recoveries(&self) -> watch::Receiver<u64> {
         watch::channel(0).1
+    }
+}
+
+/// What a device is restored for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RestoreMode {
+    /// It only shows the backup: it never writes there, and refuses changes.
+    LookOnly,
+    /// It continues the household, and downloads all originals.
+    CopyAll,
+    /// The same, but it first asks where the folders in place are now, and downloads none of their originals meanwhile.
+    AskForFolders,
+}
+
+impl RestoreMode {
+    /// The mode for the options of a restore. Nobody is asked anything on a device that only looks.
+    pub fn of(is_read_only: bool, asks_for_folders: bool) -> Self {
+        match (is_read_only, asks_for_folders) {
+            (true, _) => Self::LookOnly,
+            (false, true) => Self::AskForFolders,
+            (false, false) => Self::CopyAll,
+        }
     }
 }
 

@@ -21,7 +21,7 @@ use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::folder::layout::Layout;
 use kinfolio_node::{Answer, Height, NewEpoch, PermissionError, RestorePermission};
 
-use super::RestoreError;
+use super::{RestoreError, RestoreMode};
 use crate::marker::DiskError;
 use crate::origin::{Noted, name};
 use crate::segment_position::last_segment;
@@ -42,7 +42,7 @@ impl ContinuationCheck {
     async fn reserve(&self, new_epoch: NewEpoch) -> Result<(), PermissionError> {
         let noted = Noted::read(&Layout::new(&self.root)).ok().flatten();
         match noted {
-            Some(noted) if noted.is_read_only => {
+            Some(noted) if noted.mode == RestoreMode::LookOnly => {
                 return Err(PermissionError::Refused(RestoreError::ReadOnly.to_string()));
             }
             // A newly founded household has no ledger there that it could leave.

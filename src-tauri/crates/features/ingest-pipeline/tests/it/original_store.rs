@@ -159,6 +159,10 @@ async fn originals_are_read_in_ranges() {
 struct OneFile(FileInPlace);
 
 impl FilesInPlace for OneFile {
+    fn contains(&self, _: &FileHash) -> bool {
+        true
+    }
+
     fn unchanged(&self, _: &FileHash) -> Option<FileInPlace> {
         self.0.is_unchanged().then(|| self.0.clone())
     }

@@ -4,6 +4,8 @@
 //! change by the id of an earlier version applies to the photo. Undoing a value that a person has set does not bring
 //! back a value that the file got in between.
 
+use std::path::Path;
+
 use kinfolio_catalog::{
     Contents, FeatureLevel, FileChange, FileHash, FileValues, LibraryEdit, Metadata, PhotoAdded,
     PhotoChange, PhotoFile, View, version,
@@ -11,7 +13,7 @@ use kinfolio_catalog::{
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::earlier_values::Past;
 use kinfolio_core::reading::labels::shared_albums;
-use kinfolio_core::stores::in_place::{PathKey, key_of};
+use kinfolio_core::stores::in_place::{Move, PathKey, key_of};
 use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::edit_context;
 use kinfolio_formats::Described;
@@ -139,13 +141,7 @@ impl Admission {
         record.folder.clone_from(&photo.folder);
         record.change = Some(Box::new(change));
         // Its folder and name follow as for any file in place that has moved.
-        let in_place = &self.ingest.stores().in_place;
-        if let Some((from, _)) = in_place.path_of(&photo.id)
-            && from != source.path
-            && !from.exists()
-        {
-            self.moved.push((record.id, from));
-        }
+        self.note_moved(&photo.id, record.id, &source.path);
         Ok(None)
     }
 
@@ -168,7 +164,7 @@ impl Admission {
             .map(version::checked);
         let was_here = match versions::at_path(&self.ingest, &key)?.first() {
             Some(id) => Some(*id),
-            None => self.moved_version(id).await?,
+            None => self.moved_version(id, &source.path).await?,
         };
         let is_replacement = was_here.is_some_and(|earlier| earlier != id);
         if values.is_none() && !is_replacement
@@ -196,7 +192,7 @@ impl Admission {
     }
 
     /// The later version of a known file, if that was in place and is gone. The file has then moved and changed back.
-    async fn moved_version(&mut self, id: FileHash) -> Result<Option<FileHash>> {
+    async fn moved_version(&mut self, id: FileHash, path: &Path) -> Result<Option<FileHash>> {
         let latest = self.ingest.projection().view().versions(&id)?.pop();
         let Some(latest) = latest.filter(|latest| *latest != id) else {
             return Ok(None);
@@ -209,9 +205,19 @@ impl Admission {
         if !is_gone.await? {
             return Ok(None);
         }
-        let from = self.ingest.stores().in_place.path_of(&latest);
-        self.moved.extend(from.map(|(from, _)| (id, from)));
+        self.note_moved(&latest, id, path);
         Ok(Some(latest))
+    }
+
+    /// Notes that the file `id` at `path` has moved there, if a file in place of its `earlier` version is gone.
+    fn note_moved(&mut self, earlier: &FileHash, id: FileHash, path: &Path) {
+        let files = self.ingest.stores().in_place.files_of(earlier);
+        if files.iter().any(|file| file.path == path) {
+            return;
+        }
+        let gone = files.into_iter().find(|file| !file.path.exists());
+        self.moved
+            .extend(gone.map(|file| Move::new(id, file.path, Some(path.to_owned()))));
     }
 
     async fn write_change(

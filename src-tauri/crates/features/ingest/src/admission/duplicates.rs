@@ -85,7 +85,7 @@ impl Duplicates for Finder {
     fn stays_in_place(&self, path: &Path, id: Option<&FileHash>) -> bool {
         let in_place = &self.ingest.stores().in_place;
         self.is_automatic
-            && in_place.folder_around(path).is_some()
+            && in_place.listed_folder(path).is_some()
             && id.is_none_or(|id| in_place.contains(id) || in_place.at(path).is_some())
     }
 }
@@ -270,7 +270,7 @@ impl Admission {
         Ok(Verdict::Duplicate(duplicate))
     }
 
-    /// Uses the file of a known photo as its original, unless this device has one.
+    /// Lists the file of a known photo. It is its original here, unless this device has one.
     fn leave_in_place(&mut self, id: FileHash, file: Option<FileInPlace>) {
         match file {
             Some(file) if self.ingest.stores().originals.can_read(&id) => {

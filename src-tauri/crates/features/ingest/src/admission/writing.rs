@@ -96,7 +96,7 @@ impl Admission {
         if !self.duplicates_in_place.is_empty() {
             let files = std::mem::take(&mut self.duplicates_in_place);
             let here = self.ingest.clone();
-            let note = move || here.stores().in_place.add_duplicates(&files);
+            let note = move || here.stores().in_place.add(files);
             self.ingest.tasks().blocking(note).await?;
         }
         if self.in_place.is_empty() {

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use kinfolio_catalog::{FeatureLevel, FileHash, PhotoFile, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::stores::in_place::key_of;
+use kinfolio_core::stores::in_place::{Absence, Instead, Location, Mark, key_of};
 use kinfolio_core::writing::feature_level;
 use kinfolio_ingest_pipeline::arriving::{self, Arrival};
 use kinfolio_ingest_pipeline::xmp_sidecars;
@@ -15,15 +15,22 @@ use kinfolio_stores::metadata::picture_at;
 use crate::Ingest;
 use crate::sources::sidecar_mark;
 
-/// Whether the file with the hash `now`, which has taken the place of an original, has to be imported. A new version
-/// always has. Another picture does not if the library knows it or nobody wants the earlier photo.
-pub(super) fn is_wanted(
-    ingest: &Ingest,
-    view: &View,
-    earlier: FileHash,
-    path: &Path,
-    now: FileHash,
-) -> Result<bool> {
+/// Whether the file that has taken the place of an absent one has to be imported. A new version always has. Another
+/// picture does not if the library knows it or nobody wants the earlier photo.
+pub(super) fn is_wanted(ingest: &Ingest, view: &View, absence: &Absence) -> Result<bool> {
+    let Instead::File(now) = absence.instead else {
+        return Ok(false);
+    };
+    let (earlier, path) = (absence.file.id, &absence.file.path);
+    // A person who has imported the file as a copy after all does not expect its changes to be followed.
+    let folder = ingest.stores().in_place.folder(absence.file.folder());
+    let is_followed = folder.is_some_and(|status| status.folder.following.is_some());
+    if absence.file.mark() == Mark::Listed
+        && !is_followed
+        && ingest.stores().originals.holds(&earlier)
+    {
+        return Ok(false);
+    }
     let imported = ingest.state.sources.at(ingest.layout(), &key_of(path))?;
     let is_known = view.contains(&now)?;
     let is_done = is_known && imported.is_some_and(|source| source.id == now);
@@ -67,24 +74,35 @@ pub(super) fn with_changed_sidecars(ingest: &Ingest, view: &View) -> Result<BTre
         return Ok(changed);
     }
     let in_place = &ingest.stores().in_place;
-    let mut by_folder = HashMap::<_, Vec<_>>::new();
-    for id in in_place.ids() {
-        if let Some((mut folder, _)) = in_place.path_of(&id)
-            && folder.pop()
-        {
-            by_folder.entry(folder).or_default().push(id);
+    let mut by_directory = HashMap::<_, Vec<_>>::new();
+    for status in in_place
+        .folders()
+        .iter()
+        .filter(|one| one.location == Location::Here)
+    {
+        for file in in_place.files_in(status.folder.id) {
+            if let Some(directory) = file.path.parent().filter(|_| file.mark() == Mark::Listed) {
+                by_directory
+                    .entry(directory.to_owned())
+                    .or_default()
+                    .push(file);
+            }
         }
     }
-    for (folder, ids) in by_folder {
-        let sidecars: HashMap<_, _> = xmp_sidecars(&folder).into_iter().collect();
-        for id in ids.iter().filter(|_| !sidecars.is_empty()) {
-            let Some((path, key)) = in_place.path_of(id) else {
+    for (directory, files) in by_directory {
+        let list = move || {
+            let sidecars = xmp_sidecars(&directory).into_iter();
+            HashMap::<_, _>::from_iter(
+                sidecars.filter_map(|(photo, sidecar)| Some((photo, sidecar.metadata().ok()?))),
+            )
+        };
+        let sidecars = in_place.unless_hanging(&files[0], list).unwrap_or_default();
+        for file in files {
+            let Some(sidecar) = sidecars.get(&file.path) else {
                 continue;
             };
-            let Some(Ok(sidecar)) = sidecars.get(&path).map(|sidecar| sidecar.metadata()) else {
-                continue;
-            };
-            let state = FileState::of(&sidecar);
+            let (id, key) = (&file.id, file.key());
+            let state = FileState::of(sidecar);
             let has_changed = match ingest.state.sources.at(ingest.layout(), &key)? {
                 Some(source) => source.sidecar != sidecar_mark(Some(state)),
                 // The file has moved, or an earlier version of Kinfolio has imported it.
@@ -93,10 +111,11 @@ pub(super) fn with_changed_sidecars(ingest: &Ingest, view: &View) -> Result<BTre
                 }),
             };
             if has_changed
+                && !ingest.stores().originals.holds(id)
                 && ingest.stores().originals.can_read(id)
                 && view.contains_unpurged(id)?
             {
-                changed.insert(path);
+                changed.insert(file.path);
             }
         }
     }

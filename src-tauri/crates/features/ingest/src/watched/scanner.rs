@@ -122,17 +122,11 @@ impl Scanner {
     /// Returns files to import. They are returned again until [`Scanner::imported`] is called. `is_read` says which
     /// new files need no import.
     pub(super) fn look(&mut self, now: Instant, is_read: &dyn Fn(&Path) -> bool) -> Vec<PathBuf> {
-        self.is_missing = !self.root.is_dir();
-        if self.is_missing {
-            (
-                self.folders,
-                self.waiting,
-                self.unreadable,
-                self.next_full_look,
-                self.left_out,
-            ) = Default::default();
+        if !self.root.is_dir() {
+            self.note_missing();
             return Vec::new();
         }
+        self.is_missing = false;
         let began = Instant::now();
         let is_full = self.next_full_look.is_none_or(|next| next <= now);
         let mut folders: Vec<_> = self.folders.keys().cloned().collect();
@@ -156,6 +150,18 @@ impl Scanner {
             self.next_full_look = Some(now + FULL_LOOK.0.max(began.elapsed() * FULL_LOOK.1));
         }
         self.ready(now, is_read)
+    }
+
+    /// Forgets what the folder had, because it is not there now.
+    pub(super) fn note_missing(&mut self) {
+        self.is_missing = true;
+        (
+            self.folders,
+            self.waiting,
+            self.unreadable,
+            self.next_full_look,
+            self.left_out,
+        ) = Default::default();
     }
 
     fn look_at_folder(

@@ -34,6 +34,9 @@ pub(crate) struct RestoreArgs {
     /// Only look at the backup, as on a spare PC: never write to it, and refuse changes
     #[arg(long)]
     pub(crate) read_only: bool,
+    /// Do not copy photos that were left in place: first say where their folders are, with `kinfolio in-place`
+    #[arg(long, conflicts_with = "read_only")]
+    pub(crate) ask_for_folders: bool,
 }
 
 /// Upper limit for the size of a recovery key file.
@@ -67,9 +70,16 @@ struct RestoredBody {
     read_only: bool,
     /// Whether links and tokens are off because of a gap.
     access_paused: bool,
+    /// The folders in place of the earlier devices, for which a person has to say where they are now.
+    #[serde(skip_serializing_if = "is_zero")]
+    folder_questions: u64,
     /// What no backup holds.
     not_restored: &'static [&'static str],
     seconds: f64,
+}
+
+fn is_zero(count: &u64) -> bool {
+    *count == 0
 }
 
 #[derive(Serialize)]
@@ -92,7 +102,7 @@ pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Res
         let show = |blocks| bar.set_message(counted(blocks, "block", "blocks"));
         let device = restore::NewDevice {
             name: &device,
-            is_read_only: args.read_only,
+            mode: restore::RestoreMode::of(args.read_only, args.ask_for_folders),
         };
         let restored = restore::restore(root, &address, None, &key, device, &show).await;
         let Restored {
@@ -124,6 +134,7 @@ pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Res
     };
     let read_only = status.is_read_only;
     let access_paused = status.is_access_paused;
+    let folder_questions = status.folders.questions;
     let (status, restored) = (status.node, status.restored);
     bar.finish_and_clear();
     let missing = originals.missing.into_iter();
@@ -153,6 +164,7 @@ pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Res
         restored,
         read_only,
         access_paused,
+        folder_questions,
         not_restored: &restore::NOT_RESTORED,
         seconds: begun.elapsed().as_secs_f64(),
     };
@@ -258,6 +270,13 @@ fn describe(body: &RestoredBody) -> String {
         "Not restored, because no backup holds them: {}. Set up again those that you used.",
         body.not_restored.join(", ").replace('_', " ")
     );
+    if body.folder_questions > 0 {
+        push_line!(
+            text,
+            "The earlier devices had left photos in place in {}. Run `kinfolio in-place` and say where they are now.",
+            counted(body.folder_questions, "folder", "folders")
+        );
+    }
     if body.read_only {
         text.push_str(
             "This library only shows the backup. It never writes there, and refuses changes.\n",

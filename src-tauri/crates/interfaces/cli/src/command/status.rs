@@ -58,6 +58,7 @@ fn describe(status: &LedgerStatus) -> String {
         grouped(status.photos),
     );
     text.push_str(&safety::describe(status));
+    text.push_str(&safety::describe_folders(status));
     for overdue in &status.overdue {
         push_line!(text, "not seen   {}", safety::last_seen(&overdue.place));
     }

@@ -87,6 +87,8 @@ fn body(schema: &str) -> Option<Value> {
         "NewUpdatedFolder" => json!({ "path": "/srv/photos" }),
         "DeletedFilesAnswer" => json!({ "ids": [PHOTO], "trash": false }),
         "NewWatched" => json!({ "path": "/srv/photos", "albums": ["Scans"] }),
+        "FolderChoice" | "FolderDestination" => json!({ "path": "/srv/photos" }),
+        "FolderGivenUp" => json!({ "deleted": false }),
         "NewVisit" => json!({ "secret": DEVICE }),
         "EditsBody" => {
             json!({ "query": "taken:2019-07", "change": { "add_albums": ["Holidays"] } })

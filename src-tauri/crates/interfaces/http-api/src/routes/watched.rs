@@ -18,7 +18,7 @@ use serde::Deserialize;
 use super::imports::absolute;
 use crate::extract::{self, Query};
 
-const ONLY_HERE: &str = "only the machine that holds the library can name its folders: use its window, or the command there";
+pub(super) const ONLY_HERE: &str = "only the machine that holds the library can name its folders: use its window, or the command there";
 
 /// Lists the folders that this device watches
 #[cfg_attr(test, utoipa::path(
@@ -65,6 +65,7 @@ pub(crate) async fn watch(
             tags,
             albums,
             in_place,
+            follows: None,
         },
     )
     .await?;

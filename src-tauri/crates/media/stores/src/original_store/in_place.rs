@@ -10,6 +10,9 @@ use serde::{Deserialize, Serialize};
 
 /// Knows where such files are.
 pub trait FilesInPlace: Send + Sync {
+    /// Whether an original has such a file. This does not ask its disk.
+    fn contains(&self, id: &FileHash) -> bool;
+
     /// The file of an original, if it has not changed since it was hashed.
     fn unchanged(&self, id: &FileHash) -> Option<FileInPlace>;
 }
@@ -50,5 +53,19 @@ impl FileState {
             modified_ns: since.unwrap_or_else(|before| before.duration()).as_nanos(),
             changed_ns: platform::changed_ns(found),
         }
+    }
+
+    /// The state of a file of which only the length is known.
+    pub fn of_size(size: u64) -> Self {
+        Self {
+            size,
+            ..Self::default()
+        }
+    }
+
+    /// Whether the file was put on its disk only after the last change of a folder.
+    pub fn has_come_after(&self, folder: &Metadata) -> bool {
+        let changed_ns = self.changed_ns - platform::CHANGED_NS_AT_1970;
+        i128::try_from(Self::of(folder).modified_ns).is_ok_and(|folder_ns| folder_ns < changed_ns)
     }
 }

@@ -12,7 +12,7 @@ use tokio::time::{Instant, sleep};
 use crate::Core;
 use crate::backup_name::address_of;
 use crate::copies::safety::{
-    Absent, Copies, CopyHolders, DisksInPlace, Recent, Safety, SafetyCounter, SafetyCounts,
+    Absent, Copies, CopyHolders, FoldersInPlace, Recent, Safety, SafetyCounter, SafetyCounts,
     Sightings,
 };
 use crate::error::{IoContext, Result};
@@ -79,6 +79,8 @@ struct Subject {
     /// On a restored device, the number of downloads.
     downloaded: u64,
     recent: Recent,
+    /// The revision of the folders in place.
+    in_place: u64,
 }
 
 /// The originals on one backup disk.
@@ -126,9 +128,9 @@ impl CopyCounts {
     fn of(view: &View, places: &CopyHolders, empty: &Self, here: DeviceId) -> Result<Self> {
         let mut counts = empty.clone();
         let mut safety = SafetyCounter::default();
-        let mut disks = DisksInPlace::default();
+        let folders = FoldersInPlace::of(places, view)?;
         places.visit(view, |original, copies| {
-            let is_backed_up = disks.is_backed_up(places, &original.id, &copies);
+            let is_backed_up = folders.is_backed_up(places, &original.id, &copies);
             safety.add(original, &copies, here, is_backed_up);
             counts.files += u64::from(!original.is_trashed);
             for absent in places.overdue(&copies) {
@@ -285,8 +287,12 @@ pub(crate) struct Counting;
 
 impl Worker for Counting {
     const ERRORS: Errors = Errors::Log("cannot count the originals");
-    const TRIGGERS: &'static [Trigger] =
-        &[Trigger::Catalogue, Trigger::BackupDisk, Trigger::Household];
+    const TRIGGERS: &'static [Trigger] = &[
+        Trigger::Catalogue,
+        Trigger::BackupDisk,
+        Trigger::Household,
+        Trigger::FolderInPlace,
+    ];
     const NEEDS_PROOF: bool = false;
 
     async fn round(&mut self, core: &Core) -> Result<Next> {
@@ -328,6 +334,7 @@ pub async fn count(core: &Core) -> Result<Option<Duration>> {
         archive_revision: place.archive_revision(),
         downloaded,
         recent: places.recent(),
+        in_place: core.stores().in_place.revision(),
     };
     if core
         .copies()

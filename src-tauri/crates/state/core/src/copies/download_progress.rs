@@ -12,6 +12,8 @@ pub struct DownloadProgress {
     pub here: u64,
     /// Number of missing originals, up to the limit for one search. `None` before the first check.
     pub missing: Option<u64>,
+    /// Number of further originals that are not downloaded before a person has said where their folder is.
+    pub held_back: u64,
     /// Whether all missing originals are known and each download was tried. Then the missing ones
     /// are not available at the moment.
     pub settled: bool,

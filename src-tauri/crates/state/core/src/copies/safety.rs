@@ -14,13 +14,15 @@ use kinfolio_stores::original_check;
 
 use crate::Core;
 use crate::backup_name::address_of;
+use crate::copies::unseen::is_overdue;
 use crate::error::Result;
 use crate::household::settings::settings;
-use sightings::{is_overdue, last_seen};
+use sightings::last_seen;
 
-pub(crate) use in_place::DisksInPlace;
+pub use crate::copies::unseen::UNSEEN_DAYS_MAX;
+pub use in_place::FoldersInPlace;
 pub use kinfolio_catalog::Safety;
-pub use sightings::{Absent, Place, UNSEEN_DAYS_MAX};
+pub use sightings::{Absent, Place};
 pub(crate) use sightings::{Recent, Sightings};
 
 /// The places in which a copy counts at this moment.

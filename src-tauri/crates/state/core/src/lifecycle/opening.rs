@@ -221,6 +221,7 @@ impl Parts {
             stores: Stores {
                 originals: served.originals,
                 in_place,
+                former_folders: Default::default(),
                 previews: served.previews,
                 converted_videos: served.converted_videos,
                 claims: AddsInProgress::default(),

@@ -1,116 +1,110 @@
-//! The originals that this device reads from a person's own folders, and where they are now.
+//! The folders from which this device reads originals in place, and the files in them.
 //!
-//! These files are only ever read. One is trusted from the moment that it was hashed until the system reports any
-//! change of it. The ledger knows which originals are in place, but their paths stay on this device.
+//! These files are only ever read. The list has each [`Folder`] with its disk, and each file with its path inside its
+//! folder. So a folder that moves, or whose disk gets another letter, takes all its files along. An original can have
+//! several files. The ledger knows the folders and which originals are in place, but the paths of the files stay here.
 //!
-//! A change means another length or another time. Windows does not report a change that keeps both. Such a change is
-//! noticed when the whole file is read, and by the scrub.
+//! A file is trusted from the moment that it was hashed until the system reports another length or another time.
+//! Windows does not report a change that keeps both. Such a change is noticed when the whole file is read, and by the
+//! scrub.
+//!
+//! This module finds out where folders and files are. What their absence means for the photos is decided in
+//! `ingest/in_place.rs`.
 
+mod adding;
+mod answers;
+mod files;
+mod folder;
 mod journal;
+mod likely;
+mod locating;
+mod moving;
 mod search;
+mod shares;
+mod table;
 
-use std::collections::{BTreeSet, HashMap};
-use std::io::ErrorKind;
+use std::collections::{BTreeSet, HashMap, HashSet};
 use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
 
-use kinfolio_catalog::FileHash;
-use kinfolio_common::platform;
+use kinfolio_catalog::{FileHash, FolderId};
 use kinfolio_formats::hash::Hash;
-use kinfolio_stores::original_store::FilesInPlace;
-use kinfolio_stores::{Cancel, FileInPlace, FileState};
+use kinfolio_stores::{Cancel, FileState};
 use parking_lot::Mutex;
 use tokio::sync::watch;
 
 use crate::error::Result;
 use crate::folder::files::AppendLog;
 use crate::folder::layout::Layout;
-use journal::Record;
-use search::Search;
+use shares::Shares;
+use table::{Record, Table};
 
+pub use answers::{AnswerError, Asked, Choice, Chosen, NewPlace, Sought};
+pub use files::{Absence, Instead, OtherFile, Presence, Survey};
+pub use folder::{Folder, Location, Question, Status};
 pub use journal::connected_paths;
+pub use likely::is_on_card;
+pub use table::{ListedFile, Mark, Move};
 
-/// The files in place of one library. Methods that return a [`Result`] block, and fail if the list cannot be written.
+/// The folders and files in place of one library. Methods that return a [`Result`] block, and fail if the list cannot
+/// be written.
 pub struct InPlace {
+    /// The library's own folder.
+    library: PathBuf,
     /// Never locked during I/O.
     table: Mutex<Table>,
     /// Locked before the table.
     log: Mutex<AppendLog>,
-    /// Locked before the log.
-    search: Mutex<Search>,
+    /// Held while files are searched or a person's answer is carried out, so that two of those do not move the same
+    /// files. Locked before all others.
+    searching: Mutex<()>,
+    /// Held while folders are located, so that an earlier result never replaces a later one.
+    locating: Mutex<()>,
+    /// The roots of the disks that are there whenever Kinfolio runs.
+    system_disks: OnceLock<Vec<PathBuf>>,
+    /// Never locked during I/O, and never before the table.
+    found: Mutex<Found>,
+    shares: Shares,
     arrivals: watch::Sender<u64>,
-    news: watch::Sender<()>,
+    file_news: watch::Sender<()>,
+    folder_news: watch::Sender<()>,
     stop: Cancel,
 }
 
+/// What this process has found out, and need not keep.
 #[derive(Default)]
-struct Table {
-    files: HashMap<FileHash, Entry>,
-    /// Where files that have moved are looked for. None of them contains another.
-    folders: BTreeSet<PathBuf>,
-    /// Which original each file was taken for. A file stays here when its photo is purged.
-    by_path: HashMap<PathKey, FileHash>,
+struct Found {
+    /// The files that were hashed and were not what was looked for.
+    hashes: HashMap<PathBuf, (FileState, FileHash)>,
+    /// The originals that the last search has not found, each with the files that it may have become.
+    not_found: HashMap<FileHash, Vec<PathBuf>>,
     /// The originals that somebody has asked for in vain.
-    missed: BTreeSet<FileHash>,
-    /// Where files were before they moved, until the ledger has their new folders and names.
-    moved_from: HashMap<FileHash, PathBuf>,
+    missed: HashSet<FileHash>,
 }
 
 /// The same for all spellings of a path.
 pub type PathKey = [u8; 16];
 
-#[derive(Clone)]
-struct Entry {
-    file: FileInPlace,
-    key: PathKey,
-    /// The mount point of its disk, if that is known.
-    disk: Option<PathBuf>,
-    /// False once the file has turned out to have another content.
-    is_trusted: bool,
-}
-
-/// What has become of a file in place.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Presence {
-    /// It can be read, perhaps at another path.
-    Here,
-    /// That is unknown for now: its disk is not connected, or it cannot be read, or it is being written.
-    Away,
-    /// It is nowhere to be found.
-    Gone,
-    /// The same, and the file at its path has this hash.
-    Changed(PathBuf, FileHash),
-}
-
-impl FilesInPlace for InPlace {
-    fn unchanged(&self, id: &FileHash) -> Option<FileInPlace> {
-        let entry = self.entry(id)?;
-        if !entry.is_here() {
-            if self.table.lock().missed.insert(*id) {
-                self.news.send_replace(());
-            }
-            return None;
-        }
-        if self.table.lock().missed.remove(id) {
-            self.arrivals.send_modify(|count| *count += 1);
-        }
-        Some(entry.file)
-    }
-}
-
 impl InPlace {
     pub(crate) fn open(layout: &Layout) -> Result<Self> {
         let (log, table) = journal::open(layout)?;
         Ok(Self {
+            library: layout.root().to_owned(),
             table: Mutex::new(table),
             log: Mutex::new(log),
-            search: Mutex::default(),
+            searching: Mutex::default(),
+            locating: Mutex::default(),
+            system_disks: OnceLock::new(),
+            found: Mutex::default(),
+            shares: Shares::default(),
             arrivals: watch::Sender::new(0),
-            news: watch::Sender::new(()),
+            file_news: watch::Sender::new(()),
+            folder_news: watch::Sender::new(()),
             stop: Cancel::new(),
         })
     }
 
-    /// Whether an original was left in place, whatever has become of its file.
+    /// Whether an original was left in place, whatever has become of its files.
     pub fn contains(&self, id: &FileHash) -> bool {
         self.table.lock().files.contains_key(id)
     }
@@ -123,6 +117,38 @@ impl InPlace {
     /// All those originals.
     pub fn ids(&self) -> BTreeSet<FileHash> {
         self.table.lock().files.keys().copied().collect()
+    }
+
+    /// The files of an original.
+    pub fn files_of(&self, id: &FileHash) -> Vec<ListedFile> {
+        self.table.lock().files_of(id).collect()
+    }
+
+    /// The files in a folder.
+    pub fn files_in(&self, folder: FolderId) -> Vec<ListedFile> {
+        self.table.lock().files_in(folder).collect()
+    }
+
+    /// The files with a mark. This is quick while there are none.
+    pub fn marked(&self, mark: Mark) -> Vec<ListedFile> {
+        let table = self.table.lock();
+        let rows = table.folders.iter().filter(|(_, row)| row.count(mark) > 0);
+        let files = rows.flat_map(|(id, _)| table.files_in(*id));
+        files.filter(|file| file.mark() == mark).collect()
+    }
+
+    /// The files that a missing original may have become, if it was both moved and changed. Call it after a search.
+    pub fn look_alikes(&self, id: &FileHash) -> Vec<PathBuf> {
+        let found = self.found.lock();
+        found.not_found.get(id).cloned().unwrap_or_default()
+    }
+
+    /// Whether an original must not be downloaded yet, because a person has to say where its folder is, or because it
+    /// is being written to a new folder.
+    pub fn is_awaited(&self, id: &FileHash) -> bool {
+        let table = self.table.lock();
+        let mut entries = table.files.get(id).into_iter().flatten();
+        entries.any(|entry| matches!(entry.mark, Mark::Missing | Mark::Wanted))
     }
 
     /// The original that was left in place at this path. The file may have changed since, or the photo been purged.
@@ -138,56 +164,47 @@ impl InPlace {
         self.table.lock().by_path.get(key).copied()
     }
 
-    /// Whether the file at this path is in place, and has not changed since it was hashed.
-    pub fn is_unchanged_at(&self, path: &Path) -> bool {
-        let entry = self.at(path).and_then(|id| self.entry(&id));
-        entry.is_some_and(|entry| entry.file.path == path && entry.is_here())
-    }
-
-    /// Where an original was last seen, with the key of that path.
-    pub fn path_of(&self, id: &FileHash) -> Option<(PathBuf, PathKey)> {
-        self.entry(id).map(|entry| (entry.file.path, entry.key))
-    }
-
-    /// The mount point of the disk that an original is on.
-    pub(crate) fn disk_of(&self, id: &FileHash) -> Option<PathBuf> {
-        self.table.lock().files.get(id)?.disk.clone()
-    }
-
-    /// The imported folder that a path is in.
-    pub fn folder_around(&self, path: &Path) -> Option<PathBuf> {
+    /// The same, if this device has ever read that original there. The ledger of a lost PC does not say which version
+    /// of a photo was in which folder, so another version at such a path is no change.
+    pub fn read_at(&self, key: &PathKey) -> Option<FileHash> {
         let table = self.table.lock();
-        let mut above = path.ancestors();
-        above
-            .find(|one| table.folders.contains(*one))
-            .map(Path::to_owned)
+        let id = table.by_path.get(key)?;
+        let mut entries = table.files.get(id).into_iter().flatten();
+        let is_guessed =
+            entries.any(|one| one.key == *key && one.state == FileState::of_size(one.state.size));
+        (!is_guessed).then_some(*id)
     }
 
-    /// The originals that have moved, each with its earlier path.
-    pub fn moves(&self) -> Vec<(FileHash, PathBuf)> {
-        let mut moves = Vec::from_iter(self.table.lock().moved_from.clone());
-        moves.sort_unstable();
-        moves
+    /// The folder that the photos of the files at this path are listed in, such as `Pictures/2019`. `None` if the path
+    /// is in no folder in place.
+    pub fn listed_folder(&self, path: &Path) -> Option<String> {
+        self.table.lock().listed_folder(path)
     }
 
-    /// Notes durably that the photos of these originals were at other paths before.
-    pub fn add_moves(&self, moves: Vec<(FileHash, PathBuf)>) -> Result<()> {
-        if !moves.is_empty() {
-            let records = moves.into_iter().map(|(id, from)| Record::Moved(id, from));
-            self.write(records.collect())?;
-            self.news.send_replace(());
-        }
-        Ok(())
+    /// The moves that the ledger does not have yet: the next one of each original.
+    pub fn moves(&self) -> Vec<Move> {
+        self.table.lock().next_moves()
     }
 
-    /// Notes durably that these moves are dealt with.
-    pub fn forget_moves(&self, ids: impl IntoIterator<Item = FileHash>) -> Result<()> {
-        self.write(ids.into_iter().map(Record::MoveRecorded).collect())
+    /// Notes durably that files have moved, each from a path to the one that it has now.
+    pub fn add_moves(&self, moves: Vec<Move>) -> Result<()> {
+        self.write(moves.into_iter().map(Record::Moved).collect())
     }
 
-    /// Changes when the first files are added, and when one is missed or has moved.
-    pub fn news(&self) -> watch::Receiver<()> {
-        self.news.subscribe()
+    /// Notes durably that these of the [`InPlace::moves`] are dealt with.
+    pub fn forget_moves(&self, moves: &[Move]) -> Result<()> {
+        let steps = moves.iter().flat_map(|one| (0..one.steps).map(|_| one.id));
+        self.write(steps.map(Record::MoveRecorded).collect())
+    }
+
+    /// Changes when there is a reason to look at all files: one was missed or has moved, or a folder is back.
+    pub fn file_news(&self) -> watch::Receiver<()> {
+        self.file_news.subscribe()
+    }
+
+    /// Changes when a folder or its state does.
+    pub fn folder_news(&self) -> watch::Receiver<()> {
+        self.folder_news.subscribe()
     }
 
     /// A number that grows when files are added, or can be read again after somebody has missed them.
@@ -195,152 +212,57 @@ impl InPlace {
         self.arrivals.subscribe()
     }
 
-    /// Notes durably that files which have moved are to be looked for in these folders.
-    pub fn add_folders(&self, folders: impl IntoIterator<Item = PathBuf>) -> Result<()> {
-        let table = self.table.lock();
-        let new = folders.into_iter().filter(|one| !table.covers(one));
-        let records = BTreeSet::from_iter(new).into_iter().map(Record::Folder);
-        drop(table);
-        self.write(records.collect())
-    }
-
-    /// Notes durably where originals are.
-    pub fn add(&self, files: Vec<(FileHash, FileInPlace)>) -> Result<()> {
-        let was_empty = self.is_empty();
-        let moved = files.iter().filter_map(|(id, file)| {
-            let (from, _) = self.path_of(id)?;
-            (from != file.path && from.is_absolute()).then_some(Record::Moved(*id, from))
-        });
-        let mut records = Vec::from_iter(moved);
-        let has_news = was_empty || !records.is_empty();
-        let mut disks = HashMap::new();
-        let record = |(id, file): (FileHash, FileInPlace)| {
-            let place = if file.path.is_symlink() {
-                file.path.clone()
-            } else {
-                file.path.with_file_name("")
-            };
-            let disk = disks
-                .entry(place)
-                .or_insert_with(|| platform::mount_point(&file.path).ok());
-            let entry = Entry {
-                disk: disk.clone(),
-                key: key_of(&file.path),
-                file,
-                is_trusted: true,
-            };
-            Record::File(id, entry)
-        };
-        records.extend(files.into_iter().map(record));
-        self.write(records)?;
-        self.arrivals.send_modify(|count| *count += 1);
-        if has_news {
-            self.news.send_replace(());
-        }
-        Ok(())
-    }
-
-    /// Notes durably that these are a person's files too, although their originals are read from elsewhere.
-    pub fn add_duplicates(&self, files: &[(FileHash, FileInPlace)]) -> Result<()> {
-        let keys = files.iter().map(|(id, file)| (*id, key_of(&file.path)));
-        let new = keys.filter(|(_, key)| !self.table.lock().by_path.contains_key(key));
-        self.write(new.map(|(id, key)| Record::Duplicate(id, key)).collect())
-    }
-
-    /// Has an original with this length looked for, if its path is unknown because the list was damaged.
-    pub fn expect(&self, id: FileHash, size: u64) {
-        let mut state = FileState::default();
-        state.size = size;
-        let path = PathBuf::new();
-        self.table.lock().files.entry(id).or_insert(Entry {
-            file: FileInPlace { path, state },
-            key: PathKey::default(),
-            disk: None,
-            is_trusted: false,
-        });
-    }
-
-    /// Forgets where originals are. Their files stay.
-    pub fn forget(&self, ids: impl IntoIterator<Item = FileHash>) -> Result<()> {
-        let known = ids.into_iter().filter(|id| self.contains(id));
-        self.write(known.map(Record::Forgotten).collect())
-    }
-
-    /// Stops reading the file of a purged photo. It is still known as a person's file, which nothing may delete.
-    pub fn release(&self, id: FileHash) -> Result<()> {
-        let released = self.entry(&id).map(|entry| Record::Released(id, entry.key));
-        self.write(Vec::from_iter(released))
-    }
-
-    /// Notes that a file has the wrong content, although the system reports no change.
-    pub fn distrust(&self, id: FileHash) -> Result<()> {
-        let Some(mut entry) = self.entry(&id).filter(Entry::is_here) else {
-            return Ok(());
-        };
-        let mut search = self.search.lock();
-        search.forget_hash(&entry.file.path);
-        entry.is_trusted = false;
-        self.write(vec![Record::File(id, entry)])
-    }
-
-    /// Looks for the file of an original: at its path, on other disks, in the folders, then next to them. `None` if
-    /// the original was not left in place. Folders are searched once for all files that are missing, until the next
-    /// [`InPlace::search_again`].
-    pub fn find(&self, id: FileHash) -> Result<Option<Presence>> {
-        if self.unchanged(&id).is_some() {
-            return Ok(Some(Presence::Here));
-        }
-        let Some(entry) = self.entry(&id) else {
-            return Ok(None);
-        };
-        let mut search = self.search.lock();
-        if let Some((folder, file)) = search.on_other_disk(self, id, &entry) {
-            self.add_folders([folder])?;
-            self.add(vec![(id, file)])?;
-            return Ok(Some(Presence::Here));
-        }
-        if entry.is_away() {
-            return Ok(Some(Presence::Away));
-        }
-        let path = entry.file.path.clone();
-        let mut absence = Presence::Gone;
-        let mut found = None;
-        if path
-            .metadata()
-            .is_ok_and(|file| file.is_file() && file.len() > 0)
-        {
-            match search.hash(&path, &self.stop) {
-                None => return Ok(Some(Presence::Away)),
-                Some((now, file)) if now == id => found = Some(file),
-                Some((now, _)) => absence = Presence::Changed(path, now),
+    /// Hashes a listed file now. Returns whether it is intact.
+    pub fn is_intact(&self, file: &ListedFile) -> Result<bool> {
+        self.found.lock().hashes.remove(&file.path);
+        let hashed = self.hash(&self.disk_of(file), &file.path);
+        match hashed {
+            Some((id, state)) if id == file.id => {
+                self.trust(&[(file.clone(), state)]).map(|()| true)
             }
+            Some(_) => self.distrust_file(file).map(|()| false),
+            None => Ok(false),
         }
-        let Some(file) = found.or_else(|| search.find(self, id, entry.file.state)) else {
-            let is_cut_short = self.stop.is_cancelled();
-            return Ok(Some(if is_cut_short {
-                Presence::Away
-            } else {
-                absence
-            }));
-        };
-        search.found(id, &file.path);
-        self.add_folders(file.path.parent().map(Path::to_owned))?;
-        self.add(vec![(id, file)])?;
-        Ok(Some(Presence::Here))
     }
 
-    /// The files that a missing original may have become, if it was both moved and changed. Call it after
-    /// [`InPlace::find`].
-    pub fn look_alikes(&self, id: &FileHash) -> Vec<PathBuf> {
-        let entry = self.entry(id);
-        entry.map_or_else(Vec::new, |entry| {
-            self.search.lock().look_alikes(&entry.file)
+    /// Gives files a mark, if they are still listed.
+    pub fn mark(&self, files: &[ListedFile], mark: Mark) -> Result<()> {
+        self.change(|table| {
+            let listed = files.iter().filter_map(|file| table.current(file));
+            let others = listed.filter(|file| file.mark() != mark);
+            others.map(|file| file.marked(mark)).collect()
         })
     }
 
-    /// Forgets which files the folders had.
-    pub fn search_again(&self) {
-        self.search.lock().forget_folders();
+    /// Takes files off the list. They stay on their disks.
+    pub fn forget(&self, files: &[ListedFile]) -> Result<()> {
+        self.write(files.iter().map(ListedFile::removed).collect())
+    }
+
+    /// The same for files that were marked as deleted, unless they have come back since.
+    pub fn forget_deleted(&self, files: &[ListedFile]) -> Result<()> {
+        self.change(|table| {
+            let listed = files.iter().filter_map(|file| table.current(file));
+            let deleted = listed.filter(|file| file.mark() == Mark::Deleted);
+            deleted.map(|file| file.removed()).collect()
+        })
+    }
+
+    /// Takes files off the list that are gone from their folders, so that their photos leave those folders too.
+    pub fn forget_second_copies(&self, files: &[ListedFile]) -> Result<()> {
+        let left = |file: &ListedFile| Record::Moved(Move::new(file.id, file.path.clone(), None));
+        let records = files.iter().flat_map(|file| [left(file), file.removed()]);
+        self.write(records.collect())
+    }
+
+    /// Stops reading the files of a purged photo. They are still known as a person's files, which nothing may delete.
+    pub fn release(&self, id: FileHash) -> Result<()> {
+        self.change(|table| {
+            let files = table.files_of(&id);
+            files
+                .map(|file| Record::Released(id, file.entry.key))
+                .collect()
+        })
     }
 
     /// Ends all searches, because the library closes.
@@ -348,102 +270,50 @@ impl InPlace {
         self.stop.cancel();
     }
 
-    fn entry(&self, id: &FileHash) -> Option<Entry> {
-        self.table.lock().files.get(id).cloned()
+    fn write(&self, records: Vec<Record>) -> Result<()> {
+        self.change(|_| records)
     }
 
-    fn write(&self, records: Vec<Record>) -> Result<()> {
-        if !records.is_empty() {
-            let mut log = self.log.lock();
-            log.append(records.iter().map(Record::encode))?;
-            let mut table = self.table.lock();
-            records.into_iter().for_each(|record| table.apply(record));
+    /// Writes the records that `decide` makes from the table. Nobody else changes the table in between.
+    fn change(&self, decide: impl FnOnce(&Table) -> Vec<Record>) -> Result<()> {
+        let mut log = self.log.lock();
+        let table = self.table.lock();
+        let records = decide(&table);
+        if records.is_empty() {
+            return Ok(());
+        }
+        let encoded = journal::encode(&records, &table);
+        drop(table);
+        log.append(encoded)?;
+        let has_moves = records.iter().any(|one| matches!(one, Record::Moved(_)));
+        let mut table = self.table.lock();
+        let before = table.revision;
+        records.into_iter().for_each(|record| table.apply(record));
+        let has_folder_news = table.revision != before;
+        drop(table);
+        if has_moves {
+            self.file_news.send_replace(());
+        }
+        if has_folder_news {
+            self.folder_news.send_replace(());
         }
         Ok(())
     }
-}
 
-impl Table {
-    fn apply(&mut self, record: Record) {
-        match record {
-            Record::Folder(folder) if self.covers(&folder) => {}
-            Record::Folder(folder) => {
-                let below = self.folders.range(folder.clone()..);
-                let below = below.take_while(|one| one.starts_with(&folder)).cloned();
-                for one in Vec::from_iter(below) {
-                    self.folders.remove(&one);
-                }
-                self.folders.insert(folder);
-            }
-            Record::File(id, entry) => {
-                self.remove(id);
-                self.by_path.insert(entry.key, id);
-                self.files.insert(id, entry);
-            }
-            Record::Forgotten(id) => {
-                self.remove(id);
-                self.missed.remove(&id);
-                self.moved_from.remove(&id);
-            }
-            Record::Moved(id, from) => {
-                self.moved_from.entry(id).or_insert(from);
-            }
-            Record::MoveRecorded(id) => {
-                self.moved_from.remove(&id);
-            }
-            Record::Released(id, key) => {
-                self.files.remove(&id);
-                self.by_path.entry(key).or_insert(id);
-            }
-            Record::Duplicate(id, key) => {
-                self.by_path.entry(key).or_insert(id);
-            }
-        }
-    }
-
-    fn remove(&mut self, id: FileHash) {
-        if let Some(entry) = self.files.remove(&id)
-            && self.by_path.get(&entry.key) == Some(&id)
-        {
-            self.by_path.remove(&entry.key);
-        }
-    }
-
-    fn covers(&self, path: &Path) -> bool {
-        path.ancestors().any(|one| self.folders.contains(one))
-    }
-}
-
-impl Entry {
-    fn is_here(&self) -> bool {
-        self.is_trusted && self.file.is_unchanged()
-    }
-
-    fn is_away(&self) -> bool {
-        let is_unplugged = || {
-            self.disk
-                .as_ref()
-                .is_some_and(|disk| !platform::is_mounted(disk))
-        };
-        match self.file.path.metadata().map_err(|error| error.kind()) {
-            // Reading it would download it.
-            Ok(_) => platform::is_online_only(&self.file.path),
-            Err(ErrorKind::NotFound | ErrorKind::NotADirectory) => is_unplugged(),
-            Err(_) => true,
-        }
+    fn note_arrival(&self) {
+        self.arrivals.send_modify(|count| *count += 1);
     }
 }
 
 /// The key of a path. It asks the file system.
 pub fn key_of(path: &Path) -> PathKey {
-    let real = path.canonicalize();
+    key_of_real(path.canonicalize().as_deref().unwrap_or(path))
+}
+
+/// The key of a canonical path.
+fn key_of_real(real: &Path) -> PathKey {
     let mut hash = Hash::default();
-    hash.update(
-        real.as_deref()
-            .unwrap_or(path)
-            .as_os_str()
-            .as_encoded_bytes(),
-    );
+    hash.update(real.as_os_str().as_encoded_bytes());
     let id = hash.id();
     std::array::from_fn(|at| id.0[at])
 }

@@ -118,6 +118,8 @@ pub enum Trigger {
     Repair,
     /// Files in place were added or are back.
     InPlace,
+    /// A folder in place has another state, or some of its files have.
+    FolderInPlace,
 }
 
 impl Trigger {
@@ -131,6 +133,7 @@ impl Trigger {
             Self::BackupDisk => watched(core.copies().backup_place.disk_changes(), Some(self)),
             Self::SuspectCopy => watched(core.copies().suspects.watch(), Some(self)),
             Self::Repair => watched(core.copies().suspects.repairs(), Some(self)),
+            Self::FolderInPlace => watched(core.stores().in_place.folder_news(), Some(self)),
             Self::InPlace => watched(core.stores().in_place.arrivals(), Some(self)),
         }
     }

@@ -76,6 +76,38 @@ pub(super) fn describe(status: &LedgerStatus) -> String {
     )
 }
 
+/// What needs attention among the folders in place.
+pub(super) fn describe_folders(status: &LedgerStatus) -> String {
+    let away = status.safety.map_or(0, |safety| safety.folders_away);
+    let lines = [
+        (
+            status.folder_questions,
+            ["folder", "folders"],
+            "in place cannot be found: `kinfolio in-place` asks where",
+        ),
+        (
+            status.folders_with_trouble,
+            ["followed folder has", "followed folders have"],
+            "photos that cannot be imported: `kinfolio import --watch` says why",
+        ),
+        (
+            status.files_to_get_back,
+            ["file is", "files are"],
+            "still to be written from the backup",
+        ),
+        (
+            away,
+            ["folder in place is", "folders in place are"],
+            "on a disk that is not connected",
+        ),
+    ];
+    let shown = lines.into_iter().filter(|(count, ..)| *count > 0);
+    let line = |(count, [one, many], rest): (u64, [&str; 2], &str)| {
+        format!("folders    {} {rest}\n", counted(count, one, many))
+    };
+    shown.map(line).collect()
+}
+
 /// Says when a device or backup was last seen, and asks for it if that is too long ago.
 pub(crate) fn last_seen(absent: &AbsentBody) -> String {
     let name = safe(&absent.name);

@@ -1,5 +1,5 @@
-//! When the devices and backups that have copies were last seen. After [`UNSEEN_DAYS_MAX`] days their copies make no
-//! photo safe, because a disk in a drawer can be erased or dead without anyone knowing.
+//! When the devices and backups that have copies were last seen. After [some time](crate::copies::unseen) their copies
+//! make no photo safe.
 //!
 //! A PC that has the backup disk tells the others about it at least once a month, by verifying one original there.
 
@@ -7,10 +7,7 @@ use std::collections::BTreeMap;
 
 use kinfolio_node::DeviceId;
 
-/// How long a copy counts after its device or backup was last seen.
-pub const UNSEEN_DAYS_MAX: i64 = 90;
-
-const UNSEEN_MS_MAX: i64 = UNSEEN_DAYS_MAX * 86_400_000;
+use crate::copies::unseen::is_overdue;
 
 /// Where a copy is.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -63,10 +60,6 @@ pub(super) fn last_seen(verified_ms: i64, place_ms: Option<&i64>) -> Option<i64>
     Some(verified_ms)
         .filter(|ms| *ms > 0)
         .max(place_ms.copied())
-}
-
-pub(super) fn is_overdue(seen_ms: Option<i64>, now_ms: i64) -> bool {
-    seen_ms.is_some_and(|ms| now_ms.saturating_sub(ms) >= UNSEEN_MS_MAX)
 }
 
 fn keep_latest<'a, K: Clone + Ord + 'a>(

@@ -1,76 +1,207 @@
-//! The list of files in place on disk: a log of its changes.
+//! The list of folders and files on disk: a log of its changes, in postcard's format.
+//!
+//! A record is one of [`Written`], which versions 0.3 and 0.4 have written too. Since 0.5, more bytes follow: which
+//! folder a file is in, and what is known about a folder. Older versions ignore these bytes and read absolute paths,
+//! so a downgrade finds the files. Records without them are from an older version, and [`older`] converts them.
+
+mod older;
 
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
+use std::time::UNIX_EPOCH;
 
-use kinfolio_catalog::FileHash;
-use kinfolio_common::platform::path_from_bytes;
-use kinfolio_stores::{FileInPlace, FileState};
+use kinfolio_catalog::{FileHash, FolderId, Following};
+use kinfolio_common::platform::{self, Disk, path_from_bytes};
+use kinfolio_node::DeviceId;
+use kinfolio_stores::FileState;
 use serde::{Deserialize, Serialize};
 
-use super::{Entry, PathKey, Table};
+use super::PathKey;
+use super::files::{Probe, probe};
+use super::folder::{Clones, Folder};
+use super::table::{Entry, ListedFile, Mark, Move, Record, Table};
 use crate::error::Result;
 use crate::folder::files::AppendLog;
 use crate::folder::layout::Layout;
+use older::Older;
 
-/// A change of the [`Table`].
-pub(super) enum Record {
-    Folder(PathBuf),
-    File(FileHash, Entry),
-    Forgotten(FileHash),
-    Released(FileHash, PathKey),
-    Duplicate(FileHash, PathKey),
-    Moved(FileHash, PathBuf),
-    MoveRecorded(FileHash),
-}
-
-/// Its saved form. Paths need not be Unicode.
+/// The start of a record. Paths need not be Unicode.
 #[derive(Serialize, Deserialize)]
 enum Written<'a> {
+    /// A [`FolderRest`] follows.
     Folder(&'a [u8]),
+    /// A [`FileRest`] follows.
     File {
         id: [u8; 32],
         path: &'a [u8],
         key: PathKey,
+        /// The root of its disk.
         disk: Option<&'a [u8]>,
         state: FileState,
         is_trusted: bool,
     },
+    /// Only older versions write this.
     Forgotten([u8; 32]),
     Released([u8; 32], PathKey),
     Duplicate([u8; 32], PathKey),
+    /// The new path follows, as an option.
     Moved([u8; 32], &'a [u8]),
     MoveRecorded([u8; 32]),
+    FolderRemoved(FolderId),
+    FileRemoved([u8; 32], FolderId, &'a [u8]),
 }
 
-impl Record {
-    pub(super) fn encode(&self) -> Vec<u8> {
-        fn bytes(path: &Path) -> &[u8] {
-            path.as_os_str().as_encoded_bytes()
+#[derive(Serialize, Deserialize)]
+struct FolderRest<'a> {
+    id: FolderId,
+    name: &'a str,
+    real: &'a [u8],
+    disk_root: &'a [u8],
+    disk_id: Option<&'a str>,
+    may_hang: bool,
+    is_imported: bool,
+    following: Option<Following>,
+    seen_ms: i64,
+    is_given_up: bool,
+    has_successor: bool,
+    left_for: Option<&'a [u8]>,
+    clones: Clones,
+    has_unlisted_copies: bool,
+    taken_from: Option<[u8; 16]>,
+}
+
+#[derive(Serialize, Deserialize)]
+struct FileRest {
+    folder: FolderId,
+    /// How many names at the end of its path are inside that folder.
+    depth: usize,
+    mark: Mark,
+}
+
+/// Encodes records that are about to be applied to this table.
+pub(super) fn encode(records: &[Record], table: &Table) -> Vec<Vec<u8>> {
+    // A file can be in a folder that an earlier one of the records makes or moves.
+    let mut changed = HashMap::new();
+    let mut encoded = Vec::with_capacity(records.len());
+    for record in records {
+        encoded.push(match record {
+            Record::Folder(folder) => {
+                changed.insert(folder.id, &**folder);
+                encode_folder(folder)
+            }
+            Record::File(id, entry) => {
+                let listed = || table.folders.get(&entry.folder).map(|row| &row.folder);
+                match changed.get(&entry.folder).copied().or_else(listed) {
+                    Some(folder) => encode_file(*id, entry, folder),
+                    None => continue,
+                }
+            }
+            Record::FolderRemoved(id) => to_bytes(&Written::FolderRemoved(*id)),
+            Record::FileRemoved(id, folder, inside) => {
+                to_bytes(&Written::FileRemoved(id.0, *folder, bytes(inside)))
+            }
+            Record::Released(id, key) => to_bytes(&Written::Released(id.0, *key)),
+            Record::Known(id, key) => to_bytes(&Written::Duplicate(id.0, *key)),
+            Record::Moved(Move { id, from, to, .. }) => {
+                to_bytes(&(Written::Moved(id.0, bytes(from)), to.as_deref().map(bytes)))
+            }
+            Record::MoveRecorded(id) => to_bytes(&Written::MoveRecorded(id.0)),
+        });
+    }
+    encoded
+}
+
+fn encode_folder(folder: &Folder) -> Vec<u8> {
+    let rest = FolderRest {
+        id: folder.id,
+        name: &folder.name,
+        real: bytes(&folder.real),
+        disk_root: bytes(&folder.disk.root),
+        disk_id: folder.disk.id.as_deref(),
+        may_hang: folder.disk.may_hang,
+        is_imported: folder.is_imported,
+        following: folder.following.clone(),
+        seen_ms: folder.seen_ms,
+        is_given_up: folder.is_given_up,
+        has_successor: folder.has_successor,
+        left_for: folder.left_for.as_deref().map(bytes),
+        clones: folder.clones,
+        has_unlisted_copies: folder.has_unlisted_copies,
+        taken_from: folder.taken_from.map(|device| device.0),
+    };
+    to_bytes(&(Written::Folder(bytes(&folder.path)), rest))
+}
+
+fn encode_file(id: FileHash, entry: &Entry, folder: &Folder) -> Vec<u8> {
+    let path = folder.path.join(&entry.inside);
+    let start = Written::File {
+        id: id.0,
+        path: bytes(&path),
+        key: entry.key,
+        disk: Some(bytes(&folder.disk.root)),
+        state: entry.state,
+        is_trusted: entry.is_trusted,
+    };
+    let rest = FileRest {
+        folder: folder.id,
+        depth: entry.inside.iter().count(),
+        mark: entry.mark,
+    };
+    to_bytes(&(start, rest))
+}
+
+fn bytes(path: &Path) -> &[u8] {
+    path.as_os_str().as_encoded_bytes()
+}
+
+fn read_path(bytes: &[u8]) -> Option<PathBuf> {
+    path_from_bytes(bytes.into())
+}
+
+fn to_bytes(value: &impl Serialize) -> Vec<u8> {
+    postcard::to_stdvec(value).expect("plain values can be written to memory")
+}
+
+/// Builds the table from the records of a log.
+struct Replay {
+    table: Table,
+    older: Older,
+    /// When the log was last written. A folder without a record of its own was there at that time.
+    written_ms: i64,
+    records: usize,
+    /// False if a later version has written some records.
+    is_understood: bool,
+}
+
+impl Replay {
+    fn of(layout: &Layout) -> Self {
+        let written = layout.in_place().metadata().and_then(|log| log.modified());
+        let since = written
+            .ok()
+            .and_then(|at| at.duration_since(UNIX_EPOCH).ok());
+        Self {
+            table: Table::default(),
+            older: Older::default(),
+            written_ms: since
+                .and_then(|since| since.as_millis().try_into().ok())
+                .unwrap_or(0),
+            records: 0,
+            is_understood: true,
         }
-        let written = match self {
-            Self::Folder(folder) => Written::Folder(bytes(folder)),
-            Self::File(id, entry) => Written::File {
-                id: id.0,
-                path: bytes(&entry.file.path),
-                key: entry.key,
-                disk: entry.disk.as_deref().map(bytes),
-                state: entry.file.state,
-                is_trusted: entry.is_trusted,
-            },
-            Self::Forgotten(id) => Written::Forgotten(id.0),
-            Self::Released(id, key) => Written::Released(id.0, *key),
-            Self::Duplicate(id, key) => Written::Duplicate(id.0, *key),
-            Self::Moved(id, from) => Written::Moved(id.0, bytes(from)),
-            Self::MoveRecorded(id) => Written::MoveRecorded(id.0),
-        };
-        postcard::to_stdvec(&written).expect("plain values can be written to memory")
     }
 
-    fn decode(record: &[u8]) -> Option<Self> {
-        let read = |bytes: &[u8]| path_from_bytes(bytes.into());
-        Some(match postcard::from_bytes(record).ok()? {
-            Written::Folder(folder) => Self::Folder(read(folder)?),
+    fn take(&mut self, record: &[u8]) {
+        self.records += 1;
+        self.is_understood &= self.decode(record).is_some();
+    }
+
+    fn decode(&mut self, record: &[u8]) -> Option<()> {
+        let (start, rest) = postcard::take_from_bytes(record).ok()?;
+        if self.older.takes(&start, rest, &mut self.table) {
+            return Some(());
+        }
+        let record = match start {
+            Written::Folder(path) => Record::folder(decode_folder(path, rest)?),
             Written::File {
                 id,
                 path,
@@ -79,74 +210,157 @@ impl Record {
                 state,
                 is_trusted,
             } => {
-                let path = read(path)?;
+                let FileRest {
+                    folder,
+                    depth,
+                    mark,
+                } = postcard::from_bytes(rest).ok()?;
+                let path = read_path(path)?;
+                let top = path.ancestors().nth(depth)?;
+                let inside = path.strip_prefix(top).ok()?.to_owned();
+                // Damage has taken the folder's own record.
+                if !self.table.folders.contains_key(&folder) {
+                    let root = disk.and_then(read_path).unwrap_or_default();
+                    let made = older::folder(top, root, self.written_ms);
+                    self.table
+                        .apply(Record::folder(Folder { id: folder, ..made }));
+                }
                 let entry = Entry {
-                    file: FileInPlace { path, state },
+                    folder,
+                    inside,
                     key,
-                    disk: disk.and_then(read),
+                    state,
                     is_trusted,
+                    mark,
                 };
-                Self::File(FileHash(id), entry)
+                Record::File(FileHash(id), entry)
             }
-            Written::Forgotten(id) => Self::Forgotten(FileHash(id)),
-            Written::Released(id, key) => Self::Released(FileHash(id), key),
-            Written::Duplicate(id, key) => Self::Duplicate(FileHash(id), key),
-            Written::Moved(id, from) => Self::Moved(FileHash(id), read(from)?),
-            Written::MoveRecorded(id) => Self::MoveRecorded(FileHash(id)),
-        })
+            Written::Forgotten(_) => return None,
+            Written::Released(id, key) => Record::Released(FileHash(id), key),
+            Written::Duplicate(id, key) => Record::Known(FileHash(id), key),
+            Written::Moved(id, from) => {
+                let to: Option<&[u8]> = postcard::from_bytes(rest).ok()?;
+                Record::Moved(Move::new(
+                    FileHash(id),
+                    read_path(from)?,
+                    to.and_then(read_path),
+                ))
+            }
+            Written::MoveRecorded(id) => Record::MoveRecorded(FileHash(id)),
+            Written::FolderRemoved(id) => Record::FolderRemoved(id),
+            Written::FileRemoved(id, folder, inside) => {
+                Record::FileRemoved(FileHash(id), folder, read_path(inside)?)
+            }
+        };
+        self.table.apply(record);
+        Some(())
+    }
+
+    /// The table, and whether records of an older version went into it.
+    fn finish(mut self) -> (Table, bool) {
+        let was_older = self.older.convert(&mut self.table, self.written_ms);
+        (self.table, was_older)
     }
 }
 
-/// Opens the log, and shortens it if most of it is outdated.
+fn decode_folder(path: &[u8], rest: &[u8]) -> Option<Folder> {
+    let rest: FolderRest<'_> = postcard::from_bytes(rest).ok()?;
+    Some(Folder {
+        id: rest.id,
+        name: rest.name.to_owned(),
+        path: read_path(path)?,
+        real: read_path(rest.real)?,
+        disk: Disk {
+            root: read_path(rest.disk_root)?,
+            id: rest.disk_id.map(str::to_owned),
+            may_hang: rest.may_hang,
+        },
+        is_imported: rest.is_imported,
+        following: rest.following,
+        seen_ms: rest.seen_ms,
+        is_given_up: rest.is_given_up,
+        has_successor: rest.has_successor,
+        left_for: rest.left_for.and_then(read_path),
+        clones: rest.clones,
+        has_unlisted_copies: rest.has_unlisted_copies,
+        taken_from: rest.taken_from.map(DeviceId),
+    })
+}
+
+/// Opens the log. It is written again if it is from an older version, or if most of it is outdated.
 pub(super) fn open(layout: &Layout) -> Result<(AppendLog, Table)> {
-    let mut table = Table::default();
-    let mut count = 0;
-    let mut is_understood = true;
-    let take = |record: &[u8]| match Record::decode(record) {
-        Some(record) => {
-            count += 1;
-            table.apply(record);
-        }
-        None => is_understood = false,
-    };
-    let mut log = AppendLog::open(layout.in_place(), take, || Ok(()))?;
-    if is_understood && count > 2 * (table.by_path.len() + table.folders.len()) {
-        let folders = table.folders.iter().cloned().map(Record::Folder);
-        let released = table
-            .by_path
-            .iter()
-            .filter(|(key, id)| table.files.get(*id).is_none_or(|entry| entry.key != **key));
-        let released = released.map(|(key, id)| Record::Released(*id, *key));
-        // Of several versions at one path, the latest comes last.
-        let mut files = Vec::from_iter(&table.files);
-        files.sort_by_key(|(id, entry)| table.by_path.get(&entry.key) == Some(id));
-        let files = files
-            .into_iter()
-            .map(|(id, entry)| Record::File(*id, entry.clone()));
-        let moves = table.moved_from.iter();
-        let moves = moves.map(|(id, from)| Record::Moved(*id, from.clone()));
-        let records = folders.chain(released).chain(files).chain(moves);
-        if let Err(error) = log.replace(records.map(|record| record.encode())) {
-            tracing::warn!(%error, "the list of files in place stays longer than it has to be");
-        }
+    let mut replay = Replay::of(layout);
+    let mut log = AppendLog::open(layout.in_place(), |record| replay.take(record), || Ok(()))?;
+    let (records, is_understood) = (replay.records, replay.is_understood);
+    let (table, was_older) = replay.finish();
+    let is_long = records > 2 * (table.by_path.len() + table.folders.len());
+    if is_understood
+        && (was_older || is_long)
+        && let Err(error) = log.replace(encode(&all_records(&table), &table))
+    {
+        tracing::warn!(%error, "the list of files in place stays longer than it has to be");
     }
     Ok((log, table))
 }
 
-/// The paths of the files in place, without those whose disk is not connected. Needs no lock and writes nothing.
+/// The records that make this table.
+fn all_records(table: &Table) -> Vec<Record> {
+    let folders = table.folders.values();
+    let mut records = Vec::from_iter(folders.map(|row| Record::folder(row.folder.clone())));
+    for (key, id) in &table.by_path {
+        if table.files_of(id).all(|file| file.key() != *key) {
+            records.push(Record::Known(*id, *key));
+        }
+    }
+    // Of several versions at one path, the latest comes last.
+    let mut files = Vec::from_iter(table.files.keys().flat_map(|id| table.files_of(id)));
+    files.sort_by_key(|file| table.by_path.get(&file.key()) == Some(&file.id));
+    records.extend(
+        files
+            .into_iter()
+            .map(|file| Record::File(file.id, file.entry)),
+    );
+    records.extend(table.moves.values().flatten().cloned().map(Record::Moved));
+    records
+}
+
+/// A path for each original in place, without those whose disk is not connected or that are only in a cloud. It needs no
+/// lock and writes nothing.
 ///
 /// # Errors
 /// The list cannot be read.
 pub fn connected_paths(layout: &Layout) -> Result<HashMap<FileHash, PathBuf>> {
-    let mut table = Table::default();
-    AppendLog::read(&layout.in_place(), |record| {
-        Record::decode(record)
-            .into_iter()
-            .for_each(|record| table.apply(record));
-    })?;
+    let mut replay = Replay::of(layout);
+    AppendLog::read(&layout.in_place(), |record| replay.take(record))?;
+    let (table, _) = replay.finish();
+    let is_connected = |folder: &Folder| {
+        let nearest = folder.path.ancestors().find(|one| one.is_dir());
+        let disk = nearest.and_then(|nearest| platform::disk_of(nearest).ok());
+        disk.is_some_and(|disk| folder.is_on(&disk))
+    };
     let connected = table
-        .files
-        .into_iter()
-        .filter(|(_, entry)| !entry.is_away());
-    Ok(connected.map(|(id, entry)| (id, entry.file.path)).collect())
+        .folders
+        .iter()
+        .map(|(id, row)| (*id, is_connected(&row.folder)));
+    let connected = HashMap::<_, _>::from_iter(connected);
+    let mut paths = HashMap::new();
+    for id in table.files.keys() {
+        let files = Vec::from_iter(table.files_of(id));
+        let is_away = |file: &&ListedFile| {
+            !connected[&file.folder()]
+                || file.mark() == Mark::Wanted
+                || probe(&file.path, None) == Probe::Unavailable
+        };
+        let has_size = |file: &&ListedFile| {
+            file.path
+                .metadata()
+                .is_ok_and(|found| found.len() == file.state().size)
+        };
+        let (away, near): (Vec<_>, Vec<_>) = files.iter().partition(is_away);
+        // A file that is gone is a fault only if the original has no other one that may be intact.
+        let gone = near.first().filter(|_| away.is_empty());
+        let file = near.iter().copied().find(has_size).or(gone.copied());
+        paths.extend(file.map(|file| (*id, file.path.clone())));
+    }
+    Ok(paths)
 }

@@ -1,18 +1,26 @@
-//! Finds files that were moved or renamed. Their lengths pick the candidates, and their hashes decide.
+//! Finds files that were moved or renamed: first in the imported folders, then together in the likely places, and then
+//! one by one next to their folders.
 
-use std::collections::{BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
-use kinfolio_catalog::FileHash;
+use kinfolio_catalog::{FileHash, FolderId};
 use kinfolio_common::limits::SEARCHED_ENTRIES_MAX;
-use kinfolio_common::platform;
+use kinfolio_common::platform::{self, Disk};
+use kinfolio_environment::connected_disks;
 use kinfolio_formats::ignored_paths::is_passed_over;
-use kinfolio_stores::original_store::Hashed;
-use kinfolio_stores::{Cancel, FileInPlace, FileState};
+use kinfolio_stores::{Cancel, FileState};
 use walkdir::{DirEntry, WalkDir};
 
-use super::{Entry, InPlace};
+use super::InPlace;
+use super::adding::Homes;
+use super::files::{Instead, Survey};
+use super::folder::Location;
+use super::likely::is_searched;
+use super::table::{ListedFile, Mark};
+use crate::error::Result;
 
 /// Most files that are read to find out what one missing file has become.
 const LOOK_ALIKES_MAX: usize = 4;
@@ -20,209 +28,288 @@ const LOOK_ALIKES_MAX: usize = 4;
 /// Another program's metadata changes the length of a file by less than this.
 const METADATA_BYTES_MAX: u64 = 256 << 10;
 
-/// What was found out so far.
-#[derive(Default)]
-pub(super) struct Search {
-    listings: [Listing; 2],
-    /// The files that were hashed and were not what was looked for.
-    hashes: HashMap<PathBuf, (FileState, FileHash)>,
-    /// Where disks are connected, once that was needed.
-    disks: Option<Vec<PathBuf>>,
-}
+/// How long a search waits for another one to end.
+const WAIT_MAX: Duration = Duration::from_secs(10);
 
-/// Where to look.
+/// Where to look for single files.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Area {
-    /// In the imported folders.
+    /// In the listed folders.
     Inside,
     /// In the folders above them. Nobody has offered the files there, so one is read only if it also has the time of
     /// the missing one, which a move keeps.
     Nearby,
 }
 
-/// The files of an area that may be missing originals.
-#[derive(Default)]
-struct Listing {
-    sought: HashSet<FileHash>,
-    by_size: HashMap<u64, Vec<FileInPlace>>,
-    /// Those with the name of a missing file.
-    by_name: HashMap<OsString, Vec<FileInPlace>>,
-    /// Those in the folder of a missing file.
-    by_folder: HashMap<PathBuf, Vec<FileInPlace>>,
+/// A file that may be one of those that are looked for.
+struct Candidate {
+    path: PathBuf,
+    state: FileState,
+    disk: Disk,
+    /// The folder that is listed for it if it is in none.
+    top: PathBuf,
 }
 
-impl Search {
-    /// The file that has this hash. `was` is the state that it had.
-    pub(super) fn find(
-        &mut self,
-        all: &InPlace,
-        id: FileHash,
-        was: FileState,
-    ) -> Option<FileInPlace> {
-        for area in [Area::Inside, Area::Nearby] {
-            let listing = &mut self.listings[area as usize];
-            if !listing.sought.contains(&id) {
-                *listing = Listing::of(all, area);
-            }
-            let same_size = listing.by_size.get(&was.size).into_iter().flatten();
-            let (mut likely, others): (Vec<_>, Vec<_>) =
-                same_size.partition(|file| file.state.modified_ns == was.modified_ns);
-            likely.extend(others.into_iter().filter(|_| area == Area::Inside));
-            for path in Vec::from_iter(likely.into_iter().map(|file| file.path.clone())) {
-                if let Some((_, file)) = self.hash(&path, &all.stop).filter(|found| found.0 == id) {
-                    return Some(file);
-                }
-            }
-        }
-        None
+/// What makes a file a candidate.
+#[derive(Clone, Default)]
+struct Wanted {
+    sizes: HashSet<u64>,
+    names: HashSet<OsString>,
+    directories: HashSet<PathBuf>,
+}
+
+impl InPlace {
+    /// Looks for the files of a survey that are gone or overwritten. Returns false if another search is in the way, or
+    /// the library closes.
+    pub fn search(&self, survey: &Survey) -> Result<bool> {
+        let Some(_alone) = self.searching.try_lock_for(WAIT_MAX) else {
+            return Ok(false);
+        };
+        let absent = survey.files.iter();
+        let absent = absent.filter(|(file, probe)| self.instead_of(file, *probe).is_some());
+        self.search_for(absent.map(|(file, _)| file.clone()).collect())?;
+        Ok(!self.stop.is_cancelled())
     }
 
-    /// The file on a disk that has got another drive letter or mount point, with the imported folder there.
-    pub(super) fn on_other_disk(
-        &mut self,
-        all: &InPlace,
-        id: FileHash,
-        entry: &Entry,
-    ) -> Option<(PathBuf, FileInPlace)> {
-        let FileInPlace { path, state: was } = &entry.file;
-        let disk = entry.disk.as_deref()?;
-        let folder = all.folder_around(path)?;
-        // The system's disk stays where it is. What is on another one under the same path is a backup.
-        if disk == Path::new("/") || path.exists() || folder != disk && folder.exists() {
+    /// The caller holds `searching`.
+    pub(super) fn search_for(&self, mut sought: Vec<ListedFile>) -> Result<()> {
+        let mut look_alikes = HashMap::<_, Vec<_>>::new();
+        // A folder that is gone comes first, so that it is still followed if it was moved into another one.
+        self.follow_groups(&mut sought, Location::NoFolder)?;
+        self.find_singly(&mut sought, Area::Inside, &mut look_alikes)?;
+        self.follow_groups(&mut sought, Location::Here)?;
+        self.find_singly(&mut sought, Area::Nearby, &mut look_alikes)?;
+        let not_found = sought.iter().map(|file| {
+            let mut paths = look_alikes.get(&file.id).cloned().unwrap_or_default();
+            paths.sort();
+            paths.dedup();
+            let paths = paths.into_iter().map(|(_, _, path)| path);
+            (file.id, paths.take(LOOK_ALIKES_MAX).collect())
+        });
+        self.found.lock().not_found = not_found.collect();
+        Ok(())
+    }
+
+    /// Keeps those of the files that are still absent, as they are listed now.
+    fn keep_absent(&self, sought: &mut Vec<ListedFile>) {
+        let table = self.table.lock();
+        *sought = sought
+            .iter()
+            .filter_map(|file| table.current(file))
+            .collect();
+        drop(table);
+        sought.retain(|file| self.instead_of(file, self.probe(file)).is_some());
+    }
+
+    /// Follows the files that are gone from the folders with this location, if they are together somewhere.
+    fn follow_groups(&self, sought: &mut Vec<ListedFile>, location: Location) -> Result<()> {
+        let mut groups = BTreeMap::<FolderId, Vec<ListedFile>>::new();
+        for file in sought.iter().filter(|file| file.mark() != Mark::Deleted) {
+            let is_wanted = self.table.lock().location(file.folder()) == location;
+            if is_wanted && self.instead_of(file, self.probe(file)) == Some(Instead::Nothing) {
+                groups.entry(file.folder()).or_default().push(file.clone());
+            }
+        }
+        groups.retain(|_, files| files.len() > 1 || location == Location::NoFolder);
+        if groups.is_empty() {
+            return Ok(());
+        }
+        let connected = connected_disks();
+        for (id, files) in groups {
+            // Only a person says where the folder of a lost PC is.
+            if let Some(status) = self.folder(id).filter(|one| one.folder.path.is_absolute()) {
+                self.follow_files(&status.folder, &files, &connected)?;
+            }
+        }
+        self.keep_absent(sought);
+        Ok(())
+    }
+
+    /// Looks for each file in an area. Those that may be a changed form of one that is not found go into
+    /// `look_alikes`, with whether their names and by how much their lengths differ.
+    fn find_singly(
+        &self,
+        sought: &mut Vec<ListedFile>,
+        area: Area,
+        look_alikes: &mut HashMap<FileHash, Vec<(bool, u64, PathBuf)>>,
+    ) -> Result<()> {
+        if sought.is_empty() {
+            return Ok(());
+        }
+        let candidates = self.candidates(sought, area);
+        let mut by_size = HashMap::<_, Vec<_>>::new();
+        let mut by_name = HashMap::<_, Vec<_>>::new();
+        let mut by_directory = HashMap::<_, Vec<_>>::new();
+        for one in &candidates {
+            by_size.entry(one.state.size).or_default().push(one);
+            by_name.entry(one.path.file_name()).or_default().push(one);
+            by_directory.entry(one.path.parent()).or_default().push(one);
+        }
+        let mut homes = Homes::new(self);
+        let mut taken = HashSet::new();
+        let mut left = Vec::new();
+        for file in sought.drain(..) {
+            let same_size = by_size
+                .get(&file.state().size)
+                .into_iter()
+                .flatten()
+                .copied();
+            let free = same_size.filter(|one| !taken.contains(&one.path));
+            if let Some((found, state, is_trusted)) = self.pick(&file, free.collect(), area) {
+                taken.insert(found.path.clone());
+                homes.move_file(&file, &found.path, state, is_trusted, &found.top);
+                continue;
+            }
+            let named = by_name.get(&file.path.file_name()).into_iter().flatten();
+            for one in named.chain(by_directory.get(&file.path.parent()).into_iter().flatten()) {
+                let distance = one.state.size.abs_diff(file.state().size);
+                let is_renamed = one.path.file_name() != file.path.file_name();
+                if distance <= METADATA_BYTES_MAX && one.path != file.path {
+                    let alike = look_alikes.entry(file.id).or_default();
+                    alike.push((is_renamed, distance, one.path.clone()));
+                    alike.sort();
+                    alike.truncate(LOOK_ALIKES_MAX);
+                }
+            }
+            left.push(file);
+        }
+        *sought = left;
+        homes.write()
+    }
+
+    /// The one of these files with the right length that is the sought one, with its state and whether it is trusted.
+    fn pick<'a>(
+        &self,
+        file: &ListedFile,
+        mut candidates: Vec<&'a Candidate>,
+        area: Area,
+    ) -> Option<(&'a Candidate, FileState, bool)> {
+        let was = file.state();
+        // The time of a file of a lost PC is unknown.
+        let has_time = |one: &Candidate| {
+            one.state.modified_ns == was.modified_ns || was.modified_ns == 0 && area == Area::Inside
+        };
+        let has_name = |one: &Candidate| one.path.file_name() == file.path.file_name();
+        // A file is not moved onto a second copy that is listed already.
+        let listed = self.files_of(&file.id);
+        candidates.retain(|one| listed.iter().all(|other| other.path != one.path));
+        candidates.retain(|one| area == Area::Inside || has_time(one));
+        candidates.sort_by_key(|one| (!has_time(one), !has_name(one)));
+        // With name, length and time it is not read now, so a folder of thousands is found at once. The time alone is
+        // too little: the RAW files of a burst have one length and one time.
+        let is_overwritten = self.instead_of(file, self.probe(file)) != Some(Instead::Nothing);
+        let is_plain = |one: &Candidate| {
+            has_time(one) && has_name(one) && self.at(&one.path).is_none_or(|id| id == file.id)
+        };
+        if let Some(one) = candidates
+            .first()
+            .filter(|one| is_plain(one) && !is_overwritten)
+        {
+            return Some((one, was, file.entry.is_trusted && one.state == was));
+        }
+        candidates.into_iter().find_map(|one| {
+            let (id, state) = self.hash(&one.disk, &one.path)?;
+            (id == file.id).then_some((one, state, true))
+        })
+    }
+
+    /// The files of an area that have the length, the name or the directory of a sought one, without those that are
+    /// listed and unchanged.
+    fn candidates(&self, sought: &[ListedFile], area: Area) -> Vec<Candidate> {
+        let mut wanted = Wanted::default();
+        for file in sought {
+            wanted.sizes.insert(file.state().size);
+            wanted
+                .names
+                .extend(file.path.file_name().map(ToOwned::to_owned));
+            wanted
+                .directories
+                .extend(file.path.parent().map(Path::to_owned));
+        }
+        let folders = self.folders();
+        let mut tops = BTreeMap::new();
+        for status in &folders {
+            let top = match (area, status.location) {
+                (Area::Inside, Location::Here) => Some(status.folder.path.clone()),
+                (Area::Nearby, Location::Here | Location::NoFolder) => {
+                    let has_lost_one = sought.iter().any(|file| file.folder() == status.folder.id);
+                    has_lost_one.then(|| self.above(&status.folder)).flatten()
+                }
+                _ => None,
+            };
+            tops.extend(top.map(|top| (top, status.folder.disk.clone())));
+        }
+        // Each folder is walked once, and each disk only as a top of its own.
+        let mut closed = HashSet::<PathBuf>::from_iter(platform::mount_points());
+        closed.extend(tops.keys().cloned());
+        closed.extend(folders.iter().map(|status| status.folder.path.clone()));
+        closed.insert(self.library.clone());
+        let mut candidates = Vec::new();
+        for (top, disk) in tops {
+            let (wanted, closed, stop, own) = (
+                wanted.clone(),
+                closed.clone(),
+                self.stop.clone(),
+                disk.clone(),
+            );
+            let list = move || walk(&top, &own, area, &wanted, &closed, &stop);
+            candidates.extend(self.shares.ask(&disk, list).into_iter().flatten());
+        }
+        let table = self.table.lock();
+        let unchanged = table.files.keys().flat_map(|id| table.files_of(id));
+        let unchanged = unchanged
+            .filter(|file| file.entry.is_trusted)
+            .map(|file| (file.path, file.entry.state));
+        let unchanged = HashMap::<_, _>::from_iter(unchanged);
+        drop(table);
+        candidates.retain(|one: &Candidate| unchanged.get(&one.path) != Some(&one.state));
+        candidates
+    }
+}
+
+fn walk(
+    top: &Path,
+    disk: &Disk,
+    area: Area,
+    wanted: &Wanted,
+    closed: &HashSet<PathBuf>,
+    stop: &Cancel,
+) -> Vec<Candidate> {
+    let is_entered = |entry: &DirEntry| {
+        let (path, is_folder) = (entry.path(), entry.file_type().is_dir());
+        let is_open = match area {
+            Area::Inside => !is_passed_over(path, is_folder, Path::exists),
+            Area::Nearby => is_searched(path, is_folder),
+        };
+        entry.depth() == 0 || is_open && !(is_folder && closed.contains(path))
+    };
+    let entries = WalkDir::new(top)
+        .into_iter()
+        .filter_entry(is_entered)
+        .flatten();
+    let entries = entries
+        .take(SEARCHED_ENTRIES_MAX)
+        .take_while(|_| !stop.is_cancelled());
+    let candidate = |entry: DirEntry| {
+        let found = entry.metadata().ok().filter(std::fs::Metadata::is_file)?;
+        let is_wanted = wanted.sizes.contains(&found.len())
+            || wanted.names.contains(entry.file_name())
+            || wanted.directories.contains(entry.path().parent()?);
+        if !is_wanted || is_named_by_hash(&entry) || platform::has_online_only_mark(&found) {
             return None;
         }
-        let disks = self.disks.get_or_insert_with(|| {
-            let named = kinfolio_environment::variable("KINFOLIO_MOUNTS").map(PathBuf::from);
-            platform::mounted_disks(named.as_deref())
-        });
-        for other in disks.clone() {
-            let there = other.join(path.strip_prefix(disk).ok()?);
-            let now = there.metadata().map(|found| FileState::of(&found));
-            if now.is_ok_and(|now| (now.size, now.modified_ns) == (was.size, was.modified_ns))
-                && let Some((_, file)) = self.hash(&there, &all.stop).filter(|found| found.0 == id)
-            {
-                self.found(id, &there);
-                let inside = folder.strip_prefix(disk).unwrap_or(Path::new(""));
-                return Some((other.join(inside), file));
-            }
-        }
-        None
-    }
-
-    /// The unknown files with the name of a missing one, and those beside it with about its length.
-    pub(super) fn look_alikes(&self, missing: &FileInPlace) -> Vec<PathBuf> {
-        let (Some(name), Some(folder)) = (missing.path.file_name(), missing.path.parent()) else {
-            return Vec::new();
-        };
-        let listings = self.listings.iter();
-        let named = listings.clone().filter_map(|one| one.by_name.get(name));
-        let beside = listings.filter_map(|one| one.by_folder.get(folder));
-        let distance = |file: &FileInPlace| file.state.size.abs_diff(missing.state.size);
-        let mut files = Vec::from_iter(named.chain(beside).flatten());
-        files.retain(|file| distance(file) <= METADATA_BYTES_MAX);
-        files.sort_by_key(|file| (file.path.file_name() != Some(name), distance(file)));
-        let paths = files.into_iter().map(|file| file.path.clone());
-        paths.take(LOOK_ALIKES_MAX).collect()
-    }
-
-    /// The hash of a file. `None` if it cannot be read, or changes meanwhile.
-    pub(super) fn hash(&mut self, path: &Path, stop: &Cancel) -> Option<(FileHash, FileInPlace)> {
-        let state = FileState::of(&path.metadata().ok()?);
-        if let Some(&(_, id)) = self.hashes.get(path).filter(|known| known.0 == state) {
-            let path = path.to_owned();
-            return Some((id, FileInPlace { path, state }));
-        }
-        let Hashed { id, file, .. } = Hashed::read(path, 0, stop).ok()?;
-        self.hashes.insert(path.to_owned(), (file.state, id));
-        Some((id, file))
-    }
-
-    /// Notes that an original is at this path. If it goes missing again, the folders are listed again.
-    pub(super) fn found(&mut self, id: FileHash, path: &Path) {
-        self.forget_hash(path);
-        for listing in &mut self.listings {
-            listing.sought.remove(&id);
-        }
-    }
-
-    pub(super) fn forget_hash(&mut self, path: &Path) {
-        self.hashes.remove(path);
-    }
-
-    pub(super) fn forget_folders(&mut self) {
-        self.listings = Default::default();
-        self.disks = None;
-    }
-}
-
-impl Listing {
-    fn of(all: &InPlace, area: Area) -> Self {
-        let mut listing = Self::default();
-        let mut taken = HashSet::new();
-        for id in all.ids() {
-            match all.entry(&id) {
-                Some(entry) if entry.is_here() => drop(taken.insert(entry.file.path)),
-                Some(entry) => {
-                    listing.sought.insert(id);
-                    listing.by_size.entry(entry.file.state.size).or_default();
-                    let path = entry.file.path;
-                    if let (Some(name), Some(folder)) = (path.file_name(), path.parent()) {
-                        listing.by_name.entry(name.to_owned()).or_default();
-                        listing.by_folder.entry(folder.to_owned()).or_default();
-                    }
-                }
-                None => {}
-            }
-        }
-        let folders = all.table.lock().folders.clone();
-        let tops: BTreeSet<_> = match area {
-            Area::Inside => folders.iter().map(PathBuf::as_path).collect(),
-            Area::Nearby => folders.iter().filter_map(|one| above(one)).collect(),
-        };
-        let is_searched = |entry: &DirEntry| {
-            let is_hidden = entry.file_name().as_encoded_bytes().starts_with(b".");
-            let is_skipped = area == Area::Nearby && (is_hidden || folders.contains(entry.path()));
-            entry.depth() == 0
-                || !is_skipped
-                    && !is_passed_over(entry.path(), entry.file_type().is_dir(), Path::exists)
-        };
-        let entries = tops.into_iter().flat_map(|top| {
-            let walk = WalkDir::new(top).same_file_system(area == Area::Nearby);
-            walk.into_iter().filter_entry(is_searched).flatten()
-        });
-        for entry in entries
-            .take(SEARCHED_ENTRIES_MAX)
-            .take_while(|_| !all.stop.is_cancelled())
-            .filter(|entry| entry.file_type().is_file() && !taken.contains(entry.path()))
-        {
-            let Ok(found) = entry.metadata() else {
-                continue;
-            };
-            let folder = entry.path().parent().unwrap_or(entry.path());
-            let lists = [
-                listing.by_size.get_mut(&found.len()),
-                listing.by_name.get_mut(entry.file_name()),
-                listing.by_folder.get_mut(folder),
-            ];
-            for list in lists.into_iter().flatten() {
-                if !is_named_by_hash(&entry) && !platform::is_online_only(entry.path()) {
-                    list.push(FileInPlace {
-                        path: entry.path().to_owned(),
-                        state: FileState::of(&found),
-                    });
-                }
-            }
-        }
-        listing
-    }
-}
-
-/// The nearest folder above this one that exists, on the same disk.
-fn above(folder: &Path) -> Option<&Path> {
-    let mut above = folder.ancestors().skip(1);
-    above
-        .find(|one| one.is_dir())
-        .filter(|_| !platform::is_mounted(folder))
+        Some(Candidate {
+            state: FileState::of(&found),
+            disk: disk.clone(),
+            top: entry
+                .path()
+                .ancestors()
+                .nth(entry.depth().max(2) - 1)?
+                .to_owned(),
+            path: entry.into_path(),
+        })
+    };
+    entries.filter_map(candidate).collect()
 }
 
 /// Whether a file is named like the copies in a library or a backup, which are not a person's own.

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use kinfolio_stores::original_store::Hashed;
+use kinfolio_stores::original_store::{FilesInPlace, Hashed};
 use tempfile::TempDir;
 
 use super::*;
@@ -21,7 +21,7 @@ impl Setup {
         let photos = dir.path().join("home/photos");
         fs::create_dir_all(&photos).unwrap();
         let list = InPlace::open(&Layout::new(dir.path())).unwrap();
-        list.add_folders([photos.clone()]).unwrap();
+        list.add_folders(std::slice::from_ref(&photos)).unwrap();
         let [a, b] = ["a.jpg", "b.jpg"].map(|name| {
             fs::write(photos.join(name), name).unwrap();
             let hashed = Hashed::read(&photos.join(name), 0, &Cancel::new()).unwrap();
@@ -47,7 +47,7 @@ impl Setup {
     }
 
     fn find(&self, id: FileHash) -> Presence {
-        self.list.search_again();
+        self.list.found.lock().not_found.clear();
         self.list.find(id).unwrap().unwrap()
     }
 
@@ -112,36 +112,68 @@ fn a_changed_file_is_not_trusted_until_it_has_its_content_again() {
     fs::write(&path, "retouched").unwrap();
     let now = Hashed::read(&path, 0, &Cancel::new()).unwrap().id;
     assert_eq!(setup.list.unchanged(&setup.a), None);
-    assert_eq!(setup.find(setup.a), Presence::Changed(path.clone(), now));
+    assert_eq!(setup.find(setup.a), Presence::Gone);
+    let absences = setup.list.absences(&setup.list.survey().unwrap()).unwrap();
+    assert_eq!(absences[0].instead, Instead::File(now));
     fs::write(&path, "a.jpg").unwrap();
     assert_eq!(setup.found_at(setup.a), path);
 }
 
 #[test]
-fn a_file_on_a_disk_that_is_not_mounted_is_away() {
+fn a_file_on_a_disk_that_is_not_connected_is_away() {
     let setup = Setup::new();
-    let mut entry = setup.list.entry(&setup.a).unwrap();
-    entry.disk = Some(setup.path("photos"));
-    setup
-        .list
-        .write(vec![Record::File(setup.a, entry)])
-        .unwrap();
-    fs::remove_file(setup.path("photos/a.jpg")).unwrap();
+    let folder = setup.list.folders()[0].folder.id;
+    let unplug = |folder: &mut Folder| {
+        folder.disk.root = setup.path("");
+        folder.disk.id = Some("volume:1A2B-3C4D".to_owned());
+    };
+    setup.list.change_folder(folder, unplug).unwrap();
+    fs::remove_dir_all(setup.path("photos")).unwrap();
     assert_eq!(setup.find(setup.a), Presence::Away);
-    let connected = connected_paths(&Layout::new(setup.dir.path())).unwrap();
-    assert_eq!(Vec::from_iter(connected.into_keys()), [setup.b]);
+    assert!(
+        connected_paths(&Layout::new(setup.dir.path()))
+            .unwrap()
+            .is_empty()
+    );
 }
 
 #[test]
-fn a_file_that_a_damaged_list_has_lost_is_found_by_its_length() {
+fn the_files_of_a_folder_whose_record_is_damaged_keep_their_paths() {
     let mut setup = Setup::new();
     let log = Layout::new(setup.dir.path()).in_place();
-    let bytes = fs::read(&log).unwrap();
-    fs::write(&log, &bytes[..bytes.len() - 1]).unwrap();
+    let mut bytes = fs::read(&log).unwrap();
+    // The first record is that of the folder.
+    bytes[20] ^= 1;
+    fs::write(&log, bytes).unwrap();
     setup.reopen();
-    assert!(!setup.list.contains(&setup.b));
-    setup.list.expect(setup.b, 5);
     assert_eq!(setup.found_at(setup.b), setup.path("photos/b.jpg"));
+}
+
+#[test]
+fn a_moved_folder_is_found_by_a_sample_and_each_file_is_hashed_before_it_is_read() {
+    let setup = Setup::new();
+    let hashed = (0..100).map(|number| {
+        let path = setup.path(&format!("photos/{number}.jpg"));
+        fs::write(&path, format!("photo {number}")).unwrap();
+        Hashed::read(&path, 0, &Cancel::new()).unwrap()
+    });
+    setup
+        .list
+        .add(hashed.map(|one| (one.id, one.file)).collect())
+        .unwrap();
+    fs::create_dir(setup.path("copied")).unwrap();
+    for entry in fs::read_dir(setup.path("photos")).unwrap().flatten() {
+        fs::copy(entry.path(), setup.path("copied").join(entry.file_name())).unwrap();
+    }
+    fs::remove_dir_all(setup.path("photos")).unwrap();
+    assert_eq!(setup.found_at(setup.a), setup.path("copied/a.jpg"));
+    let ids = setup.list.ids();
+    assert!(ids.iter().all(|id| setup.list.is_there(id)));
+    assert!(setup.list.found.lock().hashes.len() <= 8);
+    assert_eq!(
+        ids.iter().filter_map(|id| setup.list.unchanged(id)).count(),
+        1
+    );
 }
 
 #[test]
@@ -155,7 +187,8 @@ fn forgetting_leaves_the_file_and_shortens_the_list() {
             .len()
     };
     let before = length(&setup);
-    setup.list.forget([setup.a, setup.b]).unwrap();
+    let files = [setup.a, setup.b].map(|id| setup.list.files_of(&id));
+    setup.list.forget(&files.concat()).unwrap();
     setup.reopen();
     assert!(setup.list.is_empty() && length(&setup) < before);
     assert_eq!(fs::read(setup.path("photos/a.jpg")).unwrap(), b"a.jpg");

@@ -1,0 +1,255 @@
+//! Decides what it means that files are gone from their paths, after every search has failed. Everything here blocks.
+//!
+//! One file that is gone was deleted. If a folder is gone, or most of it, a person has more likely moved it, so Kinfolio
+//! asks where it is. Until the answer nothing is downloaded, and nobody is offered to trash its photos.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::path::Path;
+
+use kinfolio_catalog::{FileHash, FolderId, View};
+use kinfolio_core::error::Result;
+use kinfolio_core::stores::in_place::{
+    Absence, Instead, ListedFile, Location, Mark, OtherFile, Question, Status,
+};
+
+use super::successors;
+use crate::{Ingest, deleted_files};
+
+/// What becomes of the absent files of one folder.
+#[derive(Default)]
+struct Plan {
+    /// A person is asked where they are.
+    missing: Vec<ListedFile>,
+    /// They were deleted or overwritten.
+    deleted: Vec<ListedFile>,
+    /// The originals of those for which people are offered to trash the photo.
+    offered: Vec<FileHash>,
+    /// Their originals have other files in place, so their photos only leave a folder.
+    second_copies: Vec<ListedFile>,
+    /// Nothing depends on them.
+    unneeded: Vec<ListedFile>,
+}
+
+/// An absent file whose photo has no other file here, with what the library knows about it.
+struct Loss {
+    absence: Absence,
+    /// Whether the library has its own copy.
+    is_held: bool,
+    is_trashed: bool,
+}
+
+/// Decides about absent files, except those that may only be the first to go from a folder that is still `changing`.
+/// Returns the originals whose overwritten files still have to be imported.
+pub(super) fn settle(
+    ingest: &Ingest,
+    view: &View,
+    absences: Vec<Absence>,
+    changing: &BTreeSet<FolderId>,
+) -> Result<HashSet<FileHash>> {
+    let in_place = &ingest.stores().in_place;
+    let mut awaited = HashSet::new();
+    let mut by_folder = BTreeMap::<FolderId, Vec<Absence>>::new();
+    for absence in absences {
+        if successors::is_wanted(ingest, view, &absence)? {
+            awaited.insert(absence.file.id);
+        }
+        // An import may have brought the file back, or found it elsewhere.
+        if absence.file.mark() != Mark::Deleted
+            && in_place.files_of(&absence.file.id).contains(&absence.file)
+        {
+            by_folder
+                .entry(absence.file.folder())
+                .or_default()
+                .push(absence);
+        }
+    }
+    for (id, absences) in by_folder {
+        let Some(status) = in_place.folder(id) else {
+            continue;
+        };
+        let plan = plan(
+            ingest,
+            view,
+            &status,
+            absences,
+            &awaited,
+            changing.contains(&id),
+        )?;
+        // After a crash, a file that is marked would not be offered again.
+        deleted_files::note(ingest, &plan.offered)?;
+        in_place.mark(&plan.missing, Mark::Missing)?;
+        in_place.mark(&plan.deleted, Mark::Deleted)?;
+        in_place.forget_second_copies(&plan.second_copies)?;
+        in_place.forget(&plan.unneeded)?;
+    }
+    forget_overdue(ingest, view)?;
+    Ok(awaited)
+}
+
+fn plan(
+    ingest: &Ingest,
+    view: &View,
+    status: &Status,
+    absences: Vec<Absence>,
+    awaited: &HashSet<FileHash>,
+    is_changing: bool,
+) -> Result<Plan> {
+    let mut plan = Plan::default();
+    let mut losses = Vec::new();
+    for absence in absences {
+        let id = absence.file.id;
+        // Its record may still be on its way.
+        let Some(photo) = view.photo(&id)?.filter(|photo| !photo.purged) else {
+            continue;
+        };
+        let is_held = is_held(ingest, view, &id)?;
+        let is_replaced =
+            view.current(&id)? != id && view.copies_in_household(&id)?.substitute.is_some();
+        match (absence.instead, absence.other) {
+            // It has to stay listed until the new file is imported, which is a version of this one.
+            (Instead::File(_), OtherFile::Here | OtherFile::Away) if awaited.contains(&id) => {}
+            (Instead::File(now), OtherFile::Here | OtherFile::Away)
+                if view.current(&now)? == view.current(&id)? =>
+            {
+                plan.unneeded.push(absence.file);
+            }
+            (_, OtherFile::Here) | (Instead::File(_), OtherFile::Away) => {
+                plan.second_copies.push(absence.file);
+            }
+            _ if is_held && status.folder.following.is_none() => plan.unneeded.push(absence.file),
+            (Instead::File(_), _) => plan.deleted.push(absence.file),
+            _ if is_replaced => plan.deleted.push(absence.file),
+            _ => losses.push(Loss {
+                absence,
+                is_held,
+                is_trashed: photo.trashed,
+            }),
+        }
+    }
+    let gone = gone_directories(
+        &ingest.stores().in_place.files_in(status.folder.id),
+        &losses,
+    );
+    // A person who has trashed photos and then deletes their folder need not be asked where it is.
+    let needs_answer = losses.iter().any(|loss| !loss.is_trashed);
+    for Loss {
+        absence, is_held, ..
+    } in losses
+    {
+        let is_with_others = absence
+            .file
+            .inside()
+            .ancestors()
+            .any(|one| gone.contains(one));
+        let is_in_doubt =
+            is_with_others || status.location == Location::NoFolder || absence.may_be_on_clone;
+        if absence.file.mark() == Mark::Missing && needs_answer {
+            continue;
+        }
+        if is_in_doubt && needs_answer {
+            plan.missing.push(absence.file);
+        } else if is_changing {
+            continue;
+        } else if absence.other == OtherFile::Away {
+            plan.second_copies.push(absence.file);
+        } else {
+            plan.offered.extend(
+                (!is_held && absence.instead == Instead::Nothing).then_some(absence.file.id),
+            );
+            plan.deleted.push(absence.file);
+        }
+    }
+    Ok(plan)
+}
+
+/// The directories that have lost so much that their files were rather moved than deleted, as paths in their folder.
+fn gone_directories<'a>(files: &[ListedFile], losses: &'a [Loss]) -> HashSet<std::path::PathBuf> {
+    let mut counts = HashMap::<&'a Path, (usize, usize)>::new();
+    for loss in losses {
+        for directory in loss.absence.file.inside().ancestors().skip(1) {
+            counts.entry(directory).or_default().0 += 1;
+        }
+    }
+    for file in files
+        .iter()
+        .filter(|file| !losses.is_empty() && file.mark() != Mark::Deleted)
+    {
+        for directory in file.inside().ancestors().skip(1) {
+            if let Some((_, all)) = counts.get_mut(directory) {
+                *all += 1;
+            }
+        }
+    }
+    counts.retain(|directory, (lost, all)| is_gone(*lost, *all, *directory == Path::new("")));
+    counts.into_keys().map(Path::to_owned).collect()
+}
+
+/// Whether a directory that has lost some of `all` its files counts as gone. People do delete most shots of one outing,
+/// so a directory inside the folder has to lose all of them.
+fn is_gone(lost: usize, all: usize, is_whole_folder: bool) -> bool {
+    match lost {
+        0 | 1 => false,
+        _ if !is_whole_folder => lost >= all,
+        2 => 2 * lost > all,
+        _ => 2 * lost >= all,
+    }
+}
+
+/// Whether the library has its own copy of an original, and the ledger knows that.
+fn is_held(ingest: &Ingest, view: &View, id: &FileHash) -> Result<bool> {
+    Ok(ingest.stores().originals.holds(id) && !view.holders(id, &[ingest.device()])?.is_empty())
+}
+
+/// Takes the files on disks that have been away for too long off the list, if their originals are here anyway. So
+/// nobody is asked for a disk that was replaced by a larger one.
+fn forget_overdue(ingest: &Ingest, view: &View) -> Result<()> {
+    let in_place = &ingest.stores().in_place;
+    let folders = in_place.folders();
+    let counted = HashSet::<_>::from_iter(
+        folders
+            .iter()
+            .filter(|one| one.counts())
+            .map(|one| one.folder.id),
+    );
+    for status in folders
+        .iter()
+        .filter(|one| one.question == Some(Question::Overdue))
+    {
+        let mut unneeded = Vec::new();
+        for file in in_place.files_in(status.folder.id) {
+            let is_elsewhere = in_place
+                .folders_of(&file.id)
+                .iter()
+                .any(|one| counted.contains(one));
+            if is_elsewhere || is_held(ingest, view, &file.id)? {
+                unneeded.push(file);
+            }
+        }
+        in_place.forget(&unneeded)?;
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_gone;
+
+    #[test]
+    fn a_folder_is_gone_with_half_its_files_and_a_directory_in_it_with_all() {
+        for (lost, all, is_whole_folder, expected) in [
+            (1, 1, true, false),
+            (2, 3, true, true),
+            (2, 4, true, false),
+            (6, 12, true, true),
+            (200, 17_000, true, false),
+            (40, 50, false, false),
+            (2, 2, false, true),
+        ] {
+            assert_eq!(
+                is_gone(lost, all, is_whole_folder),
+                expected,
+                "{lost} of {all}"
+            );
+        }
+    }
+}

@@ -1,0 +1,275 @@
+//! The folders in place of devices that were lost or removed, until a person has said where each is now.
+//!
+//! The ledger has their folders, and for each photo its name and the folders that it is listed in. Together these say
+//! which file was at which path. A device with a version before 0.5 has recorded no folders, so its folders are taken
+//! from the photos alone.
+
+use std::collections::{BTreeMap, HashSet};
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use kinfolio_catalog::{FileHash, FolderId, FolderLog, FolderRecord, FolderState, PhotoFile, View};
+use kinfolio_common::platform::System;
+use kinfolio_formats::hash::Hash;
+use kinfolio_node::DeviceId;
+use parking_lot::Mutex;
+
+use crate::Core;
+use crate::error::Result;
+use crate::services::RestoreMode;
+use crate::stores::in_place::{Asked, Folder, Sought};
+
+/// A folder of a device, with the files that the ledger places in it.
+#[derive(Clone, Debug)]
+pub struct RecordedFolder {
+    /// The device.
+    pub device: DeviceId,
+    /// The folder. Only its id and name are known if the device has not recorded it.
+    pub record: FolderRecord,
+    /// Its files.
+    pub files: Vec<Sought>,
+}
+
+/// The last result, because it takes a look at each photo.
+#[derive(Default)]
+pub(crate) struct Cache(Mutex<Option<(Subject, Arc<[RecordedFolder]>)>>);
+
+/// What the result depends on: the records, and the number of originals in place on each former device.
+type Subject = (FolderLog, Vec<(DeviceId, usize)>);
+
+impl RecordedFolder {
+    /// The question where it is now.
+    pub fn asked(&self) -> Asked {
+        Asked::of_other_device(
+            Folder::of_record(&self.record, Some(self.device)),
+            &self.files,
+        )
+    }
+}
+
+/// The folders that nobody has answered for, each with the files that this device does not have in place. It blocks.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub fn unanswered(core: &Core) -> Result<Vec<RecordedFolder>> {
+    let in_place = &core.stores().in_place;
+    let mut open = Vec::new();
+    for folder in of_former_devices(core)?.iter() {
+        let files = folder
+            .files
+            .iter()
+            .filter(|file| !in_place.contains(&file.id));
+        let files = Vec::from_iter(files.cloned());
+        let awaits_new_photos = folder.files.is_empty() && folder.record.following.is_some();
+        if in_place.folder(folder.record.id).is_none() && (awaits_new_photos || !files.is_empty()) {
+            let record = folder.record.clone();
+            open.push(RecordedFolder {
+                device: folder.device,
+                record,
+                files,
+            });
+        }
+    }
+    Ok(open)
+}
+
+/// The originals that this device does not download before a person has answered. It blocks.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub fn held_back(core: &Core) -> Result<HashSet<FileHash>> {
+    if core.copies().backup_place.restore_mode() == Some(RestoreMode::CopyAll) {
+        return Ok(HashSet::new());
+    }
+    let files = unanswered(core)?
+        .into_iter()
+        .flat_map(|folder| folder.files);
+    Ok(files.map(|file| file.id).collect())
+}
+
+/// Whether a device has left the household. A restored device assumes that all others are lost.
+pub fn is_former(core: &Core, device: DeviceId) -> bool {
+    let members = core.node().status().members;
+    device != core.device()
+        && (core.node().is_restored() || members.iter().all(|one| one.id != device))
+}
+
+fn of_former_devices(core: &Core) -> Result<Arc<[RecordedFolder]>> {
+    let may_answer = core.belongs() || core.node().is_restored();
+    if !may_answer || core.copies().backup_place.restore_mode() == Some(RestoreMode::LookOnly) {
+        return Ok(Arc::default());
+    }
+    let view = core.projection().view();
+    let log = view.folders_in_place()?;
+    let mut records = BTreeMap::<DeviceId, Vec<FolderRecord>>::new();
+    for (device, record) in log
+        .folders()
+        .filter(|(_, one)| one.state != FolderState::GivenUp)
+    {
+        records.entry(device).or_default().push(record.clone());
+    }
+    for device in view.devices_without_copies()? {
+        if !log.knows(device) {
+            records.entry(device).or_default();
+        }
+    }
+    records.retain(|device, _| is_former(core, *device));
+    let mut originals = Vec::new();
+    for device in records.keys() {
+        originals.push((*device, view.in_place(*device)?));
+    }
+    let counts = originals.iter().map(|(device, ids)| (*device, ids.len()));
+    let subject = (log.clone(), counts.collect());
+    let mut cache = core.stores().former_folders.0.lock();
+    if let Some((_, folders)) = cache.as_ref().filter(|(before, _)| *before == subject) {
+        return Ok(folders.clone());
+    }
+    let mut folders = Vec::new();
+    for (device, ids) in originals {
+        // The photos of a folder that was answered for must not be asked for again, as if they had none.
+        let answered = log
+            .folders()
+            .filter(|(one, record)| *one != device || record.state == FolderState::GivenUp);
+        let answered = HashSet::<_>::from_iter(answered.map(|(_, record)| &record.name));
+        let mut found = sort_into_folders(&view, device, &records[&device], &ids)?;
+        found.retain(|one| {
+            records[&device].contains(&one.record)
+                || !log.knows(device)
+                || !answered.contains(&one.record.name)
+        });
+        folders.extend(found);
+    }
+    Ok(cache.insert((subject, folders.into())).1.clone())
+}
+
+/// Says where in these folders of a device its originals were. Photos that are listed in none of them get further
+/// folders, by the first name of their own.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub fn sort_into_folders(
+    view: &View,
+    device: DeviceId,
+    records: &[FolderRecord],
+    ids: &[FileHash],
+) -> Result<Vec<RecordedFolder>> {
+    let empty = |record: FolderRecord| RecordedFolder {
+        device,
+        record,
+        files: Vec::new(),
+    };
+    let mut folders = Vec::from_iter(records.iter().cloned().map(empty));
+    let all = HashSet::<_>::from_iter(ids);
+    for id in ids {
+        let Some(photo) = view.photo(id)?.filter(|photo| !photo.purged) else {
+            continue;
+        };
+        // The ledger does not say which version was in which folder, so the latest is expected in all.
+        if photo
+            .versions
+            .last()
+            .is_some_and(|latest| latest != id && all.contains(latest))
+        {
+            continue;
+        }
+        let is_in = |record: &FolderRecord| {
+            photo
+                .folders()
+                .any(|folder| first_name(folder) == record.name)
+        };
+        let has_named = records
+            .iter()
+            .any(|record| !record.name.is_empty() && is_in(record));
+        let has_whole_disk = records.iter().any(|record| record.name.is_empty());
+        let own = photo
+            .folders()
+            .find(|folder| !folder.is_empty())
+            .map_or("", |folder| first_name(folder));
+        if !has_named && !has_whole_disk && folders.iter().all(|one| one.record.name != own) {
+            folders.push(empty(unrecorded(device, own)));
+        }
+        for (number, folder) in folders.iter_mut().enumerate() {
+            let name = &folder.record.name;
+            let is_recorded = number < records.len();
+            let paths = match (is_recorded, name.is_empty()) {
+                (true, false) => paths_below(&photo, name),
+                (true, true) if !has_named => vec![path_of(&photo.folder, &photo.name)],
+                (false, _) if has_named || name != own => Vec::new(),
+                (false, false) => paths_below(&photo, name),
+                (false, true) => vec![path_of("", &photo.name)],
+                (true, true) => Vec::new(),
+            };
+            let sought = |inside| Sought {
+                id: *id,
+                inside,
+                size: photo.size,
+            };
+            folder.files.extend(paths.into_iter().map(sought));
+        }
+    }
+    Ok(folders)
+}
+
+fn first_name(folder: &str) -> &str {
+    folder.split('/').next().unwrap_or_default()
+}
+
+/// The paths of a photo's file inside the folder with this name.
+fn paths_below(photo: &PhotoFile, name: &str) -> Vec<PathBuf> {
+    let below = photo.folders().filter(|folder| first_name(folder) == name);
+    let paths = below.map(|folder| path_of(&folder[name.len()..], &photo.name));
+    let mut paths = Vec::from_iter(paths);
+    paths.sort();
+    paths.dedup();
+    paths
+}
+
+/// A relative path that stays inside its folder on this system, whatever the ledger says.
+fn path_of(folder: &str, name: &str) -> PathBuf {
+    let name = name.replace('/', "_");
+    let name = Some(name.as_str()).filter(|name| !name.trim_matches('.').is_empty());
+    let folders = folder
+        .split('/')
+        .filter(|name| !name.trim_matches('.').is_empty());
+    let names = folders.chain([name.unwrap_or("unnamed")]);
+    names
+        .map(|name| System::of_files().stored_name(name))
+        .collect()
+}
+
+/// A record for a folder of which only the name is known. Every device gives it the same id.
+fn unrecorded(device: DeviceId, name: &str) -> FolderRecord {
+    let mut hash = Hash::default();
+    hash.update(&device.0);
+    hash.update(name.as_bytes());
+    let hash = hash.id();
+    FolderRecord {
+        id: FolderId(std::array::from_fn(|at| hash.0[at])),
+        name: name.to_owned(),
+        path: String::new(),
+        disk: None,
+        on_disk: name.to_owned(),
+        following: None,
+        state: FolderState::Missing,
+        is_overdue: false,
+        seen_ms: 0,
+        files: 0,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_from_the_ledger_lead_to_no_path_outside_the_folder() {
+        for (folder, name, expected) in [
+            ("/2019/Italy", "a.jpg", "2019/Italy/a.jpg"),
+            ("/../../etc", "passwd", "etc/passwd"),
+            ("", "../a.jpg", ".._a.jpg"),
+            ("", "..", "unnamed"),
+        ] {
+            assert_eq!(path_of(folder, name), PathBuf::from(expected));
+        }
+    }
+}

@@ -1,0 +1,434 @@
+//! Adds folders and files to the list, and decides which folder a file is in.
+//!
+//! A folder inside an imported one is a part of that, unless it is followed by itself or is on another disk. A file
+//! belongs to the innermost listed folder on its disk.
+
+use std::collections::{BTreeMap, HashMap};
+use std::path::{Component, Path, PathBuf};
+
+use kinfolio_catalog::{FileHash, FolderId, Following};
+use kinfolio_common::platform::{self, Disk};
+use kinfolio_stores::{FileInPlace, FileState};
+use walkdir::WalkDir;
+
+use super::files::Probe;
+use super::folder::{Folder, Location};
+use super::moving::old_path;
+use super::table::{Entry, ListedFile, Mark, Move, Record, Table};
+use super::{InPlace, key_of};
+use crate::error::Result;
+
+impl InPlace {
+    /// Notes durably that a person imports these folders in place. One of them may be a listed folder that has moved.
+    pub fn add_folders(&self, paths: &[PathBuf]) -> Result<()> {
+        self.locate_all()?;
+        paths
+            .iter()
+            .try_for_each(|path| self.add_folder(path, None))
+    }
+
+    /// Notes durably that the new photos of a folder are added.
+    pub fn follow(&self, path: &Path, following: Following) -> Result<()> {
+        self.locate_all()?;
+        self.add_folder(path, Some(following))
+    }
+
+    /// The same for a folder that an older version has followed. Only the list is asked which folder the path means,
+    /// because another disk may be there now.
+    pub fn follow_listed(&self, path: &Path, following: Following) -> Result<()> {
+        let listed = self
+            .folders()
+            .into_iter()
+            .find(|one| one.folder.path == path);
+        match listed {
+            Some(listed) => self.change_folder(listed.folder.id, |folder| {
+                folder.following = Some(following);
+            }),
+            None => {
+                let new = Folder {
+                    is_imported: true,
+                    following: Some(following),
+                    ..self.folder_by_list(path)
+                };
+                self.change(|table| records_for_new(table, &new))
+            }
+        }
+    }
+
+    /// Notes durably where originals are. If one has lost a file, it has moved to the new path.
+    pub fn add(&self, files: Vec<(FileHash, FileInPlace)>) -> Result<()> {
+        let was_empty = self.is_empty();
+        let mut homes = Homes::new(self);
+        for (id, FileInPlace { path, state }) in files {
+            let top = path.parent().unwrap_or(&path);
+            match self.lost_file(id, &path) {
+                Some(lost) => homes.move_file(&lost, &path, state, true, top),
+                None => drop(homes.add_file(id, &path, state, true, top)),
+            }
+        }
+        homes.write()?;
+        if was_empty {
+            self.file_news.send_replace(());
+        }
+        Ok(())
+    }
+
+    /// Lists the second copies of which a version before 0.5 has noted only the keys.
+    pub fn list_older_copies(&self) -> Result<()> {
+        for status in self.folders() {
+            let folder = status.folder;
+            if !folder.has_unlisted_copies || status.location != Location::Here {
+                continue;
+            }
+            let unlisted = self.table.lock().unlisted_copies();
+            if !unlisted.is_empty() {
+                let top = folder.path.clone();
+                let walk = move || {
+                    let entries = WalkDir::new(top).into_iter().flatten();
+                    let copies = entries.filter_map(|entry| {
+                        let (id, size) = *unlisted.get(&key_of(entry.path()))?;
+                        Some((id, entry.into_path(), size))
+                    });
+                    Vec::from_iter(copies)
+                };
+                let Some(copies) = self.shares.ask(&folder.disk, walk) else {
+                    continue;
+                };
+                let mut homes = Homes::new(self);
+                for (id, path, size) in copies {
+                    homes.add_file(id, &path, FileState::of_size(size), false, &folder.path);
+                }
+                homes.write()?;
+            }
+            self.change_folder(folder.id, |folder| folder.has_unlisted_copies = false)?;
+        }
+        Ok(())
+    }
+
+    /// Lists files again that damage has taken off the list. Each has its path inside the folder, and its length.
+    pub fn list_again(&self, folder: &Folder, files: &[super::Sought]) -> Result<()> {
+        let listed = self.folder(folder.id).map(|status| status.folder);
+        let mut records = Vec::from_iter(listed.is_none().then(|| Record::folder(folder.clone())));
+        let folder = listed.as_ref().unwrap_or(folder);
+        let files = files
+            .iter()
+            .map(|file| file.in_folder(folder, Mark::Listed));
+        records.extend(files.map(|file| Record::File(file.id, file.entry)));
+        self.write(records)?;
+        self.locate(&[folder.id].into())
+    }
+
+    /// The file of an original that is no longer at its path, if a file at another `path` may be the same one.
+    fn lost_file(&self, id: FileHash, path: &Path) -> Option<ListedFile> {
+        let files = self.files_of(&id);
+        if files.is_empty()
+            || files
+                .iter()
+                .any(|file| file.path == path && file.mark() == Mark::Listed)
+        {
+            return None;
+        }
+        let lost = files.into_iter().filter(|file| {
+            let location = self.table.lock().location(file.folder());
+            let is_connected = matches!(location, Location::Here | Location::NoFolder);
+            file.mark() != Mark::Listed || is_connected && self.probe(file) == Probe::Lacking
+        });
+        lost.max_by_key(|file| (file.path == path, file.path.file_name() == path.file_name()))
+    }
+
+    pub(super) fn add_folder(&self, path: &Path, following: Option<Following>) -> Result<()> {
+        let mut new = self.folder_at(path);
+        if self.listed_at(&new).is_none() && self.take_for_moved(&new)? {
+            new = self.folder_at(path);
+        }
+        if let Some(id) = self.listed_at(&new) {
+            return self.change_folder(id, |folder| {
+                folder.is_imported = true;
+                folder.is_given_up = false;
+                if following.is_some() {
+                    folder.following = following;
+                    folder.has_successor = false;
+                }
+            });
+        }
+        new.is_imported = true;
+        new.following = following;
+        let id = new.id;
+        self.change(|table| records_for_new(table, &new))?;
+        self.locate(&[id].into())
+    }
+
+    /// A new folder for a path.
+    fn folder_at(&self, path: &Path) -> Folder {
+        let path = &without_dots(path);
+        match (path.canonicalize(), platform::disk_of(path)) {
+            (Ok(real), Ok(disk)) => Folder::at(path, real, disk),
+            _ => self.folder_by_list(path),
+        }
+    }
+
+    /// A new folder that is taken to be on the disk of the listed folder around it.
+    fn folder_by_list(&self, path: &Path) -> Folder {
+        let around = self.folders().into_iter().find_map(|status| {
+            let mut real = status.folder.real;
+            real.extend(path.strip_prefix(&status.folder.path).ok()?);
+            Some((real, status.folder.disk))
+        });
+        let (real, disk) = around.unwrap_or_else(|| (path.to_owned(), Disk::default()));
+        Folder::at(path, real, disk)
+    }
+
+    fn listed_at(&self, new: &Folder) -> Option<FolderId> {
+        let mut folders = self.folders().into_iter().map(|status| status.folder);
+        let listed = folders.find(|one| one.real == new.real && one.is_on(&new.disk));
+        listed.map(|folder| folder.id)
+    }
+
+    /// Whether a new folder has the files of one that is gone or away. Then it takes that one's place.
+    fn take_for_moved(&self, new: &Folder) -> Result<bool> {
+        for status in self.folders() {
+            let old = &status.folder;
+            let whole = Path::new("");
+            let sample = self.sample(old.id);
+            if status.location == Location::Here
+                || !self
+                    .match_at(&new.path, &new.disk, whole, &sample)
+                    .is_some_and(|found| found.has_half())
+            {
+                continue;
+            }
+            let files = self.expected_in(old.id);
+            let found = self.match_at(&new.path, &new.disk, whole, &files);
+            let found = found.filter(|found| {
+                self.is_sample_intact(found, &files) && self.is_same_folder(old, found)
+            });
+            match (found, status.location) {
+                (Some(found), Location::NoFolder) => self.move_folder(old, &files, &found)?,
+                (Some(found), _) if found.has_name_of(old) => self.add_copy(old, &files, &found)?,
+                _ => continue,
+            }
+            return Ok(true);
+        }
+        Ok(false)
+    }
+}
+
+/// The records that list a folder, and give it the listed files that are in it. There are none if it is only a part of
+/// another folder.
+fn records_for_new(table: &Table, new: &Folder) -> Vec<Record> {
+    let folders = table.folders.values().map(|row| &row.folder);
+    let on_disk =
+        Vec::from_iter(folders.filter(|one| one.is_on(&new.disk) && one.path.is_absolute()));
+    let is_around =
+        |one: &&Folder| one.is_imported && !one.is_given_up && new.real.starts_with(&one.real);
+    if new.following.is_none() && on_disk.iter().any(is_around) {
+        return Vec::new();
+    }
+    let mut records = vec![Record::folder(new.clone())];
+    for old in on_disk {
+        let is_inside = old.real.starts_with(&new.real);
+        if is_inside && old.following.is_some() || !is_inside && !new.real.starts_with(&old.real) {
+            continue;
+        }
+        for file in table.files_in(old.id) {
+            if let Ok(inside) = old.real.join(file.inside()).strip_prefix(&new.real) {
+                let entry = Entry {
+                    folder: new.id,
+                    inside: inside.to_owned(),
+                    ..file.entry.clone()
+                };
+                records.extend([Record::File(file.id, entry), file.removed()]);
+            }
+        }
+        if is_inside && old.taken_from.is_none() {
+            records.push(Record::FolderRemoved(old.id));
+        }
+    }
+    records
+}
+
+/// The same path without `..`, which would keep it from being the start of the paths in it.
+fn without_dots(path: &Path) -> PathBuf {
+    let has_dots = path.components().any(|name| name == Component::ParentDir);
+    let real = has_dots.then(|| path.canonicalize().ok()).flatten();
+    real.unwrap_or_else(|| path.components().collect())
+}
+
+impl Table {
+    /// The keys of the paths that have a listed original but no file on the list, each with its length.
+    fn unlisted_copies(&self) -> HashMap<super::PathKey, (FileHash, u64)> {
+        let copies = self.by_path.iter().filter_map(|(key, id)| {
+            let entries = self.files.get(id)?;
+            let is_unlisted = entries.iter().all(|entry| entry.key != *key);
+            is_unlisted.then_some((*key, (*id, entries.first()?.state.size)))
+        });
+        copies.collect()
+    }
+}
+
+/// Finds the folders of files, and collects the records that put the files there.
+pub(super) struct Homes<'a> {
+    list: &'a InPlace,
+    folders: BTreeMap<FolderId, Folder>,
+    /// For each directory that was asked about: its folder, and its path inside that.
+    directories: HashMap<PathBuf, (FolderId, PathBuf)>,
+    records: Vec<Record>,
+    /// Which folders have lost files to which.
+    left: BTreeMap<FolderId, FolderId>,
+}
+
+impl<'a> Homes<'a> {
+    pub(super) fn new(list: &'a InPlace) -> Self {
+        let folders = list.folders().into_iter().map(|status| status.folder);
+        Self {
+            list,
+            folders: folders.map(|folder| (folder.id, folder)).collect(),
+            directories: HashMap::new(),
+            records: Vec::new(),
+            left: BTreeMap::new(),
+        }
+    }
+
+    /// Lists a file, and returns where. If it is in no listed folder, `top` becomes one.
+    pub(super) fn add_file(
+        &mut self,
+        id: FileHash,
+        path: &Path,
+        state: FileState,
+        is_trusted: bool,
+        top: &Path,
+    ) -> (FolderId, PathBuf) {
+        let directory = path.parent().unwrap_or(path);
+        let (folder, below) = match self.directories.get(directory) {
+            Some(known) => known.clone(),
+            None => {
+                let home = self.home_of(directory, top);
+                self.directories.insert(directory.to_owned(), home.clone());
+                home
+            }
+        };
+        let inside = below.join(path.file_name().unwrap_or_default());
+        let entry = Entry {
+            folder,
+            inside: inside.clone(),
+            key: key_of(path),
+            state,
+            is_trusted,
+            mark: Mark::Listed,
+        };
+        self.records.push(Record::File(id, entry));
+        (folder, inside)
+    }
+
+    /// Gives a listed file another path.
+    pub(super) fn move_file(
+        &mut self,
+        file: &ListedFile,
+        to: &Path,
+        state: FileState,
+        is_trusted: bool,
+        top: &Path,
+    ) {
+        let (folder, inside) = self.add_file(file.id, to, state, is_trusted, top);
+        if (folder, inside.as_path()) == (file.folder(), file.inside()) {
+            return;
+        }
+        let from = self
+            .folders
+            .get(&file.folder())
+            .map_or_else(|| file.path.clone(), |old| old_path(old, file));
+        let to = self.folders[&folder].path.join(inside);
+        self.records.extend([
+            file.removed(),
+            Record::Moved(Move::new(file.id, from, Some(to))),
+        ]);
+        if folder != file.folder() {
+            self.left.insert(file.folder(), folder);
+        }
+    }
+
+    /// Writes the records, and notes what it means for a followed folder that its files have left it.
+    pub(super) fn write(self) -> Result<()> {
+        if self.records.is_empty() {
+            return Ok(());
+        }
+        let list = self.list;
+        list.write(self.records)?;
+        for (old, new) in self.left {
+            let (Some(old), Some(new)) = (list.folder(old), list.folder(new)) else {
+                continue;
+            };
+            // New photos may be put there from now on. One photo that was sorted elsewhere does not say that.
+            let is_abandoned = !new.folder.is_imported && new.files >= old.files.max(2);
+            list.change_folder(old.folder.id, |folder| {
+                if new.folder.following.is_some() {
+                    folder.has_successor |= old.files == 0;
+                } else if is_abandoned && folder.following.is_some() {
+                    folder.left_for = Some(new.folder.path);
+                }
+            })?;
+        }
+        list.locate_once()?;
+        list.note_arrival();
+        Ok(())
+    }
+
+    fn home_of(&mut self, directory: &Path, top: &Path) -> (FolderId, PathBuf) {
+        let directory = &without_dots(directory);
+        let real = directory
+            .canonicalize()
+            .unwrap_or_else(|_| directory.clone());
+        // If the disk has just been pulled out, the path alone has to decide.
+        let disk = platform::disk_of(directory).ok();
+        let inside = |folder: &Folder| {
+            let inside = directory
+                .strip_prefix(&folder.path)
+                .or(real.strip_prefix(&folder.real));
+            Some(
+                inside
+                    .ok()
+                    .filter(|_| folder.path.is_absolute())?
+                    .to_owned(),
+            )
+        };
+        let around = self
+            .folders
+            .values()
+            .filter_map(|folder| Some((folder, inside(folder)?)));
+        let (own, others): (Vec<_>, Vec<_>) =
+            around.partition(|(folder, _)| disk.as_ref().is_none_or(|disk| folder.is_on(disk)));
+        if let Some((folder, inside)) = own
+            .into_iter()
+            .min_by_key(|(_, inside)| inside.iter().count())
+        {
+            return (folder.id, inside);
+        }
+        // A disk that is mounted or linked inside an imported folder can be away by itself.
+        let is_on_disk = |path: &&Path| platform::disk_of(path).ok() == disk;
+        let outer = others.iter().find(|(folder, _)| folder.is_imported);
+        let mounted = outer.and_then(|(outer, _)| {
+            let inside = directory
+                .ancestors()
+                .take_while(|one| one.starts_with(&outer.path));
+            inside.take_while(is_on_disk).last()
+        });
+        let top = without_dots(top);
+        let top = mounted.unwrap_or(if directory.starts_with(&top) {
+            &top
+        } else {
+            directory
+        });
+        let real = top.canonicalize().unwrap_or_else(|_| top.to_owned());
+        let new = Folder::at(top, real, disk.unwrap_or_default());
+        let home = (
+            new.id,
+            directory
+                .strip_prefix(top)
+                .unwrap_or(Path::new(""))
+                .to_owned(),
+        );
+        self.records.push(Record::folder(new.clone()));
+        self.folders.insert(new.id, new);
+        home
+    }
+}

@@ -1,0 +1,340 @@
+//! A folder in place, and the one function that says which state it is in.
+
+use std::path::{Path, PathBuf};
+
+use kinfolio_catalog::{FileHash, FolderId, FolderRecord, FolderState, Following};
+use kinfolio_common::platform::Disk;
+use kinfolio_environment::{now_ms, random};
+use kinfolio_formats::names::{escaped, escaped_path};
+use kinfolio_node::DeviceId;
+
+use super::InPlace;
+use super::table::{FolderRow, Mark, Record};
+use crate::copies::unseen::is_overdue;
+use crate::error::Result;
+
+/// A folder whose files this device reads in place.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Folder {
+    /// Its id in the household.
+    pub id: FolderId,
+    /// The name with which the folders of its photos begin.
+    pub name: String,
+    /// Where it was last found, as people spell that. It is empty if this device has never known.
+    pub path: PathBuf,
+    /// The same as a canonical path.
+    pub(super) real: PathBuf,
+    /// The disk that it is on, with the place at which that was last connected.
+    pub disk: Disk,
+    /// Whether a person has imported it. Otherwise single files were imported from it, or have moved there.
+    pub is_imported: bool,
+    /// Set if new photos in it are added.
+    pub following: Option<Following>,
+    /// When it was last here, in Unix milliseconds.
+    pub seen_ms: i64,
+    /// Whether a person has given it up.
+    pub(super) is_given_up: bool,
+    /// Whether another folder has taken over its files. Nobody is asked about it when it goes.
+    pub(super) has_successor: bool,
+    /// The folder to which most of its files have moved, if that one may have other people's files too.
+    pub(super) left_for: Option<PathBuf>,
+    /// What is known about clones of its disk.
+    pub(super) clones: Clones,
+    /// Whether it may have second copies of which a version before 0.5 has not noted the paths.
+    pub(super) has_unlisted_copies: bool,
+    /// The device from which this one has taken it over.
+    pub taken_from: Option<DeviceId>,
+}
+
+/// Whether another disk has the same id and the same folder.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub(super) enum Clones {
+    /// None was seen.
+    #[default]
+    Unknown,
+    /// Both were connected at once.
+    Seen,
+    /// A person has said which of the two is meant.
+    Accepted,
+}
+
+/// What the last look at a folder's place has found.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Location {
+    /// This process has not looked yet.
+    #[default]
+    Unknown,
+    /// The folder.
+    Here,
+    /// Its disk without the folder.
+    NoFolder,
+    /// The folder, but the system refuses to list it.
+    Unreadable,
+    /// Nothing, or another disk.
+    NoDisk,
+    /// A share that does not answer.
+    Hanging,
+}
+
+/// A folder with its state.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Status {
+    /// The folder.
+    pub folder: Folder,
+    /// What the last look has found.
+    pub location: Location,
+    /// What that means.
+    pub state: FolderState,
+    /// What a person has to be asked.
+    pub question: Option<Question>,
+    /// Its files, without deleted ones.
+    pub files: usize,
+    /// Those of them that the question is about.
+    pub missing: usize,
+    /// Those that are still to be written there from the backup.
+    pub wanted: usize,
+    /// Another place at which the folder may be.
+    pub suggestion: Option<PathBuf>,
+}
+
+/// Why a person is asked where a folder is now.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Question {
+    /// Its disk is connected, and the folder is not on it.
+    FolderGone,
+    /// The folder is there, and many of its files are not.
+    FilesGone,
+    /// It is followed, and its files have moved into a folder that Kinfolio does not follow without being asked.
+    FilesMoved,
+    /// The system refuses to list it.
+    Unreadable,
+    /// Two connected disks have its disk's id, and both have the folder.
+    TwoDisks,
+    /// It has been away for too long.
+    Overdue,
+    /// Its PC was lost or removed.
+    DeviceGone,
+}
+
+/// The state of a folder, and what a person has to be asked. `docs/reference/folders.md` has the same as a table.
+pub(super) fn state_of(row: &FolderRow, now_ms: i64) -> (FolderState, Option<Question>) {
+    let folder = &row.folder;
+    let location = row.sighting.location;
+    let missing = row.count(Mark::Missing);
+    let awaits_new_photos = folder.following.is_some() && !folder.has_successor;
+    let is_needed = row.files() > 0 || awaits_new_photos;
+    let asks = |question| (FolderState::Missing, Some(question));
+    match location {
+        _ if folder.is_given_up => (FolderState::GivenUp, None),
+        _ if !is_needed && location != Location::Here => (FolderState::GivenUp, None),
+        Location::NoFolder => asks(Question::FolderGone),
+        // Unplugging the disk does not answer the question.
+        _ if missing > 0 => asks(Question::FilesGone),
+        _ if folder.left_for.is_some() => asks(Question::FilesMoved),
+        Location::Unreadable => asks(Question::Unreadable),
+        Location::Here if row.sighting.clone.is_some() && folder.clones != Clones::Accepted => {
+            (FolderState::Here, Some(Question::TwoDisks))
+        }
+        Location::Here => (FolderState::Here, None),
+        Location::NoDisk | Location::Hanging | Location::Unknown => {
+            let is_overdue = is_overdue(Some(row.seen_ms()), now_ms);
+            (FolderState::Away, is_overdue.then_some(Question::Overdue))
+        }
+    }
+}
+
+impl Folder {
+    /// A new folder at an existing path.
+    pub(super) fn at(path: &Path, real: PathBuf, disk: Disk) -> Self {
+        Self {
+            id: FolderId(random()),
+            name: real.file_name().map(escaped).unwrap_or_default(),
+            path: path.to_owned(),
+            real,
+            disk,
+            seen_ms: now_ms(),
+            ..Self::default()
+        }
+    }
+
+    /// The folder that a record of the ledger describes, before this device has found it.
+    pub fn of_record(record: &FolderRecord, taken_from: Option<DeviceId>) -> Self {
+        // The path is only tried on a disk with the same id, where it cannot lead above the root.
+        let names = record.on_disk.split('/').filter(|name| *name != "..");
+        Self {
+            id: record.id,
+            name: record.name.clone(),
+            real: names.collect(),
+            disk: Disk {
+                id: record.disk.clone(),
+                ..Disk::default()
+            },
+            is_imported: true,
+            following: record.following.clone(),
+            seen_ms: record.seen_ms,
+            taken_from,
+            ..Self::default()
+        }
+    }
+
+    /// The same for a record of this device, whose path means something here.
+    pub fn of_own_record(record: &FolderRecord) -> Self {
+        let mut folder = Self::of_record(record, None);
+        let path = Path::new(&record.path);
+        if let Some(root) = path
+            .ancestors()
+            .nth(folder.real.iter().count())
+            .filter(|_| path.is_absolute())
+        {
+            folder.disk.root = root.to_owned();
+            folder.path = path.to_owned();
+            folder.real = path.to_owned();
+        }
+        folder
+    }
+
+    /// Its path below the root of its disk. `None` if an earlier version has noted the two in different spellings.
+    pub(super) fn on_disk(&self) -> Option<PathBuf> {
+        // On Windows only a canonical path begins with `\\?\`.
+        let plain = |path: &Path| PathBuf::from(path.to_string_lossy().trim_start_matches(r"\\?\"));
+        match self.real.strip_prefix(&self.disk.root) {
+            Ok(inside) => Some(inside.to_owned()),
+            Err(_) => {
+                let real = plain(&self.real);
+                Some(real.strip_prefix(plain(&self.disk.root)).ok()?.to_owned())
+            }
+        }
+    }
+
+    /// The root of its disk, spelled as its path is. `None` if a link leads into the disk below its root.
+    pub fn spelled_root(&self) -> Option<&Path> {
+        let inside = self
+            .on_disk()
+            .filter(|inside| self.path.ends_with(inside))?;
+        self.path.ancestors().nth(inside.iter().count())
+    }
+
+    /// Whether a connected disk is its own, as far as the ids or the roots tell.
+    pub(super) fn is_on(&self, disk: &Disk) -> bool {
+        match (&self.disk.id, &disk.id) {
+            (Some(own), Some(other)) => own == other && self.disk.root == disk.root,
+            _ => self.disk.root == disk.root,
+        }
+    }
+}
+
+impl Status {
+    fn of(row: &FolderRow, now_ms: i64) -> Self {
+        let (state, question) = state_of(row, now_ms);
+        let files = row.files();
+        let suggestions = [
+            &row.folder.left_for,
+            &row.sighting.suggestion,
+            &row.sighting.clone,
+        ];
+        Self {
+            folder: Folder {
+                seen_ms: row.seen_ms(),
+                ..row.folder.clone()
+            },
+            location: row.sighting.location,
+            state,
+            question,
+            files,
+            missing: match question {
+                Some(Question::FolderGone | Question::Overdue) => files,
+                _ => row.count(Mark::Missing),
+            },
+            wanted: row.count(Mark::Wanted),
+            suggestion: question.and(suggestions.into_iter().find_map(Clone::clone)),
+        }
+    }
+
+    /// What the ledger keeps of it.
+    pub fn record(&self) -> FolderRecord {
+        let folder = &self.folder;
+        let on_disk = folder.on_disk().unwrap_or_default();
+        FolderRecord {
+            id: folder.id,
+            name: folder.name.clone(),
+            path: escaped_path(&folder.path),
+            disk: folder.disk.id.clone(),
+            on_disk: Vec::from_iter(on_disk.iter().map(escaped)).join("/"),
+            following: folder.following.clone(),
+            state: self.state,
+            is_overdue: self.question == Some(Question::Overdue),
+            seen_ms: folder.seen_ms,
+            files: self.files as u64,
+        }
+    }
+
+    /// Whether its files are known to exist: they are here, or were not long ago.
+    pub fn counts(&self) -> bool {
+        let is_in_doubt = matches!(
+            self.question,
+            Some(Question::FolderGone | Question::Overdue | Question::Unreadable)
+        );
+        !is_in_doubt && self.state != FolderState::GivenUp
+    }
+}
+
+impl InPlace {
+    /// All folders, as they were last found.
+    pub fn folders(&self) -> Vec<Status> {
+        let table = self.table.lock();
+        let now_ms = now_ms();
+        let rows = table.folders.values();
+        rows.map(|row| Status::of(row, now_ms)).collect()
+    }
+
+    /// One of them.
+    pub fn folder(&self, id: FolderId) -> Option<Status> {
+        let table = self.table.lock();
+        table.folders.get(&id).map(|row| Status::of(row, now_ms()))
+    }
+
+    /// The folders in which an original has a file that is neither missing nor deleted.
+    pub fn folders_of(&self, id: &FileHash) -> Vec<FolderId> {
+        let table = self.table.lock();
+        let entries = table.files.get(id).into_iter().flatten();
+        let listed = entries.filter(|entry| entry.mark == Mark::Listed);
+        listed.map(|entry| entry.folder).collect()
+    }
+
+    /// Changes whenever a folder does, or the mark of one of its files.
+    pub fn revision(&self) -> u64 {
+        self.table.lock().revision
+    }
+
+    /// Stops adding the new photos of the folders at this path. Their files stay in place.
+    pub fn unfollow(&self, path: &Path) -> Result<()> {
+        self.change(|table| {
+            let folders = table.folders.values().map(|row| &row.folder);
+            let followed = folders.filter(|one| one.path == path && one.following.is_some());
+            let unfollowed = |folder: &Folder| {
+                Record::folder(Folder {
+                    following: None,
+                    left_for: None,
+                    ..folder.clone()
+                })
+            };
+            followed.map(unfollowed).collect()
+        })
+    }
+
+    /// Changes a folder durably, if it is still listed.
+    pub(super) fn change_folder(
+        &self,
+        id: FolderId,
+        change: impl FnOnce(&mut Folder),
+    ) -> Result<()> {
+        self.change(|table| {
+            let Some(row) = table.folders.get(&id) else {
+                return Vec::new();
+            };
+            let mut folder = row.folder.clone();
+            change(&mut folder);
+            Vec::from_iter((folder != row.folder).then(|| Record::folder(folder)))
+        })
+    }
+}

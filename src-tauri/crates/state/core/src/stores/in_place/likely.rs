@@ -1,0 +1,380 @@
+//! Looks in the likely places for files that have moved together. Their paths and lengths say where they are, and the
+//! hashes of a few of them confirm that.
+
+use std::collections::{HashSet, VecDeque};
+use std::ffi::{OsStr, OsString};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use kinfolio_common::platform::{self, Disk};
+use kinfolio_formats::endings::has_media_name;
+use kinfolio_formats::ignored_paths::{is_kinfolio_library, is_passed_over};
+use kinfolio_formats::names::escaped;
+use kinfolio_formats::placeholders::{has_placeholder_name, is_placeholder};
+use kinfolio_stores::FileState;
+use walkdir::WalkDir;
+
+use super::InPlace;
+use super::files::has_stand_in;
+use super::folder::Folder;
+use super::table::ListedFile;
+
+/// How many levels below a likely place are searched, and how many folders there.
+const DEPTH: usize = 4;
+const FOLDERS_MAX: usize = 5_000;
+
+/// The files that are looked for in each candidate, and how many of those are hashed in the best one.
+const SAMPLE: usize = 32;
+const HASHED: usize = 8;
+
+/// Folders in which people keep all kinds of files. Photos that were moved there do not make them folders of photos.
+const FOR_ANYTHING: [&str; 6] = [
+    "Desktop",
+    "Documents",
+    "Downloads",
+    "Dropbox",
+    "OneDrive",
+    "Public",
+];
+
+/// Folders of programs, which are large and have no photos of a family.
+const OF_PROGRAMS: [&str; 6] = [
+    "AppData",
+    "Program Files",
+    "Program Files (x86)",
+    "ProgramData",
+    "Windows",
+    "node_modules",
+];
+
+/// A folder below which a search looks.
+#[derive(Clone, Debug)]
+pub(super) struct Top {
+    pub(super) path: PathBuf,
+    pub(super) disk: Disk,
+    pub(super) depth: usize,
+}
+
+/// A folder that has some of the files which are looked for.
+#[derive(Debug)]
+pub(super) struct Match {
+    pub(super) path: PathBuf,
+    pub(super) real: PathBuf,
+    pub(super) disk: Disk,
+    /// The start of the files' old paths that this folder stands for. It is empty if it stands for their whole folder.
+    pub(super) skipped: PathBuf,
+    /// For each file that is looked for: the state of the file at its path there, if there is one.
+    pub(super) files: Vec<Option<FileState>>,
+    /// How many of those have the right length.
+    pub(super) found: usize,
+}
+
+impl Top {
+    pub(super) fn new(path: PathBuf, disk: Disk) -> Self {
+        let depth = DEPTH;
+        Self { path, disk, depth }
+    }
+}
+
+impl Match {
+    /// The path of a file inside this folder.
+    pub(super) fn inside<'a>(&self, file: &'a ListedFile) -> &'a Path {
+        let inside = file.inside();
+        inside.strip_prefix(&self.skipped).unwrap_or(inside)
+    }
+
+    pub(super) fn has_half(&self) -> bool {
+        self.found > 0 && 2 * self.found >= self.files.len()
+    }
+
+    pub(super) fn has_name_of(&self, folder: &Folder) -> bool {
+        self.real.file_name().map(escaped).unwrap_or_default() == folder.name
+    }
+}
+
+impl InPlace {
+    /// The places to which people and systems move a folder: next to it, into the home folder, and onto another disk.
+    pub(super) fn likely_places(&self, folder: &Folder, connected: &[Disk]) -> Vec<Top> {
+        let mut tops = Vec::new();
+        if let Some(above) = self.above(folder) {
+            tops.push(Top::new(above, folder.disk.clone()));
+        }
+        tops.extend(home_folder().map(|home| Top::new(home, Disk::default())));
+        tops.extend(self.on_disks(folder, connected));
+        tops
+    }
+
+    /// The places for a folder on these disks: its old path there, and then all that is near their roots.
+    pub(super) fn on_disks(&self, folder: &Folder, disks: &[Disk]) -> Vec<Top> {
+        let inside = folder.on_disk().unwrap_or_default();
+        let same_path = disks.iter().map(|disk| Top {
+            depth: 0,
+            ..Top::new(disk.root.join(&inside).components().collect(), disk.clone())
+        });
+        let roots = disks.iter().map(|disk| Top {
+            // Deeper folders of the system's disk belong to programs or to other people.
+            depth: if self.is_system_disk(disk) { 1 } else { DEPTH },
+            ..Top::new(disk.root.clone(), disk.clone())
+        });
+        same_path.chain(roots).collect()
+    }
+
+    /// The nearest folder above this one that exists, on the same disk.
+    pub(super) fn above(&self, folder: &Folder) -> Option<PathBuf> {
+        let depth = folder.on_disk().map_or(1, |inside| inside.iter().count());
+        let path = folder.path.clone();
+        let nearest = move || {
+            let mut above = path.ancestors().skip(1).take(depth);
+            above
+                .find(|one| one.is_absolute() && one.is_dir())
+                .map(Path::to_owned)
+        };
+        self.shares.ask(&folder.disk, nearest)?
+    }
+
+    /// The folder below `tops` that has most of these files, if a sample of them is intact there. Of two with as many,
+    /// one with the name of `folder` is better, and then the first.
+    pub(super) fn best_match(
+        &self,
+        folder: &Folder,
+        files: &[ListedFile],
+        tops: &[Top],
+        is_allowed: &dyn Fn(&Path) -> bool,
+    ) -> Option<Match> {
+        let common = common_folder(files);
+        let sample = Vec::from_iter(
+            files
+                .iter()
+                .step_by(files.len().div_ceil(SAMPLE).max(1))
+                .cloned(),
+        );
+        let first_name = |skipped: &Path, file: &ListedFile| {
+            let inside = file.inside().strip_prefix(skipped).ok()?;
+            Some(inside.iter().next()?.to_owned())
+        };
+        let mut skips = vec![PathBuf::new(), common];
+        skips.dedup();
+        let skips = Vec::from_iter(skips.into_iter().map(|skipped| {
+            let names = sample.iter().filter_map(|file| first_name(&skipped, file));
+            (HashSet::<OsString>::from_iter(names), skipped)
+        }));
+        let mut best: Option<((usize, bool, bool), Match)> = None;
+        self.visit_folders(tops, &mut |path, disk, names| {
+            for (wanted, skipped) in &skips {
+                if !is_allowed(path) || !names.iter().any(|name| wanted.contains(name)) {
+                    continue;
+                }
+                let Some(found) = self.match_at(path, disk, skipped, &sample) else {
+                    continue;
+                };
+                // These are second copies that Kinfolio knows, so nothing has moved there.
+                let is_listed = |file: &ListedFile| {
+                    let there = found.path.join(found.inside(file));
+                    self.files_of(&file.id)
+                        .iter()
+                        .any(|one| one.path == there && one.folder() != folder.id)
+                };
+                let rank = (
+                    found.found,
+                    skipped.as_os_str().is_empty(),
+                    found.has_name_of(folder),
+                );
+                if found.found > 0
+                    && best.as_ref().is_none_or(|(before, _)| rank > *before)
+                    && !sample.iter().all(is_listed)
+                {
+                    best = Some((rank, found));
+                }
+            }
+            best.as_ref()
+                .is_none_or(|(rank, _)| *rank != (sample.len(), true, true))
+        });
+        let (_, best) = best?;
+        let whole = self.match_at(&best.path, &best.disk, &best.skipped, files)?;
+        self.is_sample_intact(&whole, files).then_some(whole)
+    }
+
+    /// What a folder has of these files. `None` if it is no folder, or does not answer.
+    pub(super) fn match_at(
+        &self,
+        path: &Path,
+        disk: &Disk,
+        skipped: &Path,
+        files: &[ListedFile],
+    ) -> Option<Match> {
+        let (path, skipped, files) = (path.to_owned(), skipped.to_owned(), files.to_vec());
+        let look = move || {
+            let mut found = Match {
+                real: path.canonicalize().ok().filter(|real| real.is_dir())?,
+                disk: platform::disk_of(&path).ok()?,
+                path,
+                skipped,
+                files: Vec::with_capacity(files.len()),
+                found: 0,
+            };
+            for file in &files {
+                let size = file.state().size;
+                let state = state_at(&found.path.join(found.inside(file)), size);
+                found.found += usize::from(state.is_some_and(|state| state.size == size));
+                found.files.push(state);
+            }
+            Some(found)
+        };
+        self.shares.ask(disk, look)?
+    }
+
+    /// Hashes a few small ones of the files that a folder seems to have. Those that are only in a cloud are left out.
+    pub(super) fn is_sample_intact(&self, found: &Match, files: &[ListedFile]) -> bool {
+        let there = files.iter().zip(&found.files);
+        let there =
+            there.filter(|(file, now)| now.is_some_and(|now| now.size == file.state().size));
+        let mut sample = Vec::from_iter(there.map(|(file, _)| file).take(SAMPLE));
+        sample.sort_by_key(|file| file.state().size);
+        let is_intact = |file: &ListedFile| {
+            let (id, _) = self.hash(&found.disk, &found.path.join(found.inside(file)))?;
+            Some(id == file.id)
+        };
+        let results = Vec::from_iter(sample.into_iter().filter_map(is_intact).take(HASHED));
+        let intact = results.iter().filter(|is_intact| **is_intact).count();
+        2 * intact > results.len() || results.is_empty()
+    }
+
+    /// Whether a match is the folder itself, and not some other folder into which its files were put.
+    ///
+    /// Following a folder imports all photos in it. If a family moves its holiday photos into `Documents`, the scanned
+    /// passports beside them must stay out of the library.
+    pub(super) fn is_same_folder(&self, folder: &Folder, found: &Match) -> bool {
+        if found.skipped != Path::new("")
+            || folder.real != found.real && folder.real.starts_with(&found.real)
+        {
+            return false;
+        }
+        let is_root = found.real == found.disk.root;
+        let was_root = folder.real == folder.disk.root;
+        let name = found.real.file_name().unwrap_or_default();
+        let is_for_anything = FOR_ANYTHING
+            .iter()
+            .any(|one| name.eq_ignore_ascii_case(one))
+            || is_root && !was_root
+            || home_folder().is_some_and(|home| home == found.path);
+        if is_for_anything && !found.has_name_of(folder) {
+            return false;
+        }
+        let known = found.files.iter().flatten().count();
+        let path = found.path.clone();
+        let count = move || {
+            let entries = WalkDir::new(path).into_iter();
+            let entries = entries.filter_entry(|entry| {
+                entry.depth() == 0 || is_searched(entry.path(), entry.file_type().is_dir())
+            });
+            let photos = entries
+                .flatten()
+                .filter(|entry| has_media_name(entry.path()));
+            photos.take(2 * known + 1).count()
+        };
+        self.shares
+            .ask(&found.disk, count)
+            .is_some_and(|photos| photos <= 2 * known)
+    }
+
+    /// Calls `visit` with each folder below `tops` and the names in it, the nearest first, until it returns false.
+    fn visit_folders(
+        &self,
+        tops: &[Top],
+        visit: &mut dyn FnMut(&Path, &Disk, &[OsString]) -> bool,
+    ) {
+        let mut closed = HashSet::<PathBuf>::from_iter(platform::mount_points());
+        closed.insert(self.library.clone());
+        for top in tops {
+            let mut waiting = VecDeque::from([(top.path.clone(), 0)]);
+            for _ in 0..FOLDERS_MAX {
+                let Some((path, depth)) = waiting.pop_front() else {
+                    break;
+                };
+                let own = path.clone();
+                let Some((names, folders)) = self.shares.ask(&top.disk, move || list(&own)) else {
+                    break;
+                };
+                if self.stop.is_cancelled() || !visit(&path, &top.disk, &names) {
+                    return;
+                }
+                let open = folders
+                    .into_iter()
+                    .filter(|one| depth < top.depth && !closed.contains(one));
+                waiting.extend(open.map(|folder| (folder, depth + 1)));
+            }
+        }
+    }
+}
+
+/// The names in a folder, and the folders in it that a search enters. A placeholder also has the name of its file.
+fn list(folder: &Path) -> (Vec<OsString>, Vec<PathBuf>) {
+    let mut names = Vec::new();
+    let mut folders = Vec::new();
+    if is_kinfolio_library(folder) {
+        return (names, folders);
+    }
+    for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
+        let path = entry.path();
+        if has_placeholder_name(&path) {
+            names.extend(path.file_stem().map(OsStr::to_owned));
+        }
+        names.push(entry.file_name());
+        if entry.file_type().is_ok_and(|kind| kind.is_dir()) && is_searched(&path, true) {
+            folders.push(path);
+        }
+    }
+    folders.sort();
+    (names, folders)
+}
+
+/// Whether a search outside the imported folders looks at this entry. A file in the system's trash counts as deleted.
+pub(super) fn is_searched(path: &Path, is_folder: bool) -> bool {
+    let name = path.file_name().unwrap_or_default();
+    !name.as_encoded_bytes().starts_with(b".")
+        && !OF_PROGRAMS.iter().any(|one| name.eq_ignore_ascii_case(one))
+        && !is_passed_over(path, is_folder, Path::exists)
+}
+
+/// The deepest folder that all these files were in, as a path inside their folder in place.
+pub(super) fn common_folder(files: &[ListedFile]) -> PathBuf {
+    let mut folders = files.iter().filter_map(|file| file.inside().parent());
+    let mut common = folders.next().unwrap_or(Path::new(""));
+    for folder in folders {
+        let mut above = common.ancestors();
+        common = above
+            .find(|one| folder.starts_with(one))
+            .unwrap_or(Path::new(""));
+    }
+    common.to_owned()
+}
+
+/// The state of the file at a path. A placeholder is taken to stand for a file of this `size`.
+fn state_at(path: &Path, size: u64) -> Option<FileState> {
+    match fs::metadata(path) {
+        Ok(found) if !found.is_file() => None,
+        Ok(found) if is_placeholder(path, found.len()) => Some(FileState::of_size(size)),
+        Ok(found) => Some(FileState::of(&found)),
+        Err(_) => {
+            let has_folder = path.parent().is_some_and(Path::is_dir);
+            (has_folder && has_stand_in(path)).then(|| FileState::of_size(size))
+        }
+    }
+}
+
+/// Whether a file of this length is at a path.
+pub(super) fn has_file(path: &Path, size: u64) -> bool {
+    state_at(path, size).is_some_and(|state| state.size == size)
+}
+
+/// Whether a path is in the folder in which a camera saves.
+pub fn is_on_card(path: &Path) -> bool {
+    path.iter().any(|name| name.eq_ignore_ascii_case("DCIM"))
+}
+
+pub(super) fn home_folder() -> Option<PathBuf> {
+    let name = if cfg!(windows) { "USERPROFILE" } else { "HOME" };
+    let home = PathBuf::from(kinfolio_environment::variable(name)?);
+    // A service may have the root of the system's disk as its home.
+    home.parent().is_some().then_some(home)
+}

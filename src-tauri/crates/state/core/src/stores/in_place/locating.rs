@@ -1,0 +1,355 @@
+//! Finds out where each folder is now, by the id of its disk. Where ids are unknown or equal, the files decide.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+
+use kinfolio_catalog::{FolderId, FolderState};
+use kinfolio_common::platform::{self, Disk};
+use kinfolio_environment::{connected_disks, now_ms};
+
+use super::InPlace;
+use super::files::has_stand_in;
+use super::folder::{Clones, Folder, Location, Question, state_of};
+use super::likely::{has_file, home_folder, is_on_card};
+use super::table::{FolderRow, ListedFile, Mark, Record, Sighting};
+use crate::error::Result;
+
+/// The files of a folder that are looked at to tell whether it is there.
+const SAMPLE: usize = 16;
+
+/// How old the time may become at which the list on disk says that a folder was seen.
+const SEEN_AGE_MS: u64 = 3_600_000;
+
+/// What is at a path at which a folder may be.
+struct Spot {
+    path: PathBuf,
+    /// The disk of the nearest folder that exists.
+    disk: Disk,
+    /// The path as a canonical one, also if its end does not exist.
+    real: PathBuf,
+    /// What the folder's location is if this is its disk.
+    location: Location,
+    /// Whether the folder above it exists, and is not the root of the disk.
+    has_parent: bool,
+    is_empty: bool,
+    /// How many files of the sample it has.
+    found: usize,
+    /// Whether it has a file with the name of one of them, whatever its length.
+    has_names: bool,
+}
+
+impl Spot {
+    /// `None` if no part of the path exists, as with a drive letter that is not in use.
+    fn of(path: PathBuf, sample: &[ListedFile]) -> Option<Self> {
+        let nearest = path.ancestors().find(|one| one.is_dir())?;
+        let disk = platform::disk_of(nearest).ok()?;
+        let real_nearest = nearest.canonicalize().ok()?;
+        let mut real = real_nearest.clone();
+        real.extend(path.strip_prefix(nearest).ok()?);
+        let entries = fs::read_dir(&path).map(|mut entries| entries.next());
+        let location = match entries.as_ref().map_err(std::io::Error::kind) {
+            Ok(_) => Location::Here,
+            Err(ErrorKind::NotFound | ErrorKind::NotADirectory) if has_stand_in(&path) => {
+                Location::NoDisk
+            }
+            Err(ErrorKind::NotFound | ErrorKind::NotADirectory) => Location::NoFolder,
+            Err(_) if disk.may_hang => Location::Hanging,
+            Err(_) => Location::Unreadable,
+        };
+        let sample = sample.iter().filter(|_| location == Location::Here);
+        let paths = sample.map(|file| (path.join(file.inside()), file.state().size));
+        let found = paths
+            .clone()
+            .filter(|(path, size)| has_file(path, *size))
+            .count();
+        Some(Self {
+            has_parent: path.parent() == Some(nearest) && real_nearest != disk.root,
+            is_empty: !matches!(entries, Ok(Some(_))),
+            has_names: found > 0 || paths.clone().any(|(path, _)| path.is_file()),
+            found,
+            location,
+            disk,
+            real,
+            path,
+        })
+    }
+}
+
+impl InPlace {
+    /// Finds out where all folders are, and takes those off the list that nobody needs any more.
+    pub fn locate_all(&self) -> Result<()> {
+        let ids = BTreeSet::from_iter(self.table.lock().folders.keys().copied());
+        self.locate(&ids)?;
+        self.change(|table| {
+            let unneeded = table.folders.values().filter(|row| {
+                let folder = &row.folder;
+                let is_gone = row.sighting.location == Location::NoFolder || folder.is_given_up;
+                let is_over = is_gone && state_of(row, now_ms()).0 == FolderState::GivenUp;
+                // Without its entry, a folder of another device would be asked for again.
+                row.ids.is_empty()
+                    && (is_over || !folder.is_imported)
+                    && folder.taken_from.is_none()
+            });
+            unneeded
+                .map(|row| Record::FolderRemoved(row.folder.id))
+                .collect()
+        })
+    }
+
+    /// Finds out where one folder is.
+    pub fn locate_now(&self, id: FolderId) -> Result<Location> {
+        self.locate_one(id, &connected_disks())
+    }
+
+    /// As [`InPlace::locate_all`], unless this process has done it before.
+    pub fn locate_once(&self) -> Result<()> {
+        let is_new = |row: &FolderRow| row.sighting.location == Location::Unknown;
+        if self.table.lock().folders.values().any(is_new) {
+            self.locate_all()?;
+        }
+        Ok(())
+    }
+
+    /// Whether the folder at a path is a followed one right now, and not another disk's folder with the same path.
+    ///
+    /// Cheap disks can have the same serial number. So the new files on a disk that has none of the known ones are not
+    /// imported before a person has said what became of those.
+    pub fn is_followed_at(&self, path: &Path) -> Result<bool> {
+        let is_it = |row: &&FolderRow| row.folder.path == path && row.folder.following.is_some();
+        let ids = self
+            .table
+            .lock()
+            .folders
+            .values()
+            .filter(is_it)
+            .map(|row| row.folder.id)
+            .collect();
+        self.locate(&ids)?;
+        let table = self.table.lock();
+        let mut sightings = table
+            .folders
+            .values()
+            .filter(is_it)
+            .map(|row| &row.sighting);
+        Ok(sightings.any(|seen| seen.location == Location::Here && !seen.looks_foreign))
+    }
+
+    /// Finds out where these folders are.
+    pub(super) fn locate(&self, ids: &BTreeSet<FolderId>) -> Result<()> {
+        if ids.is_empty() {
+            return Ok(());
+        }
+        let connected = connected_disks();
+        for id in ids {
+            if self.locate_one(*id, &connected)? == Location::NoDisk {
+                self.look_for_copy(*id, &connected)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether a disk is there whenever Kinfolio runs, so that a folder on it cannot be away.
+    pub(super) fn is_system_disk(&self, disk: &Disk) -> bool {
+        let roots = self.system_disks.get_or_init(|| {
+            let paths = [Some(self.library.clone()), home_folder()]
+                .into_iter()
+                .flatten();
+            let disks = paths.filter_map(|path| platform::disk_of(&path).ok());
+            disks.map(|disk| disk.root).chain(["/".into()]).collect()
+        });
+        roots.contains(&disk.root)
+    }
+
+    /// Some files of a folder, without those that are not expected there.
+    pub(super) fn sample(&self, id: FolderId) -> Vec<ListedFile> {
+        let table = self.table.lock();
+        let files = table.files_in(id);
+        let expected = files.filter(|file| matches!(file.mark(), Mark::Listed | Mark::Missing));
+        expected.take(SAMPLE).collect()
+    }
+
+    fn locate_one(&self, id: FolderId, connected: &[Disk]) -> Result<Location> {
+        let _alone = self.locating.lock();
+        let Some(folder) = self
+            .table
+            .lock()
+            .folders
+            .get(&id)
+            .map(|row| row.folder.clone())
+        else {
+            return Ok(Location::Unknown);
+        };
+        let sample = self.sample(id);
+        let (location, mut spots) = self.spots(&folder, &sample, connected);
+        // Of two clones, the one with more of the files counts, and otherwise the one at the old place.
+        spots.sort_by_key(|spot| {
+            (
+                spot.location != Location::Here,
+                std::cmp::Reverse(spot.found),
+            )
+        });
+        let clone = spots.get(1).filter(|spot| spot.found > 0);
+        let clone = clone.map(|spot| spot.path.clone());
+        let spot = spots.into_iter().next();
+        let location = spot.as_ref().map_or(location, |spot| spot.location);
+        let is_here = location == Location::Here;
+        let has_files = self
+            .table
+            .lock()
+            .folders
+            .get(&id)
+            .is_some_and(|row| row.files() > 0);
+        self.change_folder(id, |folder| {
+            if let Some(spot) = &spot {
+                // Another disk may be taken for one without an id, until the files have shown that it is the right one.
+                let is_certain = folder.disk.id.is_some() || spot.has_names || sample.is_empty();
+                let id = spot.disk.id.clone().filter(|_| is_certain);
+                folder.disk = Disk {
+                    id,
+                    ..spot.disk.clone()
+                };
+                folder.path.clone_from(&spot.path);
+                folder.real.clone_from(&spot.real);
+            }
+            if is_here && now_ms().abs_diff(folder.seen_ms) >= SEEN_AGE_MS {
+                folder.seen_ms = now_ms();
+            }
+            if clone.is_some() && folder.clones == Clones::Unknown {
+                folder.clones = Clones::Seen;
+            }
+            folder.is_given_up &= !(is_here && has_files);
+        })?;
+        let has_moved = spot.as_ref().is_some_and(|spot| spot.path != folder.path);
+        let sighting = Sighting {
+            location,
+            clone,
+            sample_found: spot.as_ref().map(|spot| spot.found),
+            looks_foreign: spot.is_some_and(|spot| {
+                !sample.is_empty() && !spot.has_names && !self.is_system_disk(&spot.disk)
+            }),
+            ..Sighting::default()
+        };
+        self.note_sighting(id, sighting, has_moved);
+        Ok(location)
+    }
+
+    /// The places at which the folder's disk is connected, the old one first. Without any, its location says why.
+    fn spots(
+        &self,
+        folder: &Folder,
+        sample: &[ListedFile],
+        connected: &[Disk],
+    ) -> (Location, Vec<Spot>) {
+        let look = |disk: &Disk, path: PathBuf| {
+            let sample = sample.to_vec();
+            self.shares.ask(disk, move || Spot::of(path, &sample))
+        };
+        // A folder of a lost PC has no place here until a person has chosen one.
+        if !folder.path.is_absolute() {
+            return (Location::NoFolder, Vec::new());
+        }
+        // An older version has not noted whether the disk is a share.
+        let disk = Disk {
+            may_hang: folder.disk.may_hang || folder.disk.id.is_none(),
+            ..folder.disk.clone()
+        };
+        let Some(old) = look(&disk, folder.path.clone()) else {
+            return (Location::Hanging, Vec::new());
+        };
+        let mut spots = Vec::from_iter(old.filter(|spot| self.is_own(folder, sample, spot)));
+        let same_id = connected
+            .iter()
+            .filter(|disk| disk.id.is_some() && disk.id == folder.disk.id);
+        for disk in same_id {
+            let Some(inside) = folder.on_disk() else {
+                break;
+            };
+            let path: PathBuf = disk.root.join(inside).components().collect();
+            if path == folder.path {
+                continue;
+            }
+            let Some(Some(spot)) = look(disk, path) else {
+                continue;
+            };
+            // One file system can be mounted twice, and a share has the same id at each of its letters.
+            let is_same = |known: &Spot| {
+                known.disk.root == spot.disk.root
+                    || spot.disk.may_hang
+                    || platform::is_same_file_system(&known.disk.root, &spot.disk.root)
+                        .unwrap_or(true)
+            };
+            if spot.disk.id == folder.disk.id && !spots.iter().any(is_same) {
+                spots.push(spot);
+            }
+        }
+        if self.is_system_disk(&folder.disk) {
+            return (Location::NoFolder, spots);
+        }
+        (Location::NoDisk, spots)
+    }
+
+    /// Whether the disk at a folder's old path is its own.
+    fn is_own(&self, folder: &Folder, sample: &[ListedFile], spot: &Spot) -> bool {
+        // The system's disk gets another id when it is replaced by a larger one.
+        if self.is_system_disk(&folder.disk) && folder.disk.root == spot.disk.root {
+            return true;
+        }
+        if let (Some(own), Some(other)) = (&folder.disk.id, &spot.disk.id) {
+            return own == other;
+        }
+        // Every card of a camera has files with the same names.
+        let has_files = spot.found > 0 || spot.has_names && !is_on_card(&folder.real);
+        let is_at_old_root = folder.disk.root == spot.disk.root;
+        match spot.location {
+            Location::Here if has_files => true,
+            Location::Here if sample.is_empty() => {
+                is_at_old_root || folder.disk.root == Path::new("")
+            }
+            Location::Here => {
+                is_at_old_root
+                    && (spot.is_empty || spot.real != spot.disk.root && !is_on_card(&spot.real))
+            }
+            Location::NoFolder => is_at_old_root && spot.has_parent && !is_on_card(&spot.real),
+            _ => is_at_old_root,
+        }
+    }
+
+    /// Notes the result of a look, and wakes those who care about a difference.
+    fn note_sighting(&self, id: FolderId, now: Sighting, has_moved: bool) {
+        let Sighting {
+            location,
+            sample_found,
+            ..
+        } = now;
+        let mut table = self.table.lock();
+        let Some(row) = table.folders.get_mut(&id) else {
+            return;
+        };
+        let before = row.sighting.clone();
+        row.sighting.location = location;
+        row.sighting.clone = now.clone;
+        row.sighting.looks_foreign = now.looks_foreign;
+        row.sighting.sample_found = sample_found;
+        if location == Location::Here {
+            row.sighting.seen_ms = now_ms();
+            row.sighting.searched_disks.clear();
+        }
+        let question = state_of(row, now_ms()).1;
+        row.sighting.question = question;
+        if !matches!(question, Some(Question::FolderGone | Question::FilesGone)) {
+            row.sighting.suggestion = None;
+        }
+        let has_changed = has_moved || (before.location, before.question) != (location, question);
+        table.revision += u64::from(has_changed);
+        drop(table);
+        if has_changed {
+            self.folder_news.send_replace(());
+            self.note_arrival();
+        }
+        if has_changed || before.sample_found != sample_found {
+            self.file_news.send_replace(());
+        }
+    }
+}

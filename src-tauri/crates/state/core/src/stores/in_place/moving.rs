@@ -1,0 +1,291 @@
+//! Follows files that were found together in another folder.
+//!
+//! | the old folder | the new one is | result |
+//! |---|---|---|
+//! | is gone | the same folder | The folder has moved. |
+//! | is still there | the same folder | Both are listed, and both are followed, because new photos can come in either. |
+//! | is away | the same folder | It is a copy. Both are listed, each with all the files. |
+//! | is gone or still there | another folder | The files have moved, and that folder is not followed. |
+//!
+//! No file is read for this. One whose times have changed is hashed when it is needed, or in the background.
+
+use std::path::Path;
+
+use kinfolio_catalog::FolderId;
+use kinfolio_common::platform::Disk;
+use kinfolio_environment::now_ms;
+use kinfolio_stores::FileState;
+use tokio::time::Instant;
+
+use super::adding::Homes;
+use super::folder::{Folder, Location};
+use super::likely::{Match, common_folder, is_on_card};
+use super::table::{Entry, ListedFile, Mark, Move, Record};
+use super::{InPlace, key_of_real};
+use crate::error::Result;
+
+impl InPlace {
+    /// Looks in the likely places for files that are gone from a folder, and follows them if they are together.
+    pub(super) fn follow_files(
+        &self,
+        folder: &Folder,
+        lacking: &[ListedFile],
+        connected: &[Disk],
+    ) -> Result<()> {
+        // The camera's card may still have the photos that were copied from it.
+        let is_allowed = |path: &Path| {
+            !path.starts_with(&folder.path) && (!is_on_card(path) || is_on_card(&folder.real))
+        };
+        let places = self.likely_places(folder, connected);
+        let Some(found) = self.best_match(folder, lacking, &places, &is_allowed) else {
+            return Ok(());
+        };
+        if !found.has_half() {
+            if let Some(row) = self.table.lock().folders.get_mut(&folder.id) {
+                row.sighting.suggestion = Some(found.path);
+            }
+            return Ok(());
+        }
+        let files = self.folder(folder.id).map_or(0, |status| status.files);
+        let is_large_part = 2 * found.found >= files || found.has_name_of(folder);
+        if is_large_part && self.is_same_folder(folder, &found) {
+            self.move_folder(folder, lacking, &found)
+        } else {
+            self.move_files(lacking, &found)
+        }
+    }
+
+    /// Looks on the disks that were connected since a folder went away for one that has taken the place of its disk.
+    pub(super) fn look_for_copy(&self, id: FolderId, connected: &[Disk]) -> Result<()> {
+        let Some(_alone) = self.searching.try_lock() else {
+            return Ok(());
+        };
+        let (folder, new) = {
+            let mut table = self.table.lock();
+            let Some(row) = table.folders.get_mut(&id) else {
+                return Ok(());
+            };
+            let searched = std::mem::replace(&mut row.sighting.searched_disks, connected.to_vec());
+            let new = connected.iter().filter(|disk| !searched.contains(disk));
+            (row.folder.clone(), Vec::from_iter(new.cloned()))
+        };
+        if new.is_empty() || folder.is_given_up {
+            return Ok(());
+        }
+        let files = self.expected_in(id);
+        let mut tops = self.on_disks(&folder, &new);
+        tops.insert(
+            0,
+            super::likely::Top {
+                depth: 0,
+                ..super::likely::Top::new(folder.path.clone(), folder.disk.clone())
+            },
+        );
+        // A system without ids cannot say whether the folder was renamed on the disk that is there.
+        let may_be_own =
+            |path: &Path| folder.disk.id.is_none() && path.starts_with(&folder.disk.root);
+        let is_allowed = |path: &Path| {
+            let is_root = connected.iter().any(|disk| disk.root == path);
+            let has_name = path.file_name() == folder.path.file_name()
+                || is_root && folder.real == folder.disk.root;
+            has_name || may_be_own(path) && !is_on_card(path)
+        };
+        let found = self.best_match(&folder, &files, &tops, &is_allowed);
+        let Some(found) =
+            found.filter(|found| found.has_half() && self.is_same_folder(&folder, found))
+        else {
+            return Ok(());
+        };
+        let has_no_id = folder.disk.id.is_none() || found.disk.id.is_none();
+        if has_no_id && found.files.iter().all(Option::is_some) {
+            self.move_folder(&folder, &files, &found)
+        } else {
+            self.add_copy(&folder, &files, &found)
+        }
+    }
+
+    /// The files of a folder that are neither deleted nor still to be written.
+    pub(super) fn expected_in(&self, id: FolderId) -> Vec<ListedFile> {
+        let mut files = self.files_in(id);
+        files.retain(|file| matches!(file.mark(), Mark::Listed | Mark::Missing));
+        files
+    }
+
+    /// Takes a match for the folder itself. `files` are those that were looked for.
+    pub(super) fn move_folder(
+        &self,
+        folder: &Folder,
+        files: &[ListedFile],
+        found: &Match,
+    ) -> Result<()> {
+        let is_still_there = self.table.lock().location(folder.id) == Location::Here;
+        let mut new = self.successor(folder, found);
+        let is_listed = self.folder(new.id).is_some();
+        let keeps_id = !is_still_there && !is_listed && found.skipped == Path::new("");
+        let mut records = Vec::new();
+        if keeps_id {
+            new = Folder {
+                id: folder.id,
+                taken_from: folder.taken_from,
+                clones: folder.clones,
+                ..new
+            };
+        } else {
+            records.push(Record::folder(Folder {
+                has_successor: true,
+                left_for: None,
+                ..folder.clone()
+            }));
+        }
+        records.push(Record::folder(new.clone()));
+        let left_behind = found.files.iter().filter(|state| state.is_none()).count();
+        for (file, state) in files.iter().zip(&found.files) {
+            let Some(state) = state else {
+                // They may be at a third place, so nobody is offered to trash them. One alone was rather deleted.
+                if left_behind > 1 && file.mark() == Mark::Listed {
+                    let key = if keeps_id {
+                        key_of_real(&new.real.join(file.inside()))
+                    } else {
+                        file.key()
+                    };
+                    records.push(Record::File(
+                        file.id,
+                        Entry {
+                            key,
+                            mark: Mark::Missing,
+                            ..file.entry.clone()
+                        },
+                    ));
+                }
+                continue;
+            };
+            records.push(Record::File(
+                file.id,
+                entry_in(&new, found.inside(file), file, *state),
+            ));
+            if !keeps_id {
+                records.push(file.removed());
+            }
+            if new.name != folder.name || found.skipped != Path::new("") {
+                let to = new.path.join(found.inside(file));
+                records.push(Record::Moved(Move::new(
+                    file.id,
+                    old_path(folder, file),
+                    Some(to),
+                )));
+            }
+        }
+        self.write(records)?;
+        self.note_found(new.id)
+    }
+
+    /// Lists a copy of a folder that is away as a folder of its own.
+    pub(super) fn add_copy(
+        &self,
+        folder: &Folder,
+        files: &[ListedFile],
+        found: &Match,
+    ) -> Result<()> {
+        let new = Folder {
+            name: folder.name.clone(),
+            ..self.successor(folder, found)
+        };
+        let old = Folder {
+            has_successor: true,
+            ..folder.clone()
+        };
+        let mut records = vec![Record::folder(old), Record::folder(new.clone())];
+        for (file, state) in files.iter().zip(&found.files) {
+            // A file with another length may be an earlier version, which must not replace the one on the other disk.
+            if let Some(state) = state.filter(|state| state.size == file.state().size) {
+                records.push(Record::File(
+                    file.id,
+                    entry_in(&new, file.inside(), file, state),
+                ));
+            }
+        }
+        self.write(records)?;
+        self.note_found(new.id)
+    }
+
+    /// Notes that files are in a folder which is not theirs.
+    fn move_files(&self, files: &[ListedFile], found: &Match) -> Result<()> {
+        let there = files.iter().zip(&found.files).filter_map(|(file, state)| {
+            let state = state.filter(|state| state.size == file.state().size)?;
+            Some((file.clone(), state))
+        });
+        let (files, states): (Vec<_>, Vec<_>) = there.unzip();
+        let common = common_folder(&files);
+        let first = common
+            .strip_prefix(&found.skipped)
+            .ok()
+            .and_then(|rest| rest.iter().next());
+        let top = first.map_or(found.path.clone(), |first| found.path.join(first));
+        let mut homes = Homes::new(self);
+        for (file, state) in files.iter().zip(states) {
+            let is_trusted = file.entry.is_trusted && state == file.state();
+            homes.move_file(
+                file,
+                &found.path.join(found.inside(file)),
+                file.state(),
+                is_trusted,
+                &top,
+            );
+        }
+        homes.write()
+    }
+
+    /// The folder at a match, with what it takes over from the old one. It may be listed already.
+    fn successor(&self, old: &Folder, found: &Match) -> Folder {
+        let listed = self.folders().into_iter().map(|status| status.folder);
+        let mut listed = listed
+            .filter(|one| one.id != old.id && one.real == found.real && one.is_on(&found.disk));
+        let mut new = listed
+            .next()
+            .unwrap_or_else(|| Folder::at(&found.path, found.real.clone(), found.disk.clone()));
+        // The name of a disk's root depends on where the disk is connected.
+        if found.real == found.disk.root && old.real == old.disk.root {
+            new.name.clone_from(&old.name);
+        }
+        Folder {
+            is_imported: new.is_imported || old.is_imported,
+            following: new.following.clone().or_else(|| old.following.clone()),
+            seen_ms: now_ms(),
+            is_given_up: false,
+            has_successor: false,
+            has_unlisted_copies: old.has_unlisted_copies,
+            ..new
+        }
+    }
+
+    /// Looks at a folder that has just got its place, and tells those who wait for its files.
+    pub(super) fn note_found(&self, id: FolderId) -> Result<()> {
+        if let Some(row) = self.table.lock().folders.get_mut(&id) {
+            row.sighting.moved_at = Some(Instant::now());
+        }
+        self.locate_now(id)?;
+        self.note_arrival();
+        self.file_news.send_replace(());
+        Ok(())
+    }
+}
+
+/// A file at a path in another folder. It is trusted only if the system says the same about it as before.
+fn entry_in(folder: &Folder, inside: &Path, file: &ListedFile, now: FileState) -> Entry {
+    Entry {
+        folder: folder.id,
+        inside: inside.to_owned(),
+        key: key_of_real(&folder.real.join(inside)),
+        state: file.state(),
+        is_trusted: file.entry.is_trusted && now == file.state(),
+        mark: Mark::Listed,
+    }
+}
+
+/// Where a file was. For a folder of a lost PC that is only known from the folder's name on.
+pub(super) fn old_path(folder: &Folder, file: &ListedFile) -> std::path::PathBuf {
+    if folder.path.is_absolute() {
+        return file.path.clone();
+    }
+    Path::new(&folder.name).join(file.inside())
+}
