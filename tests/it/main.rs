@@ -33,6 +33,7 @@ mod errors;
 mod export;
 mod file_systems;
 mod first_day;
+mod folders;
 mod following;
 mod foreseen;
 mod full_disk;

@@ -1,0 +1,199 @@
+//! The PC is lost or removed, and another one takes over its folders.
+
+use super::*;
+
+impl Family {
+    /// The PC is lost. A new one is restored from the backup, which is `G` there. The photo disk is not plugged in.
+    pub(super) fn restored(mut self, options: &[&str]) -> Self {
+        self.node = None;
+        self.disk.unplug();
+        let pc = Household::nowhere().on_another_machine().with_drives();
+        let backup = self.backup.plug(&pc, 'G').join("Kinfolio Backup");
+        let mut restore = pc.command(["restore", "--device", "New", "--key"]);
+        ran(restore
+            .arg(self.pc.recovery_key())
+            .arg(backup)
+            .args(options))
+        .succeeded();
+        self.pc = pc;
+        self.switch_on();
+        self
+    }
+}
+
+#[test]
+fn a_restored_pc_asks_for_the_folder_before_it_copies_anything() {
+    let mut family = Family::with_photo_disk().restored(&["--ask-for-folders"]);
+    let asked = family.only_asks("device_gone");
+    assert_eq!(
+        (&asked["name"], &asked["files"], &asked["suggestion"]),
+        (&json!("Photos"), &json!(PHOTOS), &Value::Null)
+    );
+    assert_eq!(family.get("ledger")["restored"], true);
+    let folder = family.disk.plug(&family.pc, 'H').join("Photos");
+    assert_eq!(family.folders()[0]["suggestion"], json!(folder));
+    family.answer("choose", "Photos", Some(&folder)).succeeded();
+    family.photos_open_in_place();
+    assert!(family.adds_new_photos_in(&folder, 100));
+    family.is_calm(PHOTOS + 1);
+
+    // The next PC asks for the folder once, and not for that of each PC before.
+    let family = family.restored(&["--ask-for-folders"]);
+    assert_eq!(family.only_asks("device_gone")["files"], PHOTOS + 1);
+}
+
+#[test]
+fn a_wrong_answer_leaves_a_restored_pc_outside_the_household() {
+    let family = Family::with_photo_disk().restored(&["--ask-for-folders"]);
+    let refused = family
+        .answer("choose", "Photos", Some(&family.pc.folder("home")))
+        .exited(1);
+    assert!(
+        refused.stderr.contains("has only 0 of the 12 files"),
+        "{refused:?}"
+    );
+    assert_eq!(family.get("ledger")["restored"], true);
+    family.only_asks("device_gone");
+}
+
+#[test]
+fn a_restored_pc_writes_the_folders_again_if_the_disk_is_lost_too() {
+    let family = Family::at_home();
+    put(&family.folder.join("Best/3.png"), &picture(3));
+    wait();
+    let family = family.restored(&["--ask-for-folders"]);
+    let home = family.pc.folder("home");
+    family
+        .answer("get-back", "Pictures", Some(&home))
+        .succeeded();
+    let folder = home.join("Pictures");
+    let paths = (0..PHOTOS).map(|number| (path_of(number), number));
+    for (path, number) in paths.chain([("Best/3.png".to_owned(), 3)]) {
+        assert_eq!(fs::read(folder.join(path)).unwrap(), picture(number));
+    }
+    assert!(family.adds_new_photos_in(&folder, 100));
+    family.is_calm(PHOTOS + 1);
+}
+
+#[test]
+fn a_restored_pc_copies_the_photos_of_a_folder_that_is_given_up() {
+    let family = Family::with_photo_disk().restored(&["--ask-for-folders"]);
+    family.answer("give-up", "Photos", None).succeeded();
+    wait();
+    assert!(family.is_green());
+    assert_eq!(family.get("ledger")["safety"]["safe"], PHOTOS);
+    assert_eq!(family.restored(&[]).folders(), [] as [Value; 0]);
+}
+
+#[test]
+fn a_restore_that_has_copied_everything_frees_the_room_except_for_what_is_in_doubt() {
+    let mut family = Family::with_photo_disk().restored(&[]);
+    assert_eq!(
+        (family.copies(), &family.get("ledger")["folder_questions"]),
+        (12, &json!(1))
+    );
+    let folder = family.disk.plug(&family.pc, 'F').join("Photos");
+    family.answer("choose", "Photos", Some(&folder)).succeeded();
+    wait();
+    assert_eq!(family.folders()[0]["spare_copies"], PHOTOS);
+
+    // The backup's copy of one photo is damaged, and so is the file of another one. Nobody has noticed that yet.
+    let id = id_of(0);
+    let stored = format!("Kinfolio Backup/originals/{}/{}/{id}", &id[..2], &id[2..4]);
+    harness::library::flip(&family.backup.root().join(stored));
+    let damaged = folder.join(path_of(1));
+    let modified = damaged.metadata().unwrap().modified().unwrap();
+    harness::library::flip(&damaged);
+    fs::File::open(&damaged)
+        .unwrap()
+        .set_modified(modified)
+        .unwrap();
+    let freed = family
+        .answer("free-room", "Photos", None)
+        .succeeded()
+        .stdout;
+    assert!(freed.starts_with("10 copies were deleted"), "{freed}");
+    wait();
+    assert!(family.pc.blob(&id_of(0)).exists() && family.pc.blob(&id_of(1)).exists());
+    assert_eq!(family.copies(), 2);
+}
+
+#[test]
+fn no_room_is_freed_without_a_backup_on_another_disk() {
+    let mut family = Family::with_photo_disk();
+    ran(family.pc.command(["import"]).arg(&family.folder)).succeeded();
+    wait();
+    family.backup.unplug();
+    let refused = family.answer("free-room", "Photos", None).exited(1);
+    assert!(refused.stderr.contains("is not finished"), "{refused:?}");
+    let beside = family.disk.root().join("Backup");
+    fs::create_dir(&beside).unwrap();
+    ran(family.pc.command(["household", "--bucket"]).arg(beside)).succeeded();
+    wait();
+    assert_eq!(family.folders()[0]["spare_copies"], 0);
+    family.answer("free-room", "Photos", None).succeeded();
+    assert_eq!(family.copies(), 12);
+}
+
+#[test]
+fn a_pc_that_only_looks_at_the_backup_asks_nothing() {
+    let family = Family::with_photo_disk().restored(&["--read-only"]);
+    assert_eq!(family.get("ledger")["folder_questions"], 0);
+}
+
+#[test]
+fn a_file_that_was_tagged_while_no_pc_knew_it_stays_its_photo() {
+    use harness::pictures::{sidecar, with_xmp};
+    let mut family = Family::with_photo_disk().restored(&["--ask-for-folders"]);
+    let folder = family.disk.plug(&family.pc, 'F').join("Photos");
+    put(
+        &folder.join(path_of(0)),
+        &with_xmp(&picture(0), &sidecar("xmp:Rating", "4")),
+    );
+    family.answer("choose", "Photos", Some(&folder)).succeeded();
+    wait();
+    family.pc.finds("rating:4", 1);
+    family.pc.finds("", PHOTOS);
+    assert!(family.is_green(), "{:#}", family.get("ledger"));
+}
+
+#[test]
+fn a_pc_that_replaces_a_removed_one_takes_over_its_folder() {
+    let mut family = Family::with_photo_disk();
+    let laptop = family.pc.joined("Laptop").with_drives();
+    let at_laptop = laptop.serve();
+    wait();
+    let seen_from_laptop = laptop.json(["in-place"])["folders"][0].clone();
+    assert_eq!(
+        (
+            &seen_from_laptop["device_name"],
+            &seen_from_laptop["answered_here"]
+        ),
+        (&json!("Here"), &json!(false))
+    );
+    laptop
+        .run(["devices", "remove", "Here", "--yes"])
+        .succeeded();
+    wait();
+    assert_eq!(laptop.json(["status"])["folder_questions"], 1);
+
+    family.node = None;
+    family.disk.unplug();
+    family.backup.unplug();
+    family.pc = laptop.joined("New").with_drives();
+    family.switch_on();
+    family.only_asks("device_gone");
+    let folder = family.disk.plug(&family.pc, 'D').join("Photos");
+    family.answer("choose", "Photos", Some(&folder)).succeeded();
+    assert!(family.adds_new_photos_in(&folder, 100));
+    family.photos_open_in_place();
+    assert_eq!(laptop.json(["status"])["folder_questions"], 0);
+
+    // The other PC's status shows a folder that this one cannot find.
+    move_to(&folder, &family.pc.folder("elsewhere"));
+    wait();
+    assert_eq!(
+        at_laptop.client().get("/api/v1/ledger").json()["folder_questions"],
+        1
+    );
+}
