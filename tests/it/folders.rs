@@ -1,6 +1,7 @@
 //! Kinfolio knows a family's folders and disks, wherever they go.
 
 mod answers;
+mod backup_disk;
 mod disks;
 mod moving;
 mod new_pc;

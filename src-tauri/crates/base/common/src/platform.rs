@@ -19,7 +19,6 @@ pub(crate) mod windows_rules;
 
 pub use disks::{
     Disk, connected_disks, disk_of, is_mounted, is_same_file_system, mount_point, mount_points,
-    mounted_disks,
 };
 #[cfg(feature = "tokio")]
 pub use signals::StopSignals;

@@ -221,7 +221,7 @@ pub async fn create(bucket: &Bucket, file: LedgerFile<'_>, entry: &impl Serializ
 pub fn encode(bucket: &Bucket, entry: &impl Serialize) -> Result<bytes::Bytes> {
     let bytes = serde_json::to_vec(entry).map_err(|error| {
         bucket_error(BucketError::Failed {
-            bucket: bucket.to_string(),
+            bucket: bucket.local_name(),
             detail: error.to_string(),
         })
     })?;

@@ -131,7 +131,7 @@ pub async fn read(bucket: &Bucket, part: &Part, number: u64) -> Result<Option<Ex
     let Some(mut all) = intact(bucket, part, number, false).await? else {
         return Ok(None);
     };
-    let bucket = bucket.to_string();
+    let bucket = bucket.local_name();
     let damaged = SegmentError::Unreadable { bucket, number };
     Ok(Some(all.pop().ok_or(damaged)?))
 }
@@ -176,7 +176,7 @@ pub async fn spare(bucket: &Bucket, part: &Part, number: u64) -> Result<Option<E
 pub fn decode(bucket: &Bucket, number: u64, bytes: Bytes) -> Result<Option<Excerpt>, SegmentError> {
     match Excerpt::decode(bytes) {
         Err(reason) if reason.is_newer() => Err(SegmentError::Newer {
-            bucket: bucket.to_string(),
+            bucket: bucket.local_name(),
             number,
             reason,
         }),
@@ -245,7 +245,7 @@ pub fn check(
     household: HouseholdId,
     next: Height,
 ) -> Result<(), SegmentError> {
-    let bucket = bucket.to_string();
+    let bucket = bucket.local_name();
     if excerpt.household() != household {
         return Err(SegmentError::OtherHousehold { bucket, number });
     }

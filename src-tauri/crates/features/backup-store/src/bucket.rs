@@ -22,13 +22,15 @@ use crate::error::BucketError;
 use crate::guard::Guard;
 use crate::opening;
 
-/// A bucket. Clones share its connections.
+/// A bucket. Clones share its connections. It is displayed by the name that the household's ledger has for it.
 #[derive(Clone, derive_more::Display)]
-#[display("{name}")]
+#[display("{}", ledger_name.as_ref().unwrap_or(name))]
 pub struct Bucket {
     pub(crate) store: Arc<dyn ObjectStore>,
     /// Its name in errors.
     pub(crate) name: Arc<str>,
+    /// Its name in the ledger, if that does not follow from its address.
+    pub(crate) ledger_name: Option<Arc<str>>,
     /// The local folder, if the bucket is one.
     pub(crate) folder: Option<PathBuf>,
     /// The cloud, if the bucket is in one.
@@ -85,6 +87,7 @@ impl Bucket {
         let (store, cloud) = opening::open(address, &Variables::new(variables))?;
         Ok(Self {
             store,
+            ledger_name: None,
             cloud,
             name: address.to_string().into(),
             folder: address.folder().map(PathBuf::from),
@@ -107,6 +110,7 @@ impl Bucket {
         Self {
             store,
             name: name.into(),
+            ledger_name: None,
             folder: None,
             cloud: None,
             guard: None,

@@ -4,9 +4,10 @@
 //! A removed disk leaves an empty folder, and another disk may be mounted there. So both files are
 //! checked before each write, and after each write that counts. Clouds do not need this.
 //!
-//! The marker is JSON with `about`, `household` (its id), `disk` (4 random bytes), `made_ms` (Unix time) and `first`,
-//! which is false for a disk that was added. A file that is being written at the moment at which a disk is unmounted
-//! can be left below the mount point. It does not count as stored.
+//! The marker is JSON with `about`, `household` (its id), `disk` (4 random bytes), `made_ms` (Unix time), `first`,
+//! which is false for a disk that was added, and `address`, at which the household has chosen the backup. A file that
+//! is being written at the moment at which a disk is unmounted can be left below the mount point. It does not count as
+//! stored.
 
 use std::sync::Arc;
 
@@ -71,6 +72,18 @@ impl Bucket {
             self.name = name.into();
         }
         self
+    }
+
+    /// The same bucket with another name in the ledger, such as that of the drive letter which its disk had at first.
+    #[must_use]
+    pub fn known_as(mut self, ledger_name: &str) -> Self {
+        self.ledger_name = Some(ledger_name.into());
+        self
+    }
+
+    /// Its name with the address that it has on this device. People know it by that.
+    pub fn local_name(&self) -> String {
+        self.name.to_string()
     }
 
     /// Whether it is a folder with a marker, or a cloud.

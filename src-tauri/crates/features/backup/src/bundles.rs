@@ -240,7 +240,11 @@ impl Bundles {
                 let name = name(range);
                 let why = why_unused(*finding, outdated.as_deref(), is_gone)?;
                 let unused = about_device(messages::BUNDLE_UNUSED, name);
-                Some(unused.with("bucket", bucket).with_part("why", why))
+                Some(
+                    unused
+                        .with("bucket", bucket.local_name())
+                        .with_part("why", why),
+                )
             });
         match trouble {
             Some(trouble) => backup.link().report_problem(Work::UnusedBundles, trouble),

@@ -177,7 +177,9 @@ async fn check(
         };
         let faults = faults(backup, &name, &inventory, stored, budget).await?;
         if !bucket.is_in_place() {
-            return Err(bucket_error(BucketError::Replaced { bucket: name }));
+            return Err(bucket_error(BucketError::Replaced {
+                bucket: bucket.local_name(),
+            }));
         }
         lost += faults.missing.len();
         archived.extend(faults.archived);

@@ -51,7 +51,8 @@ impl BackupCopies for Backup {
         size: u64,
         offset: u64,
     ) -> Result<Option<ByteStream>> {
-        let Some(bucket) = self.link().origin.open(&self.link().keys).await else {
+        let household = self.node().status().household_id;
+        let Some(bucket) = self.link().origin.open(household, &self.link().keys).await else {
             return Ok(None);
         };
         let object = original_check::object(self, id).await?;
@@ -68,7 +69,7 @@ impl BackupCopies for Backup {
     fn found_missing(&self, lost: &BTreeSet<FileHash>) {
         let link = self.link();
         link.note(|status| status.lost = lost.len() as u64);
-        match (lost.first(), link.name()) {
+        match (lost.first(), link.address()) {
             (Some(first), Some(bucket)) => {
                 let told = messages::ORIGINALS_LOST
                     .with("count", lost.len())
@@ -89,7 +90,7 @@ impl BackupCopies for Backup {
     }
 
     fn request_scrub(&self) -> Result<()> {
-        if let Some(address) = self.link().address() {
+        if let Some(address) = self.link().address_in_ledger() {
             for name in self.projection().view().stored_at(&address)?.keys() {
                 rehearsal::request(self, name);
             }

@@ -1,8 +1,8 @@
 //! Identifies the backup at the bucket's address when that is a folder. Several disks may alternate
 //! there. It may also be an empty mount point or another household's backup.
 //!
-//! Each backup has a marker file with an id. In the ledger, the first backup at an address has just
-//! the address as its name, as versions before 0.3 expect. Each further one has the address, `#` and
+//! Each backup has a marker file with an id. In the ledger, the first backup at the chosen address has just
+//! that address as its name, as versions before 0.3 expect. Each further one has the address, `#` and
 //! its id. So the household knows what each disk holds. The user adds a disk explicitly. A disk
 //! that already holds this household's ledger is added automatically. A disk that replaces the first one gets its
 //! name, because only that name lets a device drop an original.
@@ -29,13 +29,12 @@ use kinfolio_core::folder::layout::Layout;
 use kinfolio_core::household::settings::settings;
 use kinfolio_core::services::BackupPlace;
 use kinfolio_environment::threads::block_in_place;
-use kinfolio_node::Node;
 use kinfolio_node::TaskName;
 
 use crate::checking::take_back;
 use crate::claim::{Turn, claim, finish, may_claim};
 use crate::error::BackupError;
-use crate::link::Disk;
+use crate::link::{Disk, is_absent};
 use crate::local::folder_of;
 use crate::marker::{DiskError, Mark, Refused, intact_mark};
 use crate::setup::{FIRST, create_folder, disk_id};
@@ -81,7 +80,7 @@ pub(crate) async fn marked(backup: &Backup, bucket: &Bucket) -> Result<Marked> {
         [disk] if disk != FIRST => Mark::again(household, disk),
         _ => Mark::new(household, first),
     };
-    let name = put_mark(backup.node(), bucket, mark).await?;
+    let name = put_mark(backup, bucket, mark).await?;
     if let Some(token) = token {
         finish(backup, task, token).await?;
     }
@@ -93,20 +92,17 @@ pub(crate) async fn marked(backup: &Backup, bucket: &Bucket) -> Result<Marked> {
 }
 
 /// Writes a bucket's marker and returns the bucket's new name. `None` if another device was faster.
-async fn put_mark(node: &Node, bucket: &Bucket, mark: Mark) -> Result<Option<String>> {
+async fn put_mark(backup: &Backup, bucket: &Bucket, mut mark: Mark) -> Result<Option<String>> {
     bucket.reach().await.map_err(bucket_error)?;
-    let household = node.status().household_id;
+    let household = backup.node().status().household_id;
     if intact_mark(bucket, household).await?.is_some() {
         return Ok(None);
     }
-    let bytes = serde_json::to_vec_pretty(&mark).map_err(|error| {
-        let error = std::io::Error::other(error);
-        LibraryError::io("write", "the backup's mark".as_ref(), error)
-    })?;
-    let damaged = !matches!(bucket.mark().await, Ok(None));
-    let put = bucket.set_mark(bytes.into(), damaged).await;
-    let put = put.map_err(bucket_error)?;
-    Ok(put.then(|| mark.name(&bucket.to_string())))
+    mark.address = backup.link().chosen_address();
+    let is_damaged = !matches!(bucket.mark().await, Ok(None));
+    let is_written = mark.write(bucket, is_damaged).await?;
+    let address = mark.address.clone().unwrap_or_else(|| bucket.to_string());
+    Ok(is_written.then(|| mark.name(&address)))
 }
 
 /// Starts a new backup on the connected disk, unless it already is one of this household's backups.
@@ -129,10 +125,10 @@ pub async fn replace_disk(backup: &Backup, old: Option<&str>) -> Result<()> {
     let link = backup.link();
     let here = match connected(backup).await? {
         Connected::Known(name) => Some(name),
-        Connected::Refused(_) if link.status().is_some_and(|status| status.is_other_disk) => None,
+        Connected::Refused(_) if link.has_disk_at_address() => None,
         Connected::Refused(error) => return Err(error),
     };
-    let address = link.address().ok_or(BackupError::NoBucket)?;
+    let address = link.address_in_ledger().ok_or(BackupError::NoBucket)?;
     let mut others = known_disks(backup, &address).await?;
     others.retain(|disk| here.as_deref().map(disk_id) != Some(disk.as_str()));
     let old = match (old, &others[..]) {
@@ -185,6 +181,10 @@ async fn connected(backup: &Backup) -> Result<Connected> {
         }
         Err(error) => match error.of_feature().and_then(DiskError::refused) {
             Some(Refused::Empty | Refused::Foreign) => Ok(Connected::Refused(error)),
+            // A disk with other files on it lacks the backup's folder.
+            None if is_absent(&error) && backup.link().has_disk_at_address() => {
+                Ok(Connected::Refused(error))
+            }
             Some(Refused::OtherHousehold) | None => Err(error),
         },
     }
@@ -195,7 +195,7 @@ async fn empty_place(backup: &Backup) -> Result<Bucket> {
     let link = backup.link();
     let address = link.address().ok_or(BackupError::NoBucket)?;
     if let Some(folder) = folder_of(&address)
-        && link.status().is_some_and(|status| status.is_other_disk)
+        && link.has_disk_at_address()
     {
         block_in_place(|| create_folder(&folder, &address))?;
     }
@@ -206,7 +206,7 @@ async fn empty_place(backup: &Backup) -> Result<Bucket> {
 
 async fn start(backup: &Backup, bucket: &Bucket, is_first: bool) -> Result<()> {
     let mark = Mark::new(backup.node().status().household_id, is_first);
-    put_mark(backup.node(), bucket, mark).await?;
+    put_mark(backup, bucket, mark).await?;
     backup.link().open().await.transpose().map(drop)
 }
 
@@ -297,12 +297,9 @@ mod tests {
         let fast = open();
         let late = open();
         let mark = |first| Mark::new(backup.node().status().household_id, first);
-        let first = put_mark(backup.node(), &fast, mark(true)).await.unwrap();
+        let first = put_mark(&backup, &fast, mark(true)).await.unwrap();
         assert_eq!(first.as_deref(), Some(&*address));
-        assert_eq!(
-            put_mark(backup.node(), &late, mark(false)).await.unwrap(),
-            None
-        );
+        assert_eq!(put_mark(&backup, &late, mark(false)).await.unwrap(), None);
         let mark = mark_of(&late).await.unwrap().unwrap();
         assert_eq!(mark.name(&address), address);
         backup.close().await;

@@ -211,7 +211,7 @@ pub(crate) async fn reach(backup: &Backup, bucket: &Bucket, height: Height) -> R
     }
     match fill(backup, bucket, &mut kept).await? {
         Step::Done if !holds(&kept) => Err(bucket_error(BucketError::Missing {
-            bucket: bucket.to_string(),
+            bucket: bucket.local_name(),
             object: format!("block {height}"),
         })),
         Step::Done | Step::Ahead | Step::Forked => Ok(()),
@@ -317,7 +317,7 @@ async fn fill_parts(backup: &Backup, bucket: &Bucket, kept: &mut Kept) -> Result
         }
         if fit == Fit::Differs {
             return Err(LibraryError::from(SegmentError::Unfit {
-                bucket: bucket.to_string(),
+                bucket: bucket.local_name(),
                 number: at.number,
                 reason: "its blocks differ from those on this device".to_owned(),
             }));

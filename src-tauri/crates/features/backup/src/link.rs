@@ -33,6 +33,7 @@ use crate::marker::KnownHousehold;
 use crate::origin::SourceBucket;
 use crate::work::Work;
 
+pub(crate) use finding::is_absent;
 pub use state::{Disk, LateChanges, Status};
 
 /// The environment variable with the bucket's address. It overrides the household's setting.
@@ -79,6 +80,8 @@ struct State {
     awaited: Option<PathBuf>,
     /// The household's name for the bucket that was opened last.
     name: Option<String>,
+    /// The address in that name, also from before this process began.
+    known_at: Option<String>,
     status: Status,
     /// The current problem of each kind of work.
     troubles: BTreeMap<Work, Trouble>,
@@ -197,7 +200,8 @@ impl Link {
             status.backed_up = None;
             state.name = name;
         }
-        state.status.bucket = Some(address_of(&bucket.to_string()).to_owned());
+        state.known_at = Some(address_of(&bucket.to_string()).to_owned());
+        state.status.bucket = Some(address_of(&bucket.local_name()).to_owned());
         self.remember_folder(found, &bucket);
         (state.status.refused, state.status.is_other_disk) = (None, false);
         state.status.encrypted = bucket.is_encrypted();
@@ -369,6 +373,9 @@ impl Link {
                 keys: String::new(),
                 awaited: None,
                 name: None,
+                known_at: found
+                    .as_ref()
+                    .map(|found| found.address_in_ledger().to_owned()),
                 status: Status {
                     bucket: found
                         .map(|found| found.address)
@@ -388,8 +395,16 @@ impl Link {
 
 impl BackupPlace for Link {
     fn name(&self) -> Option<String> {
+        let name = self.lock().name.clone();
+        name.or_else(|| self.address_in_ledger())
+    }
+
+    fn address_in_ledger(&self) -> Option<String> {
         let state = self.lock();
-        state.name.clone().or_else(|| state.status.bucket.clone())
+        state
+            .known_at
+            .clone()
+            .or_else(|| state.status.bucket.clone())
     }
 
     fn address(&self) -> Option<String> {
@@ -415,7 +430,7 @@ impl BackupPlace for Link {
         self.local
             .get()
             .folder
-            .filter(|found| found.address == address)
+            .filter(|found| found.address == address || found.address_in_ledger() == address)
             .map(|found| found.is_on_own_disk)
     }
 

@@ -14,6 +14,8 @@ use kinfolio_environment::PerProcess;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
+use crate::marker::has_no_files;
+
 /// The folder that a new backup gets, so that its files do not lie among others.
 pub(crate) const FOLDER_NAME: &str = "Kinfolio Backup";
 
@@ -47,6 +49,10 @@ pub(crate) struct FoundFolder {
     pub(crate) setting: String,
     /// Its address on this device.
     pub(crate) address: String,
+    /// The address in its name in the ledger.
+    known_at: Option<String>,
+    /// The id of its disk, as the system tells it.
+    disk: Option<String>,
     /// Whether it is on the file system of the originals.
     pub(crate) is_on_own_disk: bool,
     /// The library's folder at that time, and where the backup's disk was mounted. Both are only compared.
@@ -60,11 +66,18 @@ impl FoundFolder {
         let folder = bucket.folder()?;
         Some(Self {
             setting: setting.to_owned(),
-            address: address_of(&bucket.to_string()).to_owned(),
+            address: address_of(&bucket.local_name()).to_owned(),
+            known_at: Some(address_of(&bucket.to_string()).to_owned()),
+            disk: disk_id(folder),
             is_on_own_disk: is_with_originals(folder, root),
             library: real_path(root),
             mount_point: mount_point(folder),
         })
+    }
+
+    /// The address in its name in the ledger.
+    pub(crate) fn address_in_ledger(&self) -> &str {
+        self.known_at.as_ref().unwrap_or(&self.address)
     }
 
     /// Looks again whether the folder is on the library's disk, if the library was moved. An empty folder may be a
@@ -88,6 +101,10 @@ pub(crate) fn folder_of(url: &str) -> Option<PathBuf> {
 
 fn is_with_originals(folder: &Path, root: &Path) -> bool {
     is_same_file_system(folder, &root.join("blobs")).unwrap_or(true)
+}
+
+fn disk_id(folder: &Path) -> Option<String> {
+    platform::disk_of(folder).ok()?.id
 }
 
 fn real_path(path: &Path) -> Option<String> {
@@ -137,6 +154,23 @@ impl LocalFile {
             }
         };
         is_near && is_disk && !is_with_originals(nearest, root)
+    }
+
+    /// Whether the disk at the backup's drive letter is somebody's card, stick or photo disk. The backup's own disk is then
+    /// just away. An erased one has no files, or the id that it had. It blocks.
+    pub(crate) fn is_disk_in_other_use(&self, address: &str) -> bool {
+        let folder = folder_of(address).filter(|folder| !folder.is_dir());
+        let nearest = folder
+            .as_deref()
+            .and_then(|folder| folder.ancestors().find(|above| above.is_dir()));
+        let Some(disk) = nearest.and_then(|nearest| platform::disk_of(nearest).ok()) else {
+            return false;
+        };
+        let before = self.get().folder.filter(|found| found.address == address);
+        match before.and_then(|found| found.disk).zip(disk.id) {
+            Some((before, now)) => before != now && !has_no_files(&disk.root),
+            None => disk.root.join("DCIM").is_dir(),
+        }
     }
 
     pub(crate) fn get(&self) -> Local {
@@ -190,10 +224,10 @@ fn candidates(folder: &Path, disks: &[PathBuf]) -> impl Iterator<Item = PathBuf>
     })
 }
 
-/// The connected disks, or the entries of the folder that `KINFOLIO_MOUNTS` names.
+/// The roots of the connected disks. It blocks.
 pub(crate) fn mounted_disks() -> Vec<PathBuf> {
-    let named = kinfolio_environment::variable("KINFOLIO_MOUNTS").map(PathBuf::from);
-    platform::mounted_disks(named.as_deref())
+    let disks = kinfolio_environment::connected_disks().into_iter();
+    disks.map(|disk| disk.root).collect()
 }
 
 #[cfg(test)]

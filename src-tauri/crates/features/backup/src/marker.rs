@@ -1,14 +1,16 @@
 //! Recognises the household's backup in a folder by its marker.
 
+mod naming;
+
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use kinfolio_backup_branches::segments::{SegmentError, check, read};
 use kinfolio_backup_branches::{AWAY_PAUSE_MAX, Part, bucket_error};
 use kinfolio_backup_store::{Bucket, BucketError};
 use kinfolio_catalog::Catalog;
-use kinfolio_core::error::{Code, FeatureError, Result};
+use kinfolio_core::error::{Code, FeatureError, LibraryError, Result};
 use kinfolio_core::folder::layout::Layout;
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_environment::{now_ms, random};
@@ -16,6 +18,8 @@ use kinfolio_node::{HouseholdId, Node};
 use serde::{Deserialize, Serialize};
 
 use crate::segment_position;
+
+pub(crate) use naming::Setting;
 
 /// Explains the marker file to someone who opens it. Only in backups that are not encrypted.
 const ABOUT: &str = "This folder is a backup of Kinfolio. Leave this file as it is, and do not copy it to other backups.";
@@ -148,6 +152,9 @@ pub(crate) struct Mark {
     made_ms: i64,
     /// Whether its name is the address alone.
     first: bool,
+    /// The address at which the household has chosen this backup. Versions before 0.5 did not write it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) address: Option<String>,
 }
 
 impl Mark {
@@ -158,6 +165,7 @@ impl Mark {
             disk: hex::encode(random::<ID_BYTES>()),
             made_ms: now_ms(),
             first,
+            address: None,
         }
     }
 
@@ -173,7 +181,22 @@ impl Mark {
         hex::decode(&self.disk).is_ok_and(|id| id.len() == ID_BYTES)
     }
 
-    /// The household's name for the backup at this address.
+    /// Whether this marks a backup of that household.
+    pub(crate) fn is_of(&self, household: HouseholdId) -> bool {
+        self.household == household.to_string()
+    }
+
+    /// Writes it into the bucket. Returns false if that has one already, unless this one `replaces` it.
+    pub(crate) async fn write(&self, bucket: &Bucket, replaces: bool) -> Result<bool> {
+        let bytes = serde_json::to_vec_pretty(self).map_err(|error| {
+            let error = std::io::Error::other(error);
+            LibraryError::io("write", "the backup's marker".as_ref(), error)
+        })?;
+        let written = bucket.set_mark(bytes.into(), replaces).await;
+        written.map_err(bucket_error)
+    }
+
+    /// The name of this disk at an address.
     pub(crate) fn name(&self, address: &str) -> String {
         if self.first {
             address.to_owned()
@@ -197,9 +220,7 @@ pub(crate) async fn mark_of(bucket: &Bucket) -> Result<Option<Mark>> {
 /// As [`mark_of`]. A marker that names another household beside the ledger of this one is damaged too.
 pub(crate) async fn intact_mark(bucket: &Bucket, household: HouseholdId) -> Result<Option<Mark>> {
     let mark = mark_of(bucket).await?;
-    let is_damaged = mark
-        .as_ref()
-        .is_some_and(|mark| mark.household != household.to_string())
+    let is_damaged = mark.as_ref().is_some_and(|mark| !mark.is_of(household))
         && matches!(
             read(bucket, &Part::FIRST, 0).await,
             Ok(Some(segment)) if check(bucket, 0, &segment, household, 0).is_ok()
@@ -216,11 +237,17 @@ pub(crate) struct KnownHousehold {
 
 impl KnownHousehold {
     /// The bucket in this folder, with the household's name for it, and bound to the disk that is
-    /// connected now. `is_claimed`: whether this device has left a marker or a placeholder at its address.
+    /// connected now. `is_claimed`: whether this device has left a marker or a placeholder at its address. There is no
+    /// `setting` if the environment names the backup.
     ///
     /// # Errors
     /// [`DiskError`] if the folder holds something else.
-    pub(crate) async fn recognise(&self, bucket: Bucket, is_claimed: bool) -> Result<Bucket> {
+    pub(crate) async fn recognise(
+        &self,
+        bucket: Bucket,
+        is_claimed: bool,
+        setting: Option<&Setting>,
+    ) -> Result<Bucket> {
         let address = bucket.to_string();
         let household = self.node.status().household_id;
         // Before the marker is read, so that one that is written from now on counts as new.
@@ -233,11 +260,15 @@ impl KnownHousehold {
             mark = intact_mark(&bucket, household).await?;
         }
         if let Some(mark) = mark {
-            return if mark.household == household.to_string() {
-                Ok(bucket.guarded(&mark.name(&address), true))
-            } else {
-                Err(DiskError::OtherHousehold { bucket: address }.into())
+            if !mark.is_of(household) {
+                return Err(DiskError::OtherHousehold { bucket: address }.into());
+            }
+            let known_at = match setting {
+                Some(setting) => self.address_in_ledger(&bucket, &mark, setting).await?,
+                None => address.clone(),
             };
+            let bucket = bucket.guarded(&mark.name(&address), true);
+            return Ok(bucket.known_as(&mark.name(&known_at)));
         }
         if holds_ledger(&bucket, household).await? || !is_taken {
             return Ok(unmarked);
@@ -300,8 +331,12 @@ pub(crate) fn placeholder(bucket: &Bucket) -> Option<PathBuf> {
 
 /// Whether its folder is empty, apart from a placeholder and entries of the file system.
 pub(crate) fn is_empty(bucket: &Bucket) -> bool {
-    let entries = bucket.folder().and_then(|folder| fs::read_dir(folder).ok());
-    let mut names = entries.into_iter().flatten().flatten();
+    bucket.folder().is_none_or(has_no_files)
+}
+
+/// As [`is_empty`], for any folder.
+pub(crate) fn has_no_files(folder: &Path) -> bool {
+    let mut names = fs::read_dir(folder).into_iter().flatten().flatten();
     names.all(|entry| {
         NOBODYS
             .iter()

@@ -108,7 +108,7 @@ impl Worker<Backup> for Moving {
         let trouble = messages::ONLY_IN_EARLIER
             .with("earlier", earlier)
             .with("count", count)
-            .with("bucket", &bucket);
+            .with("bucket", bucket.local_name());
         backup.link().report_problem(Work::Moving, trouble);
         Ok(Next::Retry)
     }

@@ -175,7 +175,7 @@ fn refused(backup: &Backup, bucket: &Bucket, number: u64, error: SubmitError) ->
     match &error {
         SubmitError::Ledger(why) if matches!(**why, NodeError::Unfit { .. }) => {
             LibraryError::from(SegmentError::Unfit {
-                bucket: bucket.to_string(),
+                bucket: bucket.local_name(),
                 number,
                 reason: why.to_string(),
             })

@@ -8,15 +8,17 @@ use std::sync::Arc;
 
 use kinfolio_backup_branches::bucket_error;
 use kinfolio_backup_store::{Bucket, BucketError, Contents, Seal};
-use kinfolio_core::error::{LibraryError, Result, node_error};
+use kinfolio_core::backup_name::disk_of;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::folder::layout::Layout;
 use kinfolio_core::services::RestoreMode;
-use kinfolio_node::{Height, recovery_key};
+use kinfolio_node::{Height, HouseholdId};
 use tokio::sync::OnceCell;
 
 use crate::credentials::connect;
-use crate::keys::{Keys, seal_of};
+use crate::keys::Keys;
+use crate::local::{folder_of, same_folder_elsewhere};
 use crate::marker::mark_of;
 
 const READ_ONLY: &str = "read-only";
@@ -80,10 +82,37 @@ impl Noted {
         noted.map(Some).ok_or_else(bad)
     }
 
-    /// Opens that bucket for the library in `root`.
-    pub(crate) async fn open(&self, root: &Path) -> Result<Bucket> {
-        let key = recovery_key(root).map_err(|error| node_error(root, error));
-        open_existing(root, &self.bucket, key.map(|key| seal_of(&key))).await
+    /// Opens that bucket for the library in `root`. Its disk may have another drive letter by now.
+    pub(crate) async fn open(
+        &self,
+        root: &Path,
+        household: HouseholdId,
+        seal: impl Fn() -> Result<Arc<Seal>>,
+    ) -> Result<Bucket> {
+        let error = match open_existing(root, &self.bucket, seal()).await {
+            Ok(bucket) => return Ok(bucket),
+            Err(error) => error,
+        };
+        let Some(folder) = folder_of(&self.bucket) else {
+            return Err(error);
+        };
+        for other in same_folder_elsewhere(folder).await {
+            if let Ok(bucket) = open_existing(root, &other.to_string_lossy(), seal()).await
+                && let Ok(Some(mark)) = mark_of(&bucket).await
+                && mark.is_of(household)
+                && self.is_disk(&mark.name(&self.bucket))
+            {
+                return Ok(bucket);
+            }
+        }
+        Err(error)
+    }
+
+    /// Whether the backup with this name can be on the disk that this device was restored from.
+    pub(crate) fn is_disk(&self, name: &str) -> bool {
+        self.name
+            .as_ref()
+            .is_none_or(|own| disk_of(own) == disk_of(name))
     }
 }
 
@@ -161,9 +190,13 @@ impl SourceBucket {
     ///
     /// # Errors
     /// It cannot be used.
-    pub(crate) async fn open(&self, keys: &Keys) -> Option<Result<&Bucket>> {
+    pub(crate) async fn open(
+        &self,
+        household: HouseholdId,
+        keys: &Keys,
+    ) -> Option<Result<&Bucket>> {
         let noted = self.noted.as_ref()?;
-        let open = || open_existing(&self.root, &noted.bucket, keys.seal());
+        let open = || noted.open(&self.root, household, || keys.seal());
         Some(self.opened.get_or_try_init(open).await)
     }
 }

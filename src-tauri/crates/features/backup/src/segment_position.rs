@@ -201,7 +201,7 @@ pub(crate) fn lost(backup: &Backup, bucket: &Bucket, part: &Part, number: u64, b
         return;
     }
     let lost = SegmentError::Lost {
-        bucket: bucket.to_string(),
+        bucket: bucket.local_name(),
         line: part.name(),
         number,
         blocks,

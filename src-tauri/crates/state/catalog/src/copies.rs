@@ -234,16 +234,23 @@ impl Snapshot {
     /// Number of originals on each of the disks used in rotation at this bucket's address. The first disk has that
     /// address as its name; the others add `#` and an id. Reads the records of all buckets.
     pub fn stored_at(&self, address: &str) -> Result<BTreeMap<String, u64>, CatalogError> {
+        let mut counts = self.stored_by_backup()?;
+        counts.retain(|name, _| {
+            let rest = name.strip_prefix(address);
+            rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('#'))
+        });
+        Ok(counts)
+    }
+
+    /// Number of originals in each backup and on each backup disk, by name. Reads all their records.
+    pub fn stored_by_backup(&self) -> Result<BTreeMap<String, u64>, CatalogError> {
         let mut counts = BTreeMap::new();
         for row in self.transaction.open_table(tables::STORED)?.iter()? {
             let key = row?.0;
             let (_, bucket) = key.value();
-            let rest = bucket.strip_prefix(address);
-            if rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('#')) {
-                match counts.get_mut(&*bucket) {
-                    Some(count) => *count += 1,
-                    None => drop(counts.insert(bucket.into_owned(), 1)),
-                }
+            match counts.get_mut(&*bucket) {
+                Some(count) => *count += 1,
+                None => drop(counts.insert(bucket.into_owned(), 1)),
             }
         }
         Ok(counts)

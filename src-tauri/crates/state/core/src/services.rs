@@ -26,7 +26,12 @@ pub trait BackupPlace: Send + Sync {
         None
     }
 
-    /// The address alone, whichever disk is connected.
+    /// The address in that name, whichever disk is connected.
+    fn address_in_ledger(&self) -> Option<String> {
+        None
+    }
+
+    /// The address that it has on this device. A disk can have another drive letter than its name says.
     fn address(&self) -> Option<String> {
         None
     }

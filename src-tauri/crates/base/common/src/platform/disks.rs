@@ -47,12 +47,6 @@ pub fn connected_disks(named: Option<&Path>) -> Vec<Disk> {
     disks
 }
 
-/// The roots of the [`connected_disks`].
-pub fn mounted_disks(named: Option<&Path>) -> Vec<PathBuf> {
-    let disks = connected_disks(named).into_iter();
-    disks.map(|disk| disk.root).collect()
-}
-
 /// The disk that a file or folder is on. Its root is a canonical path.
 ///
 /// # Errors

@@ -1,10 +1,9 @@
-//! Finds the backup's folder on this device. Copies in it are recorded under the path that it has here, so a PC with
-//! another path checks each original once itself.
+//! Finds the backup's folder on this device, where its disk can have any drive letter.
 //!
 //! The device changes back to the household's path as soon as that exists.
 
 use kinfolio_backup_branches::as_bucket_error;
-use kinfolio_backup_store::{Bucket, BucketError};
+use kinfolio_backup_store::{Address, Bucket, BucketError};
 use kinfolio_common::files;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::services::BackupPlace;
@@ -12,7 +11,7 @@ use kinfolio_environment::threads::block_in_place;
 
 use super::Link;
 use crate::local::{FoundFolder, folder_of, same_folder_elsewhere};
-use crate::marker::{DiskError, placeholder};
+use crate::marker::{DiskError, Setting, placeholder};
 
 /// A bucket, and what is wrong with its encryption.
 type Opened = (Bucket, Option<BucketError>);
@@ -47,16 +46,30 @@ impl Link {
         Err(error)
     }
 
+    /// The address that the household has chosen. `None` if this device's environment names another.
+    pub(crate) fn chosen_address(&self) -> Option<String> {
+        let url = self
+            .lock()
+            .url
+            .clone()
+            .filter(|_| self.environment.is_none())?;
+        Some(url.parse::<Address>().ok()?.to_string())
+    }
+
+    /// Whether a disk is connected where the backup's was, whatever is on it.
+    pub(crate) fn has_disk_at_address(&self) -> bool {
+        self.address().is_some_and(|address| {
+            block_in_place(|| self.local.is_on_connected_disk(&address, &self.root))
+        })
+    }
+
     /// Notes what is at the address instead of the backup, and returns the error for people. A connected disk without
-    /// the backup's folder is an empty place, and no missing disk.
+    /// the backup's folder is an empty place, and no missing disk, unless it is used for something else.
     pub(super) fn note_refusal(&self, mut error: LibraryError) -> LibraryError {
-        let is_connected = |address: &String| {
-            block_in_place(|| self.local.is_on_connected_disk(address, &self.root))
-        };
         let other_disk = self
             .address()
-            .filter(|_| is_absent(&error))
-            .filter(is_connected);
+            .filter(|_| is_absent(&error) && self.has_disk_at_address())
+            .filter(|address| !block_in_place(|| self.local.is_disk_in_other_use(address)));
         let is_other_disk = other_disk.is_some();
         if let Some(bucket) = other_disk
             && matches!(error.of_feature(), None | Some(DiskError::Empty { .. }))
@@ -76,7 +89,14 @@ impl Link {
         let (bucket, wrong) = self.unlocked(url).await?;
         let is_claimed = self.local.get().claimed.contains(&bucket.to_string());
         if bucket.is_folder() {
-            Ok((self.household.recognise(bucket, is_claimed).await?, wrong))
+            let setting = self.chosen_address().map(|address| Setting {
+                address,
+                is_new: self.local.get().folder.is_none(),
+            });
+            let bucket = self
+                .household
+                .recognise(bucket, is_claimed, setting.as_ref());
+            Ok((bucket.await?, wrong))
         } else {
             Ok((bucket, wrong))
         }
@@ -96,7 +116,7 @@ impl Link {
 }
 
 /// Whether the error says that the backup is not at its address.
-fn is_absent(error: &LibraryError) -> bool {
+pub(crate) fn is_absent(error: &LibraryError) -> bool {
     error.of_feature::<DiskError>().is_some()
         || matches!(
             as_bucket_error(error),

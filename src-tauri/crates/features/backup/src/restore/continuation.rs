@@ -17,11 +17,14 @@ use kinfolio_backup_branches::{
     Entry, Part, What, create as create_epoch, entries_at as epochs_at,
 };
 use kinfolio_backup_store::{Bucket, LedgerFile};
-use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::error::{LibraryError, Result, node_error};
 use kinfolio_core::folder::layout::Layout;
-use kinfolio_node::{Answer, Height, NewEpoch, PermissionError, RestorePermission};
+use kinfolio_node::{
+    Answer, Height, HouseholdId, NewEpoch, PermissionError, RestorePermission, recovery_key,
+};
 
 use super::{RestoreError, RestoreMode};
+use crate::keys::seal_of;
 use crate::marker::DiskError;
 use crate::origin::{Noted, name};
 use crate::segment_position::last_segment;
@@ -54,7 +57,7 @@ impl ContinuationCheck {
                 "cannot check whether another device has already continued this household, because the backup that this device was restored from fails: {error}. Nothing was changed. If that backup is permanently gone, run `kinfolio devices recover` to continue without this check"
             ))
         };
-        let (noted, bucket) = self.open().await.map_err(unasked)?;
+        let (noted, bucket) = self.open(new_epoch.household).await.map_err(unasked)?;
         let since = written_since(&noted, &bucket, &new_epoch).await;
         if let Some(height) = since.map_err(unasked)? {
             return Err(PermissionError::Refused(format!(
@@ -68,15 +71,21 @@ impl ContinuationCheck {
         }
     }
 
-    async fn open(&self) -> Result<(Noted, Bucket)> {
+    async fn open(&self, household: HouseholdId) -> Result<(Noted, Bucket)> {
         let layout = Layout::new(&self.root);
         let Some(noted) = Noted::read(&layout)? else {
             let gone = io::ErrorKind::NotFound.into();
             return Err(LibraryError::io("read", &layout.restored_from(), gone));
         };
-        let bucket = noted.open(&self.root).await?;
-        let name = name(&bucket).await?;
-        if noted.name.is_some() && name.is_some() && noted.name != name {
+        let seal = || match recovery_key(&self.root) {
+            Ok(key) => Ok(seal_of(&key)),
+            Err(error) => Err(node_error(&self.root, error)),
+        };
+        let bucket = noted.open(&self.root, household, seal).await?;
+        if name(&bucket)
+            .await?
+            .is_some_and(|name| !noted.is_disk(&name))
+        {
             let bucket = bucket.to_string();
             return Err(DiskError::OtherOrigin { bucket }.into());
         }

@@ -315,7 +315,11 @@ impl Worker for Counting {
 /// The catalogue cannot be read.
 pub async fn count(core: &Core) -> Result<Option<Duration>> {
     let name = core.copies().backup_place.name();
-    let address = core.copies().backup_place.address().unwrap_or_default();
+    let address = core
+        .copies()
+        .backup_place
+        .address_in_ledger()
+        .unwrap_or_default();
     let downloaded = if core.node().is_restored() {
         core.copies().downloads.borrow().here
     } else {

@@ -13,7 +13,7 @@ use kinfolio_search::Query;
 use kinfolio_stores::original_check;
 
 use crate::Core;
-use crate::backup_name::address_of;
+use crate::backup_name::{address_of, disk_of};
 use crate::copies::unseen::is_overdue;
 use crate::error::Result;
 use crate::household::settings::settings;
@@ -104,9 +104,12 @@ impl CopyHolders {
         let status = core.node().status();
         let is_restored = core.node().is_restored();
         let members = status.members.iter().map(|member| member.id);
-        let addresses = [core.copies().backup_place.address(), settings(core).bucket]
-            .into_iter()
-            .flatten();
+        let addresses = [
+            core.copies().backup_place.address_in_ledger(),
+            settings(core).bucket,
+        ]
+        .into_iter()
+        .flatten();
         let backups = addresses.map(|address| {
             let is_on_own_disk = if address.starts_with("file:") {
                 core.copies().backup_place.is_on_own_disk(&address)
@@ -236,7 +239,20 @@ impl CopyHolders {
 
     /// The places of these copies that were not seen for [`UNSEEN_DAYS_MAX`] days.
     pub(crate) fn overdue(&self, copies: &Copies) -> Vec<Absent> {
-        self.listed(copies, None, |seen_ms| is_overdue(seen_ms, self.now_ms))
+        let mut overdue = self.listed(copies, None, |seen_ms| is_overdue(seen_ms, self.now_ms));
+        overdue.retain(
+            |one| !matches!(&one.place, Place::Backup(name) if self.has_later_name(name, copies)),
+        );
+        overdue
+    }
+
+    /// Versions before 0.5 gave a disk another name at another drive letter. Nobody must be asked for the first name.
+    fn has_later_name(&self, name: &str, copies: &Copies) -> bool {
+        copies.backups.iter().any(|copy| {
+            name.starts_with("file:")
+                && disk_of(&copy.0) == disk_of(name)
+                && !is_overdue(self.backup_seen(copy), self.now_ms)
+        })
     }
 
     fn listed(
