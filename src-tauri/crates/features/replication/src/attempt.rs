@@ -1,5 +1,6 @@
 //! One attempt to download the original or the previews of a photo in the background.
 
+use std::collections::HashSet;
 use std::sync::Arc;
 
 use futures_util::stream::{self, FuturesUnordered};
@@ -7,6 +8,7 @@ use futures_util::{Stream, StreamExt};
 use kinfolio_catalog::{DeviceId, FileHash};
 use kinfolio_core::copies::safety::{CopyHolders, Safety};
 use kinfolio_core::error::{Code, LibraryError, Result};
+use kinfolio_core::household::former_folders;
 use kinfolio_core::household::peers::within_reach;
 use kinfolio_node::Node;
 use kinfolio_node::Priority;
@@ -40,6 +42,13 @@ pub(crate) enum Came {
     Here,
     /// Not downloaded, with the reason if it is known.
     Not(Option<Arc<str>>),
+}
+
+/// The originals that are not downloaded before a person has said where the folders of a lost PC are.
+pub(crate) async fn held_back(replication: &Replication) -> Result<HashSet<FileHash>> {
+    let here = replication.clone();
+    let look = move || former_folders::held_back(&here);
+    replication.tasks().blocking(look).await
 }
 
 /// Downloads a photo's previews.

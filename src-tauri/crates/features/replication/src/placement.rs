@@ -31,7 +31,7 @@ use kinfolio_node::DeviceId;
 use tokio::time::{Instant, sleep};
 
 use crate::Replication;
-use crate::attempt::{Came, note_missing, original, several_at_once};
+use crate::attempt::{Came, held_back, note_missing, original, several_at_once};
 use crate::confirm::Confirmed;
 use crate::recheck::is_whole;
 use crate::records::{changed_since, record};
@@ -159,7 +159,11 @@ impl KeptOriginals {
     }
 
     async fn fetch(&mut self, replication: &Replication) -> Result<()> {
-        let wanted: Vec<_> = self.missing.iter().copied().collect();
+        let mut wanted: Vec<_> = self.missing.iter().copied().collect();
+        if !wanted.is_empty() {
+            let held_back = held_back(replication).await?;
+            wanted.retain(|id| !held_back.contains(id));
+        }
         note_missing(replication, wanted.clone()).await?;
         let fetched = wanted
             .into_iter()

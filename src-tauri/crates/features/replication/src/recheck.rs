@@ -10,7 +10,6 @@ use std::time::Duration;
 use kinfolio_catalog::{FileHash, LibraryEdit, PhotoFile, Placement};
 use kinfolio_core::copies::suspects::DOUBTS_MAX;
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::household::former_folders;
 use kinfolio_core::household::settings::placement;
 use kinfolio_core::stores::in_place::Presence;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
@@ -130,16 +129,11 @@ impl Named {
     ) -> Result<()> {
         let mut lost = Vec::new();
         let mut back = Vec::new();
-        let here = replication.clone();
-        let is_needed = !self.here.is_empty();
-        let held_back = move || {
-            if is_needed {
-                former_folders::held_back(&here)
-            } else {
-                Ok(HashSet::new())
-            }
+        let held_back = if self.here.is_empty() {
+            HashSet::new()
+        } else {
+            crate::attempt::held_back(replication).await?
         };
-        let held_back = replication.tasks().blocking(held_back).await?;
         for id in self.here.clone() {
             let Some((photo, held)) = look_up(replication, id).await? else {
                 self.here.remove(&id);

@@ -21,7 +21,7 @@ use kinfolio_environment::now_ms;
 use kinfolio_stores::{PreviewSize, original_check};
 use tokio::time::sleep;
 
-use crate::{Replication, original, reading, records};
+use crate::{Replication, attempt, original, reading, records};
 use pass::Pass;
 
 pub use pass::Status;
@@ -76,6 +76,9 @@ async fn go_on(replication: &Replication, pass: &mut Pass) -> Result<()> {
         .blocking(move || here.backup.request_scrub())
         .await?;
     pass.begin(replication.projection().height());
+    let held_back = attempt::held_back(replication).await?;
+    let is_expected =
+        |id: &FileHash| !held_back.contains(id) || replication.stores().originals.holds(id);
     while pass.looked_at < pass.height {
         let here = replication.clone();
         let from = pass.looked_at + 1;
@@ -92,7 +95,7 @@ async fn go_on(replication: &Replication, pass: &mut Pass) -> Result<()> {
         }
         for block in &blocks {
             let added: BTreeSet<_> = photos_added(block).map(|(_, photo)| photo.id).collect();
-            for id in added {
+            for id in added.into_iter().filter(is_expected) {
                 look_at(replication, pass, id, Some(block.height())).await?;
             }
         }
@@ -101,7 +104,7 @@ async fn go_on(replication: &Replication, pass: &mut Pass) -> Result<()> {
     }
     let pending =
         replication.read(|view| Ok(view.pending_changes(Cursor::default(), usize::MAX)?.0));
-    for id in pending.await? {
+    for id in pending.await?.into_iter().filter(is_expected) {
         look_at(replication, pass, id, None).await?;
     }
     if replication.belongs() {
