@@ -39,6 +39,8 @@ pub struct FolderRecord {
     pub seen_ms: i64,
     /// The number of its files.
     pub files: u64,
+    /// Whether another folder has taken over its files, such as a copy on a larger disk.
+    pub has_successor: bool,
 }
 
 /// What the new photos of a followed folder get.
@@ -117,6 +119,7 @@ mod tests {
             following: None,
             state,
             is_overdue: false,
+            has_successor: false,
             seen_ms: 0,
             files: 0,
         }

@@ -131,7 +131,13 @@ fn is_news(status: &Status, before: Option<&FolderRecord>) -> bool {
             record.disk.clone(),
             record.on_disk.clone(),
         );
-        (place, record.following.clone(), state, record.is_overdue)
+        (
+            place,
+            record.following.clone(),
+            state,
+            record.is_overdue,
+            record.has_successor,
+        )
     };
     needed(&now) != needed(before) || now.seen_ms.abs_diff(before.seen_ms) >= SEEN_AGE_MS
 }

@@ -270,7 +270,8 @@ fn reason(folder: &FolderInPlace, question: FolderQuestion) -> String {
         }
         FolderQuestion::Unreadable => "Kinfolio may not read this folder.".to_owned(),
         FolderQuestion::TwoDisks => {
-            "Two connected disks have the same serial number, and both have this folder.".to_owned()
+            "Two connected disks have the same serial number, and this folder was found on both."
+                .to_owned()
         }
         FolderQuestion::Overdue => format!(
             "Its disk was last seen on {}, so its files no longer count.",

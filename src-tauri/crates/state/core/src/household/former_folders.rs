@@ -137,9 +137,20 @@ fn of_former_devices(core: &Core) -> Result<Arc<[RecordedFolder]>> {
                 || !log.knows(device)
                 || !answered.contains(&one.record.name)
         });
-        folders.extend(found);
+        folders.extend(without_superseded(found));
     }
     Ok(cache.insert((subject, folders.into())).1.clone())
+}
+
+/// Nobody is asked for the empty folder that a move has left behind, or for the old disk beside the larger one.
+fn without_superseded(mut folders: Vec<RecordedFolder>) -> Vec<RecordedFolder> {
+    let current = folders.iter().filter(|one| !one.record.has_successor);
+    let elsewhere = HashSet::<_>::from_iter(current.flat_map(|one| &one.files).map(|file| file.id));
+    for folder in folders.iter_mut().filter(|one| one.record.has_successor) {
+        folder.files.retain(|file| !elsewhere.contains(&file.id));
+    }
+    folders.retain(|one| !one.record.has_successor || !one.files.is_empty());
+    folders
 }
 
 /// Says where in these folders of a device its originals were. Photos that are listed in none of them get further
@@ -254,6 +265,7 @@ fn unrecorded(device: DeviceId, name: &str) -> FolderRecord {
         is_overdue: false,
         seen_ms: 0,
         files: 0,
+        has_successor: false,
     }
 }
 

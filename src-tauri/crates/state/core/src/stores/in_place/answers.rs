@@ -313,7 +313,8 @@ impl InPlace {
             })?;
             self.note_found(folder.id)?;
         } else {
-            if files.is_empty() && asked.location == Location::Here {
+            // Its files may have been found one by one, and belong to the chosen folder from now on.
+            if files.is_empty() {
                 self.add_folder(&found.path, folder.following.clone())?;
             }
             self.move_folder(

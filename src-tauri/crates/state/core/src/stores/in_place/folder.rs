@@ -108,7 +108,7 @@ pub enum Question {
     FilesMoved,
     /// The system refuses to list it.
     Unreadable,
-    /// Two connected disks have its disk's id, and both have the folder.
+    /// Two connected disks have its disk's id, and both have or had the folder.
     TwoDisks,
     /// It has been away for too long.
     Overdue,
@@ -132,7 +132,7 @@ pub(super) fn state_of(row: &FolderRow, now_ms: i64) -> (FolderState, Option<Que
         _ if missing > 0 => asks(Question::FilesGone),
         _ if folder.left_for.is_some() => asks(Question::FilesMoved),
         Location::Unreadable => asks(Question::Unreadable),
-        Location::Here if row.sighting.clone.is_some() && folder.clones != Clones::Accepted => {
+        Location::Here if row.sighting.has_clone && folder.clones != Clones::Accepted => {
             (FolderState::Here, Some(Question::TwoDisks))
         }
         Location::Here => (FolderState::Here, None),
@@ -180,6 +180,7 @@ impl Folder {
     /// The same for a record of this device, whose path means something here.
     pub fn of_own_record(record: &FolderRecord) -> Self {
         let mut folder = Self::of_record(record, None);
+        folder.has_successor = record.has_successor;
         let path = Path::new(&record.path);
         if let Some(root) = path
             .ancestors()
@@ -265,6 +266,7 @@ impl Status {
             is_overdue: self.question == Some(Question::Overdue),
             seen_ms: folder.seen_ms,
             files: self.files as u64,
+            has_successor: folder.has_successor,
         }
     }
 

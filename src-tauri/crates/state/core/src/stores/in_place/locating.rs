@@ -192,6 +192,11 @@ impl InPlace {
         });
         let clone = spots.get(1).filter(|spot| spot.found > 0);
         let clone = clone.map(|spot| spot.path.clone());
+        // If the folder leaves one of two clones, it may have moved there, so the other one does not simply take over.
+        let has_left_clone = folder.clones != Clones::Unknown
+            && spots.iter().skip(1).any(|spot| spot.path == folder.path);
+        let has_clone =
+            clone.is_some() || spots.len() > 1 && (has_left_clone || folder.clones == Clones::Seen);
         let spot = spots.into_iter().next();
         let location = spot.as_ref().map_or(location, |spot| spot.location);
         let is_here = location == Location::Here;
@@ -216,7 +221,7 @@ impl InPlace {
             if is_here && now_ms().abs_diff(folder.seen_ms) >= SEEN_AGE_MS {
                 folder.seen_ms = now_ms();
             }
-            if clone.is_some() && folder.clones == Clones::Unknown {
+            if has_left_clone || clone.is_some() && folder.clones == Clones::Unknown {
                 folder.clones = Clones::Seen;
             }
             folder.is_given_up &= !(is_here && has_files);
@@ -224,6 +229,7 @@ impl InPlace {
         let has_moved = spot.as_ref().is_some_and(|spot| spot.path != folder.path);
         let sighting = Sighting {
             location,
+            has_clone,
             clone,
             sample_found: spot.as_ref().map(|spot| spot.found),
             looks_foreign: spot.is_some_and(|spot| {
@@ -329,7 +335,7 @@ impl InPlace {
         };
         let before = row.sighting.clone();
         row.sighting.location = location;
-        row.sighting.clone = now.clone;
+        (row.sighting.has_clone, row.sighting.clone) = (now.has_clone, now.clone);
         row.sighting.looks_foreign = now.looks_foreign;
         row.sighting.sample_found = sample_found;
         if location == Location::Here {

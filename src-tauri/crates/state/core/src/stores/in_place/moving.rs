@@ -19,25 +19,24 @@ use tokio::time::Instant;
 
 use super::adding::Homes;
 use super::folder::{Folder, Location};
-use super::likely::{Match, common_folder, is_on_card};
+use super::likely::{Match, Top, common_folder, is_on_card};
 use super::table::{Entry, ListedFile, Mark, Move, Record};
 use super::{InPlace, key_of_real};
 use crate::error::Result;
 
 impl InPlace {
-    /// Looks in the likely places for files that are gone from a folder, and follows them if they are together.
+    /// Looks in these places for files that are gone from a folder, and follows them if they are together.
     pub(super) fn follow_files(
         &self,
         folder: &Folder,
         lacking: &[ListedFile],
-        connected: &[Disk],
+        places: &[Top],
     ) -> Result<()> {
         // The camera's card may still have the photos that were copied from it.
         let is_allowed = |path: &Path| {
             !path.starts_with(&folder.path) && (!is_on_card(path) || is_on_card(&folder.real))
         };
-        let places = self.likely_places(folder, connected);
-        let Some(found) = self.best_match(folder, lacking, &places, &is_allowed) else {
+        let Some(found) = self.best_match(folder, lacking, places, &is_allowed) else {
             return Ok(());
         };
         if !found.has_half() {
@@ -76,9 +75,9 @@ impl InPlace {
         let mut tops = self.on_disks(&folder, &new);
         tops.insert(
             0,
-            super::likely::Top {
+            Top {
                 depth: 0,
-                ..super::likely::Top::new(folder.path.clone(), folder.disk.clone())
+                ..Top::new(folder.path.clone(), folder.disk.clone())
             },
         );
         // A system without ids cannot say whether the folder was renamed on the disk that is there.

@@ -1,5 +1,5 @@
 //! Finds files that were moved or renamed: first in the imported folders, then together in the likely places, and then
-//! one by one next to their folders.
+//! at any depth next to their folders.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::ffi::OsString;
@@ -17,8 +17,8 @@ use walkdir::{DirEntry, WalkDir};
 use super::InPlace;
 use super::adding::Homes;
 use super::files::{Instead, Survey};
-use super::folder::Location;
-use super::likely::is_searched;
+use super::folder::{Folder, Location};
+use super::likely::{Top, is_searched};
 use super::table::{ListedFile, Mark};
 use crate::error::Result;
 
@@ -75,10 +75,16 @@ impl InPlace {
     pub(super) fn search_for(&self, mut sought: Vec<ListedFile>) -> Result<()> {
         let mut look_alikes = HashMap::<_, Vec<_>>::new();
         // A folder that is gone comes first, so that it is still followed if it was moved into another one.
-        self.follow_groups(&mut sought, Location::NoFolder)?;
-        self.find_singly(&mut sought, Area::Inside, &mut look_alikes)?;
-        self.follow_groups(&mut sought, Location::Here)?;
-        self.find_singly(&mut sought, Area::Nearby, &mut look_alikes)?;
+        let likely =
+            |folder: &Folder, _: &[ListedFile]| self.likely_places(folder, &connected_disks());
+        self.follow_groups(&mut sought, &[Location::NoFolder], &likely)?;
+        let inside = self.candidates(&sought, Area::Inside);
+        self.find_singly(&mut sought, &inside, Area::Inside, &mut look_alikes)?;
+        self.follow_groups(&mut sought, &[Location::Here], &likely)?;
+        let nearby = self.candidates(&sought, Area::Nearby);
+        let deeper = |_: &Folder, files: &[ListedFile]| Vec::from_iter(shared_top(files, &nearby));
+        self.follow_groups(&mut sought, &[Location::NoFolder, Location::Here], &deeper)?;
+        self.find_singly(&mut sought, &nearby, Area::Nearby, &mut look_alikes)?;
         let not_found = sought.iter().map(|file| {
             let mut paths = look_alikes.get(&file.id).cloned().unwrap_or_default();
             paths.sort();
@@ -101,24 +107,29 @@ impl InPlace {
         sought.retain(|file| self.instead_of(file, self.probe(file)).is_some());
     }
 
-    /// Follows the files that are gone from the folders with this location, if they are together somewhere.
-    fn follow_groups(&self, sought: &mut Vec<ListedFile>, location: Location) -> Result<()> {
+    /// Follows the files that are gone from the folders with these locations, if they are together in one of the `places`.
+    fn follow_groups(
+        &self,
+        sought: &mut Vec<ListedFile>,
+        locations: &[Location],
+        places: &dyn Fn(&Folder, &[ListedFile]) -> Vec<Top>,
+    ) -> Result<()> {
+        let location = |id| self.table.lock().location(id);
         let mut groups = BTreeMap::<FolderId, Vec<ListedFile>>::new();
         for file in sought.iter().filter(|file| file.mark() != Mark::Deleted) {
-            let is_wanted = self.table.lock().location(file.folder()) == location;
+            let is_wanted = locations.contains(&location(file.folder()));
             if is_wanted && self.instead_of(file, self.probe(file)) == Some(Instead::Nothing) {
                 groups.entry(file.folder()).or_default().push(file.clone());
             }
         }
-        groups.retain(|_, files| files.len() > 1 || location == Location::NoFolder);
+        groups.retain(|id, files| files.len() > 1 || location(*id) == Location::NoFolder);
         if groups.is_empty() {
             return Ok(());
         }
-        let connected = connected_disks();
         for (id, files) in groups {
             // Only a person says where the folder of a lost PC is.
             if let Some(status) = self.folder(id).filter(|one| one.folder.path.is_absolute()) {
-                self.follow_files(&status.folder, &files, &connected)?;
+                self.follow_files(&status.folder, &files, &places(&status.folder, &files))?;
             }
         }
         self.keep_absent(sought);
@@ -130,17 +141,17 @@ impl InPlace {
     fn find_singly(
         &self,
         sought: &mut Vec<ListedFile>,
+        candidates: &[Candidate],
         area: Area,
         look_alikes: &mut HashMap<FileHash, Vec<(bool, u64, PathBuf)>>,
     ) -> Result<()> {
         if sought.is_empty() {
             return Ok(());
         }
-        let candidates = self.candidates(sought, area);
         let mut by_size = HashMap::<_, Vec<_>>::new();
         let mut by_name = HashMap::<_, Vec<_>>::new();
         let mut by_directory = HashMap::<_, Vec<_>>::new();
-        for one in &candidates {
+        for one in candidates {
             by_size.entry(one.state.size).or_default().push(one);
             by_name.entry(one.path.file_name()).or_default().push(one);
             by_directory.entry(one.path.parent()).or_default().push(one);
@@ -216,6 +227,9 @@ impl InPlace {
     /// The files of an area that have the length, the name or the directory of a sought one, without those that are
     /// listed and unchanged.
     fn candidates(&self, sought: &[ListedFile], area: Area) -> Vec<Candidate> {
+        if sought.is_empty() {
+            return Vec::new();
+        }
         let mut wanted = Wanted::default();
         for file in sought {
             wanted.sizes.insert(file.state().size);
@@ -265,6 +279,28 @@ impl InPlace {
         candidates.retain(|one: &Candidate| unchanged.get(&one.path) != Some(&one.state));
         candidates
     }
+}
+
+/// The folder in which most of these files have the paths that they had in theirs.
+fn shared_top(files: &[ListedFile], candidates: &[Candidate]) -> Option<Top> {
+    let by_name = files
+        .iter()
+        .map(|file| ((file.path.file_name(), file.state().size), file));
+    let by_name = HashMap::<_, _>::from_iter(by_name);
+    let mut counts = BTreeMap::<&Path, (usize, &Disk)>::new();
+    for one in candidates {
+        if let Some(file) = by_name.get(&(one.path.file_name(), one.state.size))
+            && one.path.ends_with(file.inside())
+            && let Some(top) = one.path.ancestors().nth(file.inside().iter().count())
+        {
+            counts.entry(top).or_insert((0, &one.disk)).0 += 1;
+        }
+    }
+    let (top, (_, disk)) = counts.into_iter().max_by_key(|(_, (count, _))| *count)?;
+    Some(Top {
+        depth: 0,
+        ..Top::new(top.to_owned(), disk.clone())
+    })
 }
 
 fn walk(

@@ -41,7 +41,9 @@ pub(super) struct Sighting {
     pub(super) location: Location,
     /// When it was last here. The list on disk has this time only to the hour.
     pub(super) seen_ms: i64,
-    /// The same folder on another connected disk with the same id.
+    /// Whether another connected disk with the same id has the folder, or has had it.
+    pub(super) has_clone: bool,
+    /// The folder on that disk.
     pub(super) clone: Option<PathBuf>,
     /// A place that has many of its files, but that Kinfolio does not take without being asked.
     pub(super) suggestion: Option<PathBuf>,

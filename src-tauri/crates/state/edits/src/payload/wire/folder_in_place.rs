@@ -30,6 +30,7 @@ pub(super) fn to_wire(record: &FolderRecord, taken_from: Option<DeviceId>) -> Ed
         overdue: record.is_overdue,
         seen_ms: record.seen_ms,
         files: record.files,
+        has_successor: record.has_successor,
         taken_from: taken_from
             .map(|device| device.0.to_vec())
             .unwrap_or_default(),
@@ -62,6 +63,7 @@ pub(super) fn from_wire(folder: proto::FolderInPlace) -> Result<LibraryEdit, Dec
         is_overdue: folder.overdue,
         seen_ms: folder.seen_ms,
         files: folder.files,
+        has_successor: folder.has_successor,
     };
     Ok(LibraryEdit::FolderInPlace {
         record: Box::new(record),
