@@ -70,6 +70,12 @@ impl Drive {
             .unwrap_or_else(|| self.drawer.path().join("disk"))
     }
 
+    /// Whether the system tells a serial number for it.
+    #[must_use]
+    pub fn has_serial(&self) -> bool {
+        !self.serial.is_empty()
+    }
+
     /// Whether it is plugged in.
     #[must_use]
     pub fn is_plugged(&self) -> bool {

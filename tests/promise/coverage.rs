@@ -6,7 +6,7 @@ use std::process::Command;
 use harness::library::ran;
 use harness::tools::project;
 
-use crate::step::{Fate, Kind, Way, Work, all_kinds};
+use crate::step::{Event, Fate, Kind, Way, Work, all_kinds, folder_kinds};
 
 /// The step for each field of the ledger's edits, each origin, and each source file that brings files in.
 const COVERED: &[(Kind, &str)] = &[
@@ -28,6 +28,7 @@ const COVERED: &[(Kind, &str)] = &[
         "originals_in_place src/in_place.rs",
     ),
     (Kind::InPlace(Fate::Moved), "files_moved"),
+    (Kind::Folders(Event::NewFolder), "folder_in_place"),
     (Kind::ChangedElsewhere, "file_changed contents_read"),
     (Kind::Trash, "trash"),
     (Kind::Purge, "photos_purged originals_deleted"),
@@ -132,9 +133,10 @@ fn every_kind_of_edit_and_every_way_in_has_a_step() {
             .lines()
             .filter_map(|path| Some(&path[path.rmatch_indices('/').nth(1)?.0 + 1..])),
     );
+    let kinds = [all_kinds(), folder_kinds()].concat();
     let planned = COVERED
         .iter()
-        .filter(|(kind, _)| all_kinds().iter().any(|(one, _)| one == kind));
+        .filter(|(kind, _)| kinds.iter().any(|(one, _)| one == kind));
     let covered: BTreeSet<_> = planned.flat_map(|(_, names)| names.split(' ')).collect();
     assert_eq!(
         &names ^ &covered,

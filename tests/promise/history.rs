@@ -6,11 +6,26 @@ use std::time::{Duration, Instant};
 use harness::failures::Fault;
 use harness::house;
 
-use crate::step::{Kind, PlannedStep, plan};
+use crate::folders::Family;
+use crate::step::{FIRST_FOLDER_SEED, Kind, PlannedStep, plan};
 use crate::world::World;
 
 /// Longest time for which a shorter history is looked for, unless `KINFOLIO_SHORTEN_SECONDS` says so.
 const SHORTEN_SECONDS: u64 = 300;
+
+/// What a history is played on.
+pub trait Scene {
+    /// How it begins with this seed.
+    fn found(seed: u64) -> Self;
+    /// Takes a step, and tells what happened. `None` if that is not possible now.
+    fn perform(&mut self, step: &PlannedStep) -> Option<String>;
+    /// Panics if a promise is not kept.
+    fn check(&mut self);
+    /// Lets all come together in the end.
+    fn settle(&mut self);
+    /// What each device says of itself.
+    fn statuses(&self) -> String;
+}
 
 /// The steps of a seed, or some of them.
 #[derive(Clone)]
@@ -62,14 +77,22 @@ impl History {
     /// # Errors
     /// A promise was not kept.
     pub fn play(&self) -> Result<String, Box<Failed>> {
+        if self.seed < FIRST_FOLDER_SEED {
+            self.play_on::<World>()
+        } else {
+            self.play_on::<Family>()
+        }
+    }
+
+    fn play_on<S: Scene>(&self) -> Result<String, Box<Failed>> {
         if house::is_story() {
             house::begin_story(self.seed);
         }
         let mut world = None;
+        let mut story = Vec::new();
         let mut reached = (0, String::from("founding"));
         let played = Fault::catch(|| {
-            let devices = 1 + usize::try_from(self.seed % 3).unwrap_or_default();
-            let world = world.insert(World::found(devices));
+            let world = world.insert(S::found(self.seed));
             for step in &self.steps {
                 reached = (step.number, format!("{:?}", step.kind));
                 let begun = Instant::now();
@@ -78,7 +101,7 @@ impl History {
                     if std::env::var_os("KINFOLIO_TELL").is_some() {
                         eprintln!("{line} [{} ms]", begun.elapsed().as_millis());
                     }
-                    world.story.push(line);
+                    story.push(line);
                 }
                 world.check();
             }
@@ -86,13 +109,12 @@ impl History {
             world.settle();
             world.check();
         });
-        let story = world.as_ref().map(|world| world.story.join("\n"));
-        let story = story.unwrap_or_default();
+        let story = story.join("\n");
         let Err(fault) = played else {
             return Ok(story);
         };
         // A device that is in trouble may fail again here, which must not end a long run.
-        let devices = Fault::catch(|| world.as_ref().map(statuses).unwrap_or_default());
+        let devices = Fault::catch(|| world.as_ref().map(S::statuses).unwrap_or_default());
         let mut history = self.clone();
         let (number, what) = reached;
         history.steps.retain(|step| step.number <= number);
@@ -106,16 +128,33 @@ impl History {
     }
 }
 
-/// A line for each device with its status.
-fn statuses(world: &World) -> String {
-    let lines = world.devices.iter().map(|device| {
-        let client = device.on.as_ref().map(|(_, client)| client);
-        let answer =
-            client.and_then(|client| client.try_ask("GET", "/api/v1/ledger", &[], &[]).ok());
-        let status = answer.map_or("off".to_owned(), |answer| answer.json().to_string());
-        format!("{}: {status}", device.name)
-    });
-    Vec::from_iter(lines).join("\n")
+impl Scene for World {
+    fn found(seed: u64) -> Self {
+        Self::of_devices(1 + usize::try_from(seed % 3).unwrap_or_default())
+    }
+
+    fn perform(&mut self, step: &PlannedStep) -> Option<String> {
+        Self::perform(self, step)
+    }
+
+    fn check(&mut self) {
+        Self::check(self);
+    }
+
+    fn settle(&mut self) {
+        Self::settle(self);
+    }
+
+    fn statuses(&self) -> String {
+        let lines = self.devices.iter().map(|device| {
+            let client = device.on.as_ref().map(|(_, client)| client);
+            let answer =
+                client.and_then(|client| client.try_ask("GET", "/api/v1/ledger", &[], &[]).ok());
+            let status = answer.map_or("off".to_owned(), |answer| answer.json().to_string());
+            format!("{}: {status}", device.name)
+        });
+        Vec::from_iter(lines).join("\n")
+    }
 }
 
 impl Failed {

@@ -6,6 +6,8 @@
 //! date; and whatever is reported as backed up or safe survives the loss of any one device, and comes back
 //! in a real restore. Each import must also account for all its files (`ways`), only people remove photos (`removals`), and searches agree with
 //! the catalogue (`searches`). A seed that fails is told with its steps, and so is the shortest history found that still fails.
+//!
+//! Histories of a second sort are about a family's folders and disks, and have promises of their own (`folders`).
 
 #![allow(
     clippy::unwrap_used,
@@ -17,6 +19,7 @@ mod bad_input;
 mod branches;
 mod coverage;
 mod devices;
+mod folders;
 mod history;
 mod in_place;
 mod losses;
@@ -42,7 +45,7 @@ use harness::house;
 use harness::prng::Prng;
 
 use crate::history::{Failed, History, number_from};
-use crate::step::{Fate, Kind, Way, Work};
+use crate::step::{Event, FIRST_FOLDER_SEED, Fate, Kind, Way, Work};
 
 harness::link_kinfolio!();
 
@@ -153,6 +156,22 @@ fn accepted_proposals_outlast_the_loss_of_all_devices() {
 fn files_in_place_are_moved_changed_deleted_and_unplugged_without_a_loss() {
     let fates = Fate::ALL.iter().copied().map(Kind::InPlace);
     plays(1, fates.chain([Kind::Settle, Kind::Burn]));
+}
+
+#[test]
+fn families_keep_their_folders_whatever_happens_to_their_disks() {
+    for seed in 0..harness::size(4, 40) {
+        lives(FIRST_FOLDER_SEED + seed);
+    }
+}
+
+#[test]
+fn a_family_moves_its_photos_to_a_new_disk_and_then_to_a_new_pc() {
+    use Event::{Answer, Clone, Months, MoveBackup, MoveFolder, NewPhotos, ReplacePc};
+    let events = [
+        Clone, NewPhotos, MoveFolder, Answer, Months, ReplacePc, Answer, NewPhotos, MoveBackup,
+    ];
+    plays(FIRST_FOLDER_SEED + 1, events.map(Kind::Folders));
 }
 
 #[test]
@@ -273,9 +292,15 @@ fn explore() {
     let prng = Mutex::new(Prng::seeded());
     let failures = Mutex::new(Failures::default());
     let histories = AtomicU64::new(0);
+    // A third of the seeds are about folders, unless `KINFOLIO_ONLY_FOLDERS` is set. Those need the clock of a story.
+    let (first, count) = match std::env::var_os("KINFOLIO_ONLY_FOLDERS") {
+        _ if !house::is_story() => (0, FIRST_FOLDER_SEED),
+        Some(_) => (FIRST_FOLDER_SEED, FIRST_FOLDER_SEED),
+        None => (0, FIRST_FOLDER_SEED / 2 * 3),
+    };
     let play = || {
         while begun.elapsed() < Duration::from_secs(seconds) {
-            let seed = prng.lock().unwrap().below(1 << 32);
+            let seed = first + prng.lock().unwrap().below(count);
             if let Err(failed) = History::of(seed, STEPS).play() {
                 failures.lock().unwrap().add(&failed.fault.clone(), failed);
             }

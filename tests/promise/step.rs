@@ -112,6 +112,8 @@ pub enum Kind {
     BadFile,
     /// A device with the program of this commit joins, sees a purge fail, and is updated.
     Released(&'static str),
+    /// This happens to a family with folders in place. Such steps make histories of their own.
+    Folders(Event),
 }
 
 impl Kind {
@@ -158,7 +160,27 @@ listed! {
     Fate: Moved, Changed, Deleted, Unplugged
 }
 
-/// All kinds, each with how often it happens.
+listed! {
+    /// What happens to a family with folders in place.
+    Event: NewFolder, NewPhotos, DeleteFile, MoveFolder, MovePart, Unplug, Plug, Swap, Clone, LoseDisk, MoveBackup,
+        ReplacePc, Answer, Off, Kill, On, Months
+}
+
+/// The seeds from this one on make histories of a family with folders in place.
+pub const FIRST_FOLDER_SEED: u64 = 1 << 32;
+
+/// The kinds of those histories, each with how often it happens.
+pub fn folder_kinds() -> Vec<(Kind, u64)> {
+    let weight = |event| match event {
+        Event::NewPhotos | Event::Plug | Event::Answer | Event::On => 6,
+        Event::NewFolder | Event::LoseDisk | Event::ReplacePc | Event::Kill => 2,
+        _ => 3,
+    };
+    let weighted = |&event| (Kind::Folders(event), weight(event));
+    Event::ALL.iter().map(weighted).collect()
+}
+
+/// All other kinds, each with how often it happens.
 pub fn all_kinds() -> Vec<(Kind, u64)> {
     let ways = Way::ALL
         .iter()
@@ -247,13 +269,19 @@ pub struct PlannedStep {
 /// The first `count` steps of this seed. Each seed does without half of the kinds, so that the others meet.
 pub fn plan(seed: u64, count: usize) -> Vec<PlannedStep> {
     let mut prng = Prng::new(seed);
-    let mut kinds = if seed < 100 {
-        KINDS.to_vec()
-    } else {
-        all_kinds()
+    let mut kinds = match seed {
+        ..100 => KINDS.to_vec(),
+        100..FIRST_FOLDER_SEED => all_kinds(),
+        FIRST_FOLDER_SEED.. => folder_kinds(),
     };
     kinds.retain(|(kind, _)| {
-        let always = matches!(kind, Kind::Import | Kind::Edit | Kind::On);
+        let always = matches!(
+            kind,
+            Kind::Import
+                | Kind::Edit
+                | Kind::On
+                | Kind::Folders(Event::NewPhotos | Event::Plug | Event::On | Event::Answer)
+        );
         // The random numbers are drawn in any case, so that the others stay as they are.
         (prng.below(2) > 0) | always
     });

@@ -24,8 +24,6 @@ pub struct World {
     pub backup: Backup,
     /// All pictures that anybody has wanted to import.
     pub photos: Vec<Photo>,
-    /// What has happened.
-    pub story: Vec<String>,
     /// How many devices there ever were.
     pub made: usize,
     /// Folders with pictures whose import was begun and not seen to end, with their device.
@@ -110,7 +108,7 @@ pub enum Place {
 
 impl World {
     /// A household of `count` devices, all on.
-    pub fn found(count: usize) -> Self {
+    pub fn of_devices(count: usize) -> Self {
         let dir = TempDir::new().expect("a temporary folder");
         // Only a backup on another file system makes photos safe.
         let disk = harness::disk::other_disk();
@@ -127,7 +125,6 @@ impl World {
             devices: Vec::new(),
             backup,
             photos: Vec::new(),
-            story: Vec::new(),
             made: 0,
             cards: Vec::new(),
             dir,
