@@ -210,6 +210,67 @@ fn files_that_are_only_online_are_counted_and_read_only_on_request() {
     assert_eq!([&second["added"], &second["online_only"]], [1, 0]);
 }
 
+/// Wine tells the serial number in `.windows-serial` at the top of a drive.
+#[test]
+#[ignore = "needs Wine"]
+fn system_a_photo_disk_and_a_backup_disk_change_their_letters() {
+    let pc = Household::found_with(&Program::windows());
+    let drives = wine_prefix().join("dosdevices");
+    let [photos, backup, card] = ["1a2b0001", "1a2b0002", "1a2b0003"].map(|serial| {
+        let disk = pc.folder(serial);
+        put(&disk.join(".windows-serial"), serial.as_bytes());
+        disk
+    });
+    let plug = |disk: &Path, letter: &str| {
+        let _ = fs::remove_file(drives.join(letter));
+        symlink(disk, drives.join(letter)).unwrap();
+    };
+    for number in 1..=4 {
+        put(
+            &photos.join(format!("Photos/{number}.png")),
+            &picture(number),
+        );
+    }
+    put(&card.join("Photos/other.png"), &picture(100));
+    fs::create_dir(backup.join("Kinfolio Backup")).unwrap();
+    plug(&photos, "s:");
+    plug(&backup, "t:");
+    let node = pc.serve();
+    pc.json(["household", "--bucket", r"T:\Kinfolio Backup"]);
+    pc.json(["import", "--in-place", "--follow", r"S:\Photos"]);
+    backed_up(&node, 4);
+    let folder = || node.client().get("/api/v1/in-place").json()["folders"][0].clone();
+    assert_eq!(folder()["disk"], "volume:1A2B-0001");
+
+    plug(&card, "s:");
+    eventually("the photo disk is away", || {
+        (folder()["state"] == "away").then_some(())
+    });
+
+    plug(&photos, "t:");
+    plug(&backup, "u:");
+    put(&photos.join("Photos/5.png"), &picture(5));
+    backed_up(&node, 5);
+    assert_eq!(folder()["path"], r"T:\Photos");
+    let status = node.client().get("/api/v1/ledger").json();
+    assert_eq!(
+        [
+            &status["photos"],
+            &status["deleted_files"],
+            &status["folder_questions"]
+        ],
+        [5, 0, 0]
+    );
+    assert!(
+        status["bucket"]["bucket"].as_str().unwrap().contains("U:"),
+        "{status:#}"
+    );
+    assert!(node.terminate().success());
+    for letter in ["s:", "t:", "u:"] {
+        fs::remove_file(drives.join(letter)).unwrap();
+    }
+}
+
 #[test]
 #[ignore = "needs Wine"]
 fn system_linux_and_windows_share_a_backup_whose_drive_letter_changes() {

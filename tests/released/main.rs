@@ -16,6 +16,7 @@ mod bucket;
 mod commands;
 mod comparison;
 mod damage;
+mod folders;
 mod household;
 mod http_api;
 mod interrupted;

@@ -187,6 +187,24 @@ fn two_connected_disks_with_one_serial_number_are_a_question() {
 }
 
 #[test]
+fn a_clone_does_not_take_over_when_the_folder_moves_on_the_other_disk() {
+    let family = Family::with_photo_disk();
+    let mut clone = family.disk.cloned();
+    clone.plug(&family.pc, 'G');
+    wait();
+    family
+        .answer("choose", "Photos", Some(&family.folder))
+        .succeeded();
+    let moved = family.disk.root().join("Family/Photos");
+    move_to(&family.folder, &moved);
+    wait();
+    family.only_asks("two_disks");
+    family.answer("choose", "Photos", Some(&moved)).succeeded();
+    assert!(family.adds_new_photos_in(&moved, 100));
+    family.is_calm(PHOTOS + 1);
+}
+
+#[test]
 fn another_disk_with_the_same_serial_number_is_a_question_until_the_right_one_is_back() {
     let mut family = Family::with_photo_disk();
     let mut stick = family.disk.with_same_serial();

@@ -43,6 +43,37 @@ fn a_restored_pc_asks_for_the_folder_before_it_copies_anything() {
 }
 
 #[test]
+fn the_scrub_copies_nothing_while_the_question_waits() {
+    let mut family = Family::with_photo_disk().restored(&["--ask-for-folders"]);
+    family.switch_off();
+    house::advance(house::days(50));
+    family.switch_on();
+    assert!(family.get("ledger")["scrub"]["finished_at"].is_string());
+    family.only_asks("device_gone");
+}
+
+#[test]
+fn a_new_pc_asks_only_for_the_folder_that_was_used_last() {
+    let mut family = Family::with_photo_disk();
+    let mut larger = Drive::blank();
+    harness::drives::copy_with_times(&family.folder, &larger.root().join("Photos"));
+    family.disk.unplug();
+    let folder = larger.plug(&family.pc, 'G').join("Photos");
+    wait();
+    // Windows leaves an empty folder behind.
+    move_to(&folder, &larger.root().join("Family photos"));
+    fs::create_dir(folder).unwrap();
+    wait();
+    let asked = family
+        .restored(&["--ask-for-folders"])
+        .only_asks("device_gone");
+    assert_eq!(
+        (&asked["name"], &asked["files"]),
+        (&json!("Family photos"), &json!(PHOTOS))
+    );
+}
+
+#[test]
 fn a_wrong_answer_leaves_a_restored_pc_outside_the_household() {
     let family = Family::with_photo_disk().restored(&["--ask-for-folders"]);
     let refused = family
