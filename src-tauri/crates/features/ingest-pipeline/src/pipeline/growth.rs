@@ -78,7 +78,7 @@ fn put(folder: &Path, name: &str, text: impl AsRef<[u8]>) {
 }
 
 fn photos(folder: &Path, count: usize, name: impl Fn(usize) -> String) {
-    (0..count).for_each(|at| put(folder, &name(at), "x"));
+    (0..count).for_each(|at| put(folder, &name(at), "photo"));
 }
 
 fn each(count: usize, text: impl Fn(usize) -> String) -> String {
@@ -164,7 +164,7 @@ fn flickr() {
     check(|folder, count| {
         let ids = Vec::from_iter(100_000..100_000 + count);
         for id in &ids {
-            put(folder, &format!("data-download-1/sea_{id}_o.jpg"), "x");
+            put(folder, &format!("data-download-1/sea_{id}_o.jpg"), "photo");
             let about =
                 json!({ "id": id, "description": "At sea", "date_taken": "2019-07-12 10:00:00" });
             put(
