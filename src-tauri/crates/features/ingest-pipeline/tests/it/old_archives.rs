@@ -242,7 +242,7 @@ const CASES: [Case; 13] = [
         &[
             ("VIDEO_TS/VIDEO_TS.IFO", "1"),
             ("VIDEO_TS/VTS_01_0.BUP", "2"),
-            ("VIDEO_TS/VTS_01_1.VOB", "3"),
+            ("VIDEO_TS/VTS_01_1.VOB", "film"),
         ],
         &["VTS_01_1.VOB"],
     ),
