@@ -7,6 +7,7 @@ mod moving;
 mod new_pc;
 mod placeholders;
 mod second_copies;
+mod starting_over;
 mod system;
 
 use std::collections::BTreeMap;

@@ -170,6 +170,8 @@ export const errorsByCode: Partial<Record<string, string>> = {
   in_place_away: 'Das Original liegt in einem Ihrer eigenen Ordner. Schließen Sie dessen Festplatte an.',
   in_place_gone:
     'Die Datei in Ihrem eigenen Ordner wurde geändert oder gelöscht, und es gibt keine Kopie davon. Legen Sie sie zurück, wenn Sie können.',
+  in_place_missing:
+    'Das Original lag in einem Ordner, den Kinfolio nicht findet. Die Seite „Haushalt“ fragt, wo er jetzt ist.',
   in_place_inside_library:
     'Im Ordner der Bibliothek liegen Fotos, die Sie dort gelassen haben. Importieren Sie sie noch einmal als Kopien.',
   inside_library: 'Dieser Ordner liegt in der Bibliothek. Wählen Sie einen Ordner außerhalb davon.',
@@ -265,6 +267,13 @@ export const errorsByCode: Partial<Record<string, string>> = {
   wrong_key:
     'Das Backup ist mit einem anderen Wiederherstellungsschlüssel verschlüsselt. Prüfen Sie Schlüssel und Adresse.',
   phones_off: 'Dieser Haushalt erlaubt keine Handys. Schalten Sie das in den Einstellungen ein.',
+  encrypted_backup:
+    'Diese Datei gehört zu einem verschlüsselten Backup von Kinfolio. Stellen Sie es mit seinem Wiederherstellungsschlüssel wieder her.',
+  folder_unknown: 'Kinfolio kennt diesen Ordner nicht mehr. Laden Sie die Seite neu.',
+  too_few_files:
+    'Dieser Ordner enthält weniger als die Hälfte der fehlenden Dateien. Wählen Sie einen anderen.',
+  no_room: 'Auf dieser Festplatte ist nicht genug Platz für die Fotos. Wählen Sie eine größere.',
+  nothing_to_get: 'Es fehlt keine Datei, die das Backup oder ein anderes Gerät hat.',
   not_a_folder: 'Das ist kein Ordner außerhalb der Bibliothek. Wählen Sie einen anderen.',
   not_watched: 'Dieser Ordner wird nicht überwacht. Laden Sie die Seite neu.',
   bad_birthday:

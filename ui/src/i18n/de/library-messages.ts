@@ -100,6 +100,8 @@ export const libraryMessages: Record<MessageText, string> = {
     'ihr Foto wurde endgültig gelöscht. Importieren Sie die Datei von Hand, um es zurückzuholen',
   'Kinfolio keeps its own copies here: do not delete it':
     'hier bewahrt Kinfolio seine eigenen Kopien auf: bitte nicht löschen',
+  'it belongs to an encrypted backup of Kinfolio, which cannot be imported. To get its photos, restore the backup with its recovery key':
+    'sie gehört zu einem verschlüsselten Backup von Kinfolio, das sich nicht importieren lässt. Stellen Sie es mit seinem Wiederherstellungsschlüssel wieder her, um seine Fotos zu bekommen',
   'this folder holds snapshots of the disk, and was not opened':
     'dieser Ordner enthält Schnappschüsse des Laufwerks und wurde nicht geöffnet',
   'it belongs to a library of Kinfolio, of which only the originals are imported':
@@ -182,6 +184,8 @@ export const libraryMessages: Record<MessageText, string> = {
     'nur ffmpeg konnte sie lesen, sie ist also vielleicht beschädigt: sehen Sie sich das Foto an',
   'it only stands for a file in iCloud: download that file, then try again':
     'sie steht nur für eine Datei in iCloud: laden Sie diese herunter, und versuchen Sie es erneut',
+  'it only stands for a file on the server of a sync program, such as Nextcloud: download that file, then try again':
+    'sie steht nur für eine Datei auf dem Server eines Sync-Programms wie Nextcloud: laden Sie diese herunter, und versuchen Sie es erneut',
   'its end is missing. It is imported when it is complete, or after a day as it is':
     'ihr Ende fehlt. Sie wird importiert, sobald sie vollständig ist, oder nach einem Tag so, wie sie ist',
   'it is neither a photo nor a video, whatever its name says: it may be damaged. If you want it, import it by hand':

@@ -15,7 +15,7 @@ use kinfolio_messages::Message;
 use kinfolio_metadata::Kind;
 use memchr::memmem::find;
 
-use crate::messages;
+use crate::{backups, messages};
 
 /// What browsers, sync programs and editors append to a name until the file is complete.
 const TEMPORARY_ENDINGS: [&str; 14] = [
@@ -96,7 +96,9 @@ pub fn why_left_out(path: &Path) -> Message {
     if let Some(reason) = why_placeholder(path) {
         return reason;
     }
-    let reason = if is_temporary(path) {
+    let reason = if backups::is_encrypted_part(path) {
+        messages::OF_BACKUP
+    } else if is_temporary(path) {
         messages::TEMPORARY
     } else if path.metadata().is_ok_and(|file| file.len() == 0) {
         messages::EMPTY

@@ -5,6 +5,7 @@
 //! them.
 
 pub mod arriving;
+pub mod backups;
 mod exports;
 #[doc(hidden)]
 pub mod fuzzing;

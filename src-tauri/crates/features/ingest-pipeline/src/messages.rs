@@ -43,6 +43,7 @@ kinfolio_messages::messages! {
     DELETED_HERE = "its photo was deleted for good. Import the file by hand to bring it back";
     OWN_COPY = "Kinfolio keeps its own copies here: do not delete it";
     OF_LIBRARY = "it belongs to a library of Kinfolio, of which only the originals are imported";
+    OF_BACKUP = "it belongs to an encrypted backup of Kinfolio, which cannot be imported. To get its photos, restore the backup with its recovery key";
     SNAPSHOTS = "this folder holds snapshots of the disk, and was not opened";
     SAME_FOLDER = "another path leads to the same folder, which is read only once";
     APPLE_LIBRARY = "this is a library of Apple Photos: import it by hand, so that its albums come along and its trash does not";

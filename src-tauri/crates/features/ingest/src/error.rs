@@ -30,6 +30,11 @@ pub enum IngestError {
         "the lists of this export are too large for a browser, so nothing was imported: drop its ZIP files, or import it in the app on a PC"
     )]
     ListsTooLarge,
+    /// The file is one of an encrypted backup.
+    #[error(
+        "this file belongs to an encrypted backup of Kinfolio, so it was not added: restore the backup with its recovery key"
+    )]
+    OfBackup,
     /// The import failed.
     #[error(transparent)]
     Import(ImportError),
@@ -41,6 +46,7 @@ impl FeatureError for IngestError {
             Self::Import(_) => Code::Internal,
             Self::ImportUnknown { .. } => Code::NotFound("import_unknown"),
             Self::NothingToImport => Code::BadInput("nothing_to_import"),
+            Self::OfBackup => Code::BadInput("encrypted_backup"),
             Self::UploadTooLarge { .. } => Code::TooLarge("upload_too_large"),
             Self::ListsTooLarge => Code::TooLarge("lists_too_large"),
         }

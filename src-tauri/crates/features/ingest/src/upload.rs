@@ -4,6 +4,7 @@ pub mod dropped;
 pub mod resumable;
 pub mod space;
 
+use std::path::Path;
 use std::time::SystemTime;
 
 use bytes::Bytes;
@@ -18,7 +19,7 @@ use kinfolio_environment::{now_ms, random};
 use kinfolio_formats::details::LibraryEntry;
 use kinfolio_ingest_pipeline::pipeline::dropped::lists;
 use kinfolio_ingest_pipeline::pipeline::upload_plan::{self, PlannedUpload};
-use kinfolio_ingest_pipeline::{Candidate, Pipeline};
+use kinfolio_ingest_pipeline::{Candidate, Pipeline, backups};
 use kinfolio_messages::Message;
 use kinfolio_stores::original_store::Staged;
 use ring::digest;
@@ -95,16 +96,29 @@ pub struct Uploaded {
     pub height: u64,
 }
 
-/// Which of the files with these paths are uploaded, and with which sidecars. If they are from an export, this also
-/// returns the lists for [`dropped::DroppedLists`].
+/// What to do with the files of a dropped folder. The numbers are positions in the list of their paths.
+#[derive(Debug)]
+pub struct UploadPlan {
+    /// The files to upload, with their sidecars.
+    pub uploads: Vec<PlannedUpload>,
+    /// The lists for [`dropped::DroppedLists`], if the files are from an export.
+    pub lists: Option<Vec<usize>>,
+    /// The files that are left out because they belong to an encrypted backup.
+    pub of_backups: Vec<usize>,
+}
+
+/// Which of the files with these paths are uploaded, and with which sidecars.
 ///
 /// # Errors
 /// The library is closing.
-pub async fn plan(
-    ingest: &Ingest,
-    paths: Vec<String>,
-) -> Result<(Vec<PlannedUpload>, Option<Vec<usize>>)> {
-    let plan = move || Ok((upload_plan::plan(&paths), lists(&paths)));
+pub async fn plan(ingest: &Ingest, paths: Vec<String>) -> Result<UploadPlan> {
+    let plan = move || {
+        Ok(UploadPlan {
+            uploads: upload_plan::plan(&paths),
+            lists: lists(&paths),
+            of_backups: upload_plan::of_backups(&paths),
+        })
+    };
     ingest.tasks().blocking(plan).await
 }
 
@@ -242,8 +256,14 @@ fn store_and_read(
     ingest: &Ingest,
     pipeline: Pipeline,
     upload: Upload,
-    file: Staged,
+    mut file: Staged,
 ) -> Result<Candidate> {
+    let content = file
+        .write_copy(&ingest.stores().originals)
+        .map_err(|error| ingest.original_error(error))?;
+    if backups::is_sealed(content, Path::new(&upload.name)) {
+        return Err(IngestError::OfBackup.into());
+    }
     let stored = ingest
         .stores()
         .originals

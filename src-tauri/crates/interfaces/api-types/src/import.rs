@@ -37,7 +37,7 @@ pub struct ImportBody {
 }
 
 /// How much room an import needs if all its files are new, and how much there is.
-#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ImportRoom {
     /// The number of files.
@@ -50,6 +50,19 @@ pub struct ImportRoom {
     pub complete: bool,
     /// Free bytes on the library's disk.
     pub free: u64,
+    /// The backups of Kinfolio that the paths contain or are parts of, as far as they were found in that time.
+    #[serde(default)]
+    pub backups: Vec<FoundBackup>,
+}
+
+/// A backup of Kinfolio among the files to import.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct FoundBackup {
+    /// Its folder.
+    pub path: String,
+    /// If true, no import takes its files, and they are not counted.
+    pub encrypted: bool,
 }
 
 /// An account on an Immich server.

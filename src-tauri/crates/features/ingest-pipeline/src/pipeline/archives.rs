@@ -350,14 +350,14 @@ pub(super) fn import(archives: &[PathBuf], folder: &Path, stop: &Cancel, pass_on
         }
         let reason = ended.map_or_else(|error| walk::reason(&error), |()| messages::CHANGED.into());
         let tree = on_disk(&tree);
-        for (path, _) in wanted.extract_if(|path, _| path.starts_with(&tree)) {
-            pass_on(
-                rejected(
-                    &archive.join(path.strip_prefix(&tree).unwrap_or(&path)),
-                    reason.clone(),
-                ),
-                None,
-            );
+        for (path, found) in wanted.extract_if(|path, _| path.starts_with(&tree)) {
+            let reason = match found {
+                // A folder that the search has not opened is none of the archive's files.
+                Found::LeftOut { reason, .. } if path.is_dir() => reason,
+                _ => reason.clone(),
+            };
+            let shown = archive.join(path.strip_prefix(&tree).unwrap_or(&path));
+            pass_on(rejected(&shown, reason), None);
         }
         if version(archive).is_some_and(|now| Some(now) != before) {
             pass_on(rejected(archive, messages::CHANGED), None);

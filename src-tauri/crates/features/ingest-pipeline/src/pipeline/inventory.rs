@@ -94,6 +94,10 @@ fn content(path: &Path, left_out: Option<Message>) -> io::Result<Content> {
         Some(reason) if before.is_dir() => {
             return fs::read_dir(path).map(|_| Content::Unknown(reason));
         }
+        // Nobody can tell which photos it has, and it may be one of the copies that count.
+        Some(reason) if reason == messages::OF_BACKUP.into() => {
+            return Ok(Content::Unknown(reason));
+        }
         _ if kinfolio_common::platform::is_online_only(path) => {
             return Ok(Content::Unknown(messages::ONLINE_ONLY.into()));
         }

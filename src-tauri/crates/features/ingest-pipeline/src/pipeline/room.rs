@@ -1,5 +1,6 @@
-//! Estimates how much room an import needs, without reading any file.
+//! Estimates how much room an import needs, without reading any photo, and finds the backups among its files.
 
+use std::collections::BTreeSet;
 use std::fs::Metadata;
 use std::path::{Path, PathBuf};
 
@@ -8,12 +9,13 @@ use tokio::time::Instant;
 use walkdir::WalkDir;
 
 use super::archives::{ALL_ENDINGS, has_any_ending};
+use crate::backups::{self, Backup};
 
 /// The previews and records of a photo, on the high side.
 const OVERHEAD_BYTES: u64 = 250_000;
 
 /// What an import would add to the library if all its files are new.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Needed {
     /// The number of files.
     pub files: u64,
@@ -23,36 +25,72 @@ pub struct Needed {
     pub bytes_in_place: u64,
     /// False if the time ended before all files were counted.
     pub is_complete: bool,
+    /// The backups of Kinfolio that the paths contain or are parts of. The files of encrypted ones are not counted.
+    pub backups: BTreeSet<Backup>,
 }
 
 /// Counts the files in `paths`, except those in the folder `library`, until the `deadline`.
 pub fn needed(paths: &[PathBuf], library: &Path, deadline: Instant) -> Needed {
     let mut needed = Needed::default();
-    let entries = paths.iter().flat_map(|path| {
+    // The likely places come first, because the time may end before the count reaches them.
+    for path in paths.iter().take_while(|_| Instant::now() <= deadline) {
+        needed.backups.extend(Backup::around(path));
+        needed.backups.extend(Backup::in_folder(path));
+    }
+    for path in paths {
         let walk = WalkDir::new(path).into_iter();
-        walk.filter_entry(|entry| entry.path() != library).flatten()
-    });
-    for entry in entries {
-        if Instant::now() > deadline {
-            return needed;
+        let mut entries = walk.filter_entry(|entry| entry.path() != library);
+        while let Some(entry) = entries.next() {
+            if Instant::now() > deadline {
+                return needed;
+            }
+            let Ok(entry) = entry else { continue };
+            let is_folder = entry.file_type().is_dir();
+            if backups::is_encrypted_part(entry.path()) {
+                needed.note_encrypted(entry.path(), path);
+                if is_folder {
+                    entries.skip_current_dir();
+                }
+            } else if is_folder {
+                needed.backups.extend(Backup::at(entry.path()));
+            } else {
+                needed.count(entry.path());
+            }
         }
-        let found = entry.path().metadata().ok();
-        let Some(size) = found.filter(Metadata::is_file).map(|file| file.len()) else {
-            continue;
-        };
-        let copied = size.saturating_add(size.min(OVERHEAD_BYTES));
-        let in_place = if has_any_ending(entry.path(), &ALL_ENDINGS) {
-            copied
-        } else {
-            size.min(OVERHEAD_BYTES)
-        };
-        needed.files += 1;
-        needed.bytes = needed.bytes.saturating_add(copied);
-        needed.bytes_in_place = needed.bytes_in_place.saturating_add(in_place);
     }
     Needed {
         is_complete: true,
         ..needed
+    }
+}
+
+impl Needed {
+    fn count(&mut self, path: &Path) {
+        let found = path.metadata().ok();
+        let Some(size) = found.filter(Metadata::is_file).map(|file| file.len()) else {
+            return;
+        };
+        let copied = size.saturating_add(size.min(OVERHEAD_BYTES));
+        let in_place = if has_any_ending(path, &ALL_ENDINGS) {
+            copied
+        } else {
+            size.min(OVERHEAD_BYTES)
+        };
+        self.files += 1;
+        self.bytes = self.bytes.saturating_add(copied);
+        self.bytes_in_place = self.bytes_in_place.saturating_add(in_place);
+    }
+
+    /// Notes a part of an encrypted backup that was found in the `given` path.
+    fn note_encrypted(&mut self, part: &Path, given: &Path) {
+        let is_known = |backup: &Backup| backup.is_encrypted && part.starts_with(&backup.path);
+        if !self.backups.iter().any(is_known) {
+            let folder = given.parent().filter(|_| given.is_file());
+            self.backups.insert(Backup {
+                path: folder.unwrap_or(given).to_owned(),
+                is_encrypted: true,
+            });
+        }
     }
 }
 
@@ -78,6 +116,7 @@ mod tests {
             bytes: 2_500_000,
             bytes_in_place: 1_500_000,
             is_complete: true,
+            backups: BTreeSet::new(),
         };
         let now = Instant::now();
         let hour = Duration::from_secs(3600);

@@ -1,8 +1,9 @@
 //! Accounts for every file of a source: in folders, in archives, and in the databases of other programs. Imports and
 //! checks both start from this.
 //!
-//! A folder that cannot be read, a folder of snapshots and a link that is not followed each count as one file. Sidecars
-//! and the databases of other programs are read without asking, even if that downloads them from a cloud.
+//! A folder that cannot be read, a folder of snapshots or of encrypted files, and a link that is not followed each
+//! count as one file. Sidecars and the databases of other programs are read without asking, even if that downloads them
+//! from a cloud.
 //!
 //! Memory grows with the number of folders, and with the number of files in one folder, database or set of archives,
 //! because their names are compared to find sidecars.

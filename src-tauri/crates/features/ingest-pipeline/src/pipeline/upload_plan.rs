@@ -4,6 +4,7 @@
 use std::collections::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
+use crate::backups::has_encrypted_name;
 use crate::sidecar_finder::by_name::Folders;
 use kinfolio_formats::ignored_paths::is_passed_over;
 
@@ -50,6 +51,16 @@ pub fn plan(paths: &[String]) -> Vec<PlannedUpload> {
     uploads
 }
 
+/// The positions of those paths that belong to an encrypted backup. [`plan`] leaves them out.
+#[must_use]
+pub fn of_backups(paths: &[String]) -> Vec<usize> {
+    let paths = paths.iter().map(Path::new);
+    let existing: HashSet<&Path> = paths.clone().flat_map(levels).collect();
+    let is_of_backup = |path: &Path| has_encrypted_name(path, |other| existing.contains(other));
+    let found = paths.enumerate().filter(|(_, path)| is_of_backup(path));
+    found.map(|(position, _)| position).collect()
+}
+
 /// A path and the folders above it.
 pub(super) fn levels(path: &Path) -> impl Iterator<Item = &Path> {
     path.ancestors().take(LEVELS_MAX)
@@ -61,6 +72,7 @@ fn is_wanted(path: &Path, existing: &HashSet<&Path>) -> bool {
     let is_inside = |folder: &&Path| folder.parent().is_some_and(|above| above != Path::new(""));
     let mut folders = levels(path).skip(1).filter(is_inside);
     !is_passed_over(path, false, exists)
+        && !has_encrypted_name(path, exists)
         && !folders.any(|folder| is_passed_over(folder, true, exists))
 }
 

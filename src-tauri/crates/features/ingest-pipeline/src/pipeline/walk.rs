@@ -17,7 +17,7 @@ use walkdir::{DirEntry, WalkDir};
 
 use super::doubt;
 use crate::exports::{Exports, OnDisk};
-use crate::messages;
+use crate::{backups, messages};
 
 /// A result of the search. Each file has exactly one.
 #[derive(Debug, PartialEq)]
@@ -83,6 +83,9 @@ impl<'a> Walk<'a> {
                     Ok(metadata) => metadata.file_type(),
                     Err(error) => return Box::new(std::iter::once(rejected(path, reason(&error)))),
                 };
+                if backups::is_encrypted_part(path) {
+                    return Box::new(std::iter::once(left_out(path, messages::OF_BACKUP)));
+                }
                 if kind.is_dir() {
                     return Box::new(self.below(path));
                 }
@@ -215,6 +218,7 @@ impl<'a> Walk<'a> {
                 {
                     passed_over = Some((depth, messages::PASSED_OVER.with("name", escaped(name))));
                 }
+                let is_of_backup = backups::is_encrypted_part(path);
                 if is_folder && let Ok(entry) = &next {
                     real_folders.truncate(depth);
                     let real = match real_folders.last() {
@@ -226,6 +230,8 @@ impl<'a> Walk<'a> {
                         Some(left_out(path, messages::OWN_COPY))
                     } else if is_of_library {
                         Some(left_out(path, messages::OF_LIBRARY))
+                    } else if is_of_backup {
+                        Some(left_out(path, messages::OF_BACKUP))
                     } else if depth > 0 && ignored_paths::holds_snapshots(name) {
                         Some(left_out(path, messages::SNAPSHOTS))
                     } else {
@@ -249,6 +255,7 @@ impl<'a> Walk<'a> {
                 }
                 return Some(match &passed_over {
                     _ if is_of_library => Err(left_out(path, messages::OF_LIBRARY)),
+                    _ if is_of_backup => Err(left_out(path, messages::OF_BACKUP)),
                     // It has the albums and captions of the photos beside it.
                     Some((top, _))
                         if depth == *top

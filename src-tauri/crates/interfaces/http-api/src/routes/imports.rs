@@ -7,7 +7,7 @@ use axum::http::StatusCode;
 use axum::{Extension, Json};
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::check::CheckBody;
-use kinfolio_api_types::import::{ImportBody, ImportJob, ImportRoom, Imports};
+use kinfolio_api_types::import::{FoundBackup, ImportBody, ImportJob, ImportRoom, Imports};
 use kinfolio_http_access::Caller;
 use kinfolio_library::catalog::ImportId;
 use kinfolio_library::import::{self, Request, path_text};
@@ -104,12 +104,17 @@ pub(crate) async fn import_room(
     let paths = body.paths.iter().map(|text| absolute(text));
     let (needed, free) =
         import::room(app.library.ingest(), paths.collect::<Result<_, _>>()?).await?;
+    let backups = needed.backups.iter().map(|backup| FoundBackup {
+        path: import::path_text::write(&backup.path),
+        encrypted: backup.is_encrypted,
+    });
     Ok(Json(ImportRoom {
         files: needed.files,
         needed: needed.bytes,
         needed_in_place: needed.bytes_in_place,
         complete: needed.is_complete,
         free,
+        backups: backups.collect(),
     }))
 }
 

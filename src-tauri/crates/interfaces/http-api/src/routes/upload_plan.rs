@@ -35,6 +35,9 @@ pub(crate) struct UploadPlan {
     /// `POST /api/v1/upload-details` before any upload. Otherwise photos that were hidden there are shown.
     #[serde(skip_serializing_if = "Option::is_none")]
     lists: Option<Vec<usize>>,
+    /// Only if the folder has an encrypted backup of Kinfolio: the positions of its files. None of them is uploaded.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    encrypted_backup: Option<Vec<usize>>,
 }
 
 /// A file and its sidecars, as positions in `paths` from 0.
@@ -65,8 +68,8 @@ pub(crate) async fn plan_uploads(
     State(library): State<Library>,
     Json(body): Json<UploadPaths>,
 ) -> Result<axum::Json<UploadPlan>, Problem> {
-    let (planned, lists) = upload::plan(library.ingest(), body.paths).await?;
-    let uploads = planned.into_iter().map(|one| PlannedUpload {
+    let plan = upload::plan(library.ingest(), body.paths).await?;
+    let uploads = plan.uploads.into_iter().map(|one| PlannedUpload {
         file: one.file,
         xmp: one.xmp,
         json: one.json,
@@ -74,7 +77,8 @@ pub(crate) async fn plan_uploads(
     });
     Ok(axum::Json(UploadPlan {
         uploads: uploads.collect(),
-        lists,
+        lists: plan.lists,
+        encrypted_backup: Some(plan.of_backups).filter(|files| !files.is_empty()),
     }))
 }
 

@@ -167,7 +167,7 @@ async fn send_files(ingest: &Ingest, origin: &Origin, export: &Export) {
     for at in upload::plan(ingest, paths.clone())
         .await
         .unwrap()
-        .1
+        .lists
         .unwrap()
     {
         lists.receive(ingest, at, content(at)).await.unwrap();
