@@ -17,7 +17,7 @@ use kinfolio_http::welcome::{self, Welcome};
 use kinfolio_http_server::serve;
 use kinfolio_library::layout::Layout;
 use kinfolio_library::rebuilding::{Progress, Rebuilding, Reporter};
-use kinfolio_library::{Library, LibraryError, Token, household, import, location, restore};
+use kinfolio_library::{Library, LibraryError, Token, household, import, location};
 use kinfolio_monitoring::log::{self, Logging};
 use tokio::sync::{Mutex, watch};
 use tokio::task::spawn_blocking;
@@ -114,29 +114,26 @@ impl LibraryHost {
             return Err(LibraryError::Closing);
         }
         self.leave(Stage::Opening, &mut log).await;
-        let released = Instant::now() + RELEASE_TIME_MAX;
-        let moved = loop {
-            let data = self.data.clone();
-            let chosen = chosen.clone();
-            let copied = self.copied.clone();
-            let is_ending = self.is_ending.clone();
-            let go_on = move |progress| {
-                copied.send_replace(Some(progress));
-                !is_ending.load(Ordering::Relaxed)
-            };
-            match spawn_blocking(move || location::choose(&data, &chosen, &go_on)).await? {
-                Err(LibraryError::InUse { .. }) if Instant::now() < released => {
-                    sleep(Duration::from_millis(100)).await;
-                }
-                moved => break moved,
-            }
+        let data = self.data.clone();
+        let copied = self.copied.clone();
+        let is_ending = self.is_ending.clone();
+        let go_on = move |progress| {
+            copied.send_replace(Some(progress));
+            !is_ending.load(Ordering::Relaxed)
         };
+        let moved = once_released(move || location::choose(&data, &chosen, &go_on)).await;
         self.copied.send_replace(None);
-        if let Err(error) = self.open_with(&mut log).await {
-            self.stage.send_replace(Stage::Closed);
-            return Err(error);
-        }
+        self.open_again(&mut log).await?;
         moved.map(drop)
+    }
+
+    /// Opens the library that the data folder leads to now, after it was closed for a change.
+    async fn open_again(&self, log: &mut Option<Logging>) -> Result<(), LibraryError> {
+        let opened = self.open_with(log).await;
+        if opened.is_err() {
+            self.stage.send_replace(Stage::Closed);
+        }
+        opened
     }
 
     /// How far the library is copied, while it moves.
@@ -144,24 +141,20 @@ impl LibraryHost {
         *self.copied.borrow()
     }
 
-    /// Closes the library of a removed device, or one that only shows a backup, and renames its folder, so that the
-    /// first start follows. Nothing is deleted. Returns the new path of the folder; `None` for any other library.
+    /// Closes the library and renames its folder, so that the first start follows. Nothing is deleted, and neither the
+    /// backup nor another device is told. If that fails, the library is opened again.
+    ///
+    /// Returns the new path of the folder; `None` if no library is open.
     pub async fn start_over(&self) -> Result<Option<PathBuf>, LibraryError> {
         let mut log = self.moving.lock().await;
-        let layout = match &*self.stage.borrow() {
-            Stage::Open(open)
-                if household::is_removed(open.library.core())
-                    || restore::is_read_only(open.library.backup()) =>
-            {
-                open.library.core().layout().clone()
-            }
-            _ => return Ok(None),
-        };
+        if !matches!(*self.stage.borrow(), Stage::Open(_)) {
+            return Ok(None);
+        }
         self.leave(Stage::Opening, &mut log).await;
-        // Windows renames the folder only after its last user has closed its files. The rename waits for that.
-        let aside = spawn_blocking(move || layout.set_aside()).await;
-        self.stage.send_replace(Stage::NoLibrary);
-        aside?.map(Some)
+        let data = self.data.clone();
+        let aside = once_released(move || location::set_aside(&data)).await;
+        self.open_again(&mut log).await?;
+        aside.map(Some)
     }
 
     /// The page, and the routes that make a library, while there is none.
@@ -258,6 +251,21 @@ impl welcome::Host for LibraryHost {
             }
             self.open_with(&mut log).await.map(|()| None)
         })
+    }
+}
+
+/// Runs a blocking change of the folder of a closed library, as soon as its last users have let go of it.
+async fn once_released(
+    change: impl Fn() -> Result<PathBuf, LibraryError> + Clone + Send + 'static,
+) -> Result<PathBuf, LibraryError> {
+    let released = Instant::now() + RELEASE_TIME_MAX;
+    loop {
+        match spawn_blocking(change.clone()).await? {
+            Err(LibraryError::InUse { .. }) if Instant::now() < released => {
+                sleep(Duration::from_millis(100)).await;
+            }
+            changed => return changed,
+        }
     }
 }
 

@@ -13,7 +13,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::home::LibraryHost;
 
-/// The routes. They answer in every state of the library.
+/// The routes. They answer in every state of the library. Only the window has them, so no browser, phone or token can
+/// move a library or set it aside.
 pub fn router(home: Arc<LibraryHost>) -> Router {
     Router::new()
         .route("/shell/library-folder", get(describe).put(choose))
@@ -59,7 +60,7 @@ async fn choose(
     describe(State(home)).await
 }
 
-/// A device that was removed, or that only shows a backup, starts over. The answer has the old folder.
+/// Sets the library aside. The answer has the new path of its folder.
 async fn start_over(
     State(home): State<Arc<LibraryHost>>,
 ) -> Result<Json<serde_json::Value>, Problem> {
@@ -68,7 +69,7 @@ async fn start_over(
             serde_json::json!({ "folder": folder.to_string_lossy() }),
         )),
         None => {
-            let detail = "this device belongs to its household, so it cannot start over: remove it there first";
+            let detail = "no library is open, so there is none to set aside";
             Err(Problem::new(StatusCode::CONFLICT, "desktop", detail))
         }
     }

@@ -210,7 +210,7 @@ impl Layout {
     ///
     /// # Errors
     /// The folder cannot be renamed.
-    pub fn set_aside(&self) -> Result<PathBuf> {
+    pub(crate) fn set_aside(&self) -> Result<PathBuf> {
         let failed = |source| LibraryError::io("rename", &self.root, source);
         let root = std::fs::canonicalize(&self.root).map_err(failed)?;
         let mut aside = root.clone().into_os_string();

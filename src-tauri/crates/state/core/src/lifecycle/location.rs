@@ -1,4 +1,4 @@
-//! Puts a library on another disk.
+//! Puts a library on another disk, or sets it aside.
 //!
 //! Programs keep naming the *data folder*: the usual one, or the one after `--data`. If the library is elsewhere, a
 //! file in that folder says where. Writing that file is the one step that moves the library: before it the old folder
@@ -152,11 +152,7 @@ pub fn choose(data: &Path, chosen: &Path, go_on: &dyn Fn(Progress) -> bool) -> R
         let path = chosen.to_owned();
         return Err(LocationError::Inside { path }.into());
     }
-    let inside = real(from)?;
-    let is_inside = |path: &PathBuf| real(path).is_ok_and(|path| path.starts_with(&inside));
-    if let Some(path) = connected_paths(&old)?.into_values().find(is_inside) {
-        return Err(LocationError::HasFileInPlace { path }.into());
-    }
+    expect_no_file_in_place(&old)?;
     let locks = (lock(&old)?, claim(&old, &new, pointer.as_slice())?);
     if let Err(error) = copying::copy(&old, &new, go_on) {
         drop(locks);
@@ -173,6 +169,36 @@ pub fn choose(data: &Path, chosen: &Path, go_on: &dyn Fn(Progress) -> bool) -> R
     drop(locks);
     clear(&old, data);
     Ok(to.to_owned())
+}
+
+/// Renames the folder of the library of `data`, and leaves an empty one for a new library. Returns the new path of the
+/// old one, at which it can still be opened. Blocks.
+///
+/// # Errors
+/// The library is open, has a person's own files in its folder, or cannot be renamed. Then it stays where it is.
+pub fn set_aside(data: &Path) -> Result<PathBuf> {
+    let layout = Layout::new(&root(data)?);
+    layout.expect_library()?;
+    expect_no_file_in_place(&layout)?;
+    // Windows renames no folder with an open file, so the lock cannot be kept.
+    drop(lock(&layout)?);
+    layout.set_aside()
+}
+
+/// Checks that no file of a person would change its path together with the library.
+fn expect_no_file_in_place(library: &Layout) -> Result<()> {
+    let inside = library
+        .root()
+        .canonicalize()
+        .doing("find", library.root())?;
+    let is_inside = |path: &PathBuf| {
+        path.canonicalize()
+            .is_ok_and(|path| path.starts_with(&inside))
+    };
+    match connected_paths(library)?.into_values().find(is_inside) {
+        Some(path) => Err(LocationError::HasFileInPlace { path }.into()),
+        None => Ok(()),
+    }
 }
 
 fn place_in(data: &Path, chosen: &Path) -> Result<Layout> {

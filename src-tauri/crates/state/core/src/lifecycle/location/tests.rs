@@ -112,3 +112,22 @@ fn the_place_can_be_chosen_before_there_is_a_library() {
     found_in(&root(&data).unwrap());
     assert!(Layout::new(&data).expect_library().is_ok());
 }
+
+#[test]
+fn a_library_that_is_set_aside_stays_whole_and_makes_room_for_a_new_one_on_its_disk() {
+    let (_dir, data, disk) = setup();
+    let place = choose(&data, &disk, &|_| true).unwrap();
+    let aside = set_aside(&data).unwrap();
+    assert!(is_whole_at(&aside, &aside));
+    assert!(is_same(aside.parent().unwrap(), &disk));
+    assert_eq!(root(&data).unwrap(), place);
+    found_in(&place);
+}
+
+#[test]
+fn a_library_that_is_open_is_not_set_aside() {
+    let (_dir, data, _disk) = setup();
+    let _open = lock(&Layout::new(&data)).unwrap();
+    assert!(matches!(set_aside(&data), Err(LibraryError::InUse { .. })));
+    assert!(is_whole_at(&data, &data));
+}
