@@ -11,6 +11,7 @@
   import Header from './Header.svelte';
   import StatusLine from './household/StatusLine.svelte';
   import { t } from './i18n/i18n';
+  import FolderNotice from './in-place/FolderNotice.svelte';
   import BottomBar from './navigation/BottomBar.svelte';
   import { addressOf, linkOf, PAGES } from './navigation/pages';
   import Sidebar from './navigation/Sidebar.svelte';
@@ -106,6 +107,7 @@
   {/if}
   <ImportPanel />
   <DropOverlay />
+  <FolderNotice />
 {/if}
 
 <style>

@@ -19,6 +19,7 @@
  * - `import/`, `export/`: files in and out
  * - `links/`, `visit/`: links to albums, and the page for their visitors, which is built from `ui/share.html`
  * - `arrivals/`: the settings for watched folders, phones and moving in
+ * - `in-place/`: the family's own folders on the page Household, and the question where a missing one is now
  * - `phone/`: the page on which a phone uploads, which is built from `ui/phone.html`
  * - `household/`: first start, joining, devices, backup and recovery
  * - `settings/`, `access/`, `shell/`: settings, the password and tokens, and how the app behaves on the desktop

@@ -9,6 +9,8 @@ export interface Notice {
   text: string;
   /** `done`: an action succeeded. `warning`: something needs attention. `asks`: someone waits for an answer. */
   tone: 'done' | 'warning' | 'asks';
+  /** What an `asks` is about, unless that is a device. */
+  icon?: 'folder';
   action: {
     label: string;
     run: () => void;
@@ -38,9 +40,9 @@ export class Notices {
   }
 
   /** Shows a notice until it is answered. Returns a function that removes it. */
-  ask(text: string, action: NonNullable<Notice['action']>): () => void {
+  ask(text: string, action: NonNullable<Notice['action']>, icon?: Notice['icon']): () => void {
     const id = ++this.lastId;
-    this.list = [{ id, text, tone: 'asks', action }, ...this.list];
+    this.list = [{ id, text, tone: 'asks', action, icon }, ...this.list];
     return () => this.dismiss(id);
   }
 

@@ -14,6 +14,7 @@ import { arrivals } from './arrivals';
 import { backup } from './backup';
 import { welcome } from './welcome';
 import { addKey, withKey } from './hidden';
+import { inPlace } from './in-place';
 import { people } from './people';
 import { streets } from './streets';
 import type {
@@ -387,6 +388,7 @@ export class HttpClient {
   readonly links = links;
   readonly streets = streets;
   readonly arrivals = arrivals;
+  readonly inPlace = inPlace;
   readonly backup = backup;
   readonly welcome = welcome;
   readonly people = people;

@@ -147,7 +147,13 @@ export interface Joined {
 }
 
 /** The source of a restore. These routes also exist before there is a library. */
-export type RestoreSource = BackupLocation & { recovery_key: string; device: string; read_only: boolean };
+export type RestoreSource = BackupLocation & {
+  recovery_key: string;
+  device: string;
+  read_only: boolean;
+  /** Whether photos that were left in place wait for the answer where their folder is now. */
+  ask_for_folders: boolean;
+};
 export interface Restored {
   household: string;
   device: string;

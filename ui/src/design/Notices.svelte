@@ -31,7 +31,7 @@
     {#each notices.list as notice (notice.id)}
       <div class="notice" class:grave={notice.tone === 'warning'}>
         <span class="sign" class:calm={notice.tone !== 'warning'}>
-          <Icon name={SIGNS[notice.tone]} size={18} />
+          <Icon name={notice.icon ?? SIGNS[notice.tone]} size={18} />
         </span>
         <p title={notice.text}>{notice.text}</p>
         {#if notice.action}

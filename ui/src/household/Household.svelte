@@ -9,6 +9,8 @@
   import Page from '../design/Page.svelte';
   import { ClickGuard } from '../design/click-guard.svelte';
   import { t, texts } from '../i18n/i18n';
+  import FolderCards from '../in-place/FolderCards.svelte';
+  import FolderList from '../in-place/FolderList.svelte';
   import AccessPaused from './AccessPaused.svelte';
   import AddDevice from './AddDevice.svelte';
   import SharedSettings from './SharedSettings.svelte';
@@ -40,7 +42,7 @@
 
   const connection = getConnection();
   const household = getHousehold();
-  const { settings } = household;
+  const { settings, folders } = household;
   const { may } = connection;
   const phones = new Live(connection, connection.backend.arrivals.phones);
 
@@ -53,6 +55,9 @@
   const isMember = $derived(ledger !== null && mayChange(ledger));
   const isAdmin = $derived(may('PATCH /api/v1/household'));
   const canAdd = $derived(isMember && may('POST /api/v1/invitations'));
+  const seesFolders = $derived(may('GET /api/v1/in-place'));
+  /** Changes whenever the status has news of the folders. */
+  const folderCounts = $derived([ledger?.folder_questions, ledger?.safety?.folders_away].join());
   const heard = $derived(connection.status.line);
   /** Null while the library does not respond: the status may be out of date. */
   const line = $derived(
@@ -108,6 +113,10 @@
   // A browser may learn what it may do after the page has opened.
   $effect(() => (may('GET /api/v1/phones') ? phones.follow() : undefined));
   $effect(() => {
+    void folderCounts;
+    if (seesFolders) return untrack(() => folders.follow());
+  });
+  $effect(() => {
     if (canAdd) untrack(() => household.onDevices());
   });
 
@@ -155,6 +164,7 @@
 
     {#if !isMember && connection.backend.desktop}<StartOver />{/if}
     {#if ledger.access_paused && isMember && may('POST /api/v1/backup/resume-access')}<AccessPaused />{/if}
+    {#if seesFolders}<FolderCards {ledger} />{/if}
     {#if ledger.deleted_files && isMember && may('POST /api/v1/deleted-files')}
       {#key ledger.deleted_files}<DeletedFiles />{/key}
     {/if}
@@ -248,6 +258,8 @@
         {t('recover.open.copied')}
       </button>
     {/if}
+
+    {#if seesFolders}<FolderList may={isMember} />{/if}
 
     {#if settings.shared && isAdmin}
       <SharedSettings

@@ -92,7 +92,13 @@
     progress = null;
     stopping = false;
     try {
-      const source = { ...form.value, recovery_key, device: device.trim(), read_only: use === 'spare' };
+      const source = {
+        ...form.value,
+        recovery_key,
+        device: device.trim(),
+        read_only: use === 'spare',
+        ask_for_folders: true,
+      };
       onrestored(await connection.backend.welcome.restoreHousehold(source), source.read_only);
     } catch (error) {
       const code = codeOf(error);

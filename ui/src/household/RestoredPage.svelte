@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getConnection } from '../app/parts';
+  import { getBrowsing, getConnection } from '../app/parts';
   import type { Restored } from '../backend/types';
   import { t, texts } from '../i18n/i18n';
   import { detailsLeftOut, plainLeftOut } from './left-out';
@@ -14,17 +14,36 @@
   const { restored, isReadOnly }: Props = $props();
 
   const connection = getConnection();
+  const browsing = getBrowsing();
   const without = $derived(restored.not_restored.map((name) => t(`restored.without.${name}`)));
   let open: HTMLButtonElement;
+  /** The number of the old PC's folders that this one asks for. */
+  let questions = $state(0);
+
+  const lead = $derived.by(() => {
+    if (restored.left_out.length > 0) return t('restored.lead.partly');
+    return t(questions > 0 ? 'restored.lead.folders' : 'restored.lead');
+  });
 
   // On a small screen, scrolling to the button would pass what is missing.
   onMount(() => open.focus({ preventScroll: true }));
+
+  // The library is open already. If it does not answer, opening it says why.
+  onMount(async () => {
+    const ledger = await connection.backend.ledger().catch(() => null);
+    questions = ledger?.folder_questions ?? 0;
+  });
+
+  async function openLibrary() {
+    await connection.check();
+    if (connection.ledger?.folder_questions) browsing.show({ name: 'household' });
+  }
 </script>
 
 <LogoPage
   testid="restored"
   title={t('restored.title', { household: texts.isolated(restored.household) })}
-  lead={t(restored.left_out.length > 0 ? 'restored.lead.partly' : 'restored.lead')}
+  {lead}
   wide
 >
   {#if restored.left_out.length > 0}
@@ -39,6 +58,9 @@
         </ul>
       </details>
     </div>
+  {/if}
+  {#if questions > 0}
+    <p class="note next" data-testid="restored-folders">{t('restored.folders', { count: questions })}</p>
   {/if}
   {#if restored.as_of_ms !== null}
     <p class="note" data-testid="restored-as-of">
@@ -64,7 +86,7 @@
     bind:this={open}
     class="button primary"
     data-testid="restored-open"
-    onclick={() => void connection.check()}
+    onclick={() => void openLibrary()}
   >
     {t('restored.open')}
   </button>
@@ -104,6 +126,10 @@
     margin-bottom: var(--space-5);
     color: var(--ink-soft);
     text-wrap: balance;
+  }
+
+  .next {
+    color: var(--ink);
   }
 
   .button {

@@ -14,6 +14,7 @@ import type {
   Rehearsal,
 } from '../backend/types';
 import { t } from '../i18n/i18n';
+import { FoldersState } from '../in-place/folders.svelte';
 import { stage, type Stage } from './invitation';
 import { SettingsState } from './settings.svelte';
 import { TokenAgain } from './token.svelte';
@@ -40,6 +41,7 @@ export class HouseholdState {
   fault = $state<string | null>(null);
   now = $state(Date.now());
   readonly settings: SettingsState;
+  readonly folders: FoldersState;
   readonly token = new TokenAgain();
   private compared = $state.raw<readonly string[]>(readCompared());
 
@@ -61,6 +63,7 @@ export class HouseholdState {
     may: Permissions['may'],
   ) {
     this.settings = new SettingsState(backend, trouble, this.token);
+    this.folders = new FoldersState(backend, { trouble, answered: look });
     this.backend = backend;
     this.trouble = trouble;
     this.look = look;

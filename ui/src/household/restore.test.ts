@@ -6,6 +6,7 @@ import type { Restored } from '../backend/types';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { anOwnFolder } from '../testing/fixtures';
 import { expectSent, holdNext, onNext } from '../testing/requests';
 
 const KEY = 'kinfolio-key1qqqqwrs4 rs3j5vfc8ary64zmvf\n5hqam7skxf8x4p4zhmd0wye0fdj7regk8';
@@ -73,6 +74,19 @@ afterEach(() => {
 });
 
 describe('restoring a household', () => {
+  it('leads to the question where the folders of the old PC are now', async () => {
+    const backend = await openRestore();
+    backend.setOwnFolders([anOwnFolder({ state: 'missing', question: 'device_gone', missing: 12 })]);
+    backend.welcome.restoreHousehold.mockResolvedValue({ ...RESTORED, left_out: [], left_out_said: [] });
+    onNext(backend.welcome.restoreHousehold, () => (backend.hasLibrary = true));
+    await restore();
+    await screen.findByTestId('restored-folders');
+    expect(screen.getByTestId('restored').textContent).not.toContain('still downloading');
+    await fireEvent.click(screen.getByTestId('restored-open'));
+    await screen.findByTestId('folder-question');
+    expect(screen.queryByTestId('notice-action')).toBeNull();
+  });
+
   it('shows progress, what was skipped, and then the library', async () => {
     const backend = await openRestore();
     expect(document.activeElement).toBe(screen.getByLabelText('Backup folder'));
@@ -81,7 +95,12 @@ describe('restoring a household', () => {
     await restore();
     await expectSent(
       backend.welcome.restoreHousehold,
-      expect.objectContaining({ bucket: 's3://home', device: 'Study PC', read_only: false }),
+      expect.objectContaining({
+        bucket: 's3://home',
+        device: 'Study PC',
+        read_only: false,
+        ask_for_folders: true,
+      }),
     );
     backend.welcome.restoring.mockResolvedValue({ running: true, blocks: 204 });
     const progress = await screen.findByTestId('restore-progress');

@@ -79,8 +79,14 @@ function forInPlace(ledger: Ledger, words: Texts): Remedy {
   if (standing(bucket) === 'trouble') return byBackup(ledger, words);
   if (bucket.new_versions) return { tone: 'warning', advice: words.t('status.versions.advice') };
   if (bucket.waiting !== 0) return { tone: 'waiting', advice: words.t('safety.in.place.backing.up') };
+  if (awaitsFolder(ledger)) return { tone: 'warning', advice: words.t('safety.folder.unsettled') };
   const isAlone = keepers(devicesOf(ledger), ledger.device).length === 0;
   return { tone: 'warning', advice: words.t(isAlone ? 'safety.in.place.alone' : 'safety.in.place.others') };
+}
+
+/** Whether the backup has all photos, and some wait for their folder. No setting gives those another copy. */
+function awaitsFolder({ bucket, folder_questions, files_to_get_back }: Ledger): boolean {
+  return Boolean(bucket && !bucket.waiting && (folder_questions || files_to_get_back));
 }
 
 function sayWhere(ledger: Ledger, subject: Subject, words: Texts, isRemote: boolean): string {
@@ -118,6 +124,8 @@ function byBackup(ledger: Ledger, words: Texts): Remedy {
   const { bucket, only_here, coming } = ledger;
   if (bucket && (standing(bucket) === 'trouble' || (bucket.failed > 0 && bucket.failed === bucket.waiting)))
     return { tone: 'warning', advice: repairAdvice(ledger, words), action: 'show' };
+  if (!only_here && awaitsFolder(ledger))
+    return { tone: 'warning', advice: words.t('safety.folder.unsettled') };
   if (coming && !only_here) return copyingTo(ledger.device, words);
   if (!bucket) {
     const [off] = receivers(ledger);

@@ -1,6 +1,7 @@
 /** The text of the status line. Pure. It names offline devices, so that the user knows what to turn on. */
 import { texts, type Key, type Texts } from '../i18n/i18n';
 import type { Absent, Ledger, LostFileBody, Member } from '../backend/types';
+import { areFoldersUnsettled, folderStatus, withFoldersAway } from '../in-place/folder-status';
 import { absentName, lastSeen } from './absent';
 import { hasEverything, isFolder, isNewDisk, standing as bucketStanding } from './bucket';
 import { spoken } from './device';
@@ -49,12 +50,14 @@ export function statusText(
   const [risk] = risks(ledger, words, isRemote);
   const progress = sayProgress(ledger, words, settled);
   const first =
-    sayFault(ledger, words) ?? (risk?.tone === 'trouble' ? null : sayBeforeRisks(ledger, words, progress));
+    sayFault(ledger, words) ??
+    (risk?.tone === 'trouble' ? null : sayBeforeRisks(ledger, words, progress, isRemote));
   // A second copy that is on its way says less than the progress of the work that makes it.
   if (risk && !first && !(risk.tone === 'waiting' && progress))
     return { tone: risk.tone, sentence: risk.sentence, tip, advice: risk.advice, risk };
   const [tone, sentence, advice = null] = first ?? progress ?? sayAtRest(ledger, words);
-  return { tone, sentence, tip, advice, risk: null };
+  const whole = tone === 'good' ? withFoldersAway(sentence, ledger, words) : sentence;
+  return { tone, sentence: whole, tip, advice, risk: null };
 }
 
 /** The height of the longest known chain among the online devices. */
@@ -83,6 +86,7 @@ export function atRest(ledger: Ledger): boolean {
   const { members, pending, quorum, standing, bucket } = ledger;
   if (ledger.indexing || ledger.changing || ledger.coming || (pending > 0 && quorum)) return false;
   if (ledger.transfers?.sending || ledger.transfers?.receiving) return false;
+  if (areFoldersUnsettled(ledger)) return false;
   if (!areAllKept(ledger) || (bucket && !hasEverything(bucket))) return false;
   return standing === 'good' && members.every((one) => !one.reachable || agrees(one, ledger));
 }
@@ -120,7 +124,12 @@ function sayFault(ledger: Ledger, words: Texts): Status | null {
 }
 
 /** What matters more than photos with one copy: why the app does less than usual, or what gives them a second one. */
-function sayBeforeRisks(ledger: Ledger, words: Texts, progress: Status | null): Status | null {
+function sayBeforeRisks(
+  ledger: Ledger,
+  words: Texts,
+  progress: Status | null,
+  isRemote: boolean,
+): Status | null {
   // The index catches up with each part of a large change, so its progress would begin again and again.
   const indexing = !ledger.changing && sayIndexing(ledger, words);
   if (indexing) return ['waiting', indexing];
@@ -131,12 +140,15 @@ function sayBeforeRisks(ledger: Ledger, words: Texts, progress: Status | null): 
   const lost = ledger.lost_files?.find(({ repaired }) => !repaired);
   if (lost) return ['warning', words.t('status.file.lost'), aboutLostFile(lost, words)];
   if (ledger.access_paused) return ['warning', words.t('status.access.paused')];
+  const folders = folderStatus(ledger, words, isRemote);
+  if (folders?.tone === 'warning') return [folders.tone, folders.sentence, folders.advice];
   if (ledger.bucket && isNewDisk(ledger.bucket))
     return ['warning', words.t('status.new.disk'), words.t('status.new.disk.advice')];
   if (ledger.bucket?.new_versions)
     return ['warning', words.t('status.versions'), words.t('status.versions.advice')];
   const needed = ledger.overdue?.find(({ unsafe_originals }) => unsafe_originals > 0);
-  return needed ? askFor(needed.place, words) : null;
+  if (needed) return askFor(needed.place, words);
+  return folders && [folders.tone, folders.sentence, folders.advice];
 }
 
 /** What the loss of one of the library's small files means, as whole sentences. */

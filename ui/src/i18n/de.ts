@@ -13,6 +13,7 @@ import { hidden } from './de/hidden';
 import { history } from './de/history';
 import { household } from './de/household';
 import { importing } from './de/import';
+import { inPlace } from './de/in-place';
 import { invite } from './de/invite';
 import { status } from './de/status';
 import { map } from './de/map';
@@ -51,6 +52,7 @@ export const de: Catalogue = {
   ...importing,
   ...status,
   ...household,
+  ...inPlace,
   ...invite,
   ...bucket,
   ...organise,

@@ -13,6 +13,7 @@ import { hidden } from './en/hidden';
 import { history } from './en/history';
 import { household } from './en/household';
 import { importing } from './en/import';
+import { inPlace } from './en/in-place';
 import { invite } from './en/invite';
 import { status } from './en/status';
 import { map } from './en/map';
@@ -49,6 +50,7 @@ export const en = {
   ...importing,
   ...status,
   ...household,
+  ...inPlace,
   ...invite,
   ...bucket,
   ...organise,

@@ -39,6 +39,8 @@ const libraryMessages: Record<Language, Partial<Record<MessageText, string>>> = 
 const errorsByCode: Record<Language, Partial<Record<string, string>>> = {
   // The API's own texts are about scopes, tokens and commands.
   en: {
+    in_place_missing:
+      'The original was in a folder that Kinfolio cannot find. The Household page asks where it is now.',
     insufficient_scope: 'You are not allowed to do this here. Use the Kinfolio app on a PC.',
     not_restorable:
       'The backup would not bring back this PC’s photos and changes. The Household page says what to do.',

@@ -22,10 +22,12 @@
 
   const connection = getConnection();
   const notices = getNotices();
-  const { onThisDay } = getBrowsing();
+  const browsing = getBrowsing();
+  const { onThisDay } = browsing;
   const imports = getImports();
 
-  const host = $derived({ shell, connection, runEverywhere });
+  const showHousehold = () => browsing.show({ name: 'household' });
+  const host = $derived({ shell, connection, runEverywhere, showHousehold });
   const ready = $derived(connection.phase === 'ready');
   const household = $derived(ready ? (connection.ledger?.household ?? '') : '');
 
@@ -59,7 +61,8 @@
   });
 
   $effect(() => {
-    const face = trayFace(state, imports.job, ready, texts);
+    const tone = ready ? connection.status.line?.tone : null;
+    const face = trayFace(state, imports.job, ready, texts, tone === 'warning' || tone === 'trouble');
     untrack(() => shell.showInTray(face, (id) => chooseInTray(host, id as TrayChoice)));
   });
 

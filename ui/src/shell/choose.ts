@@ -10,6 +10,7 @@ interface MenuHost {
   shell: ShellState;
   connection: Connection;
   runEverywhere: (command: CommandId) => boolean;
+  showHousehold: () => void;
 }
 
 export function chooseInMenu(host: MenuHost, choice: Choice): void {
@@ -28,6 +29,7 @@ export function chooseInTray(host: MenuHost, choice: TrayChoice): void {
   if (choice === 'window.quit') return chooseInMenu(host, choice);
   void host.shell.raise().then(() => {
     if (choice === 'import.files') chooseInMenu(host, choice);
+    if (choice === 'household') host.showHousehold();
   });
 }
 

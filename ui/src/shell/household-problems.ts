@@ -3,6 +3,7 @@ import type { Ledger, Member } from '../backend/types';
 import { clock, shortName, silence, spoken } from '../household/device';
 import { statusText } from '../household/status-text';
 import type { Texts } from '../i18n/i18n';
+import { folderStatus } from '../in-place/folder-status';
 
 export interface HouseholdProblem {
   /** Stays the same as long as the problem lasts. */
@@ -21,6 +22,8 @@ export function householdProblems(ledger: Ledger, words: Texts): HouseholdProble
     const body = line.advice === null ? line.sentence : `${line.sentence}. ${line.advice}`;
     found.push({ key: `ledger:${ledger.standing}`, title: words.t('notice.ledger'), body });
   }
+  const folders = ledger.folder_questions ? folderStatus(ledger, words) : null;
+  if (folders) found.push({ key: 'folders', title: folders.sentence, body: words.t('own.notice.open') });
   for (const late of ledger.bucket?.late ?? []) {
     const body = words.t(`late.${late.reason ?? 'removed'}`, { device: spoken(late, words) });
     found.push({ key: `late:${late.device}`, title: words.t('notice.ledger'), body });

@@ -4,10 +4,19 @@ import type { ImportJob } from '../backend/types';
 import { isOver } from '../import/progress';
 import type { Texts } from '../i18n/i18n';
 
-export type TrayChoice = 'show' | 'import.files' | 'window.quit';
+export type TrayChoice = 'show' | 'household' | 'import.files' | 'window.quit';
 
-/** `state` is the household's status as text. `open`: whether a library is open. */
-export function trayFace(state: string, job: ImportJob | null, open: boolean, words: Texts): TrayFace {
+/**
+ * `state` is the household's status as text. `open`: whether a library is open. `needsPerson`: whether the status asks
+ * for something to be done.
+ */
+export function trayFace(
+  state: string,
+  job: ImportJob | null,
+  open: boolean,
+  words: Texts,
+  needsPerson = false,
+): TrayFace {
   const importing = job && !isOver(job.state) ? progress(job, words) : null;
   const said = [state, ...(importing === null ? [] : [importing])];
   return {
@@ -16,6 +25,7 @@ export function trayFace(state: string, job: ImportJob | null, open: boolean, wo
       ...said.map((text, index): MenuLine => ({ id: `said.${index}`, text, enabled: false })),
       'separator',
       choice('show', words.t('tray.show')),
+      ...(needsPerson ? [choice('household', words.t('status.open'))] : []),
       choice('import.files', words.t('command.import.files'), open),
       'separator',
       choice('window.quit', words.t('command.window.quit')),

@@ -9,6 +9,7 @@ import type { Shell } from '../backend/shell';
 import type {
   BackendEvent,
   BucketState,
+  FolderInPlace,
   ImportJob,
   Ledger,
   Member,
@@ -56,6 +57,8 @@ class Script {
   status: Ledger;
   settings = { ...sample.SETTINGS };
   importJobs: Record<string, ImportJob> = {};
+  /** The folders in place. */
+  ownFolders: FolderInPlace[] = [];
   hasLibrary: boolean;
   /** While set, requests fail and events are lost. */
   unreachable = false;
@@ -110,6 +113,16 @@ class Script {
     const { members } = this.status;
     this.setStatus({
       members: members.toSpliced(number, 1, sample.aMember(number, { ...members[number], ...fields })),
+    });
+  }
+
+  /** Sets the folders in place, and their numbers in the status. */
+  setOwnFolders(folders: FolderInPlace[]): void {
+    this.ownFolders = folders;
+    this.setStatus({
+      folder_questions: folders.filter(({ question }) => question).length,
+      folders_overdue: folders.filter(({ question }) => question === 'overdue').length,
+      files_to_get_back: folders.reduce((sum, { to_get_back }) => sum + to_get_back, 0),
     });
   }
 
@@ -257,8 +270,17 @@ function libraryRequests(script: Script) {
   });
 }
 
-function collectionRequests({ outage }: Script) {
+function collectionRequests(script: Script) {
+  const { outage } = script;
   return {
+    inPlace: mockRequests<Backend['inPlace']>(outage, {
+      list: () => structuredClone(script.ownFolders),
+      choose: { found: 12, sought: 12 },
+      getBack: unscripted,
+      giveUp: { folders: [] },
+      freeRoom: { folders: [] },
+      expectOriginal: undefined,
+    }),
     albums: mockRequests<Backend['albums']>(outage, {
       list: [],
       overview: { count: 0 },

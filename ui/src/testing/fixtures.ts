@@ -7,6 +7,7 @@ import type {
   BucketState,
   ExportJob,
   Facets,
+  FolderInPlace,
   HouseholdSettings,
   ImportJob,
   InvitationEntry,
@@ -154,6 +155,34 @@ export function aBucket(bucket: string, fields: Partial<BucketState> = {}): Buck
 export function aFolder(path: string) {
   const disk = { has_backup: false, free_bytes: 2e12, on_library_disk: false };
   return { ...disk, path, folders: [`${path}/Family`], backup: `${path}/Kinfolio Backup` };
+}
+
+/** A followed folder of device 0 that is here. */
+export function anOwnFolder(fields: Partial<FolderInPlace> = {}): FolderInPlace {
+  return {
+    id: 'f0'.repeat(8),
+    name: 'Photos',
+    path: '/media/Small/Photos',
+    disk: 'volume:1A2B-0001',
+    device: deviceId(0),
+    device_name: 'Study PC',
+    answered_here: true,
+    state: 'here',
+    question: null,
+    followed: true,
+    seen_at: ADDED_AT,
+    files: 12,
+    missing: 0,
+    missing_bytes: 0,
+    suggestion: null,
+    to_get_back: 0,
+    spare_copies: 0,
+    spare_bytes: 0,
+    freeing: false,
+    freed: 0,
+    trouble: null,
+    ...fields,
+  };
 }
 
 export const SETTINGS: HouseholdSettings = {

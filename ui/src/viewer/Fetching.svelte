@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { getConnection } from '../app/parts';
+  import { getBrowsing, getConnection } from '../app/parts';
   import type { Photo } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { originalFault, sourceNames } from './facts';
+  import { isOutOfReach, originalFault, sourceNames } from './facts';
   import type { OriginalState } from './original.svelte';
   import Pill from './Pill.svelte';
 
@@ -14,6 +14,7 @@
 
   const { photo, original }: Props = $props();
   const connection = getConnection();
+  const browsing = getBrowsing();
 
   /** The radius of the progress ring. */
   const RADIUS = 8;
@@ -25,6 +26,12 @@
   const from = $derived(sourceNames(photo, connection.ledger, true)[0]);
   const words = $derived(
     state.is === 'fetching' && from ? t('original.fetching', { device: from }) : t('original.loading'),
+  );
+  const leadsToQuestion = $derived(
+    state.is === 'failed' &&
+      isOutOfReach(state.code) &&
+      state.code !== 'in_place_away' &&
+      Boolean(connection.backend.desktop && connection.ledger?.folder_questions && photo.in_place_on?.length),
   );
   const percent = $derived(share === null ? '' : texts.number(share, { style: 'percent' }));
 </script>
@@ -58,6 +65,15 @@
   <Pill role="status" data-testid="original-failed" data-code={state.code}>
     <Icon name="info" size={20} />
     <p>{originalFault(state, photo, connection.ledger)} {t('original.preview')}</p>
+    {#if leadsToQuestion}
+      <button
+        class="button"
+        data-testid="original-where"
+        onclick={() => browsing.show({ name: 'household' })}
+      >
+        {t('own.notice.go')}
+      </button>
+    {/if}
     {#if state.code !== 'undrawn' && state.code !== 'purged'}
       <button class="button" data-testid="original-retry" onclick={() => original.retry()}>
         {t('app.retry')}

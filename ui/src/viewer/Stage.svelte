@@ -71,6 +71,10 @@
       lingered,
   );
   const isShown = $derived(photo !== null && photo.kind === 'photo' && browserShows(photo.mime));
+  const mayLackFolder = $derived(
+    Boolean(photo?.in_place_on?.length) &&
+      Boolean(connection.ledger?.folder_questions || connection.ledger?.safety?.folders_away),
+  );
   const originalUrl = $derived(original.url);
   const drawn = $derived(original.state.is === 'shown');
   const screen = $derived(screens.urlOf(row) ?? (photo && isFiner ? screenUrl(photo, backend) : null));
@@ -95,6 +99,7 @@
     if (photo.adjusted || !isShown) {
       // The picture for the screen is enough until somebody zooms.
       if (view.scale > 1 && photo.kind !== 'video') original.wantPicture();
+      else if (photo.kind !== 'video' && mayLackFolder) original.wantFolder();
     } else if (connection.ledger) original.want(photo, connection.ledger.device.id);
   });
 

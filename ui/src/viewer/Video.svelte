@@ -3,7 +3,7 @@
   import type { Photo, Row } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
-  import { originalFault } from './facts';
+  import { isOutOfReach, originalFault } from './facts';
   import Pill from './Pill.svelte';
   import { Playback } from './playback.svelte';
   import { withinReach } from './replicas';
@@ -114,7 +114,11 @@
       </Pill>
     {:else if playback?.fault}
       <Pill role="status" data-testid="video-fault" data-fault={fault}>
-        <p>{playback.fault.reason}</p>
+        <p>
+          {isOutOfReach(playback.fault.code)
+            ? originalFault(playback.fault, photo, connection.ledger)
+            : playback.fault.reason}
+        </p>
         <button class="button" onclick={() => void playback?.start()}>{t('app.retry')}</button>
         <SaveOriginal {photo} />
       </Pill>

@@ -101,11 +101,15 @@ const ORIGINAL_FAULTS: Record<string, Key> = {
   original_missing: 'original.missing',
   original_damaged: 'original.damaged',
   in_place_away: 'original.in.place.away',
+  in_place_missing: 'original.in.place.missing',
   in_place_gone: 'original.in.place.gone',
   purged: 'where.purged',
   broken_off: 'original.broken',
   undrawn: 'original.undrawn',
 };
+
+/** The library tries the backup last, so it reports that even if the original is also in a folder that is away. */
+const BACKUP_AWAY = ['bucket_missing', 'bucket_unreachable', 'backup_disk'];
 
 /** Why the original is not shown, as a sentence. */
 export function originalFault(
@@ -123,6 +127,13 @@ export function originalFault(
     if (away.length === 0) return words.t('original.nobody');
     return words.t('original.away', { count: away.length, devices: words.list(away, 'conjunction') });
   }
+  if (BACKUP_AWAY.includes(code))
+    return words.t(photo.in_place_on?.length ? 'original.in.place.and.backup' : 'original.backup.away');
   const key = ORIGINAL_FAULTS[code];
   return key ? words.t(key) : words.t('original.failed', { reason });
+}
+
+/** Whether an error's code says that the original is in a folder or a backup which cannot be read now. */
+export function isOutOfReach(code: string): boolean {
+  return code.startsWith('in_place_') || BACKUP_AWAY.includes(code);
 }

@@ -5,6 +5,7 @@
  */
 import { codeOf, isAbort, messageOf, type Backend } from '../backend/backend';
 import type { Photo } from '../backend/types';
+import { isOutOfReach } from './facts';
 
 /** Larger originals are not loaded into memory. */
 const HELD_BYTES_MAX = 200_000_000;
@@ -32,6 +33,7 @@ export class OriginalState {
   private drawn = false;
   private adjusted: string | undefined;
   private stopped = false;
+  private hasAskedForFolder = false;
   private controller: AbortController | null = null;
   private held: string | null = null;
   private quiet: ReturnType<typeof setTimeout> | undefined;
@@ -68,6 +70,14 @@ export class OriginalState {
     this.load(this.backend.pictureUrl(this.id, this.adjusted));
   }
 
+  /** For a photo that the library draws: says if its folder is away or missing, although nobody has zoomed yet. */
+  wantFolder(): void {
+    if (this.stopped || this.state.is !== 'none' || this.hasAskedForFolder) return;
+    this.hasAskedForFolder = true;
+    this.drawn = true;
+    void this.askForFolder();
+  }
+
   /** Null until the original can be displayed. */
   get url(): string | null {
     return this.state.is === 'loading' || this.state.is === 'shown' ? this.state.url : null;
@@ -83,8 +93,14 @@ export class OriginalState {
   /** Called when the page could not load or display it. The API's response tells which. */
   onUndrawn(): void {
     if (this.stopped || this.url === null) return;
-    if (this.drawn || this.held !== null || this.size > HELD_BYTES_MAX) this.fail('undrawn', '');
-    else void this.fetch();
+    if (this.held !== null) {
+      this.fail('undrawn', '');
+    } else if (this.drawn || this.size > HELD_BYTES_MAX) {
+      this.fail('undrawn', '');
+      void this.askForFolder();
+    } else {
+      void this.fetch();
+    }
   }
 
   /** Tries again if a device was offline. */
@@ -126,6 +142,16 @@ export class OriginalState {
       if (isAbort(error) || controller.signal.aborted) return;
       this.fail(codeOf(error), messageOf(error));
       this.trouble(error);
+    }
+  }
+
+  /** A picture that fails to load tells no reason, so this asks whether the folder of the original can be read. */
+  private async askForFolder(): Promise<void> {
+    const before = this.state;
+    try {
+      await this.backend.inPlace.expectOriginal(this.id);
+    } catch (error) {
+      if (this.state === before && isOutOfReach(codeOf(error))) this.fail(codeOf(error), messageOf(error));
     }
   }
 

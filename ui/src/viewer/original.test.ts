@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { BackendError } from '../backend/backend';
 import type { Photo } from '../backend/types';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
 import { aPhoto, copiesOn, deviceId, ORIGINAL_UNREACHABLE } from '../testing/fixtures';
@@ -32,6 +33,14 @@ describe('an original', () => {
     expect(original.state).toMatchObject({ is: 'loading', slow: true });
     original.onDrawn();
     expect(original.state.is).toBe('shown');
+  });
+
+  it('that the library cannot draw says so if the disk of its folder is away', async () => {
+    backend.inPlace.expectOriginal.mockRejectedValue(new BackendError('in_place_away', 'It is away.'));
+    original.wantPicture();
+    original.onUndrawn();
+    await vi.advanceTimersByTimeAsync(0);
+    expect(original.state).toMatchObject({ is: 'failed', code: 'in_place_away' });
   });
 
   it('of another device comes with its progress', async () => {

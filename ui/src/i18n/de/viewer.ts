@@ -90,6 +90,11 @@ export const viewer: In<typeof english> = {
     'Das Original ist auf diesem Gerät beschädigt, und kein Gerät, das online ist, hat eine gute Kopie.',
   'original.in.place.away':
     'Das Original liegt in einem Ihrer eigenen Ordner. Schließen Sie dessen Festplatte an.',
+  'original.in.place.missing':
+    'Das Original lag in einem Ordner, den Kinfolio nicht findet. Die Seite „Haushalt“ fragt, wo er jetzt ist.',
+  'original.in.place.and.backup':
+    'Das Original liegt in einem Ihrer eigenen Ordner und im Backup, und Kinfolio erreicht beides nicht. Schließen Sie eines davon an.',
+  'original.backup.away': 'Das Original liegt im Backup, das nicht angeschlossen ist.',
   'original.in.place.gone':
     'Die Datei in Ihrem eigenen Ordner wurde geändert oder gelöscht, und es gibt keine Kopie davon. Legen Sie sie zurück, wenn Sie können.',
   'original.broken': 'Das Laden des Originals wurde unterbrochen.',

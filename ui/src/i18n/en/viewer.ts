@@ -85,6 +85,11 @@ export const viewer = {
   'original.missing': 'The original is missing on all devices.',
   'original.damaged': 'The original is damaged on this device, and no device that is online has a good copy.',
   'original.in.place.away': 'The original is in one of your own folders. Connect its disk.',
+  'original.in.place.missing':
+    'The original was in a folder that Kinfolio cannot find. The Household page asks where it is now.',
+  'original.in.place.and.backup':
+    'The original is in one of your own folders and in the backup, and Kinfolio can reach neither. Connect one of them.',
+  'original.backup.away': 'The original is in the backup, which is not connected.',
   'original.in.place.gone':
     'The file in your own folder was changed or deleted, and there is no copy of it. Put it back if you can.',
   'original.broken': 'The download of the original was interrupted.',
