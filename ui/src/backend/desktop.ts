@@ -75,7 +75,7 @@ export class DesktopClient {
   chooseLibraryFolder = (path: string | null) =>
     request<LibraryFolder>('PUT', '/shell/library-folder', { path });
 
-  /** Sets the library of a removed device aside. The first start follows. */
+  /** Sets the library aside, and returns the new path of its folder. The first start follows. */
   startOver = () => request<{ folder: string }>('POST', '/shell/start-over');
 
   /** Writes the recovery key to the file at `path`. */

@@ -11,9 +11,12 @@
   import Restore from './Restore.svelte';
   import RestoredPage from './RestoredPage.svelte';
   import Start from './Start.svelte';
+  import { takeSetAside } from './start-over';
 
   const connection = getConnection();
   const { desktop } = connection.backend;
+  /** Where the library is that somebody has just set aside. */
+  const aside = takeSetAside();
 
   type Choice = 'start' | 'join' | 'restore';
   /** The third option is for emergencies and is set apart. */
@@ -95,6 +98,9 @@
       </p>
     {/if}
     {#if desktop && folder && words === null}<FirstFolder {desktop} bind:folder disabled={busy} />{/if}
+    {#if aside !== null && words === null}
+      <p class="aside" data-testid="first-set-aside">{t('over.aside', { path: texts.isolated(aside) })}</p>
+    {/if}
   </LogoPage>
 {/if}
 
@@ -105,6 +111,14 @@
     gap: var(--space-3);
     width: 100%;
     margin-bottom: var(--space-3);
+  }
+
+  .aside {
+    margin-top: var(--space-2);
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+    overflow-wrap: anywhere;
+    user-select: text;
   }
 
   .doors[hidden] {

@@ -16,6 +16,7 @@
   import SharedSettings from './SharedSettings.svelte';
   import Attention from './Attention.svelte';
   import StartOver from './StartOver.svelte';
+  import StartOverSettings from './StartOverSettings.svelte';
   import { standing } from './bucket';
   import BucketCard from './BucketCard.svelte';
   import BucketDialog from './BucketDialog.svelte';
@@ -269,6 +270,7 @@
         onkey={() => (asking = 'key')}
       >
         {#if transfers && !isCopying}<Transfers {transfers} />{/if}
+        {#if connection.backend.desktop}<StartOverSettings />{/if}
       </SharedSettings>
     {/if}
     {#if settings.fault && connection.online}

@@ -25,6 +25,7 @@ import { search } from './de/search';
 import { selection } from './de/selection';
 import { shell } from './de/shell';
 import { start } from './de/start';
+import { startOver } from './de/start-over';
 import { timeline } from './de/timeline';
 import { theft } from './de/theft';
 import { tidy } from './de/tidy';
@@ -40,6 +41,7 @@ export const de: Catalogue = {
   ...app,
   ...commands,
   ...start,
+  ...startOver,
   ...access,
   ...shell,
   ...timeline,

@@ -25,6 +25,7 @@ import { search } from './en/search';
 import { selection } from './en/selection';
 import { shell } from './en/shell';
 import { start } from './en/start';
+import { startOver } from './en/start-over';
 import { timeline } from './en/timeline';
 import { theft } from './en/theft';
 import { tidy } from './en/tidy';
@@ -38,6 +39,7 @@ export const en = {
   ...app,
   ...commands,
   ...start,
+  ...startOver,
   ...access,
   ...shell,
   ...timeline,

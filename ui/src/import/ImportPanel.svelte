@@ -9,6 +9,7 @@
   import { counted, isDrawing, isOver, isWaiting, roughly, share } from './progress';
   import { receiptLine } from './receipt';
   import ReceiptSafety from './ReceiptSafety.svelte';
+  import BackupDropped from './BackupDropped.svelte';
   import RoomDialog from './RoomDialog.svelte';
 
   const { backend, may } = getConnection();
@@ -221,6 +222,7 @@
       {desktop}
       paths={imports.checking}
     />{/key}{/if}
+{#each imports.withBackups.slice(0, 1) as question (question)}<BackupDropped {question} />{/each}
 {#each imports.questions.slice(0, 1) as question (question)}<RoomDialog {...question} />{/each}
 <p class="visually-hidden" aria-live="polite">{over ? `${title}. ${receipt}` : waiting ? title : ''}</p>
 

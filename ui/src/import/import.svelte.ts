@@ -20,6 +20,14 @@ import { fromList, uploadAll, type Found } from './uploads';
 /** Maximum number of thumbnails in the panel. */
 const SHOWN_MAX = 48;
 
+/** An import that has been measured, and has not started. */
+export interface ImportQuestion {
+  paths: string[];
+  room: ImportRoom;
+  /** Whether the person has asked to leave the files where they are. */
+  inPlace: boolean;
+}
+
 export class ImportState {
   /** Null closes the panel. */
   job = $state.raw<ImportJob | null>(null);
@@ -27,7 +35,9 @@ export class ImportState {
   /** The paths in the dialog "Can I delete this?", which also takes drops. Null closes it. */
   checking = $state.raw<string[] | null>(null);
   /** Imports that wait for the choice between copying their files and leaving them in place. */
-  questions = $state.raw<readonly { paths: string[]; room: ImportRoom; inPlace: boolean }[]>([]);
+  questions = $state.raw<readonly ImportQuestion[]>([]);
+  /** Imports that wait because a backup of Kinfolio is among their files. */
+  withBackups = $state.raw<readonly ImportQuestion[]>([]);
   /** What the running import needs, unless the person was asked about that. */
   room = $state.raw<ImportRoom | null>(null);
   /** Null while it is not known. */
@@ -82,10 +92,18 @@ export class ImportState {
     await this.tryToChoose(async () => this.startPaths(await desktop.chooseFiles(t('import.files.title'))));
   }
 
-  /** Starts a small import. The person first confirms a large one, and one that leaves its files `inPlace`. */
+  /** Imports files of this computer. If a backup is among them, the person is first told what that is. */
   async startPaths(paths: string[], inPlace = false): Promise<void> {
     await this.tryToStart(paths, async (desktop) => {
-      const room = await desktop.importRoom(paths);
+      const question = { paths, room: await desktop.importRoom(paths), inPlace };
+      if (question.room.backups?.length) this.withBackups = [...this.withBackups, question];
+      else await this.startMeasured(question);
+    });
+  }
+
+  /** Starts a small import. The person first confirms a large one, and one that leaves its files `inPlace`. */
+  async startMeasured({ paths, room, inPlace }: ImportQuestion): Promise<void> {
+    await this.tryToStart(paths, async (desktop) => {
       if (inPlace || isLarge(room)) {
         this.questions = [...this.questions, { paths, room, inPlace }];
         return;

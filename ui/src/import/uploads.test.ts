@@ -57,3 +57,13 @@ it('no photo of an export is sent if its lists are refused', async () => {
   expect(await drop(backend)).toMatchObject({ state: 'failed', left: NAMES.length });
   expect(backend.upload).not.toHaveBeenCalled();
 });
+
+it('the files of an encrypted backup are not sent, and the receipt says why', async () => {
+  const backend = scriptedBackend();
+  backend.planUploads.mockResolvedValueOnce({ uploads: [{ file: 1 }], encrypted_backup: [0, 2, 3] });
+  const job = await drop(backend);
+  expect(backend.upload).toHaveBeenCalledTimes(1);
+  expect(job?.left_out?.map(({ reason }) => reason)).toEqual(
+    Array(3).fill(expect.stringContaining('an encrypted backup of Kinfolio')),
+  );
+});

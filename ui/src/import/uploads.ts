@@ -70,9 +70,14 @@ export async function uploadAll(
   tell({});
   let queue: FileWithSidecars[];
   let details: FileDetails[] = [];
+  let ofBackup: ReadonlySet<number>;
   try {
     const paths = found.map(({ path }) => path);
-    const { uploads, lists } = await untilAnswered(() => backend.planUploads(paths, signal), signal);
+    const { uploads, lists, encrypted_backup } = await untilAnswered(
+      () => backend.planUploads(paths, signal),
+      signal,
+    );
+    ofBackup = new Set(encrypted_backup);
     // No photo is sent without them, because they say which are hidden.
     if (lists) {
       const files = await readable(found, lists);
@@ -85,7 +90,7 @@ export async function uploadAll(
     else tell({ ...nothing, state: 'failed', error: messageOf(error) });
     return;
   }
-  const left_out = leftOut(found, queue, details);
+  const left_out = leftOut(found, queue, details, ofBackup);
   tell({ left_out, left_out_count: left_out.length, processed: left_out.length });
   const archives = queue.flatMap(({ file }) => (file && /\.zip$/i.test(file.name) ? [file] : []));
   if (archives.length > 0) {
@@ -131,12 +136,14 @@ function leftOut(
   found: readonly Found[],
   uploads: readonly FileWithSidecars[],
   details: readonly FileDetails[],
+  ofBackup: ReadonlySet<number>,
 ): Rejected[] {
   const sent = new Set(uploads.map(({ file, path }) => file ?? path));
   const read = new Set<File | null>(uploads.flatMap(({ beside }) => beside));
   const deleted = new Map(details.filter(({ sidecar }) => !sidecar).map((one) => [one.file, one]));
   return found.flatMap(({ file, path }, position) => {
     if (sent.has(file ?? path)) return [];
+    if (ofBackup.has(position)) return [{ path, reason: t('dropped.file'), said: [] }];
     const why = deleted.get(position);
     const reason = why?.warning ?? t(read.has(file) ? 'import.sidecar' : 'import.passed-over');
     return [{ path, reason, said: why?.warning_said ?? [] }];

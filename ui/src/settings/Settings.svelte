@@ -10,6 +10,7 @@
   import UpdatedSettings from '../export/UpdatedSettings.svelte';
   import Icon from '../design/Icon.svelte';
   import Page from '../design/Page.svelte';
+  import StartOverSettings from '../household/StartOverSettings.svelte';
   import TokenDialog from '../household/TokenDialog.svelte';
   import { t } from '../i18n/i18n';
   import RecognitionSettings from '../people/RecognitionSettings.svelte';
@@ -49,12 +50,13 @@
   <RecognitionSettings />
   <StreetSettings />
   <AccessSettings />
-  {#if may('POST /api/v1/fields')}
+  {#if backend.desktop || may('POST /api/v1/fields')}
     <Fold testid="settings-advanced" title={t('prefs.advanced')} large>
       {#if backend.desktop}<LibraryFolderSettings desktop={backend.desktop} />{/if}
       <FieldsSettings />
       {#if may('POST /api/v1/admin-token')}<AdminSettings />{/if}
       {#if may('POST /api/v1/tokens')}<TokenSettings />{/if}
+      {#if backend.desktop}<StartOverSettings />{/if}
     </Fold>
   {/if}
   <Section testid="settings-about" title={t('prefs.about')}>

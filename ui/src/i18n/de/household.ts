@@ -158,15 +158,6 @@ export const household: In<typeof english> = {
   'remove.backup': 'Fotos und Änderungen, die es im Backup hinterlassen hat, bleiben erhalten.',
   'remove.backup.away':
     'Falls das Backup nicht verbunden ist, verbinden Sie es zuerst. Sonst werden Sie später nach den Fotos und Änderungen gefragt, die das Gerät dort hinterlassen hat.',
-  'over.offer':
-    'Um wieder beizutreten oder einen neuen Haushalt zu gründen, braucht dieses Gerät eine leere Bibliothek.',
-  'over.offer.spare': 'Wenn Sie alles angesehen haben, können Sie mit einer leeren Bibliothek neu anfangen.',
-  'over.go': 'Neu anfangen',
-  'over.title': 'Mit einer leeren Bibliothek neu anfangen?',
-  'over.meaning': 'Kinfolio startet dann wie beim ersten Mal.',
-  'over.kept':
-    'Nichts wird gelöscht. Der Ordner der Bibliothek bleibt erhalten, mit „-until-“ und dem heutigen Datum am Ende seines Namens. Fotos, die nur dieses Gerät hat, bleiben dort: Exportieren Sie sie vorher, wenn Sie sie mitnehmen möchten.',
-  'over.failed': 'Neu anfangen ist fehlgeschlagen: {reason}',
   'late.removed':
     '{device} wurde entfernt, aber im Backup liegen Fotos oder Änderungen von dort, die Ihrer Bibliothek fehlen. Sie können von Ihrer Familie stammen und die einzige Kopie sein. Ignorieren Sie sie nur, wenn Fremde sie gemacht haben könnten.',
   'late.old_key':

@@ -150,14 +150,6 @@ export const household = {
   'remove.backup': 'The photos and changes that it left in the backup are kept.',
   'remove.backup.away':
     'If the backup is not connected, connect it first. Otherwise you are asked later about the photos and changes that the device left there.',
-  'over.offer': 'To join again, or to start a new household, this device needs an empty library.',
-  'over.offer.spare': 'When you have finished looking, you can start over with an empty library.',
-  'over.go': 'Start over',
-  'over.title': 'Start over with an empty library?',
-  'over.meaning': 'Kinfolio then starts as it did the first time.',
-  'over.kept':
-    'Nothing is deleted. The library’s folder is kept, with “-until-” and today’s date at the end of its name. Photos that only this device has stay there: export them first if you want to bring them along.',
-  'over.failed': 'Could not start over: {reason}',
   'late.removed':
     '{device} was removed, but the backup has photos or changes from it that your library lacks. They may be your family’s last work there, and the only copy. Dismiss them only if a stranger may have made them.',
   'late.old_key':
