@@ -22,8 +22,13 @@ in_window_and_browser! {
 
 const WELL: &str = "[data-testid=bucket-card][data-standing=well]";
 
-/// Checks the page with axe-core, and keeps pictures: light and dark, and in a browser also as narrow as a phone.
+/// [`look_as`] for a page about the backup.
 pub(crate) fn look(session: &UiSession, name: &str) -> Result<(), Failure> {
+    look_as(session, &format!("backup-{name}"))
+}
+
+/// Checks the page with axe-core, and keeps pictures: light and dark, and in a browser also as narrow as a phone.
+pub(crate) fn look_as(session: &UiSession, name: &str) -> Result<(), Failure> {
     let page = &session.page;
     for theme in harness::looks(["dark", "light"], 0) {
         page.eval(&format!(
@@ -33,10 +38,10 @@ pub(crate) fn look(session: &UiSession, name: &str) -> Result<(), Failure> {
             Ok(page.is_still()?.then_some(()))
         })?;
         assert_eq!(faults(page)?, [""; 0], "{name}, {theme}");
-        session.picture(&format!("backup-{name}-{theme}"))?;
+        session.picture(&format!("{name}-{theme}"))?;
         if session.address().is_some() {
             resize(page, 375, 800)?;
-            session.picture(&format!("backup-{name}-{theme}-phone"))?;
+            session.picture(&format!("{name}-{theme}-phone"))?;
             resize(page, 1280, 800)?;
             // A click that follows must find the buttons where they stay.
             page.eval("return new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))")?;
@@ -182,7 +187,7 @@ fn a_library_is_restored_from_a_cloud_on_the_welcome_page() -> Result<(), Failur
 }
 
 /// Waits until the backup of a running device has all its changes, and this many originals.
-fn until_backed_up(page: &Page, pc: &Household, originals: u32) -> Result<(), Failure> {
+pub(crate) fn until_backed_up(page: &Page, pc: &Household, originals: u32) -> Result<(), Failure> {
     page.until("the backup has all", || {
         let told = &pc.ask_node("/api/v1/ledger")["bucket"];
         Ok((told["originals"] == originals && told["blocks_behind"] == 0).then_some(()))
@@ -190,7 +195,7 @@ fn until_backed_up(page: &Page, pc: &Household, originals: u32) -> Result<(), Fa
 }
 
 /// Restores at the first start. `answer` says what the PC is for.
-fn restore(page: &Page, backup: &Path, key: &str, answer: &str) -> Result<(), Failure> {
+pub(crate) fn restore(page: &Page, backup: &Path, key: &str, answer: &str) -> Result<(), Failure> {
     click(page, "door-restore")?;
     until_said(page, "location-again", "again")?;
     fill(page, "bucket", &backup.to_string_lossy())?;
