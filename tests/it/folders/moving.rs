@@ -98,12 +98,9 @@ fn half_a_folder_that_is_gone_is_a_question_until_the_last_file_is_back() {
     let mut family = Family::at_home();
     let hidden = family.pc.folder("elsewhere");
     let half = || (0..PHOTOS).step_by(2);
-    half().for_each(|number| {
-        move_to(
-            &family.folder.join(path_of(number)),
-            &hidden.join(path_of(number)),
-        )
-    });
+    for path in half().map(path_of) {
+        move_to(&family.folder.join(&path), &hidden.join(&path));
+    }
     wait();
     assert_eq!(family.only_asks("files_gone")["missing"], 6);
     assert!(family.adds_new_photos_in(&family.folder, 100));

@@ -75,7 +75,7 @@ export function whyRefused(error: unknown, words: Texts = texts): string {
   switch (code) {
     case 'folder_unknown':
     case 'not_a_folder':
-    case 'place_taken':
+    case 'folder_not_empty':
     case 'no_room':
     case 'nothing_to_get':
       return words.t(`own.wrong.${code}`);

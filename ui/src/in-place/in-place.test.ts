@@ -232,7 +232,7 @@ describe('getting the photos back', () => {
   });
 
   it.each([
-    ['place_taken', 'choose another place'],
+    ['folder_not_empty', 'choose another place'],
     ['no_room', 'does not have enough room'],
     ['nothing_to_get', 'nothing to get back'],
     ['folder_unknown', 'no longer asks'],

@@ -285,7 +285,7 @@ export const bucket: In<typeof english> = {
   'restored.without.password': 'Ihr Passwort',
   'restored.without.certificate': 'das Zertifikat für Handys und Browser',
   'restored.without.webhooks': 'Webhooks',
-  'restored.without.watched_folders': 'überwachte Ordner',
+  'restored.without.watched_folders': 'überwachte Ordner, deren Fotos kopiert werden',
   'restored.note':
     'Sobald Sie hier etwas ändern, ist dieses Gerät das einzige im Haushalt, und die alten Geräte werden entfernt. Falls eines der alten Geräte noch funktioniert, ändern Sie hier nichts, sondern treten Sie dessen Haushalt bei.',
   'restored.open': 'Bibliothek öffnen',

@@ -272,6 +272,8 @@ export const errorsByCode: Partial<Record<string, string>> = {
   folder_unknown: 'Kinfolio kennt diesen Ordner nicht mehr. Laden Sie die Seite neu.',
   too_few_files:
     'Dieser Ordner enthält weniger als die Hälfte der fehlenden Dateien. Wählen Sie einen anderen.',
+  folder_not_empty:
+    'Dort gibt es schon einen Ordner mit diesem Namen, und er ist nicht leer. Wählen Sie einen anderen Ort.',
   no_room: 'Auf dieser Festplatte ist nicht genug Platz für die Fotos. Wählen Sie eine größere.',
   nothing_to_get: 'Es fehlt keine Datei, die das Backup oder ein anderes Gerät hat.',
   not_a_folder: 'Das ist kein Ordner außerhalb der Bibliothek. Wählen Sie einen anderen.',

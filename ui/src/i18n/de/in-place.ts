@@ -98,7 +98,7 @@ export const inPlace: In<typeof english> = {
     'Kinfolio fragt nicht mehr nach diesem Ordner. Vielleicht hat schon jemand geantwortet.',
   'own.wrong.not_a_folder':
     'Kinfolio kann diesen Ordner nicht öffnen, oder er gehört zur Bibliothek. Wählen Sie einen anderen.',
-  'own.wrong.place_taken':
+  'own.wrong.folder_not_empty':
     'Dort gibt es schon einen Ordner mit diesem Namen, der Dateien enthält. Kinfolio schreibt nur in einen neuen Ordner. Wählen Sie deshalb einen anderen Ort.',
   'own.wrong.no_room':
     'Auf dieser Festplatte ist nicht genug Platz für die Fotos. Wählen Sie einen Ort auf einer größeren.',

@@ -267,7 +267,7 @@ export const bucket = {
   'restored.without.password': 'your password',
   'restored.without.certificate': 'the certificate for phones and browsers',
   'restored.without.webhooks': 'webhooks',
-  'restored.without.watched_folders': 'watched folders',
+  'restored.without.watched_folders': 'watched folders whose photos are copied',
   'restored.note':
     'Once you change something here, this device becomes the only one in the household and the old devices are removed. If one of the old devices still works, don’t change anything here: join that household instead.',
   'restored.open': 'Open the library',

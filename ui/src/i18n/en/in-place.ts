@@ -88,7 +88,7 @@ export const inPlace = {
   'own.wrong.folder_unknown': 'Kinfolio no longer asks for this folder. Somebody may have answered already.',
   'own.wrong.not_a_folder':
     'Kinfolio cannot open that folder, or it is a part of the library. Choose another one.',
-  'own.wrong.place_taken':
+  'own.wrong.folder_not_empty':
     'That place already has a folder with this name and with files in it. Kinfolio writes only into a new folder, so choose another place.',
   'own.wrong.no_room': 'That disk does not have enough room for the photos. Choose a place on a larger one.',
   'own.wrong.nothing_to_get':

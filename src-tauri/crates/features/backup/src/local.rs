@@ -156,8 +156,8 @@ impl LocalFile {
         is_near && is_disk && !is_with_originals(nearest, root)
     }
 
-    /// Whether the disk at the backup's drive letter is somebody's card, stick or photo disk. The backup's own disk is then
-    /// just away. An erased one has no files, or the id that it had. It blocks.
+    /// Whether the disk at the backup's drive letter is somebody's card, stick or photo disk. The backup's own disk is
+    /// then just away. An erased one has no files, or the id that it had. It blocks.
     pub(crate) fn is_disk_in_other_use(&self, address: &str) -> bool {
         let folder = folder_of(address).filter(|folder| !folder.is_dir());
         let nearest = folder

@@ -45,8 +45,8 @@ const SETTLE_TIME: Duration = Duration::from_secs(3);
 /// The same for a file whose end is missing.
 const WRITING_TIME_MAX: Duration = Duration::from_secs(60);
 
-/// If this many files go from a folder, it must stay as it is for this long before they count as deleted. A file manager
-/// may be moving the whole folder, and be busy with a large video.
+/// If this many files go from a folder, it must stay as it is for this long before they count as deleted. A file
+/// manager may be moving the whole folder, and be busy with a large video.
 const MANY: (usize, Duration) = (5, Duration::from_secs(15));
 
 #[derive(Default)]

@@ -1,7 +1,8 @@
-//! Moves originals between the library and folders in place: it writes a lost folder again from the backup, and it frees
-//! the room of copies whose files are in place too.
+//! Moves originals between the library and folders in place: it writes a lost folder again from the backup, and it
+//! frees the room of copies whose files are in place too.
 //!
-//! These are the only files that Kinfolio writes for a folder in place. They go into a new folder, and never replace one.
+//! These are the only files that Kinfolio writes for a folder in place. They go into a new folder, and never replace
+//! one.
 
 use std::collections::{BTreeMap, HashSet};
 use std::fs::{self, File};

@@ -1,7 +1,7 @@
 //! The small files that sync clients leave in place of files which they keep only on their server.
 //!
-//! Deleting a placeholder deletes the real file on the server. So a placeholder is never safe to delete, and a file that
-//! has become one was not deleted. OneDrive and today's iCloud keep the file's name and mark it instead, which
+//! Deleting a placeholder deletes the real file on the server. So a placeholder is never safe to delete, and a file
+//! that has become one was not deleted. OneDrive and today's iCloud keep the file's name and mark it instead, which
 //! `platform::is_online_only` reads.
 
 use std::ffi::OsString;

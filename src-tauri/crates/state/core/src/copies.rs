@@ -9,7 +9,6 @@ pub mod download_progress;
 pub mod safety;
 pub mod substitutes;
 pub mod suspects;
-pub mod unseen;
 
 use std::sync::Arc;
 

@@ -17,6 +17,7 @@ pub mod reading;
 pub mod services;
 pub mod stores;
 pub mod tasks;
+pub mod unseen;
 pub mod writing;
 
 use std::path::Path;
@@ -53,6 +54,7 @@ struct Inner {
     writing: Writing,
     stores: Stores,
     copies: Copies,
+    former_folders: household::former_folders::Cache,
     tasks: Tasks,
     listener: Listener<Event>,
     /// It is dropped last, so its lock is held until all files are closed.

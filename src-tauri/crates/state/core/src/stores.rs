@@ -7,7 +7,6 @@ use std::sync::Arc;
 
 use kinfolio_stores::{ConvertedVideos, OriginalStore, PreviewStore};
 
-use crate::household::former_folders;
 use claims::AddsInProgress;
 use in_place::InPlace;
 
@@ -17,7 +16,6 @@ pub struct Stores {
     pub originals: OriginalStore,
     /// Where the originals are that it reads from a person's own folders.
     pub in_place: Arc<InPlace>,
-    pub(crate) former_folders: former_folders::Cache,
     /// The previews.
     pub previews: PreviewStore,
     /// The videos that were converted for browsers.

@@ -1,5 +1,5 @@
-//! The name under which the ledger records the copies on a backup disk. The disk keeps it at any drive letter and on any
-//! PC, because its marker holds it.
+//! The name under which the ledger records the copies on a backup disk. The disk keeps it at any drive letter and on
+//! any PC, because its marker holds it.
 //!
 //! The name begins with the address at which the household has chosen the backup. Versions before 0.5 count only copies
 //! with such a name, and so does a PC that never sees the disk.

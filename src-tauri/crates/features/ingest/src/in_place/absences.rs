@@ -1,7 +1,7 @@
 //! Decides what it means that files are gone from their paths, after every search has failed. Everything here blocks.
 //!
-//! One file that is gone was deleted. If a folder is gone, or most of it, a person has more likely moved it, so Kinfolio
-//! asks where it is. Until the answer nothing is downloaded, and nobody is offered to trash its photos.
+//! One file that is gone was deleted. If a folder is gone, or most of it, a person has more likely moved it, so
+//! Kinfolio asks where it is. Until the answer nothing is downloaded, and nobody is offered to trash its photos.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::path::Path;

@@ -1,8 +1,8 @@
 //! Follows up on the files in place that were deleted, overwritten or given up.
 //!
 //! The ledger learns that they are gone, and their originals are downloaded if the household has a copy. An overwritten
-//! file is no loss if a later version has all its parts. If the other program has dropped a part, such as the video of a
-//! motion photo, the earlier version is downloaded, and it is lost if there is no copy.
+//! file is no loss if a later version has all its parts. If the other program has dropped a part, such as the video of
+//! a motion photo, the earlier version is downloaded, and it is lost if there is no copy.
 
 use std::collections::HashSet;
 

@@ -14,12 +14,12 @@ use kinfolio_stores::original_check;
 
 use crate::Core;
 use crate::backup_name::{address_of, disk_of};
-use crate::copies::unseen::is_overdue;
 use crate::error::Result;
 use crate::household::settings::settings;
+use crate::unseen::is_overdue;
 use sightings::last_seen;
 
-pub use crate::copies::unseen::UNSEEN_DAYS_MAX;
+pub use crate::unseen::UNSEEN_DAYS_MAX;
 pub use in_place::FoldersInPlace;
 pub use kinfolio_catalog::Safety;
 pub use sightings::{Absent, Place};

@@ -120,7 +120,7 @@ fn of_former_devices(core: &Core) -> Result<Arc<[RecordedFolder]>> {
     }
     let counts = originals.iter().map(|(device, ids)| (*device, ids.len()));
     let subject = (log.clone(), counts.collect());
-    let mut cache = core.stores().former_folders.0.lock();
+    let mut cache = core.inner.former_folders.0.lock();
     if let Some((_, folders)) = cache.as_ref().filter(|(before, _)| *before == subject) {
         return Ok(folders.clone());
     }

@@ -218,10 +218,10 @@ impl Parts {
             node: self.node,
             projection,
             writing: Writing::default(),
+            former_folders: Default::default(),
             stores: Stores {
                 originals: served.originals,
                 in_place,
-                former_folders: Default::default(),
                 previews: served.previews,
                 converted_videos: served.converted_videos,
                 claims: AddsInProgress::default(),

@@ -19,6 +19,7 @@ mod journal;
 mod likely;
 mod locating;
 mod moving;
+mod probe;
 mod search;
 mod shares;
 mod table;

@@ -9,9 +9,9 @@ use kinfolio_common::platform;
 use kinfolio_node::DeviceId;
 
 use super::{Copies, CopyHolders};
-use crate::copies::unseen::is_overdue;
 use crate::error::Result;
 use crate::stores::in_place::{Location, Status};
+use crate::unseen::is_overdue;
 
 /// The folders in place whose files are known to exist.
 pub struct FoldersInPlace {

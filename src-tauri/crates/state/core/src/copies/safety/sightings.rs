@@ -1,4 +1,4 @@
-//! When the devices and backups that have copies were last seen. After [some time](crate::copies::unseen) their copies
+//! When the devices and backups that have copies were last seen. After [some time](crate::unseen) their copies
 //! make no photo safe.
 //!
 //! A PC that has the backup disk tells the others about it at least once a month, by verifying one original there.
@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use kinfolio_node::DeviceId;
 
-use crate::copies::unseen::is_overdue;
+use crate::unseen::is_overdue;
 
 /// Where a copy is.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

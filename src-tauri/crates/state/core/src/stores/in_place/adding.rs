@@ -11,9 +11,9 @@ use kinfolio_common::platform::{self, Disk};
 use kinfolio_stores::{FileInPlace, FileState};
 use walkdir::WalkDir;
 
-use super::files::Probe;
 use super::folder::{Folder, Location};
 use super::moving::old_path;
+use super::probe::Probe;
 use super::table::{Entry, ListedFile, Mark, Move, Record, Table};
 use super::{InPlace, key_of};
 use crate::error::Result;

@@ -2,6 +2,8 @@
 //!
 //! An answer is planned first and carried out afterwards, so one that is refused changes nothing.
 
+mod error;
+
 use std::collections::{BTreeSet, HashSet};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -18,7 +20,9 @@ use super::folder::{Clones, Folder, Location, Question};
 use super::likely::{Match, Top, is_on_card, is_searched};
 use super::table::{Entry, ListedFile, Mark, Record};
 use super::{InPlace, key_of, key_of_real};
-use crate::error::{Code, FeatureError, IoContext, Result};
+use crate::error::{IoContext, Result};
+
+pub use error::AnswerError;
 
 /// The room that has to stay free on a disk after the files of a folder are written there.
 const SPARE_BYTES: u64 = 10 << 20;
@@ -69,72 +73,6 @@ pub struct Chosen {
     pub found: usize,
     /// The files that were looked for.
     pub sought: usize,
-}
-
-/// Why an answer is refused.
-#[derive(Debug, thiserror::Error)]
-pub enum AnswerError {
-    /// No such folder is listed.
-    #[error(
-        "this device has no folder in place called “{0}”: `kinfolio in-place` lists its folders"
-    )]
-    Unknown(String),
-    /// The chosen path is of no use.
-    #[error(
-        "{0} is not a folder that answers, or it is a part of the library: choose another folder"
-    )]
-    NotAFolder(String),
-    /// The chosen folder is probably the wrong one.
-    #[error(
-        "{path} has only {found} of the {sought} files that were in “{name}”, so nothing was changed: choose another folder, or add --anyway if this is the right one"
-    )]
-    TooFew {
-        /// The chosen folder.
-        path: String,
-        /// The name of the missing one.
-        name: String,
-        /// The files that it has.
-        found: usize,
-        /// The files that were looked for.
-        sought: usize,
-    },
-    /// The place for the files is taken.
-    #[error(
-        "{0} exists and has files in it, and Kinfolio writes only into a new folder: choose another place"
-    )]
-    Taken(String),
-    /// The place for the files is too small.
-    #[error(
-        "the photos need {} MB, and {path} has only {} MB free: choose a place on a larger disk",
-        needed.div_ceil(1_000_000),
-        free / 1_000_000
-    )]
-    NoRoom {
-        /// The chosen place.
-        path: String,
-        /// The bytes that the files need.
-        needed: u64,
-        /// The bytes that are free.
-        free: u64,
-    },
-    /// Nothing is to be got back.
-    #[error(
-        "no file of “{0}” is missing that a backup or another device has, so nothing was written"
-    )]
-    NothingToGet(String),
-}
-
-impl FeatureError for AnswerError {
-    fn code(&self) -> Code {
-        match self {
-            Self::Unknown(_) => Code::NotFound("folder_unknown"),
-            Self::NotAFolder(_) => Code::BadInput("not_a_folder"),
-            Self::TooFew { .. } => Code::Conflict("too_few_files"),
-            Self::Taken(_) => Code::Conflict("place_taken"),
-            Self::NoRoom { .. } => Code::Conflict("no_room"),
-            Self::NothingToGet(_) => Code::Conflict("nothing_to_get"),
-        }
-    }
 }
 
 impl NewPlace {
@@ -357,8 +295,8 @@ impl InPlace {
         Ok(())
     }
 
-    /// Checks that a new folder with the old name can be made in `place`, and has room for the files whose originals are
-    /// `available`.
+    /// Checks that a new folder with the old name can be made in `place`, and has room for the files whose originals
+    /// are `available`.
     pub fn plan_new_place(
         &self,
         asked: &Asked,

@@ -8,17 +8,18 @@ use std::time::Duration;
 
 use kinfolio_catalog::{FileHash, FolderId};
 use kinfolio_common::platform::{self, Disk};
-use kinfolio_formats::placeholders::{is_placeholder, placeholders_of};
 use kinfolio_stores::original_store::{FilesInPlace, Hashed};
 use kinfolio_stores::{FileInPlace, FileState};
 use tokio::time::Instant;
 
 use super::folder::{Clones, Location};
+use super::probe::{Probe, has_state, probe};
 use super::table::{Entry, ListedFile, Mark, Record};
 use super::{InPlace, key_of};
 use crate::error::Result;
 
-/// After a folder has moved, its files are hashed only when somebody needs them for this long, so that they open at once.
+/// After a folder has moved, its files are hashed only when somebody needs them for this long, so that they open at
+/// once.
 const CHECK_DELAY: Duration = Duration::from_secs(30);
 
 /// What has become of an original in place.
@@ -32,19 +33,6 @@ pub enum Presence {
     Missing,
     /// It was deleted or overwritten.
     Gone,
-}
-
-/// What the system says about the path of a listed file.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Probe {
-    /// The file is as it was hashed.
-    Same,
-    /// There is a file with this state, which has to be hashed.
-    Other(FileState),
-    /// The file is only in a cloud, or cannot be looked at.
-    Unavailable,
-    /// There is no file.
-    Lacking,
 }
 
 /// The files that are not as they were hashed, in the folders whose disks are connected.
@@ -480,38 +468,4 @@ impl InPlace {
         let known = self.found.lock().hashes.get(path).copied();
         known.filter(|(state, _)| *state == now).map(|(_, id)| id)
     }
-}
-
-fn has_state(entry: &Entry, found: &Metadata) -> bool {
-    entry.is_trusted && FileState::of(found) == entry.state
-}
-
-/// Looks at a path. Without the `entry` that is listed there, the result is never [`Probe::Same`].
-pub(super) fn probe(path: &Path, entry: Option<&Entry>) -> Probe {
-    if !path.is_absolute() {
-        return Probe::Lacking;
-    }
-    match fs::metadata(path) {
-        Ok(found) if platform::has_online_only_mark(&found) => Probe::Unavailable,
-        Ok(found) if !found.is_file() => Probe::Lacking,
-        Ok(found) if entry.is_some_and(|entry| has_state(entry, &found)) => Probe::Same,
-        Ok(found) if is_placeholder(path, found.len()) => Probe::Unavailable,
-        Ok(found) => Probe::Other(FileState::of(&found)),
-        Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => {
-            if has_stand_in(path) {
-                Probe::Unavailable
-            } else {
-                Probe::Lacking
-            }
-        }
-        Err(_) => Probe::Unavailable,
-    }
-}
-
-/// Whether something stands for a file that does not exist: a link to a disk that is not connected, or the placeholder
-/// that a sync client has left for the file or for a folder around it.
-pub(super) fn has_stand_in(path: &Path) -> bool {
-    let gone = path.ancestors().take_while(|one| !one.exists()).last();
-    let exists = |path: PathBuf| path.symlink_metadata().is_ok();
-    gone.is_some_and(|gone| gone.is_symlink() || placeholders_of(gone).any(exists))
 }

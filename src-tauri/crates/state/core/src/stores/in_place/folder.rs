@@ -10,8 +10,8 @@ use kinfolio_node::DeviceId;
 
 use super::InPlace;
 use super::table::{FolderRow, Mark, Record};
-use crate::copies::unseen::is_overdue;
 use crate::error::Result;
+use crate::unseen::is_overdue;
 
 /// A folder whose files this device reads in place.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

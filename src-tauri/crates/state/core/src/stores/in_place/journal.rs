@@ -17,8 +17,8 @@ use kinfolio_stores::FileState;
 use serde::{Deserialize, Serialize};
 
 use super::PathKey;
-use super::files::{Probe, probe};
 use super::folder::{Clones, Folder};
+use super::probe::{Probe, probe};
 use super::table::{Entry, ListedFile, Mark, Move, Record, Table};
 use crate::error::Result;
 use crate::folder::files::AppendLog;
@@ -324,8 +324,8 @@ fn all_records(table: &Table) -> Vec<Record> {
     records
 }
 
-/// A path for each original in place, without those whose disk is not connected or that are only in a cloud. It needs no
-/// lock and writes nothing.
+/// A path for each original in place, without those whose disk is not connected or that are only in a cloud. It needs
+/// no lock and writes nothing.
 ///
 /// # Errors
 /// The list cannot be read.

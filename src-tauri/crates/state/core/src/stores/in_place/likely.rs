@@ -15,8 +15,8 @@ use kinfolio_stores::FileState;
 use walkdir::WalkDir;
 
 use super::InPlace;
-use super::files::has_stand_in;
 use super::folder::Folder;
+use super::probe::has_stand_in;
 use super::table::ListedFile;
 
 /// How many levels below a likely place are searched, and how many folders there.

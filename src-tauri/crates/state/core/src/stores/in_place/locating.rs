@@ -10,9 +10,9 @@ use kinfolio_common::platform::{self, Disk};
 use kinfolio_environment::{connected_disks, now_ms};
 
 use super::InPlace;
-use super::files::has_stand_in;
 use super::folder::{Clones, Folder, Location, Question, state_of};
 use super::likely::{has_file, home_folder, is_on_card};
+use super::probe::has_stand_in;
 use super::table::{FolderRow, ListedFile, Mark, Record, Sighting};
 use crate::error::Result;
 

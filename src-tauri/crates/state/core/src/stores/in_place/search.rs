@@ -107,7 +107,8 @@ impl InPlace {
         sought.retain(|file| self.instead_of(file, self.probe(file)).is_some());
     }
 
-    /// Follows the files that are gone from the folders with these locations, if they are together in one of the `places`.
+    /// Follows the files that are gone from the folders with these locations, if they are together in one of the
+    /// `places`.
     fn follow_groups(
         &self,
         sought: &mut Vec<ListedFile>,

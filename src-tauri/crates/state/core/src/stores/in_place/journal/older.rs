@@ -1,7 +1,8 @@
 //! Converts the records of versions 0.3 and 0.4.
 //!
 //! They have one absolute path for each original, the mount point of its disk, and a list of folders to search. Nothing
-//! here asks the file system, because a share may hang. The folders get the ids of their disks when they are first found.
+//! here asks the file system, because a share may hang. The folders get the ids of their disks when they are first
+//! found.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::path::{Path, PathBuf};

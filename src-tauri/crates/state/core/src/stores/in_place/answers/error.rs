@@ -1,0 +1,69 @@
+//! Why an answer about a folder is refused.
+
+use crate::error::{Code, FeatureError};
+
+/// Why an answer is refused.
+#[derive(Debug, thiserror::Error)]
+pub enum AnswerError {
+    /// No such folder is listed.
+    #[error(
+        "this device has no folder in place called “{0}”: `kinfolio in-place` lists its folders"
+    )]
+    Unknown(String),
+    /// The chosen path is of no use.
+    #[error(
+        "{0} is not a folder that answers, or it is a part of the library: choose another folder"
+    )]
+    NotAFolder(String),
+    /// The chosen folder is probably the wrong one.
+    #[error(
+        "{path} has only {found} of the {sought} files that were in “{name}”, so nothing was changed: choose another folder, or add --anyway if this is the right one"
+    )]
+    TooFew {
+        /// The chosen folder.
+        path: String,
+        /// The name of the missing one.
+        name: String,
+        /// The files that it has.
+        found: usize,
+        /// The files that were looked for.
+        sought: usize,
+    },
+    /// The place for the files is taken.
+    #[error(
+        "{0} exists and has files in it, and Kinfolio writes only into a new folder: choose another place"
+    )]
+    Taken(String),
+    /// The place for the files is too small.
+    #[error(
+        "the photos need {} MB, and {path} has only {} MB free: choose a place on a larger disk",
+        needed.div_ceil(1_000_000),
+        free / 1_000_000
+    )]
+    NoRoom {
+        /// The chosen place.
+        path: String,
+        /// The bytes that the files need.
+        needed: u64,
+        /// The bytes that are free.
+        free: u64,
+    },
+    /// Nothing is to be got back.
+    #[error(
+        "no file of “{0}” is missing that a backup or another device has, so nothing was written"
+    )]
+    NothingToGet(String),
+}
+
+impl FeatureError for AnswerError {
+    fn code(&self) -> Code {
+        match self {
+            Self::Unknown(_) => Code::NotFound("folder_unknown"),
+            Self::NotAFolder(_) => Code::BadInput("not_a_folder"),
+            Self::TooFew { .. } => Code::Conflict("too_few_files"),
+            Self::Taken(_) => Code::Conflict("folder_not_empty"),
+            Self::NoRoom { .. } => Code::Conflict("no_room"),
+            Self::NothingToGet(_) => Code::Conflict("nothing_to_get"),
+        }
+    }
+}
