@@ -74,6 +74,38 @@ fn a_new_pc_asks_only_for_the_folder_that_was_used_last() {
 }
 
 #[test]
+fn what_was_pending_on_the_lost_pc_keeps_its_meaning() {
+    use harness::pictures::{sidecar, with_xmp};
+    let mut family = Family::with_photo_disk();
+    let laptop = family.pc.joined("Laptop");
+    let at_laptop = laptop.serve();
+    wait();
+    house::switch_off(at_laptop);
+    let tagged = with_xmp(&picture(0), &sidecar("xmp:Rating", "4"));
+    put(&family.folder.join(path_of(0)), &tagged);
+    let other = family.disk.root().join("Scans");
+    put(&other.join("100.png"), &picture(100));
+    ran(family
+        .pc
+        .command(["import", "--in-place", "--follow"])
+        .arg(other))
+    .succeeded();
+    wait();
+    assert_ne!(family.get("ledger")["pending"], 0);
+
+    family = family.restored(&["--ask-for-folders"]);
+    let root = family.disk.plug(&family.pc, 'H');
+    for name in ["Photos", "Scans"] {
+        family
+            .answer("choose", name, Some(&root.join(name)))
+            .succeeded();
+        wait();
+    }
+    family.pc.finds("", PHOTOS + 1);
+    assert!(family.adds_new_photos_in(&root.join("Scans"), 101));
+}
+
+#[test]
 fn a_wrong_answer_leaves_a_restored_pc_outside_the_household() {
     let family = Family::with_photo_disk().restored(&["--ask-for-folders"]);
     let refused = family

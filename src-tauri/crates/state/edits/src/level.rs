@@ -84,6 +84,8 @@ impl FeatureLevel {
     pub const PHONES_IN_HISTORY: Self = Self(4);
     /// [`LibraryEdit::FolderInPlace`](crate::LibraryEdit::FolderInPlace) is supported.
     pub const FOLDERS_IN_PLACE: Self = Self(5);
+    /// A restored device does not lower the level before it has announced its own.
+    pub const RESTORE_KEEPS_LEVEL: Self = Self(5);
 
     /// The highest level that this version supports.
     pub const NEWEST: Self = Self(5);
@@ -157,6 +159,11 @@ impl Levels {
     pub fn start_epoch(&mut self, epoch: &Epoch) {
         if let EpochAuthor::Restored { .. } = epoch.author_device {
             self.announced.clear();
+            // It adopts the pending edits of the lost devices first. At a lower level, a new version of a file among
+            // them would become a photo of its own.
+            if self.level >= FeatureLevel::RESTORE_KEEPS_LEVEL {
+                self.voted_before.insert(epoch.device().0);
+            }
         }
         self.voters = BTreeSet::from([epoch.device().0]);
     }

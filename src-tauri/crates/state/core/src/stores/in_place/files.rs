@@ -1,9 +1,9 @@
 //! What has become of single files: whether they are unchanged, changed or gone.
 
 use std::collections::{BTreeSet, HashSet};
-use std::fs::{self, Metadata};
-use std::io::{self, ErrorKind};
-use std::path::{Path, PathBuf};
+use std::fs;
+use std::io;
+use std::path::Path;
 use std::time::Duration;
 
 use kinfolio_catalog::{FileHash, FolderId};
