@@ -24,7 +24,7 @@ fn import(home: &Household) -> Ran {
     house::settle();
     assert_eq!(
         home.ask_node("/api/v1/ledger")["feature_level"],
-        4,
+        5,
         "the household has the newest level"
     );
     home.run(["import", "--json", home.folder("card").to_str().unwrap()])

@@ -5957,8 +5957,9 @@ export interface components {
             /**
              * Format: int64
              * @description The folders in place whose disks are not connected to this device. Their files still count, for up to 90 days.
+             *     Absent if there are none.
              */
-            folders_away?: number;
+            folders_away?: number | null;
             /**
              * Format: int64
              * @description Without a known copy (`is:lost`).

@@ -27,7 +27,7 @@ use tokio::sync::watch;
 use tokio::time::Instant;
 
 use crate::import::{self, Request};
-use crate::{Ingest, deleted_files};
+use crate::{Ingest, deleted_files, folder_records};
 
 /// Files that are recorded together.
 const STEP: usize = 1024;
@@ -84,7 +84,7 @@ impl Worker<Ingest> for FollowingFiles {
         ingest.tasks().after_first_photos().await;
         let here = ingest.clone();
         ingest
-            .read(move |view| folders::repair_list(&here, view))
+            .read(move |view| folder_records::repair_list(&here, view))
             .await?;
         if ingest.stores().in_place.is_empty() {
             return Ok(Next::Change);

@@ -13,6 +13,7 @@ pub mod drawing;
 mod error;
 pub mod file_list;
 mod filling_gaps;
+mod folder_records;
 mod folders;
 mod hashing;
 pub mod import;

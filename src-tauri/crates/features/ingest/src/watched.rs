@@ -213,7 +213,7 @@ async fn replace(ingest: &Ingest, path: PathBuf, with: Option<Folder>) -> Result
         save(&here, &before, &with_followed(&here, &all))
     };
     ingest.tasks().blocking(change).await?;
-    crate::in_place::folders::publish(ingest).await
+    crate::folder_records::update(ingest).await
 }
 
 /// Watches the followed folders in place at the paths that they have now. It blocks.

@@ -304,7 +304,7 @@ impl LedgerStatus {
             coming: status.coming,
             lost: status.lost,
             safety: status.safety.map(|counts| SafetyBody {
-                folders_away: status.folders.away,
+                folders_away: Some(status.folders.away).filter(|count| *count > 0),
                 ..counts.into()
             }),
             overdue: super::bodies(status.overdue.clone()),

@@ -21,8 +21,9 @@ pub struct SafetyBody {
     /// Without a known copy (`is:lost`).
     pub lost: u64,
     /// The folders in place whose disks are not connected to this device. Their files still count, for up to 90 days.
-    #[serde(default)]
-    pub folders_away: u64,
+    /// Absent if there are none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub folders_away: Option<u64>,
 }
 
 impl From<SafetyCounts> for SafetyBody {
@@ -32,7 +33,7 @@ impl From<SafetyCounts> for SafetyBody {
             safe: counts.safe,
             one_copy: counts.one_copy,
             lost: counts.lost,
-            folders_away: 0,
+            folders_away: None,
         }
     }
 }

@@ -1,25 +1,15 @@
 //! Looks where the folders in place are, and tells the watched folders and the ledger.
 
-use std::collections::BTreeMap;
 use std::time::Duration;
 
-use bytes::Bytes;
-use kinfolio_catalog::{FeatureLevel, FolderRecord, FolderState, LibraryEdit, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::household::former_folders::{is_former, sort_into_folders};
-use kinfolio_core::stores::in_place::{Folder, Status};
 use kinfolio_core::tasks::worker::{Errors, Next, Worker};
-use kinfolio_core::writing::submit::send;
 use tokio::sync::watch;
 
-use crate::filling_gaps::together;
-use crate::{Ingest, watched};
+use crate::{Ingest, folder_records, watched};
 
 /// The pause between two looks. One asks for the connected disks and a few files of each folder, however many it has.
 const PAUSE: Duration = Duration::from_secs(5);
-
-/// How old the time may become at which the ledger says that a folder was seen.
-const SEEN_AGE_MS: u64 = 30 * 86_400_000;
 
 pub(crate) struct LocatingFolders;
 
@@ -47,126 +37,12 @@ impl Worker<Ingest> for LocatingFolders {
 
 /// Brings the watched folders and the ledger up to date with the folders in place.
 pub(crate) async fn publish(ingest: &Ingest) -> Result<()> {
+    // New photos are added also while the ledger cannot be written.
+    let recorded = folder_records::update(ingest).await;
     let here = ingest.clone();
-    let edits = ingest.read(move |view| {
-        let edits = edits(&here, view)?;
-        watched::follow_folders(&here)?;
-        Ok(edits)
-    });
-    for edits in together(edits.await?) {
-        send(ingest, edits).await?;
-    }
-    Ok(())
-}
-
-/// The edits for the folders whose records are outdated.
-fn edits(ingest: &Ingest, view: &View) -> Result<Vec<Bytes>> {
-    let log = view.folders_in_place()?;
-    let in_place = &ingest.stores().in_place;
-    let own = log
-        .folders()
-        .filter(|(device, _)| *device == ingest.device());
-    let mut recorded = BTreeMap::from_iter(own.map(|(_, record)| (record.id, record)));
-    let is_unlisted = |record: &&FolderRecord| {
-        record.state != FolderState::GivenUp && in_place.folder(record.id).is_none()
-    };
-    if recorded.values().any(is_unlisted) {
-        repair_list(ingest, view)?;
-    }
-    if !ingest.may_record() || view.levels()?.level() < FeatureLevel::FOLDERS_IN_PLACE {
-        return Ok(Vec::new());
-    }
-    let mut edits = Vec::new();
-    for status in in_place.folders() {
-        let before = recorded.remove(&status.folder.id);
-        // Two PCs that take over one folder at the same time would replace each other's records for ever.
-        let is_of_other = log.folders().any(|(device, record)| {
-            record.id == status.folder.id && device != ingest.device() && !is_former(ingest, device)
-        });
-        if is_news(&status, before) && !is_of_other {
-            let record = Box::new(status.record());
-            edits.push(
-                LibraryEdit::FolderInPlace {
-                    record,
-                    taken_from: status.folder.taken_from,
-                }
-                .encode(),
-            );
-        }
-    }
-    for before in recorded
-        .into_values()
-        .filter(|one| one.state != FolderState::GivenUp)
-    {
-        let record = Box::new(FolderRecord {
-            state: FolderState::GivenUp,
-            following: None,
-            ..before.clone()
-        });
-        edits.push(
-            LibraryEdit::FolderInPlace {
-                record,
-                taken_from: None,
-            }
-            .encode(),
-        );
-    }
-    Ok(edits)
-}
-
-/// Whether a folder differs from its record in something that other devices need.
-///
-/// Each record has to reach the backup. If unplugging the photo disk wrote one, Kinfolio would ask for the backup disk
-/// each time. So being away, another letter and new files wait for the next record, which comes within a month.
-fn is_news(status: &Status, before: Option<&FolderRecord>) -> bool {
-    let now = status.record();
-    let Some(before) = before else {
-        return status.folder.taken_from.is_some() || status.files > 0 || now.following.is_some();
-    };
-    let needed = |record: &FolderRecord| {
-        let state = Some(record.state)
-            .filter(|state| !matches!(state, FolderState::Here | FolderState::Away));
-        let place = (
-            record.name.clone(),
-            record.disk.clone(),
-            record.on_disk.clone(),
-        );
-        (
-            place,
-            record.following.clone(),
-            state,
-            record.is_overdue,
-            record.has_successor,
-        )
-    };
-    needed(&now) != needed(before) || now.seen_ms.abs_diff(before.seen_ms) >= SEEN_AGE_MS
-}
-
-/// Lists the files again that the ledger has in place on this device, if damage has taken them off the list. It blocks.
-pub(super) fn repair_list(ingest: &Ingest, view: &View) -> Result<()> {
-    let stores = ingest.stores();
-    let mut lacking = view.in_place(ingest.device())?;
-    lacking.retain(|id| !stores.in_place.contains(id) && !stores.originals.holds(id));
-    if lacking.is_empty() {
-        return Ok(());
-    }
-    let listed = stores.in_place.folders();
-    let mut records = Vec::from_iter(listed.iter().map(Status::record));
-    for (device, record) in view.folders_in_place()?.folders() {
-        let is_listed = listed
-            .iter()
-            .any(|one| one.folder.id == record.id || one.record().path == record.path);
-        if device == ingest.device() && !is_listed {
-            records.push(record.clone());
-        }
-    }
-    records.retain(|record| record.state != FolderState::GivenUp);
-    for folder in sort_into_folders(view, ingest.device(), &records, &lacking)? {
-        if !folder.files.is_empty() {
-            stores
-                .in_place
-                .list_again(&Folder::of_own_record(&folder.record), &folder.files)?;
-        }
-    }
-    Ok(())
+    ingest
+        .tasks()
+        .blocking(move || watched::follow_folders(&here))
+        .await?;
+    recorded
 }

@@ -78,7 +78,10 @@ pub(super) fn describe(status: &LedgerStatus) -> String {
 
 /// What needs attention among the folders in place.
 pub(super) fn describe_folders(status: &LedgerStatus) -> String {
-    let away = status.safety.map_or(0, |safety| safety.folders_away);
+    let away = status
+        .safety
+        .and_then(|safety| safety.folders_away)
+        .unwrap_or(0);
     let lines = [
         (
             status.folder_questions,

@@ -3,7 +3,7 @@
 //! | the old folder | the new one is | result |
 //! |---|---|---|
 //! | is gone | the same folder | The folder has moved. |
-//! | is still there | the same folder | Both are listed, and both are followed, because new photos can come in either. |
+//! | is still there | the same folder | Both are listed and followed, because new photos can come in either. |
 //! | is away | the same folder | It is a copy. Both are listed, each with all the files. |
 //! | is gone or still there | another folder | The files have moved, and that folder is not followed. |
 //!
