@@ -8,6 +8,7 @@ mod new_pc;
 mod placeholders;
 mod second_copies;
 mod starting_over;
+mod strangers;
 mod system;
 
 use std::collections::BTreeMap;

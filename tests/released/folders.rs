@@ -88,6 +88,37 @@ fn system_a_library_gets_its_folders_at_the_update() {
 }
 
 #[test]
+fn system_a_stick_at_the_letter_of_the_photo_disk_during_the_update_is_not_followed() {
+    let Some(old) = Program::released(FOURTH) else {
+        return;
+    };
+    let mut pc = Household::found_with(&old).with_drives();
+    let disks = ["photos", "stick"].map(|name| Disk::mount(&pc.folder(name), "8m"));
+    let [Some(photos), Some(stick)] = &disks else {
+        return;
+    };
+    let [first, second] = ["F", "G"].map(|letter| pc.drives().join(letter));
+    let plugged = Disk::plug(photos.at(), &first);
+    leave_in_place(&pc, &first.join("Photos"));
+    follow(&pc, &first.join("Photos"));
+    drop(plugged);
+    put_picture(&stick.at().join("Photos"), 100);
+    let _stick = Disk::plug(stick.at(), &first);
+    pc.install(&Program::built());
+    let _node = pc.serve();
+    house::settle();
+    assert_eq!(listed(&pc, &["state"]), json!([["away"]]));
+    let _plugged = Disk::plug(photos.at(), &second);
+    all_open(&pc);
+    put_picture(&second.join("Photos"), PHOTOS);
+    pc.finds("", PHOTOS + 1);
+    assert_eq!(
+        listed(&pc, &["path", "files"]),
+        json!([[second.join("Photos"), PHOTOS + 1]])
+    );
+}
+
+#[test]
 fn system_a_folder_that_moved_before_the_update_is_followed_again() {
     let Some(old) = Program::released(FOURTH) else {
         return;
@@ -142,6 +173,8 @@ fn system_a_pc_that_is_restored_from_a_released_backup_asks_for_the_folder() {
         ran(pc.command(["in-place", "choose", "Photos"]).arg(folder)).succeeded();
         house::settle();
         assert_eq!(pc.json(["status"])["in_place_backed_up"], PHOTOS);
+        put_picture(&disk.root().join("Photos"), PHOTOS);
+        pc.finds("", PHOTOS + 1);
     }
 }
 

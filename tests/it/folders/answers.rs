@@ -241,3 +241,39 @@ fn only_the_pc_itself_can_name_a_path_and_only_an_admin_sees_the_folders() {
     let frame = harness::http::Client::new(&family.node().address, Some(&token));
     assert_eq!(frame.get("/api/v1/in-place").status, 403);
 }
+
+#[test]
+fn a_disk_that_turns_up_after_its_photos_were_written_again_brings_what_the_backup_lacked() {
+    let mut family = Family::with_photo_disk();
+    family.backup.unplug();
+    assert!(family.adds_new_photos_in(&family.folder, 100));
+    family.disk.unplug();
+    family.backup.plug(&family.pc, 'E');
+    wait();
+    family
+        .answer("get-back", "Photos", Some(&family.pc.folder("home")))
+        .succeeded();
+    wait();
+    assert_eq!(family.get("ledger")["safety"]["lost"], 1);
+    let folder = family.disk.plug(&family.pc, 'G').join("Photos");
+    assert!(family.adds_new_photos_in(&folder, 101));
+    family.is_calm(PHOTOS + 2);
+}
+
+#[test]
+fn a_deleted_subfolder_is_named_and_can_be_put_back_where_it_was() {
+    let family = Family::at_home();
+    fs::remove_dir_all(family.folder.join("Spain")).unwrap();
+    wait();
+    assert_eq!(family.only_asks("files_gone")["missing_in"], "Spain");
+    family
+        .answer("get-back", "Pictures", Some(&family.folder))
+        .succeeded();
+    assert_eq!(
+        fs::read(family.folder.join(path_of(7))).unwrap(),
+        picture(7)
+    );
+    wait();
+    family.is_calm(PHOTOS);
+    assert_eq!(family.folders().len(), 1);
+}

@@ -214,3 +214,83 @@ fn the_folders_come_back_from_the_ledger_if_their_list_is_lost() {
         [(family.folder.clone(), "here".into())].into()
     );
 }
+
+#[test]
+fn a_folder_that_is_made_again_at_its_old_path_is_followed_too() {
+    let mut family = Family::at_home();
+    move_to(&family.folder, &family.pc.folder("home/Until 2026"));
+    wait();
+    assert_eq!(family.folders().len(), 1);
+    family.switch_off();
+    family.switch_on();
+    assert!(family.adds_new_photos_in(&family.folder, 100));
+    family.is_calm(PHOTOS + 1);
+}
+
+#[test]
+fn an_inbox_that_was_emptied_is_asked_for_when_it_goes() {
+    let family = Family::with_photo_disk();
+    let inbox = family.pc.folder("home/Inbox");
+    family.follow(&inbox, [("100.png".to_owned(), 100)]);
+    move_to(&inbox.join("100.png"), &family.folder.join("100.png"));
+    wait();
+    let moved = family.pc.folder("home/OneDrive/Inbox");
+    move_to(&inbox, &moved);
+    wait();
+    family.only_asks("folder_gone");
+    family.answer("choose", "Inbox", Some(&moved)).succeeded();
+    assert!(family.adds_new_photos_in(&moved, 101));
+}
+
+#[test]
+fn a_small_folder_that_is_gone_is_a_question_also_if_one_photo_has_a_second_copy() {
+    let family = Family::at_home();
+    for number in 100..104 {
+        put(
+            &family.folder.join(format!("Norway/{number}.png")),
+            &picture(number),
+        );
+    }
+    put(&family.folder.join("Calendar/100.png"), &picture(100));
+    wait();
+    move_to(
+        &family.folder.join("Norway"),
+        &family.pc.folder("elsewhere"),
+    );
+    wait();
+    assert_eq!(family.only_asks("files_gone")["missing"], 3);
+}
+
+#[test]
+fn a_small_subfolder_on_another_disk_is_followed_after_one_answer() {
+    let mut family = Family::at_home();
+    for number in 100..103 {
+        put(
+            &family.folder.join(format!("2027/{number}.png")),
+            &picture(number),
+        );
+    }
+    wait();
+    let moved = family.disk.plug(&family.pc, 'G').join("2027");
+    move_to(&family.folder.join("2027"), &moved);
+    wait();
+    assert_eq!(family.only_asks("files_moved")["suggestion"], json!(moved));
+    family
+        .answer("choose", "Pictures", Some(&moved))
+        .succeeded();
+    assert!(
+        family.adds_new_photos_in(&moved, 200) && family.adds_new_photos_in(&family.folder, 201)
+    );
+    family.is_calm(PHOTOS + 5);
+}
+
+#[test]
+fn a_watched_folder_that_leaves_the_home_folder_is_in_the_status() {
+    let family = Family::with_photo_disk();
+    let scans = family.pc.folder("home/Scans");
+    fs::create_dir(&scans).unwrap();
+    ran(family.pc.command(["import", "--watch"]).arg(&scans)).succeeded();
+    move_to(&scans, &family.pc.folder("home/OneDrive/Scans"));
+    wait();
+    assert_eq!(family.get("ledger")["folders_with_trouble"], 1);
+}

@@ -260,3 +260,108 @@ fn a_pc_that_replaces_a_removed_one_takes_over_its_folder() {
         1
     );
 }
+
+impl Family {
+    /// Follows a further folder with these pictures.
+    pub(super) fn follow(&self, folder: &Path, files: impl IntoIterator<Item = (String, u64)>) {
+        for (path, number) in files {
+            put(&folder.join(path), &picture(number));
+        }
+        ran(self
+            .pc
+            .command(["import", "--in-place", "--follow"])
+            .arg(folder))
+        .succeeded();
+        wait();
+    }
+}
+
+#[test]
+fn a_new_pc_tells_two_folders_with_one_name_apart() {
+    let family = Family::with_photo_disk();
+    let files = (100..104).map(|number| (format!("Phone/{number}.png"), number));
+    family.follow(&family.pc.folder("home/Photos"), files);
+    let mut family = family.restored(&["--ask-for-folders"]);
+    let with_files = |count: u64| {
+        let folder = family
+            .folders()
+            .into_iter()
+            .find(|one| one["files"] == count);
+        folder.unwrap()["id"].as_str().unwrap().to_owned()
+    };
+    let (small, large) = (with_files(4), with_files(PHOTOS));
+    family
+        .pc
+        .run(["in-place", "give-up", &small, "--deleted"])
+        .succeeded();
+    wait();
+    assert_eq!(
+        (family.copies(), &family.get("ledger")["deleted_files"]),
+        (4, &json!(4))
+    );
+    let folder = family.disk.plug(&family.pc, 'F').join("Photos");
+    family.answer("choose", &large, Some(&folder)).succeeded();
+    assert!(family.adds_new_photos_in(&folder, 200));
+}
+
+#[test]
+fn a_new_pc_asks_for_each_followed_folder_whatever_is_in_it() {
+    let family = Family::with_photo_disk();
+    let root = family.disk.root();
+    // The photos of one were copied to the archive, and those of the other were moved there.
+    family.follow(
+        &root.join("Uploads"),
+        [("0.png".to_owned(), 0), ("1.png".to_owned(), 1)],
+    );
+    family.follow(&root.join("Inbox"), [("100.png".to_owned(), 100)]);
+    move_to(
+        &root.join("Inbox/100.png"),
+        &family.folder.join("Italy/100.png"),
+    );
+    wait();
+    let mut family = family.restored(&["--ask-for-folders"]);
+    let root = family.disk.plug(&family.pc, 'F');
+    for (name, left) in [("Photos", 2), ("Uploads", 1), ("Inbox", 0)] {
+        family
+            .answer("choose", name, Some(&root.join(name)))
+            .succeeded();
+        assert!(family.adds_new_photos_in(&root.join(name), 200 + left));
+        assert_eq!(family.get("ledger")["folder_questions"], left);
+    }
+}
+
+#[test]
+fn no_room_is_freed_when_the_disk_with_folder_and_backup_gets_another_letter() {
+    let pc = Household::found().with_drives();
+    let mut disk = Drive::blank();
+    let root = disk.plug(&pc, 'E');
+    fill(&root.join("Photos"));
+    fs::create_dir(root.join("Kinfolio Backup")).unwrap();
+    let node = pc.serve();
+    ran(pc
+        .command(["household", "--bucket"])
+        .arg(root.join("Kinfolio Backup")))
+    .succeeded();
+    ran(pc.command(["import"]).arg(root.join("Photos"))).succeeded();
+    ran(pc
+        .command(["import", "--in-place", "--follow"])
+        .arg(root.join("Photos")))
+    .succeeded();
+    wait();
+    house::switch_off(node);
+    disk.plug(&pc, 'H');
+    assert_eq!(pc.json(["in-place"])["folders"][0]["spare_copies"], 0);
+    pc.run(["in-place", "free-room", "Photos", "--yes"])
+        .succeeded();
+    assert!((0..PHOTOS).all(|number| pc.blob(&id_of(number)).exists()));
+}
+
+#[test]
+fn a_look_at_the_timeline_of_a_restored_pc_copies_nothing() {
+    let family = Family::with_photo_disk().restored(&["--ask-for-folders"]);
+    for number in 0..PHOTOS {
+        let preview = format!("/api/v1/photos/{}/thumbnail", id_of(number));
+        assert_eq!(family.node().client().get(&preview).status, 200);
+    }
+    family.only_asks("device_gone");
+}

@@ -90,3 +90,14 @@ fn a_placeholder_is_neither_imported_nor_safe_to_delete() {
             .contains("only stands for a file on the server")
     );
 }
+
+#[test]
+fn new_photos_are_added_beside_folders_that_have_become_placeholders() {
+    let family = Family::with_photo_disk();
+    for trip in ["Italy", "Spain"] {
+        fs::remove_dir_all(family.folder.join(trip)).unwrap();
+        put(&family.folder.join(trip).with_extension("cloudf"), b"{}");
+    }
+    assert!(family.adds_new_photos_in(&family.folder, 100));
+    assert_eq!(family.get("ledger")["deleted_files"], 0);
+}

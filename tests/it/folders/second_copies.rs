@@ -89,3 +89,21 @@ fn giving_stars_to_one_copy_moves_nothing() {
     );
     family.pc.finds("rating:5", 4);
 }
+
+#[test]
+fn a_photo_is_not_called_deleted_when_its_second_copy_with_stars_goes() {
+    let family = Family::at_home();
+    let copy = family.folder.join("Calendar/0.png");
+    put(&copy, &picture(0));
+    wait();
+    let stars = harness::pictures::sidecar("xmp:Rating", "4");
+    put(&copy, &harness::pictures::with_xmp(&picture(0), &stars));
+    wait();
+    fs::remove_dir_all(family.folder.join("Calendar")).unwrap();
+    wait();
+    assert!(family.is_green(), "{:#}", family.get("ledger"));
+    assert_eq!(
+        family.listed_below("Pictures"),
+        json!({ "Pictures/Italy": 6, "Pictures/Spain": 6 })
+    );
+}

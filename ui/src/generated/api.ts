@@ -4034,6 +4034,8 @@ export interface components {
              * @description Their length in bytes.
              */
             missing_bytes: number;
+            /** @description The folder inside it that they were all in. Absent if there is none, or the whole folder is gone. */
+            missing_in?: string | null;
             /** @description The name with which the folders of its photos begin. It is empty for a whole disk, and for single files. */
             name: string;
             /** @description Where it was last found on its device. It is empty if that is unknown. */
@@ -4070,7 +4072,7 @@ export interface components {
          * @description Why a person has to say where a folder is now.
          * @enum {string}
          */
-        FolderQuestion: "folder_gone" | "files_gone" | "files_moved" | "unreadable" | "two_disks" | "overdue" | "device_gone";
+        FolderQuestion: "folder_gone" | "files_gone" | "files_moved" | "unreadable" | "two_disks" | "copy_found" | "overdue" | "device_gone";
         /**
          * @description What has become of a folder in place.
          * @enum {string}

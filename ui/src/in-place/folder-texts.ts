@@ -40,6 +40,13 @@ export function whatHappened(folder: FolderInPlace, words: Texts = texts): strin
   }
   // Another PC records only that its folder is missing, and not why.
   if (!answered_here) return words.t('own.why.elsewhere', { name, device: deviceOf(folder, words) });
+  if (folder.missing_in) {
+    return words.t('own.why.files_gone.in', {
+      name,
+      count: missing,
+      inside: words.isolated(folder.missing_in),
+    });
+  }
   return words.t(`own.why.${question ?? 'away'}`, { name, count: missing });
 }
 

@@ -12,7 +12,7 @@ use kinfolio_core::Core;
 use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::Result;
 use kinfolio_core::household::former_folders::{self, RecordedFolder};
-use kinfolio_core::stores::in_place::{Asked, Status};
+use kinfolio_core::stores::in_place::{Asked, Status, common_folder, home_folder};
 use kinfolio_core::writing::submit::send;
 use kinfolio_environment::connected_disks;
 use kinfolio_ingest::{deleted_files, record_answer, watched};
@@ -55,6 +55,8 @@ pub struct Folder {
     pub missing: u64,
     /// Their length in bytes.
     pub missing_bytes: u64,
+    /// The folder inside it that they were all in, if there is one.
+    pub missing_in: Option<PathBuf>,
     /// The number of files that are still to be written there.
     pub wanted: u64,
     /// A place at which it may be.
@@ -76,7 +78,8 @@ pub struct Summary {
     pub overdue: u64,
     /// The other folders of this device whose disks are not connected.
     pub away: u64,
-    /// The followed folders with new photos that cannot be imported.
+    /// The followed folders with new photos that cannot be imported, and the watched folders that are gone from the
+    /// home folder.
     pub with_trouble: u64,
     /// The files that are still to be written from the backup.
     pub wanted: u64,
@@ -100,11 +103,16 @@ pub struct GettingBack {
 /// # Errors
 /// The catalogue cannot be read.
 pub async fn summary(library: &Library) -> Result<Summary> {
-    let followed = watched::list(library.ingest())
-        .unwrap_or_default()
-        .into_iter();
-    let followed = followed.filter_map(|(folder, status)| status.filter(|_| folder.in_place));
-    let with_trouble = followed.filter(|status| status.trouble.is_some()).count() as u64;
+    let watched = watched::list(library.ingest()).unwrap_or_default();
+    let has_trouble = |(folder, status): &&(watched::Folder, Option<watched::Status>)| {
+        // Cards and disks come and go, but a folder in the home folder does not.
+        let is_at_home = || home_folder().is_some_and(|home| folder.path.starts_with(home));
+        status.as_ref().is_some_and(|status| match folder.in_place {
+            true => status.trouble.is_some(),
+            false => status.is_missing && is_at_home(),
+        })
+    };
+    let with_trouble = watched.iter().filter(has_trouble).count() as u64;
     let core = library.core().showing_hidden(true);
     let count = move |core: &Core, view: &View| {
         let mut summary = Summary {
@@ -142,10 +150,12 @@ pub async fn list(library: &Library) -> Result<Vec<Folder>> {
                 continue;
             }
             if folder.question.is_some() {
-                let files = in_place
-                    .asked(id)?
-                    .map(|asked| asked.files().iter().map(|file| file.state().size).sum());
-                folder.missing_bytes = files.unwrap_or(0);
+                let asked = in_place.asked(id)?;
+                let files = asked.as_ref().map_or(&[][..], Asked::files);
+                folder.missing_bytes = files.iter().map(|file| file.state().size).sum();
+                let is_part = folder.question == Some(Question::FilesGone);
+                folder.missing_in = Some(common_folder(files))
+                    .filter(|inside| is_part && inside.iter().next().is_some());
             } else if folder.record.state == FolderState::Here {
                 let spare = copies::with_spare_copies(here.replication(), view, id)?;
                 folder.spare_copies = spare.len() as u64;
@@ -183,6 +193,7 @@ fn listed(core: &Core, view: &View) -> Result<Vec<Folder>> {
         question: None,
         missing: 0,
         missing_bytes: 0,
+        missing_in: None,
         wanted: 0,
         suggestion: None,
         spare_copies: 0,
@@ -290,7 +301,7 @@ pub async fn choose(
 /// # Errors
 /// [`AnswerError`], for example if there is too little room.
 pub async fn get_back(library: &Library, id: FolderId, place: PathBuf) -> Result<GettingBack> {
-    let core = library.core().showing_hidden(true);
+    let core = library.core().showing_hidden(false);
     let here = core.clone();
     let plan = move |view: &View| {
         let asked = asked(&here, id)?;
@@ -319,12 +330,14 @@ pub async fn get_back(library: &Library, id: FolderId, place: PathBuf) -> Result
     })
 }
 
-/// The originals of a folder that can be written to a new one. Anybody can read a folder, so hidden photos are not.
+/// The originals of a folder that can be written to a new one.
 fn available(core: &Core, view: &View, asked: &Asked) -> Result<HashSet<FileHash>> {
     let places = CopyHolders::of(core);
     let mut available = HashSet::new();
     for file in asked.files() {
-        let photo = view.photo(&file.id)?;
+        if copies::for_any_folder(view, &file.id)?.is_none() {
+            continue;
+        }
         let recorded = view.copies_in_household(&file.id)?;
         let is_elsewhere = |device: &DeviceId| {
             *device != core.device() && !former_folders::is_former(core, *device)
@@ -332,10 +345,7 @@ fn available(core: &Core, view: &View, asked: &Asked) -> Result<HashSet<FileHash
         let has_source = places.copies(view, &file.id)?.count() > 0
             || !recorded.buckets.is_empty()
             || recorded.in_place.iter().any(is_elsewhere);
-        if has_source && photo.is_some_and(|photo| !photo.purged && !photo.trashed && !photo.hidden)
-        {
-            available.insert(file.id);
-        }
+        available.extend(has_source.then_some(file.id));
     }
     Ok(available)
 }
@@ -354,9 +364,16 @@ pub async fn give_up(library: &Library, id: FolderId, deleted: bool) -> Result<(
         .await?;
     let ingest = library.ingest().clone();
     let give_up = move |core: &Core| {
-        core.stores().in_place.give_up(&asked)?;
-        let files = asked.files().iter().filter(|_| deleted);
-        deleted_files::note(&ingest, &Vec::from_iter(files.map(|file| file.id)))
+        let in_place = &core.stores().in_place;
+        in_place.give_up(&asked)?;
+        // A photo may also be in a folder that is here, or in one that nobody has answered for yet.
+        let open = former_folders::unanswered(core)?
+            .into_iter()
+            .flat_map(|folder| folder.files);
+        let open = HashSet::<_>::from_iter(open.map(|file| file.id));
+        let ids = asked.files().iter().filter(|_| deleted).map(|file| file.id);
+        let ids = ids.filter(|id| !open.contains(id) && in_place.folders_of(id).is_empty());
+        deleted_files::note(&ingest, &Vec::from_iter(ids))
     };
     carry_out(library, give_up).await
 }

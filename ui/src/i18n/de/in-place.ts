@@ -52,12 +52,18 @@ export const inPlace: In<typeof english> = {
   'own.not.followed': 'Neue Fotos werden nicht automatisch hinzugefügt.',
   'own.trouble':
     'Kinfolio kann die neuen Fotos in {path} nicht hinzufügen und versucht es weiter. Der Grund ist: {reason}',
+  'own.watched.gone':
+    'Der überwachte Ordner {path} ist nicht da. Falls er verschoben wurde, beenden Sie in den Einstellungen die Überwachung, und überwachen Sie ihn an seinem neuen Ort.',
   'own.ask': 'Die Festplatte ist ersetzt oder verloren …',
   'own.question': 'Wo ist dieser Ordner jetzt?',
   'own.why.folder_gone': 'Die Festplatte von „{name}“ ist angeschlossen, aber der Ordner ist nicht mehr da.',
   'own.why.files_gone': 'Kinfolio findet {count} der Dateien nicht, die in „{name}“ lagen.',
+  'own.why.files_gone.in':
+    'Kinfolio findet {count} der Dateien nicht, die in „{name}“ lagen. Sie waren in „{inside}“.',
   'own.why.files_moved':
-    'Die Fotos aus „{name}“ liegen jetzt in einem anderen Ordner, aus dem neue Fotos noch nicht hinzugefügt werden.',
+    'Fotos aus „{name}“ liegen jetzt in einem anderen Ordner, aus dem neue Fotos noch nicht hinzugefügt werden.',
+  'own.why.copy_found':
+    'Die Festplatte mit „{name}“ ist nicht angeschlossen, und auf einer anderen liegt ein Ordner mit vielen dieser Fotos. Wenn das nur eine Kopie ist, müssen Sie nicht antworten.',
   'own.why.unreadable': 'Dieser PC erlaubt Kinfolio nicht, „{name}“ zu lesen.',
   'own.why.two_disks':
     'Zwei angeschlossene Festplatten enthalten „{name}“, und Kinfolio kann sie nicht unterscheiden.',

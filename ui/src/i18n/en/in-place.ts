@@ -47,12 +47,18 @@ export const inPlace = {
   'own.followed': 'New photos are added automatically.',
   'own.not.followed': 'New photos are not added automatically.',
   'own.trouble': 'Kinfolio cannot add the new photos in {path}, and keeps trying. The reason is: {reason}',
+  'own.watched.gone':
+    'The watched folder {path} is not there. If it has moved, open Settings, stop watching it, and watch it at its new place.',
   'own.ask': 'The disk is replaced or lost…',
   'own.question': 'Where is this folder now?',
   'own.why.folder_gone': 'The disk of “{name}” is connected, but the folder is no longer there.',
   'own.why.files_gone': 'Kinfolio cannot find {count} of the files that were in “{name}”.',
+  'own.why.files_gone.in':
+    'Kinfolio cannot find {count} of the files that were in “{name}”. They were in “{inside}”.',
   'own.why.files_moved':
-    'The photos of “{name}” have moved to another folder, from which new photos are not added yet.',
+    'Photos of “{name}” have moved to another folder, from which new photos are not added yet.',
+  'own.why.copy_found':
+    'The disk with “{name}” is not connected, and another disk has a folder with many of its photos. If that is only a copy, you need not answer.',
   'own.why.unreadable': 'This PC does not allow Kinfolio to read “{name}”.',
   'own.why.two_disks': 'Two connected disks have “{name}”, and Kinfolio cannot tell them apart.',
   'own.why.overdue':

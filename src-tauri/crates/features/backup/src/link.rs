@@ -416,6 +416,15 @@ impl BackupPlace for Link {
         address.folder().map(Into::into)
     }
 
+    fn disk_id(&self) -> Option<String> {
+        let address = self.address()?;
+        self.local
+            .get()
+            .folder
+            .filter(|found| found.address == address)?
+            .disk
+    }
+
     fn connected_name(&self) -> Option<String> {
         let opened = self.lock().opened.clone();
         let opened = opened.filter(|bucket| bucket.is_marked() && bucket.is_in_place());

@@ -52,7 +52,7 @@ pub(crate) struct FoundFolder {
     /// The address in its name in the ledger.
     known_at: Option<String>,
     /// The id of its disk, as the system tells it.
-    disk: Option<String>,
+    pub(crate) disk: Option<String>,
     /// Whether it is on the file system of the originals.
     pub(crate) is_on_own_disk: bool,
     /// The library's folder at that time, and where the backup's disk was mounted. Both are only compared.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use kinfolio_catalog::{FileHash, PhotoChange, View};
+use kinfolio_catalog::{FileHash, PhotoChange, PhotoFile, View};
 use kinfolio_core::error::Result;
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::writing::submit::{payloads, send, undoable_context};
@@ -70,9 +70,14 @@ pub fn unanswered(ingest: &Ingest, view: &View) -> Result<Vec<FileHash>> {
     let mut ids = Vec::new();
     for id in open {
         let photo = view.photo(&id)?.filter(versions::is_latest);
-        if photo.is_some_and(|photo| !photo.trashed && !photo.purged)
+        // The deleted file may be a second copy that has got stars, while the first one is still in its folder.
+        let has_file = |id: &FileHash| !ingest.stores().in_place.folders_of(id).is_empty();
+        let is_deleted = |photo: PhotoFile| {
+            !photo.trashed && !photo.purged && !photo.versions.iter().any(has_file)
+        };
+        if photo.is_some_and(is_deleted)
             && !view.is_in_place(ingest.device(), &id)?
-            && ingest.stores().in_place.folders_of(&id).is_empty()
+            && !has_file(&id)
         {
             ids.push(id);
         }

@@ -1,11 +1,11 @@
 //! Keeps the ledger's records of this device's folders in place up to date, and repairs the list from them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 use kinfolio_catalog::{FeatureLevel, FolderRecord, FolderState, LibraryEdit, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::household::former_folders::{is_former, sort_into_folders};
+use kinfolio_core::household::former_folders::{directory_hash, is_former, sort_into_folders};
 use kinfolio_core::stores::in_place::{Folder, Status};
 use kinfolio_core::writing::submit::send;
 
@@ -43,14 +43,32 @@ fn edits(ingest: &Ingest, view: &View) -> Result<Vec<Bytes>> {
         return Ok(Vec::new());
     }
     let mut edits = Vec::new();
-    for status in in_place.folders() {
+    let folders = in_place.folders();
+    for status in &folders {
         let before = recorded.remove(&status.folder.id);
         // Two PCs that take over one folder at the same time would replace each other's records for ever.
         let is_of_other = log.folders().any(|(device, record)| {
             record.id == status.folder.id && device != ingest.device() && !is_former(ingest, device)
         });
-        if is_news(&status, before) && !is_of_other {
-            let record = Box::new(status.record());
+        let is_namesake = |one: &Status| one.folder.name == status.folder.name && one.files > 0;
+        let shares_name =
+            is_namesake(status) && folders.iter().filter(|one| is_namesake(one)).count() > 1;
+        // Its directories are listed again when the number of its files has changed.
+        let lacks_directories = before.is_some_and(|one| {
+            shares_name == one.directories.is_empty()
+                || shares_name && one.files != status.files as u64
+        });
+        if (is_news(status, before) || lacks_directories) && !is_of_other {
+            let mut record = Box::new(status.record());
+            if shares_name {
+                let files = in_place.files_in(record.id);
+                let hashes =
+                    BTreeSet::from_iter(files.iter().map(|file| directory_hash(file.inside())));
+                record.directories = hashes
+                    .into_iter()
+                    .take(FolderRecord::DIRECTORIES_MAX)
+                    .collect();
+            }
             edits.push(
                 LibraryEdit::FolderInPlace {
                     record,
@@ -87,7 +105,8 @@ fn edits(ingest: &Ingest, view: &View) -> Result<Vec<Bytes>> {
 fn is_news(status: &Status, before: Option<&FolderRecord>) -> bool {
     let now = status.record();
     let Some(before) = before else {
-        return status.folder.taken_from.is_some() || status.files > 0 || now.following.is_some();
+        let awaits_new_photos = now.following.is_some() && now.state != FolderState::GivenUp;
+        return status.folder.taken_from.is_some() || status.files > 0 || awaits_new_photos;
     };
     let needed = |record: &FolderRecord| {
         let state = Some(record.state)

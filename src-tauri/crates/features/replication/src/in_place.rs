@@ -1,8 +1,8 @@
 //! Moves originals between the library and folders in place: it writes a lost folder again from the backup, and it
 //! frees the room of copies whose files are in place too.
 //!
-//! These are the only files that Kinfolio writes for a folder in place. They go into a new folder, and never replace
-//! one.
+//! These are the only files that Kinfolio writes for a folder in place. They go where a person has said, and never
+//! replace one.
 
 use std::collections::{BTreeMap, HashSet};
 use std::fs::{self, File};
@@ -10,7 +10,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, UNIX_EPOCH};
 
-use kinfolio_catalog::{FileHash, FolderId, LibraryEdit, View};
+use kinfolio_catalog::{FileHash, FolderId, LibraryEdit, PhotoFile, View};
 use kinfolio_common::{files, platform};
 use kinfolio_core::copies::safety::{CopyHolders, FoldersInPlace};
 use kinfolio_core::error::{IoContext, LibraryError, Result};
@@ -128,6 +128,20 @@ async fn write_folder(replication: &Replication, folder: FolderId) -> Result<()>
     failures.into_iter().next().map_or(Ok(()), Err)
 }
 
+/// The record of a file that may be written into a folder, which anybody can read. That leaves out hidden and trashed
+/// photos, and archives that may hold hidden ones. `view` must not show hidden photos.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub fn for_any_folder(view: &View, id: &FileHash) -> Result<Option<PhotoFile>> {
+    match view.photo(id)? {
+        Some(photo) if !photo.purged && !photo.trashed && !view.withholds_content(&photo)? => {
+            Ok(Some(photo))
+        }
+        _ => Ok(None),
+    }
+}
+
 /// Returns false if the folder is not here.
 async fn write_file(replication: &Replication, file: &ListedFile) -> Result<bool> {
     let in_place = replication.stores().in_place.clone();
@@ -136,10 +150,12 @@ async fn write_file(replication: &Replication, file: &ListedFile) -> Result<bool
     if !replication.tasks().blocking(is_here.clone()).await? {
         return Ok(false);
     }
-    let photo = replication.find_photo(file.id).await?;
+    // The photo may have been hidden or trashed since the answer.
+    let id = file.id;
+    let shown = replication.showing_hidden(false);
+    let photo = shown.read(move |view| for_any_folder(view, &id)).await?;
     let (here, file) = (replication.clone(), file.clone());
-    // Anybody can read a folder, so a photo that was hidden or trashed since the answer stays in the library.
-    let Some(photo) = photo.filter(|photo| !photo.purged && !photo.hidden && !photo.trashed) else {
+    let Some(photo) = photo else {
         let give_up = move || here.stores().in_place.mark(&[file], Mark::Deleted);
         return replication.tasks().blocking(give_up).await.map(|()| true);
     };
@@ -299,7 +315,22 @@ async fn free(replication: &Replication, folder: FolderId) -> Result<()> {
                 checked.push(file.id);
             }
         }
-        let dropped = drop_copies(replication, checked).await?;
+        // Only now is it certain where the backup is, because it was just opened.
+        let here = replication.clone();
+        let still_spare = replication.read(move |view| {
+            let places = CopyHolders::of(&here);
+            let folders = FoldersInPlace::of(&places, view)?;
+            let mut spare = Vec::new();
+            for id in checked {
+                spare.extend(
+                    folders
+                        .is_backed_up_in(folder, &places, &places.copies(view, &id)?)
+                        .then_some(id),
+                );
+            }
+            Ok(spare)
+        });
+        let dropped = drop_copies(replication, still_spare.await?).await?;
         note(replication, folder, |progress| progress.freed += dropped);
     }
     Ok(())

@@ -7,13 +7,15 @@ use async_trait::async_trait;
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
 use futures_util::{StreamExt, TryStreamExt};
-use kinfolio_catalog::{FileHash, PhotoFile};
+use kinfolio_catalog::{FileHash, PhotoFile, View};
 use kinfolio_core::copies::substitutes::available_version;
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::household::former_folders;
 use kinfolio_core::services::{ByteStream, PhotoFiles};
 use kinfolio_node::Priority;
 use kinfolio_stores::{OriginalError, PreviewSize};
 
+use crate::attempt::held_back;
 use crate::{Replication, original, repair};
 
 /// Streams an original, or the part in `range`. Reads it from the disk, or, if it is missing here,
@@ -97,8 +99,38 @@ pub async fn preview(replication: &Replication, id: FileHash, size: PreviewSize)
     let Some(photo) = photo.filter(shows) else {
         return Err(missing);
     };
+    let is_held_back =
+        !replication.stores().originals.holds(&id) && held_back(replication).await?.contains(&id);
     fetch_original(replication, &photo).await?;
-    crate::preview::fetch(replication, id, size, None, Priority::Urgent).await
+    let preview = crate::preview::fetch(replication, id, size, None, Priority::Urgent).await;
+    if is_held_back {
+        discard_download(replication, id).await?;
+    }
+    preview
+}
+
+/// Deletes an original that was downloaded only to draw its previews. Otherwise a look at the timeline of a restored PC
+/// would copy the photos before anybody has said where their folder is.
+async fn discard_download(replication: &Replication, id: FileHash) -> Result<()> {
+    let _held = replication.state.copies_lock.lock().await;
+    let here = replication.clone();
+    let discard = move |view: &View| {
+        let stores = here.stores();
+        let is_recorded = !view.holders(&id, &[here.device()])?.is_empty();
+        // A person may have answered meanwhile, and somebody may be importing the same file.
+        if is_recorded
+            || !former_folders::held_back(&here)?.contains(&id)
+            || !stores.claims.take(id)
+        {
+            return Ok(());
+        }
+        let removed = stores.originals.remove(&id);
+        stores.claims.release([id]);
+        removed
+            .map(drop)
+            .map_err(|error| here.original_error(error))
+    };
+    replication.read(discard).await
 }
 
 /// Makes sure that an intact original is on this device.

@@ -48,6 +48,9 @@ pub struct FolderInPlace {
     pub missing: u64,
     /// Their length in bytes.
     pub missing_bytes: u64,
+    /// The folder inside it that they were all in. Absent if there is none, or the whole folder is gone.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub missing_in: Option<String>,
     /// A folder that may be the answer.
     pub suggestion: Option<String>,
     /// How many files are still to be written there from the backup.
@@ -100,6 +103,8 @@ pub enum FolderQuestion {
     Unreadable,
     /// Another connected disk has the same serial number, and the same folder at `suggestion`.
     TwoDisks,
+    /// It is away, and another disk has a copy that lacks some of its files or has other photos too.
+    CopyFound,
     /// It was not seen for 90 days.
     Overdue,
     /// Its device was lost or removed.
@@ -189,6 +194,9 @@ impl From<Folder> for FolderInPlace {
             files: record.files,
             missing: folder.missing,
             missing_bytes: folder.missing_bytes,
+            missing_in: folder
+                .missing_in
+                .map(|path| path.to_string_lossy().into_owned()),
             suggestion: folder.suggestion.as_deref().map(path_text::write),
             to_get_back: folder.wanted,
             spare_copies: folder.spare_copies,
@@ -210,6 +218,7 @@ impl From<Question> for FolderQuestion {
             Question::FilesMoved => Self::FilesMoved,
             Question::Unreadable => Self::Unreadable,
             Question::TwoDisks => Self::TwoDisks,
+            Question::CopyFound => Self::CopyFound,
             Question::Overdue => Self::Overdue,
             Question::DeviceGone => Self::DeviceGone,
         }

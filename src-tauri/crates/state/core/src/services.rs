@@ -41,6 +41,11 @@ pub trait BackupPlace: Send + Sync {
         None
     }
 
+    /// The id of the disk on which that folder was last found, if the system tells one.
+    fn disk_id(&self) -> Option<String> {
+        None
+    }
+
     /// The name of the backup that is there now.
     fn connected_name(&self) -> Option<String> {
         None

@@ -5,6 +5,8 @@
 
 use kinfolio_chain::DeviceId;
 use kinfolio_common::hex_id;
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 hex_id!(
@@ -41,6 +43,14 @@ pub struct FolderRecord {
     pub files: u64,
     /// Whether another folder has taken over its files, such as a copy on a larger disk.
     pub has_successor: bool,
+    /// Hashes of the directories in it that have files, if its device has another folder with this name. They tell
+    /// which of the two a photo was in.
+    pub directories: BTreeSet<u32>,
+}
+
+impl FolderRecord {
+    /// The most directories that a record lists.
+    pub const DIRECTORIES_MAX: usize = 5_000;
 }
 
 /// What the new photos of a followed folder get.
@@ -120,6 +130,7 @@ mod tests {
             state,
             is_overdue: false,
             has_successor: false,
+            directories: BTreeSet::new(),
             seen_ms: 0,
             files: 0,
         }

@@ -26,6 +26,8 @@ struct Plan {
     offered: Vec<FileHash>,
     /// Their originals have other files in place, so their photos only leave a folder.
     second_copies: Vec<ListedFile>,
+    /// Other versions of them are in place, so their photos leave a folder. These versions are downloaded.
+    other_versions: Vec<ListedFile>,
     /// Nothing depends on them.
     unneeded: Vec<ListedFile>,
 }
@@ -79,6 +81,7 @@ pub(super) fn settle(
         deleted_files::note(ingest, &plan.offered)?;
         in_place.mark(&plan.missing, Mark::Missing)?;
         in_place.mark(&plan.deleted, Mark::Deleted)?;
+        in_place.note_left(&plan.other_versions)?;
         in_place.forget_second_copies(&plan.second_copies)?;
         in_place.forget(&plan.unneeded)?;
     }
@@ -94,8 +97,17 @@ fn plan(
     awaited: &HashSet<FileHash>,
     is_changing: bool,
 ) -> Result<Plan> {
+    let in_place = &ingest.stores().in_place;
     let mut plan = Plan::default();
     let mut losses = Vec::new();
+    let lacking = absences
+        .iter()
+        .filter(|one| !matches!(one.instead, Instead::File(_)));
+    let lacking = Vec::from_iter(lacking.map(|one| one.file.inside()));
+    let gone = gone_directories(
+        &ingest.stores().in_place.files_in(status.folder.id),
+        &lacking,
+    );
     for absence in absences {
         let id = absence.file.id;
         // Its record may still be on its way.
@@ -103,6 +115,8 @@ fn plan(
             continue;
         };
         let is_held = is_held(ingest, view, &id)?;
+        let is_here = |other: &FileHash| *other != id && in_place.is_there(other);
+        let has_other_version = photo.versions.iter().any(is_here);
         let is_replaced =
             view.current(&id)? != id && view.copies_in_household(&id)?.substitute.is_some();
         match (absence.instead, absence.other) {
@@ -118,6 +132,9 @@ fn plan(
             }
             _ if is_held && status.folder.following.is_none() => plan.unneeded.push(absence.file),
             (Instead::File(_), _) => plan.deleted.push(absence.file),
+            _ if has_other_version && !is_replaced && absence.file.mark() == Mark::Listed => {
+                plan.other_versions.push(absence.file)
+            }
             _ if is_replaced => plan.deleted.push(absence.file),
             _ => losses.push(Loss {
                 absence,
@@ -126,10 +143,6 @@ fn plan(
             }),
         }
     }
-    let gone = gone_directories(
-        &ingest.stores().in_place.files_in(status.folder.id),
-        &losses,
-    );
     // A person who has trashed photos and then deletes their folder need not be asked where it is.
     let needs_answer = losses.iter().any(|loss| !loss.is_trashed);
     for Loss {
@@ -163,16 +176,16 @@ fn plan(
 }
 
 /// The directories that have lost so much that their files were rather moved than deleted, as paths in their folder.
-fn gone_directories<'a>(files: &[ListedFile], losses: &'a [Loss]) -> HashSet<std::path::PathBuf> {
+fn gone_directories<'a>(files: &[ListedFile], lacking: &[&'a Path]) -> HashSet<std::path::PathBuf> {
     let mut counts = HashMap::<&'a Path, (usize, usize)>::new();
-    for loss in losses {
-        for directory in loss.absence.file.inside().ancestors().skip(1) {
+    for path in lacking {
+        for directory in path.ancestors().skip(1) {
             counts.entry(directory).or_default().0 += 1;
         }
     }
     for file in files
         .iter()
-        .filter(|file| !losses.is_empty() && file.mark() != Mark::Deleted)
+        .filter(|file| !lacking.is_empty() && file.mark() != Mark::Deleted)
     {
         for directory in file.inside().ancestors().skip(1) {
             if let Some((_, all)) = counts.get_mut(directory) {
@@ -216,14 +229,19 @@ fn forget_overdue(ingest: &Ingest, view: &View) -> Result<()> {
         .filter(|one| one.question == Some(Question::Overdue))
     {
         let mut unneeded = Vec::new();
+        let mut is_copy = status.files > 0;
         for file in in_place.files_in(status.folder.id) {
             let is_elsewhere = in_place
                 .folders_of(&file.id)
                 .iter()
                 .any(|one| counted.contains(one));
+            is_copy &= is_elsewhere;
             if is_elsewhere || is_held(ingest, view, &file.id)? {
                 unneeded.push(file);
             }
+        }
+        if is_copy {
+            in_place.supersede(status.folder.id)?;
         }
         in_place.forget(&unneeded)?;
     }

@@ -97,15 +97,20 @@ pub(crate) async fn run(api: &Api, args: &InPlaceArgs, output: &Output) -> Resul
                 .post(&route(named(&all, folder)?, "give-up"), &answer)
                 .await?;
             output.print(&all, |_| {
-                "Kinfolio does not ask for it again. Its photos stay, and a device that keeps originals copies them from the backup.\n".to_owned()
+                "Kinfolio does not ask for it again. Its photos stay in the library. Their originals come from the backup or another device, and `kinfolio search is:lost` lists those that neither has.\n".to_owned()
             })
         }
         Some(Answer::FreeRoom { folder, yes }) => {
             let folder = named(&all, folder)?;
+            print_error(match folder.spare_copies {
+                0 => {
+                    "The library has no copy of these files that a backup on another disk has too."
+                }
+                _ => {
+                    "These photos will then be only in your folder and in the backup, and no longer count as safe."
+                }
+            });
             if output.asks(*yes) && folder.spare_copies > 0 {
-                print_error(
-                    "These photos will then be only in your folder and in the backup, and no longer count as safe.",
-                );
                 output
                     .agreed(&format!("Free {}?", bytes(folder.spare_bytes)))
                     .await?;
@@ -218,6 +223,12 @@ fn describe(all: &FoldersInPlace) -> String {
 fn remarks(folder: &FolderInPlace) -> Vec<String> {
     let id = &folder.id;
     let mut lines = Vec::from_iter(folder.question.map(|question| reason(folder, question)));
+    lines.extend(
+        folder
+            .missing_in
+            .as_ref()
+            .map(|inside| format!("They were in {}.", safe(inside))),
+    );
     match (&folder.question, &folder.suggestion) {
         (None, _) => {}
         _ if !folder.answered_here => lines.push("Answer on that device.".to_owned()),
@@ -267,6 +278,10 @@ fn reason(folder: &FolderInPlace, question: FolderQuestion) -> String {
         ),
         FolderQuestion::FilesMoved => {
             "Its photos have moved to a folder in which new ones are not added.".to_owned()
+        }
+        FolderQuestion::CopyFound => {
+            "Its disk is not connected, and another disk has a folder with many of its photos."
+                .to_owned()
         }
         FolderQuestion::Unreadable => "Kinfolio may not read this folder.".to_owned(),
         FolderQuestion::TwoDisks => {

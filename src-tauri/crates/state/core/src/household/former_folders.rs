@@ -4,11 +4,13 @@
 //! which file was at which path. A device with a version before 0.5 has recorded no folders, so its folders are taken
 //! from the photos alone.
 
-use std::collections::{BTreeMap, HashSet};
-use std::path::PathBuf;
+use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use kinfolio_catalog::{FileHash, FolderId, FolderLog, FolderRecord, FolderState, PhotoFile, View};
+use kinfolio_catalog::{
+    FileHash, FolderId, FolderLog, FolderRecord, FolderState, Following, PhotoFile, View,
+};
 use kinfolio_common::platform::System;
 use kinfolio_formats::hash::Hash;
 use kinfolio_node::DeviceId;
@@ -53,12 +55,22 @@ impl RecordedFolder {
 /// The catalogue cannot be read.
 pub fn unanswered(core: &Core) -> Result<Vec<RecordedFolder>> {
     let in_place = &core.stores().in_place;
+    let own = in_place.folders();
     let mut open = Vec::new();
     for folder in of_former_devices(core)?.iter() {
-        let files = folder
-            .files
-            .iter()
-            .filter(|file| !in_place.contains(&file.id));
+        // A followed folder needs its own answer, also if all its photos were copied to a folder that is here.
+        // Importing it again is an answer.
+        let again = own.iter().map(|status| &status.folder);
+        let again = again.filter(|one| one.name == folder.record.name && one.taken_from.is_none());
+        let again = Vec::from_iter(again.map(|one| one.id));
+        let is_here = |id: &FileHash| match folder.record.following {
+            Some(_) => in_place
+                .files_of(id)
+                .iter()
+                .any(|file| again.contains(&file.folder())),
+            None => in_place.contains(id),
+        };
+        let files = folder.files.iter().filter(|file| !is_here(&file.id));
         let files = Vec::from_iter(files.cloned());
         let awaits_new_photos = folder.files.is_empty() && folder.record.following.is_some();
         if in_place.folder(folder.record.id).is_none() && (awaits_new_photos || !files.is_empty()) {
@@ -137,6 +149,13 @@ fn of_former_devices(core: &Core) -> Result<Arc<[RecordedFolder]>> {
                 || !log.knows(device)
                 || !answered.contains(&one.record.name)
         });
+        // An older version has not recorded whether it followed a folder. The app does so unless somebody says no.
+        for folder in found
+            .iter_mut()
+            .filter(|one| !log.knows(device) && !one.record.name.is_empty())
+        {
+            folder.record.following = Some(Following::default());
+        }
         folders.extend(without_superseded(found));
     }
     Ok(cache.insert((subject, folders.into())).1.clone())
@@ -203,7 +222,11 @@ pub fn sort_into_folders(
             let name = &folder.record.name;
             let is_recorded = number < records.len();
             let paths = match (is_recorded, name.is_empty()) {
-                (true, false) => paths_below(&photo, name),
+                (true, false) => {
+                    let mut paths = paths_below(&photo, name);
+                    paths.retain(|path| may_have(&folder.record, path));
+                    paths
+                }
                 (true, true) if !has_named => vec![path_of(&photo.folder, &photo.name)],
                 (false, _) if has_named || name != own => Vec::new(),
                 (false, false) => paths_below(&photo, name),
@@ -219,6 +242,23 @@ pub fn sort_into_folders(
         }
     }
     Ok(folders)
+}
+
+/// What a record has for the directory of the file at this path in its folder.
+pub fn directory_hash(inside: &Path) -> u32 {
+    let mut hash = Hash::default();
+    for name in inside.parent().into_iter().flatten() {
+        hash.update(name.to_string_lossy().as_bytes());
+        hash.update(b"/");
+    }
+    let hash = hash.id();
+    u32::from_le_bytes(std::array::from_fn(|at| hash.0[at]))
+}
+
+/// Whether a file can have been in this folder, and was not only in another one with the same name.
+fn may_have(folder: &FolderRecord, inside: &Path) -> bool {
+    let is_complete = (1..FolderRecord::DIRECTORIES_MAX).contains(&folder.directories.len());
+    !is_complete || folder.directories.contains(&directory_hash(inside))
 }
 
 fn first_name(folder: &str) -> &str {
@@ -266,6 +306,7 @@ fn unrecorded(device: DeviceId, name: &str) -> FolderRecord {
         seen_ms: 0,
         files: 0,
         has_successor: false,
+        directories: BTreeSet::new(),
     }
 }
 

@@ -44,7 +44,7 @@ pub use answers::{AnswerError, Asked, Choice, Chosen, NewPlace, Sought};
 pub use files::{Absence, Instead, OtherFile, Presence, Survey};
 pub use folder::{Folder, Location, Question, Status};
 pub use journal::connected_paths;
-pub use likely::is_on_card;
+pub use likely::{common_folder, home_folder, is_on_card};
 pub use table::{ListedFile, Mark, Move};
 
 /// The folders and files in place of one library. Methods that return a [`Result`] block, and fail if the list cannot
@@ -254,6 +254,18 @@ impl InPlace {
         let left = |file: &ListedFile| Record::Moved(Move::new(file.id, file.path.clone(), None));
         let records = files.iter().flat_map(|file| [left(file), file.removed()]);
         self.write(records.collect())
+    }
+
+    /// Marks files as deleted, and lets their photos leave their folders.
+    pub fn note_left(&self, files: &[ListedFile]) -> Result<()> {
+        let left = |file: &ListedFile| Record::Moved(Move::new(file.id, file.path.clone(), None));
+        self.write(files.iter().map(left).collect())?;
+        self.mark(files, Mark::Deleted)
+    }
+
+    /// Notes that nobody needs to be asked for a folder, because all its files are in other ones too.
+    pub fn supersede(&self, id: FolderId) -> Result<()> {
+        self.change_folder(id, |folder| folder.has_successor = true)
     }
 
     /// Stops reading the files of a purged photo. They are still known as a person's files, which nothing may delete.

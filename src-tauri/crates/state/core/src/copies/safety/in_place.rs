@@ -28,10 +28,14 @@ impl FoldersInPlace {
     /// The catalogue cannot be read.
     pub fn of(places: &CopyHolders, view: &View) -> Result<Self> {
         let backup = places.core.copies().backup_place.folder();
+        let backup_disk = places.core.copies().backup_place.disk_id();
         let is_apart = |status: &Status| {
-            backup
-                .as_ref()
-                .is_some_and(|backup| is_apart(status, backup))
+            // A disk with both can have another letter than that at which either was last found.
+            let is_same_disk = backup_disk.is_some() && backup_disk == status.folder.disk.id;
+            !is_same_disk
+                && backup
+                    .as_ref()
+                    .is_some_and(|backup| is_apart(status, backup))
         };
         let own = places.core.stores().in_place.folders().into_iter();
         let own = own

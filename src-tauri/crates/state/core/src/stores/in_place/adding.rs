@@ -12,6 +12,7 @@ use kinfolio_stores::{FileInPlace, FileState};
 use walkdir::WalkDir;
 
 use super::folder::{Folder, Location};
+use super::likely::Likeness;
 use super::moving::old_path;
 use super::probe::Probe;
 use super::table::{Entry, ListedFile, Mark, Move, Record, Table};
@@ -200,7 +201,8 @@ impl InPlace {
             let files = self.expected_in(old.id);
             let found = self.match_at(&new.path, &new.disk, whole, &files);
             let found = found.filter(|found| {
-                self.is_sample_intact(found, &files) && self.is_same_folder(old, found)
+                self.is_sample_intact(found, &files)
+                    && self.likeness(old, &files, found) != Likeness::Other
             });
             match (found, status.location) {
                 (Some(found), Location::NoFolder) => self.move_folder(old, &files, &found)?,
@@ -273,8 +275,8 @@ pub(super) struct Homes<'a> {
     /// For each directory that was asked about: its folder, and its path inside that.
     directories: HashMap<PathBuf, (FolderId, PathBuf)>,
     records: Vec<Record>,
-    /// Which folders have lost files to which.
-    left: BTreeMap<FolderId, FolderId>,
+    /// For each folder that files have left: where to, and how many of them went with their whole directory.
+    left: BTreeMap<FolderId, (FolderId, usize)>,
 }
 
 impl<'a> Homes<'a> {
@@ -343,7 +345,19 @@ impl<'a> Homes<'a> {
             Record::Moved(Move::new(file.id, from, Some(to))),
         ]);
         if folder != file.folder() {
-            self.left.insert(file.folder(), folder);
+            // A share is not asked, because it may hang.
+            let may_ask = self
+                .folders
+                .get(&file.folder())
+                .is_some_and(|old| !old.disk.may_hang);
+            let is_with_directory = may_ask
+                && file
+                    .path
+                    .parent()
+                    .is_some_and(|directory| !directory.exists());
+            let (to, with_directory) = self.left.entry(file.folder()).or_insert((folder, 0));
+            *to = folder;
+            *with_directory += usize::from(is_with_directory);
         }
     }
 
@@ -354,15 +368,17 @@ impl<'a> Homes<'a> {
         }
         let list = self.list;
         list.write(self.records)?;
-        for (old, new) in self.left {
+        for (old, (new, with_directory)) in self.left {
             let (Some(old), Some(new)) = (list.folder(old), list.folder(new)) else {
                 continue;
             };
             // New photos may be put there from now on. One photo that was sorted elsewhere does not say that.
-            let is_abandoned = !new.folder.is_imported && new.files >= old.files.max(2);
+            let is_abandoned =
+                !new.folder.is_imported && (new.files >= old.files.max(2) || with_directory > 1);
             list.change_folder(old.folder.id, |folder| {
                 if new.folder.following.is_some() {
-                    folder.has_successor |= old.files == 0;
+                    // A folder that was only emptied, such as an inbox, gets new photos.
+                    folder.has_successor |= old.files == 0 && old.location != Location::Here;
                 } else if is_abandoned && folder.following.is_some() {
                     folder.left_for = Some(new.folder.path);
                 }

@@ -17,7 +17,7 @@ use kinfolio_stores::{FileInPlace, FileState};
 use walkdir::WalkDir;
 
 use super::folder::{Clones, Folder, Location, Question};
-use super::likely::{Match, Top, is_on_card, is_searched};
+use super::likely::{Likeness, Match, Top, is_on_card, is_searched};
 use super::table::{Entry, ListedFile, Mark, Record};
 use super::{InPlace, key_of, key_of_real};
 use crate::error::{IoContext, Result};
@@ -174,7 +174,10 @@ impl InPlace {
         let places = self.likely_places(folder, &connected_disks());
         let is_allowed = |path: &Path| !is_on_card(path) || is_on_card(&folder.real);
         let found = self.best_match(folder, &asked.files, &places, &is_allowed)?;
-        found.has_half().then_some(found.path)
+        // Whoever accepts it follows that folder.
+        let is_fit = folder.following.is_none()
+            || self.likeness(folder, &asked.files, &found) != Likeness::Other;
+        (found.has_half() && is_fit).then_some(found.path)
     }
 
     /// Checks that the folder at `path`, or one inside it, is the one that was asked about. It must have half of the
@@ -288,7 +291,6 @@ impl InPlace {
             }
             if asked.location != Location::Here {
                 folder.is_given_up = true;
-                folder.following = None;
             }
         })?;
         self.file_news.send_replace(());
@@ -314,12 +316,18 @@ impl InPlace {
         let disk = self.chosen_folder(place, &[])?.disk;
         let name = System::of_files().stored_name(&old.name.replace(['/', '\\'], "_"));
         let name = Some(name.as_str()).filter(|name| !name.trim_matches('.').is_empty());
-        let path = place.join(name.unwrap_or(UNNAMED));
-        check_new_place(
-            place,
-            &path,
-            wanted.iter().map(|file| file.state().size).sum(),
-        )?;
+        let mut path = place.join(name.unwrap_or(UNNAMED));
+        // Files that a folder lacks can go back where they were. No file is replaced.
+        let is_own = |path: &Path| {
+            asked.location == Location::Here
+                && path.canonicalize().is_ok_and(|real| real == old.real)
+        };
+        if is_own(place) || is_own(&path) {
+            path.clone_from(&old.path);
+        } else if has_files(&path) {
+            return Err(AnswerError::Taken(escaped_path(&path)).into());
+        }
+        check_room(place, wanted.iter().map(|file| file.state().size).sum())?;
         Ok(NewPlace {
             path,
             disk,
@@ -344,7 +352,8 @@ impl InPlace {
         fs::create_dir_all(&path).doing("create", &path)?;
         let real = path.canonicalize().doing("find", &path)?;
         let is_own_place = real == old.real && old.is_on(&disk) && old.path.is_absolute();
-        let keeps_id = asked.location != Location::Here || is_own_place;
+        // The old folder stays listed, because its disk may turn up with files that the backup lacks.
+        let keeps_id = !old.path.is_absolute() || is_own_place;
         let mut new = Folder {
             name: old.name.clone(),
             is_imported: true,
@@ -355,6 +364,12 @@ impl InPlace {
         records.extend(others.into_iter().map(|file| file.marked(Mark::Deleted)));
         if keeps_id {
             (new.id, new.taken_from) = (old.id, old.taken_from);
+        } else if asked.location != Location::Here {
+            records.push(Record::folder(Folder {
+                has_successor: true,
+                left_for: None,
+                ..old.clone()
+            }));
         }
         records.push(Record::folder(new.clone()));
         for file in wanted {
@@ -464,15 +479,16 @@ impl InPlace {
     }
 }
 
-/// Checks that `path` has no files yet, and that the disk of `place` has room for `needed` bytes.
-fn check_new_place(place: &Path, path: &Path, needed: u64) -> Result<()> {
+fn has_files(path: &Path) -> bool {
     let entries = WalkDir::new(path).into_iter();
     let mut entries = entries.filter_entry(|entry| {
         entry.depth() == 0 || is_searched(entry.path(), entry.file_type().is_dir())
     });
-    if entries.any(|entry| entry.is_ok_and(|entry| !entry.file_type().is_dir())) {
-        return Err(AnswerError::Taken(escaped_path(path)).into());
-    }
+    entries.any(|entry| entry.is_ok_and(|entry| !entry.file_type().is_dir()))
+}
+
+/// Checks that the disk of `place` has room for `needed` bytes.
+fn check_room(place: &Path, needed: u64) -> Result<()> {
     let free = fs4::available_space(place).doing("measure", place)?;
     if free < needed.saturating_add(SPARE_BYTES) {
         let (path, needed) = (escaped_path(place), needed + SPARE_BYTES);

@@ -1,5 +1,6 @@
 //! A folder in place, and the one function that says which state it is in.
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use kinfolio_catalog::{FileHash, FolderId, FolderRecord, FolderState, Following};
@@ -110,6 +111,8 @@ pub enum Question {
     Unreadable,
     /// Two connected disks have its disk's id, and both have or had the folder.
     TwoDisks,
+    /// It is away, and another disk has a copy that lacks some of its files or has other photos too.
+    CopyFound,
     /// It has been away for too long.
     Overdue,
     /// Its PC was lost or removed.
@@ -137,8 +140,12 @@ pub(super) fn state_of(row: &FolderRow, now_ms: i64) -> (FolderState, Option<Que
         }
         Location::Here => (FolderState::Here, None),
         Location::NoDisk | Location::Hanging | Location::Unknown => {
-            let is_overdue = is_overdue(Some(row.seen_ms()), now_ms);
-            (FolderState::Away, is_overdue.then_some(Question::Overdue))
+            let overdue = is_overdue(Some(row.seen_ms()), now_ms).then_some(Question::Overdue);
+            let copy = row.sighting.copy.as_ref().filter(|_| awaits_new_photos);
+            (
+                FolderState::Away,
+                overdue.or(copy.map(|_| Question::CopyFound)),
+            )
         }
     }
 }
@@ -228,7 +235,9 @@ impl Status {
     fn of(row: &FolderRow, now_ms: i64) -> Self {
         let (state, question) = state_of(row, now_ms);
         let files = row.files();
+        let copy = row.sighting.copy.clone().map(|(path, _)| path);
         let suggestions = [
+            &copy,
             &row.folder.left_for,
             &row.sighting.suggestion,
             &row.sighting.clone,
@@ -243,7 +252,7 @@ impl Status {
             question,
             files,
             missing: match question {
-                Some(Question::FolderGone | Question::Overdue) => files,
+                Some(Question::FolderGone | Question::CopyFound | Question::Overdue) => files,
                 _ => row.count(Mark::Missing),
             },
             wanted: row.count(Mark::Wanted),
@@ -267,6 +276,7 @@ impl Status {
             seen_ms: folder.seen_ms,
             files: self.files as u64,
             has_successor: folder.has_successor,
+            directories: BTreeSet::new(),
         }
     }
 

@@ -12,7 +12,7 @@ use kinfolio_formats::ignored_paths::{is_kinfolio_library, is_passed_over};
 use kinfolio_formats::names::escaped;
 use kinfolio_formats::placeholders::{has_placeholder_name, is_placeholder};
 use kinfolio_stores::FileState;
-use walkdir::WalkDir;
+use walkdir::{DirEntry, WalkDir};
 
 use super::InPlace;
 use super::folder::Folder;
@@ -28,9 +28,12 @@ const SAMPLE: usize = 32;
 const HASHED: usize = 8;
 
 /// Folders in which people keep all kinds of files. Photos that were moved there do not make them folders of photos.
-const FOR_ANYTHING: [&str; 6] = [
+/// Linux translates their names.
+const FOR_ANYTHING: [&str; 8] = [
     "Desktop",
     "Documents",
+    "Dokumente",
+    "Schreibtisch",
     "Downloads",
     "Dropbox",
     "OneDrive",
@@ -67,6 +70,17 @@ pub(super) struct Match {
     pub(super) files: Vec<Option<FileState>>,
     /// How many of those have the right length.
     pub(super) found: usize,
+}
+
+/// What a match is to the folder whose files it has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Likeness {
+    /// It has no other photos.
+    Same,
+    /// It has some others, which may be new ones or somebody else's.
+    WithMorePhotos,
+    /// It is another folder, into which the files were put.
+    Other,
 }
 
 impl Top {
@@ -239,15 +253,20 @@ impl InPlace {
         2 * intact > results.len() || results.is_empty()
     }
 
-    /// Whether a match is the folder itself, and not some other folder into which its files were put.
+    /// Whether a match is the folder itself.
     ///
     /// Following a folder imports all photos in it. If a family moves its holiday photos into `Documents`, the scanned
     /// passports beside them must stay out of the library.
-    pub(super) fn is_same_folder(&self, folder: &Folder, found: &Match) -> bool {
+    pub(super) fn likeness(
+        &self,
+        folder: &Folder,
+        files: &[ListedFile],
+        found: &Match,
+    ) -> Likeness {
         if found.skipped != Path::new("")
             || folder.real != found.real && folder.real.starts_with(&found.real)
         {
-            return false;
+            return Likeness::Other;
         }
         let is_root = found.real == found.disk.root;
         let was_root = folder.real == folder.disk.root;
@@ -258,23 +277,46 @@ impl InPlace {
             || is_root && !was_root
             || home_folder().is_some_and(|home| home == found.path);
         if is_for_anything && !found.has_name_of(folder) {
-            return false;
+            return Likeness::Other;
         }
-        let known = found.files.iter().flatten().count();
+        let there = files
+            .iter()
+            .zip(&found.files)
+            .filter(|(_, state)| state.is_some());
+        let known = HashSet::<_>::from_iter(there.map(|(file, _)| found.path.join(file.inside())));
+        let most = known.len();
+        // The files of a followed folder inside it have moved with it.
+        let table = self.table.lock();
+        let others = table
+            .folders
+            .keys()
+            .filter(|id| **id != folder.id)
+            .flat_map(|id| table.files_in(*id));
+        let listed =
+            others.filter_map(|file| Some((file.path.file_name()?.to_owned(), file.state().size)));
+        let listed = HashSet::<_>::from_iter(listed);
+        drop(table);
         let path = found.path.clone();
         let count = move || {
             let entries = WalkDir::new(path).into_iter();
             let entries = entries.filter_entry(|entry| {
                 entry.depth() == 0 || is_searched(entry.path(), entry.file_type().is_dir())
             });
+            let is_listed = |entry: &DirEntry| {
+                let size = entry.metadata().map_or(0, |found| found.len());
+                listed.contains(&(entry.file_name().to_owned(), size))
+            };
             let photos = entries
                 .flatten()
                 .filter(|entry| has_media_name(entry.path()));
-            photos.take(2 * known + 1).count()
+            let unknown = photos.filter(|entry| !known.contains(entry.path()) && !is_listed(entry));
+            unknown.take(most + 1).count()
         };
-        self.shares
-            .ask(&found.disk, count)
-            .is_some_and(|photos| photos <= 2 * known)
+        match self.shares.ask(&found.disk, count) {
+            Some(0) => Likeness::Same,
+            Some(unknown) if unknown <= most => Likeness::WithMorePhotos,
+            _ => Likeness::Other,
+        }
     }
 
     /// Calls `visit` with each folder below `tops` and the names in it, the nearest first, until it returns false.
@@ -337,7 +379,7 @@ pub(super) fn is_searched(path: &Path, is_folder: bool) -> bool {
 }
 
 /// The deepest folder that all these files were in, as a path inside their folder in place.
-pub(super) fn common_folder(files: &[ListedFile]) -> PathBuf {
+pub fn common_folder(files: &[ListedFile]) -> PathBuf {
     let mut folders = files.iter().filter_map(|file| file.inside().parent());
     let mut common = folders.next().unwrap_or(Path::new(""));
     for folder in folders {
@@ -372,7 +414,8 @@ pub fn is_on_card(path: &Path) -> bool {
     path.iter().any(|name| name.eq_ignore_ascii_case("DCIM"))
 }
 
-pub(super) fn home_folder() -> Option<PathBuf> {
+/// The user's home folder.
+pub fn home_folder() -> Option<PathBuf> {
     let name = if cfg!(windows) { "USERPROFILE" } else { "HOME" };
     let home = PathBuf::from(kinfolio_environment::variable(name)?);
     // A service may have the root of the system's disk as its home.

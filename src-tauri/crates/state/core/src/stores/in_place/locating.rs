@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use kinfolio_catalog::{FolderId, FolderState};
 use kinfolio_common::platform::{self, Disk};
 use kinfolio_environment::{connected_disks, now_ms};
+use walkdir::WalkDir;
 
 use super::InPlace;
 use super::folder::{Clones, Folder, Location, Question, state_of};
@@ -15,9 +16,13 @@ use super::likely::{has_file, home_folder, is_on_card};
 use super::probe::has_stand_in;
 use super::table::{FolderRow, ListedFile, Mark, Record, Sighting};
 use crate::error::Result;
+use crate::unseen::is_overdue;
 
 /// The files of a folder that are looked at to tell whether it is there.
 const SAMPLE: usize = 16;
+
+/// The entries among which those files are looked for on a disk without an id.
+const DEEPER_ENTRIES_MAX: usize = 20_000;
 
 /// How old the time may become at which the list on disk says that a folder was seen.
 const SEEN_AGE_MS: u64 = 3_600_000;
@@ -67,7 +72,10 @@ impl Spot {
         Some(Self {
             has_parent: path.parent() == Some(nearest) && real_nearest != disk.root,
             is_empty: !matches!(entries, Ok(Some(_))),
-            has_names: found > 0 || paths.clone().any(|(path, _)| path.is_file()),
+            has_names: found > 0
+                || paths
+                    .clone()
+                    .any(|(path, _)| path.is_file() || has_stand_in(&path)),
             found,
             location,
             disk,
@@ -85,7 +93,11 @@ impl InPlace {
         self.change(|table| {
             let unneeded = table.folders.values().filter(|row| {
                 let folder = &row.folder;
-                let is_gone = row.sighting.location == Location::NoFolder || folder.is_given_up;
+                // A followed folder that has left its place may come back for some time.
+                let may_return =
+                    folder.following.is_some() && !is_overdue(Some(folder.seen_ms), now_ms());
+                let is_gone = row.sighting.location == Location::NoFolder && !may_return
+                    || folder.is_given_up;
                 let is_over = is_gone && state_of(row, now_ms()).0 == FolderState::GivenUp;
                 // Without its entry, a folder of another device would be asked for again.
                 row.ids.is_empty()
@@ -313,13 +325,33 @@ impl InPlace {
             Location::Here if sample.is_empty() => {
                 is_at_old_root || folder.disk.root == Path::new("")
             }
+            // A stick can have a folder of the same name. The folder's own disk may have all its files sorted anew.
             Location::Here => {
                 is_at_old_root
-                    && (spot.is_empty || spot.real != spot.disk.root && !is_on_card(&spot.real))
+                    && (spot.is_empty
+                        || !is_on_card(&spot.real) && self.has_any_deeper(spot, sample))
             }
             Location::NoFolder => is_at_old_root && spot.has_parent && !is_on_card(&spot.real),
             _ => is_at_old_root,
         }
+    }
+
+    /// Whether a file of the sample is anywhere inside a folder, by its name and length.
+    fn has_any_deeper(&self, spot: &Spot, sample: &[ListedFile]) -> bool {
+        let (top, sample) = (spot.path.clone(), sample.to_vec());
+        let look = move || {
+            let mut entries = WalkDir::new(top)
+                .into_iter()
+                .flatten()
+                .take(DEEPER_ENTRIES_MAX);
+            entries.any(|entry| {
+                let mut named = sample
+                    .iter()
+                    .filter(|file| file.path.file_name() == Some(entry.file_name()));
+                named.any(|file| has_file(entry.path(), file.state().size))
+            })
+        };
+        self.shares.ask(&spot.disk, look) == Some(true)
     }
 
     /// Notes the result of a look, and wakes those who care about a difference.
@@ -341,6 +373,7 @@ impl InPlace {
         if location == Location::Here {
             row.sighting.seen_ms = now_ms();
             row.sighting.searched_disks.clear();
+            row.sighting.copy = None;
         }
         let question = state_of(row, now_ms()).1;
         row.sighting.question = question;

@@ -19,7 +19,7 @@ use tokio::time::Instant;
 
 use super::adding::Homes;
 use super::folder::{Folder, Location};
-use super::likely::{Match, Top, common_folder, is_on_card};
+use super::likely::{Likeness, Match, Top, common_folder, is_on_card};
 use super::table::{Entry, ListedFile, Mark, Move, Record};
 use super::{InPlace, key_of_real};
 use crate::error::Result;
@@ -47,7 +47,16 @@ impl InPlace {
         }
         let files = self.folder(folder.id).map_or(0, |status| status.files);
         let is_large_part = 2 * found.found >= files || found.has_name_of(folder);
-        if is_large_part && self.is_same_folder(folder, &found) {
+        let is_same = || match self.likeness(folder, lacking, &found) {
+            Likeness::Same => true,
+            // Windows has moved Pictures into OneDrive, and new photos have come before Kinfolio was started.
+            Likeness::WithMorePhotos => {
+                let is_at_home = folder.is_on(&found.disk) || self.is_system_disk(&found.disk);
+                folder.following.is_none() || is_at_home && found.has_name_of(folder)
+            }
+            Likeness::Other => false,
+        };
+        if is_large_part && is_same() {
             self.move_folder(folder, lacking, &found)
         } else {
             self.move_files(lacking, &found)
@@ -65,6 +74,9 @@ impl InPlace {
                 return Ok(());
             };
             let searched = std::mem::replace(&mut row.sighting.searched_disks, connected.to_vec());
+            row.sighting
+                .copy
+                .take_if(|(_, disk)| !connected.contains(disk));
             let new = connected.iter().filter(|disk| !searched.contains(disk));
             (row.folder.clone(), Vec::from_iter(new.cloned()))
         };
@@ -90,11 +102,26 @@ impl InPlace {
             has_name || may_be_own(path) && !is_on_card(path)
         };
         let found = self.best_match(&folder, &files, &tops, &is_allowed);
-        let Some(found) =
-            found.filter(|found| found.has_half() && self.is_same_folder(&folder, found))
-        else {
+        let Some(found) = found.filter(Match::has_half) else {
             return Ok(());
         };
+        let likeness = self.likeness(&folder, &files, &found);
+        let is_nearly_whole = 10 * found.files.iter().flatten().count() >= 9 * files.len();
+        // A visitor's stick may have a part of the photos, and private ones beside them.
+        if likeness == Likeness::Other
+            || folder.following.is_some() && !(likeness == Likeness::Same && is_nearly_whole)
+        {
+            let disks = connected
+                .iter()
+                .filter(|disk| found.path.starts_with(&disk.root));
+            let disk = disks
+                .max_by_key(|disk| &disk.root)
+                .filter(|_| folder.following.is_some());
+            if let Some((row, disk)) = self.table.lock().folders.get_mut(&id).zip(disk) {
+                row.sighting.copy = Some((found.path, disk.clone()));
+            }
+            return Ok(());
+        }
         let has_no_id = folder.disk.id.is_none() || found.disk.id.is_none();
         if has_no_id && found.files.iter().all(Option::is_some) {
             self.move_folder(&folder, &files, &found)
@@ -123,6 +150,7 @@ impl InPlace {
         let keeps_id = !is_still_there && !is_listed && found.skipped == Path::new("");
         let mut records = Vec::new();
         if keeps_id {
+            records.extend(self.former_place(folder, &new).map(Record::folder));
             new = Folder {
                 id: folder.id,
                 taken_from: folder.taken_from,
@@ -130,8 +158,9 @@ impl InPlace {
                 ..new
             };
         } else {
+            let all = self.folder(folder.id).map_or(0, |status| status.files);
             records.push(Record::folder(Folder {
-                has_successor: true,
+                has_successor: !is_still_there || 2 * files.len() >= all,
                 left_for: None,
                 ..folder.clone()
             }));
@@ -176,6 +205,22 @@ impl InPlace {
         }
         self.write(records)?;
         self.note_found(new.id)
+    }
+
+    /// A followed folder without files at the place that a folder leaves. It may come back from the system's trash, or
+    /// a camera's program may make it again. Without an id, any stick at that letter would be taken for its disk.
+    fn former_place(&self, old: &Folder, new: &Folder) -> Option<Folder> {
+        let is_known = old.disk.id.is_some() || self.is_system_disk(&old.disk);
+        let is_other = old.real != new.real || old.disk.id != new.disk.id;
+        (old.following.is_some() && old.path.is_absolute() && is_known && is_other).then(|| {
+            Folder {
+                name: old.name.clone(),
+                is_imported: true,
+                following: old.following.clone(),
+                has_successor: true,
+                ..Folder::at(&old.path, old.real.clone(), old.disk.clone())
+            }
+        })
     }
 
     /// Lists a copy of a folder that is away as a folder of its own.

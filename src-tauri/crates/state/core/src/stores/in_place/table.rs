@@ -47,6 +47,9 @@ pub(super) struct Sighting {
     pub(super) clone: Option<PathBuf>,
     /// A place that has many of its files, but that Kinfolio does not take without being asked.
     pub(super) suggestion: Option<PathBuf>,
+    /// A folder that may have taken its place while it is away, with the connected disk of that. A person has to say
+    /// so.
+    pub(super) copy: Option<(PathBuf, Disk)>,
     /// The connected disks on which a copy of it was looked for since it went away.
     pub(super) searched_disks: Vec<Disk>,
     /// How many files of its sample were there at the last look.

@@ -31,6 +31,7 @@ pub(super) fn to_wire(record: &FolderRecord, taken_from: Option<DeviceId>) -> Ed
         seen_ms: record.seen_ms,
         files: record.files,
         has_successor: record.has_successor,
+        directories: record.directories.iter().copied().collect(),
         taken_from: taken_from
             .map(|device| device.0.to_vec())
             .unwrap_or_default(),
@@ -64,6 +65,11 @@ pub(super) fn from_wire(folder: proto::FolderInPlace) -> Result<LibraryEdit, Dec
         seen_ms: folder.seen_ms,
         files: folder.files,
         has_successor: folder.has_successor,
+        directories: folder
+            .directories
+            .into_iter()
+            .take(FolderRecord::DIRECTORIES_MAX)
+            .collect(),
     };
     Ok(LibraryEdit::FolderInPlace {
         record: Box::new(record),

@@ -36,7 +36,7 @@ pub enum AnswerError {
     Taken(String),
     /// The place for the files is too small.
     #[error(
-        "the photos need {} MB, and {path} has only {} MB free: choose a place on a larger disk",
+        "the photos need {} MB with some room to spare, and {path} has only {} MB free: choose a place on a larger disk",
         needed.div_ceil(1_000_000),
         free / 1_000_000
     )]
