@@ -11,7 +11,7 @@
   onMount(() => watched.follow());
 </script>
 
-<!-- The followed folders whose new photos cannot be added, each with the reason. -->
+<!-- The followed and watched folders whose new photos cannot be added, each with the reason. -->
 {#each watched.value ?? [] as folder (folder.path)}
   {@const reason = folder.in_place ? texts.trouble(folder) : null}
   {#if reason}
@@ -19,5 +19,7 @@
       testid="folder-trouble"
       text={t('own.trouble', { path: texts.isolated(folder.path), reason })}
     />
+  {:else if folder.missing && !folder.in_place}
+    <Attention testid="folder-trouble" text={t('own.watched.gone', { path: texts.isolated(folder.path) })} />
   {/if}
 {/each}

@@ -82,6 +82,12 @@ describe('the list of folders', () => {
     await untilGone('folder-question');
   });
 
+  it('names a copy that another disk has, and says that no answer is needed', async () => {
+    await open([anOwnFolder({ state: 'away', question: 'copy_found', suggestion: BIG })]);
+    expect(text('folder-question')).toContain('If that is only a copy, you need not answer.');
+    expect(answers()).toContain('Use this folder');
+  });
+
   it('suggests the copy on a bigger disk for a disk that is replaced', async () => {
     const backend = await open([anOwnFolder({ state: 'away' }), anOwnFolder({ id: 'copy', path: BIG })]);
     await click('folder-ask');
@@ -110,6 +116,7 @@ describe('the question', () => {
   it.each([
     [{}, 'the folder is no longer there', ALL],
     [{ question: 'files_gone', missing: 7 }, 'cannot find 7 of the files', ALL],
+    [{ question: 'files_gone', missing: 7, missing_in: '2019' }, 'They were in “2019”', ALL],
     [{ question: 'unreadable', missing: 0 }, 'does not allow Kinfolio to read', ALL],
     [{ question: 'overdue', state: 'away' }, 'was last connected on', ALL],
     [{ question: 'device_gone' }, 'no longer in your household', ALL],
@@ -295,6 +302,14 @@ it('a followed folder whose new photos cannot be added is named with the reason'
   backend.setStatus({ folders_with_trouble: 1 });
   await untilSaid('folder-trouble', `${HERE.path}, and keeps trying. The reason is: the disk is full`);
   expect(text('ledger-line')).toContain('cannot be added');
+});
+
+it('a watched folder that is not there is named, with what to do', async () => {
+  const backend = await open([HERE]);
+  const watched = { path: CHOSEN, active: true, in_place: false, missing: true, added: 0, waiting: 0 };
+  backend.arrivals.watched.mockResolvedValue([{ ...watched, tags: [], albums: [], rejected: [] }]);
+  backend.setStatus({ folders_with_trouble: 1 });
+  await untilSaid('folder-trouble', `${CHOSEN} is not there. If it has moved, open Settings`);
 });
 
 it.each(['image/jpeg', 'image/heic'])(
