@@ -285,6 +285,35 @@ fn a_small_subfolder_on_another_disk_is_followed_after_one_answer() {
 }
 
 #[test]
+fn each_subfolder_that_has_moved_out_gets_its_own_answer_also_after_a_second_move() {
+    let mut family = Family::at_home();
+    for number in 100..106 {
+        let year = 2026 + number % 2;
+        put(
+            &family.folder.join(format!("{year}/Trip/{number}.png")),
+            &picture(number),
+        );
+    }
+    wait();
+    let disk = family.disk.plug(&family.pc, 'G');
+    for year in ["2026", "2027"] {
+        move_to(&family.folder.join(year), &disk.join(year));
+        wait();
+    }
+    move_to(&disk.join("2026"), &disk.join("Old"));
+    wait();
+    for _ in 0..2 {
+        let suggestion = family.only_asks("files_moved")["suggestion"].clone();
+        let moved = std::path::Path::new(suggestion.as_str().unwrap());
+        family.answer("choose", "Pictures", Some(moved)).succeeded();
+        wait();
+    }
+    assert!(family.adds_new_photos_in(&disk.join("Old/Trip"), 200));
+    assert!(family.adds_new_photos_in(&disk.join("2027/Trip"), 201));
+    family.is_calm(PHOTOS + 8);
+}
+
+#[test]
 fn a_watched_folder_that_leaves_the_home_folder_is_in_the_status() {
     let family = Family::with_photo_disk();
     let scans = family.pc.folder("home/Scans");

@@ -13,6 +13,7 @@
 
 mod adding;
 mod answers;
+mod destinations;
 mod files;
 mod folder;
 mod journal;

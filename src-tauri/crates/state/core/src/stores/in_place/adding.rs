@@ -380,9 +380,10 @@ impl<'a> Homes<'a> {
                     // A folder that was only emptied, such as an inbox, gets new photos.
                     folder.has_successor |= old.files == 0 && old.location != Location::Here;
                 } else if is_abandoned && folder.following.is_some() {
-                    folder.left_for = Some(new.folder.path);
+                    folder.destinations.insert(new.folder.id);
                 }
             })?;
+            list.note_moved_on(old.folder.id, new.folder.id)?;
         }
         list.locate_once()?;
         list.note_arrival();

@@ -3,32 +3,27 @@
 //! An answer is planned first and carried out afterwards, so one that is refused changes nothing.
 
 mod error;
+mod new_place;
 
-use std::collections::{BTreeSet, HashSet};
-use std::fs;
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use kinfolio_catalog::{FileHash, FolderId};
 use kinfolio_common::limits::SEARCHED_ENTRIES_MAX;
-use kinfolio_common::platform::{Disk, System};
+use kinfolio_common::platform::Disk;
 use kinfolio_environment::connected_disks;
 use kinfolio_formats::names::escaped_path;
-use kinfolio_stores::{FileInPlace, FileState};
+use kinfolio_stores::FileState;
 use walkdir::WalkDir;
 
 use super::folder::{Clones, Folder, Location, Question};
 use super::likely::{Likeness, Match, Top, is_on_card, is_searched};
 use super::table::{Entry, ListedFile, Mark, Record};
-use super::{InPlace, key_of, key_of_real};
+use super::{InPlace, key_of_real};
 use crate::error::{IoContext, Result};
 
 pub use error::AnswerError;
-
-/// The room that has to stay free on a disk after the files of a folder are written there.
-const SPARE_BYTES: u64 = 10 << 20;
-
-/// The name for a folder that had none, because it was a whole disk.
-const UNNAMED: &str = "Photos";
+pub use new_place::NewPlace;
 
 /// A file of which only the ledger knows.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,15 +52,6 @@ pub struct Choice {
     sought: usize,
 }
 
-/// A new folder that has room for the files of a missing one.
-pub struct NewPlace {
-    path: PathBuf,
-    disk: Disk,
-    /// The files to write there, and those that cannot be.
-    wanted: Vec<ListedFile>,
-    others: Vec<ListedFile>,
-}
-
 /// What a chosen folder has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Chosen {
@@ -73,23 +59,6 @@ pub struct Chosen {
     pub found: usize,
     /// The files that were looked for.
     pub sought: usize,
-}
-
-impl NewPlace {
-    /// The path of the new folder.
-    pub fn path(&self) -> &Path {
-        &self.path
-    }
-
-    /// The number of files that will be written there.
-    pub fn files(&self) -> usize {
-        self.wanted.len()
-    }
-
-    /// The number of the others.
-    pub fn left_out(&self) -> usize {
-        self.others.len()
-    }
 }
 
 impl Sought {
@@ -195,19 +164,14 @@ impl InPlace {
         };
         let is_whole = whole.has_half() && self.is_sample_intact(&whole, files);
         let inside = (!is_whole).then(inside).flatten().filter(Match::has_half);
-        let (count, sought) = match (&inside, &folder.left_for) {
-            (Some(inside), _) => (inside.found, files.len()),
+        let (count, sought) = match &inside {
+            Some(inside) => (inside.found, files.len()),
             _ if is_whole => (whole.found, files.len()),
             // Its files were found already, and the question is which folder to follow.
-            (None, Some(left_for)) if files.is_empty() => {
-                let there = self
-                    .folders()
-                    .into_iter()
-                    .find(|one| one.folder.path == *left_for);
-                let moved = there.map_or(0, |there| there.files);
-                let is_meant = left_for.starts_with(path)
-                    || path.starts_with(left_for)
-                    || whole.real == folder.real;
+            None if files.is_empty() && !folder.destinations.is_empty() => {
+                let is_meant =
+                    !self.destinations_at(folder, path).is_empty() || whole.real == folder.real;
+                let moved = self.files_in_destinations(folder);
                 (if is_meant { moved } else { 0 }, moved)
             }
             _ => (self.count_at_other_paths(&whole, files), files.len()),
@@ -233,8 +197,12 @@ impl InPlace {
         self.write(asked.records())?;
         let is_own_place =
             found.real == folder.real && folder.is_on(&found.disk) && folder.path.is_absolute();
+        let answered = self.destinations_at(folder, &found.path);
         self.change_folder(folder.id, |folder| {
-            folder.left_for = None;
+            // A choice of the place of the missing files says nothing about the files that are elsewhere.
+            folder
+                .destinations
+                .retain(|id| !answered.contains(id) && !(files.is_empty() && answered.is_empty()));
             folder.is_given_up = false;
             if folder.clones == Clones::Seen {
                 folder.clones = Clones::Accepted;
@@ -285,132 +253,19 @@ impl InPlace {
         self.write(asked.records())?;
         self.mark(&self.lacking(asked), Mark::Deleted)?;
         self.change_folder(asked.folder.id, |folder| {
-            folder.left_for = None;
+            // The files that have moved elsewhere are the next question.
+            if asked.files.is_empty() {
+                folder.destinations.clear();
+            }
             if folder.clones == Clones::Seen {
                 folder.clones = Clones::Accepted;
             }
-            if asked.location != Location::Here {
+            if asked.location != Location::Here && folder.destinations.is_empty() {
                 folder.is_given_up = true;
             }
         })?;
         self.file_news.send_replace(());
         Ok(())
-    }
-
-    /// Checks that a new folder with the old name can be made in `place`, and has room for the files whose originals
-    /// are `available`.
-    pub fn plan_new_place(
-        &self,
-        asked: &Asked,
-        place: &Path,
-        available: &HashSet<FileHash>,
-    ) -> Result<NewPlace> {
-        let old = &asked.folder;
-        let lacking = self.lacking(asked);
-        let (wanted, others): (Vec<_>, Vec<_>) = lacking
-            .into_iter()
-            .partition(|file| available.contains(&file.id));
-        if wanted.is_empty() {
-            return Err(AnswerError::NothingToGet(old.name.clone()).into());
-        }
-        let disk = self.chosen_folder(place, &[])?.disk;
-        let name = System::of_files().stored_name(&old.name.replace(['/', '\\'], "_"));
-        let name = Some(name.as_str()).filter(|name| !name.trim_matches('.').is_empty());
-        let mut path = place.join(name.unwrap_or(UNNAMED));
-        // Files that a folder lacks can go back where they were. No file is replaced.
-        let is_own = |path: &Path| {
-            asked.location == Location::Here
-                && path.canonicalize().is_ok_and(|real| real == old.real)
-        };
-        if is_own(place) || is_own(&path) {
-            path.clone_from(&old.path);
-        } else if has_files(&path) {
-            return Err(AnswerError::Taken(escaped_path(&path)).into());
-        }
-        check_room(place, wanted.iter().map(|file| file.state().size).sum())?;
-        Ok(NewPlace {
-            path,
-            disk,
-            wanted,
-            others,
-        })
-    }
-
-    /// Makes that folder, and notes that the files are to be written there. The other files are given up.
-    pub fn get_back(
-        &self,
-        asked: &Asked,
-        NewPlace {
-            path,
-            disk,
-            wanted,
-            others,
-        }: NewPlace,
-    ) -> Result<FolderId> {
-        let old = &asked.folder;
-        let _alone = self.searching.lock();
-        fs::create_dir_all(&path).doing("create", &path)?;
-        let real = path.canonicalize().doing("find", &path)?;
-        let is_own_place = real == old.real && old.is_on(&disk) && old.path.is_absolute();
-        // The old folder stays listed, because its disk may turn up with files that the backup lacks.
-        let keeps_id = !old.path.is_absolute() || is_own_place;
-        let mut new = Folder {
-            name: old.name.clone(),
-            is_imported: true,
-            following: old.following.clone(),
-            ..Folder::at(&path, real, disk)
-        };
-        let mut records = asked.records();
-        records.extend(others.into_iter().map(|file| file.marked(Mark::Deleted)));
-        if keeps_id {
-            (new.id, new.taken_from) = (old.id, old.taken_from);
-        } else if asked.location != Location::Here {
-            records.push(Record::folder(Folder {
-                has_successor: true,
-                left_for: None,
-                ..old.clone()
-            }));
-        }
-        records.push(Record::folder(new.clone()));
-        for file in wanted {
-            let key = key_of_real(&new.real.join(file.inside()));
-            let entry = Entry {
-                folder: new.id,
-                key,
-                is_trusted: false,
-                mark: Mark::Wanted,
-                ..file.entry.clone()
-            };
-            records.push(Record::File(file.id, entry));
-            records.extend((!keeps_id).then(|| file.removed()));
-        }
-        self.write(records)?;
-        self.note_found(new.id)?;
-        Ok(new.id)
-    }
-
-    /// Notes that a wanted file was written, perhaps under another name in the same directory.
-    pub fn note_written(&self, wanted: &ListedFile, written: &FileInPlace) -> Result<()> {
-        let inside = wanted
-            .inside()
-            .with_file_name(written.path.file_name().unwrap_or_default());
-        let entry = Entry {
-            folder: wanted.folder(),
-            key: key_of(&written.path),
-            inside,
-            state: written.state,
-            is_trusted: true,
-            mark: Mark::Listed,
-        };
-        let is_renamed = entry.inside != wanted.entry.inside;
-        self.change(|table| {
-            // Its photo may have been purged meanwhile.
-            let records = [Record::File(wanted.id, entry)].into_iter();
-            let records = records.chain(is_renamed.then(|| wanted.removed()));
-            records
-                .filter(|_| table.current(wanted).is_some())
-                .collect()
-        })
     }
 
     /// The files of a question that cannot be read now.
@@ -477,22 +332,4 @@ impl InPlace {
             0
         }
     }
-}
-
-fn has_files(path: &Path) -> bool {
-    let entries = WalkDir::new(path).into_iter();
-    let mut entries = entries.filter_entry(|entry| {
-        entry.depth() == 0 || is_searched(entry.path(), entry.file_type().is_dir())
-    });
-    entries.any(|entry| entry.is_ok_and(|entry| !entry.file_type().is_dir()))
-}
-
-/// Checks that the disk of `place` has room for `needed` bytes.
-fn check_room(place: &Path, needed: u64) -> Result<()> {
-    let free = fs4::available_space(place).doing("measure", place)?;
-    if free < needed.saturating_add(SPARE_BYTES) {
-        let (path, needed) = (escaped_path(place), needed + SPARE_BYTES);
-        return Err(AnswerError::NoRoom { path, needed, free }.into());
-    }
-    Ok(())
 }

@@ -10,7 +10,7 @@ use kinfolio_formats::names::{escaped, escaped_path};
 use kinfolio_node::DeviceId;
 
 use super::InPlace;
-use super::table::{FolderRow, Mark, Record};
+use super::table::{FolderRow, Mark, Record, Table};
 use crate::error::Result;
 use crate::unseen::is_overdue;
 
@@ -37,8 +37,8 @@ pub struct Folder {
     pub(super) is_given_up: bool,
     /// Whether another folder has taken over its files. Nobody is asked about it when it goes.
     pub(super) has_successor: bool,
-    /// The folder to which most of its files have moved, if that one may have other people's files too.
-    pub(super) left_for: Option<PathBuf>,
+    /// The folders to which its files have moved, and of which a person still has to say whether to follow them.
+    pub(super) destinations: BTreeSet<FolderId>,
     /// What is known about clones of its disk.
     pub(super) clones: Clones,
     /// Whether it may have second copies of which a version before 0.5 has not noted the paths.
@@ -125,7 +125,8 @@ pub(super) fn state_of(row: &FolderRow, now_ms: i64) -> (FolderState, Option<Que
     let location = row.sighting.location;
     let missing = row.count(Mark::Missing);
     let awaits_new_photos = folder.following.is_some() && !folder.has_successor;
-    let is_needed = row.files() > 0 || awaits_new_photos;
+    let has_destinations = !folder.destinations.is_empty();
+    let is_needed = row.files() > 0 || awaits_new_photos || has_destinations;
     let asks = |question| (FolderState::Missing, Some(question));
     match location {
         _ if folder.is_given_up => (FolderState::GivenUp, None),
@@ -133,7 +134,7 @@ pub(super) fn state_of(row: &FolderRow, now_ms: i64) -> (FolderState, Option<Que
         Location::NoFolder => asks(Question::FolderGone),
         // Unplugging the disk does not answer the question.
         _ if missing > 0 => asks(Question::FilesGone),
-        _ if folder.left_for.is_some() => asks(Question::FilesMoved),
+        _ if has_destinations => asks(Question::FilesMoved),
         Location::Unreadable => asks(Question::Unreadable),
         Location::Here if row.sighting.has_clone && folder.clones != Clones::Accepted => {
             (FolderState::Here, Some(Question::TwoDisks))
@@ -232,13 +233,17 @@ impl Folder {
 }
 
 impl Status {
-    fn of(row: &FolderRow, now_ms: i64) -> Self {
+    fn of(row: &FolderRow, table: &Table, now_ms: i64) -> Self {
         let (state, question) = state_of(row, now_ms);
         let files = row.files();
         let copy = row.sighting.copy.clone().map(|(path, _)| path);
+        let destination = table
+            .destinations_of(&row.folder)
+            .next()
+            .map(|row| row.folder.path.clone());
         let suggestions = [
             &copy,
-            &row.folder.left_for,
+            &destination,
             &row.sighting.suggestion,
             &row.sighting.clone,
         ];
@@ -296,13 +301,16 @@ impl InPlace {
         let table = self.table.lock();
         let now_ms = now_ms();
         let rows = table.folders.values();
-        rows.map(|row| Status::of(row, now_ms)).collect()
+        rows.map(|row| Status::of(row, &table, now_ms)).collect()
     }
 
     /// One of them.
     pub fn folder(&self, id: FolderId) -> Option<Status> {
         let table = self.table.lock();
-        table.folders.get(&id).map(|row| Status::of(row, now_ms()))
+        table
+            .folders
+            .get(&id)
+            .map(|row| Status::of(row, &table, now_ms()))
     }
 
     /// The folders in which an original has a file that is neither missing nor deleted.
@@ -326,7 +334,7 @@ impl InPlace {
             let unfollowed = |folder: &Folder| {
                 Record::folder(Folder {
                     following: None,
-                    left_for: None,
+                    destinations: BTreeSet::new(),
                     ..folder.clone()
                 })
             };

@@ -6,7 +6,7 @@
 
 mod older;
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 use std::path::{Path, PathBuf};
 use std::time::UNIX_EPOCH;
 
@@ -64,7 +64,7 @@ struct FolderRest<'a> {
     seen_ms: i64,
     is_given_up: bool,
     has_successor: bool,
-    left_for: Option<&'a [u8]>,
+    destinations: BTreeSet<FolderId>,
     clones: Clones,
     has_unlisted_copies: bool,
     taken_from: Option<[u8; 16]>,
@@ -124,7 +124,7 @@ fn encode_folder(folder: &Folder) -> Vec<u8> {
         seen_ms: folder.seen_ms,
         is_given_up: folder.is_given_up,
         has_successor: folder.has_successor,
-        left_for: folder.left_for.as_deref().map(bytes),
+        destinations: folder.destinations.clone(),
         clones: folder.clones,
         has_unlisted_copies: folder.has_unlisted_copies,
         taken_from: folder.taken_from.map(|device| device.0),
@@ -280,7 +280,7 @@ fn decode_folder(path: &[u8], rest: &[u8]) -> Option<Folder> {
         seen_ms: rest.seen_ms,
         is_given_up: rest.is_given_up,
         has_successor: rest.has_successor,
-        left_for: rest.left_for.and_then(read_path),
+        destinations: rest.destinations,
         clones: rest.clones,
         has_unlisted_copies: rest.has_unlisted_copies,
         taken_from: rest.taken_from.map(DeviceId),

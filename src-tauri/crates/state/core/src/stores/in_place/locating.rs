@@ -90,6 +90,7 @@ impl InPlace {
     pub fn locate_all(&self) -> Result<()> {
         let ids = BTreeSet::from_iter(self.table.lock().folders.keys().copied());
         self.locate(&ids)?;
+        self.drop_settled_destinations()?;
         self.change(|table| {
             let unneeded = table.folders.values().filter(|row| {
                 let folder = &row.folder;

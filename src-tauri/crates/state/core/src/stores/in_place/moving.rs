@@ -9,6 +9,7 @@
 //!
 //! No file is read for this. One whose times have changed is hashed when it is needed, or in the background.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
 use kinfolio_catalog::FolderId;
@@ -146,6 +147,7 @@ impl InPlace {
     ) -> Result<()> {
         let is_still_there = self.table.lock().location(folder.id) == Location::Here;
         let mut new = self.successor(folder, found);
+        new.destinations.extend(&folder.destinations);
         let is_listed = self.folder(new.id).is_some();
         let keeps_id = !is_still_there && !is_listed && found.skipped == Path::new("");
         let mut records = Vec::new();
@@ -161,7 +163,7 @@ impl InPlace {
             let all = self.folder(folder.id).map_or(0, |status| status.files);
             records.push(Record::folder(Folder {
                 has_successor: !is_still_there || 2 * files.len() >= all,
-                left_for: None,
+                destinations: BTreeSet::new(),
                 ..folder.clone()
             }));
         }
@@ -204,6 +206,7 @@ impl InPlace {
             }
         }
         self.write(records)?;
+        self.note_moved_on(folder.id, new.id)?;
         self.note_found(new.id)
     }
 

@@ -1,0 +1,92 @@
+//! The folders to which files of a followed folder have moved, and which are not followed.
+//!
+//! A family that has moved *Norway* to another disk puts its next photos of Norway there. That folder may have private
+//! files too, so a person is asked before it is followed. Each destination stays a question until it has its own
+//! answer, also if it moves again.
+
+use std::path::Path;
+
+use kinfolio_catalog::FolderId;
+
+use super::InPlace;
+use super::folder::Folder;
+use super::table::{FolderRow, Record, Table};
+use crate::error::Result;
+
+impl Table {
+    /// The destinations of a folder about which nobody has answered yet.
+    pub(super) fn destinations_of<'a>(
+        &'a self,
+        folder: &'a Folder,
+    ) -> impl Iterator<Item = &'a FolderRow> {
+        let rows = folder
+            .destinations
+            .iter()
+            .filter_map(|id| self.folders.get(id));
+        rows.filter(|row| row.files() > 0 && !self.is_followed(&row.folder))
+    }
+
+    /// Whether a folder is followed, or lies in a followed one.
+    fn is_followed(&self, folder: &Folder) -> bool {
+        let mut others = self.folders.values().map(|row| &row.folder);
+        others.any(|other| {
+            other.following.is_some()
+                && other.is_on(&folder.disk)
+                && folder.real.starts_with(&other.real)
+        })
+    }
+}
+
+impl InPlace {
+    /// Notes that files have moved on from one folder to another. Whoever asks about the first asks about the second.
+    pub(super) fn note_moved_on(&self, from: FolderId, to: FolderId) -> Result<()> {
+        self.change(|table| {
+            let folders = table.folders.values().map(|row| &row.folder);
+            let asking = folders.filter(|folder| folder.destinations.contains(&from));
+            let with_new = |folder: &Folder| {
+                let mut folder = folder.clone();
+                folder.destinations.insert(to);
+                Record::folder(folder)
+            };
+            asking.map(with_new).collect()
+        })?;
+        self.drop_settled_destinations()
+    }
+
+    /// Stops asking about destinations that are followed by now, or have none of the files any more.
+    pub(super) fn drop_settled_destinations(&self) -> Result<()> {
+        self.change(|table| {
+            let folders = table.folders.values().map(|row| &row.folder);
+            let changed = folders.filter_map(|folder| {
+                let destinations = table
+                    .destinations_of(folder)
+                    .map(|row| row.folder.id)
+                    .collect();
+                (destinations != folder.destinations).then(|| Folder {
+                    destinations,
+                    ..folder.clone()
+                })
+            });
+            changed.map(Record::folder).collect()
+        })
+    }
+
+    /// The destinations of a folder that a chosen path is about.
+    pub(super) fn destinations_at(&self, folder: &Folder, path: &Path) -> Vec<FolderId> {
+        let table = self.table.lock();
+        let is_meant = |row: &&FolderRow| {
+            row.folder.path.starts_with(path) || path.starts_with(&row.folder.path)
+        };
+        let meant = table.destinations_of(folder).filter(is_meant);
+        meant.map(|row| row.folder.id).collect()
+    }
+
+    /// The number of files in all destinations of a folder.
+    pub(super) fn files_in_destinations(&self, folder: &Folder) -> usize {
+        self.table
+            .lock()
+            .destinations_of(folder)
+            .map(FolderRow::files)
+            .sum()
+    }
+}
