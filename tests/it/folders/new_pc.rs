@@ -305,6 +305,25 @@ fn a_new_pc_tells_two_folders_with_one_name_apart() {
 }
 
 #[test]
+fn a_new_pc_copies_nothing_from_a_renamed_subfolder_of_two_folders_with_one_name() {
+    let family = Family::with_photo_disk();
+    let files = (100..104).map(|number| (format!("Phone/{number}.png"), number));
+    family.follow(&family.pc.folder("home/Photos"), files);
+    move_to(&family.folder.join("Italy"), &family.folder.join("Rome"));
+    wait();
+    let mut family = family.restored(&["--ask-for-folders"]);
+    assert_eq!(family.copies(), 0);
+    let folders = family.folders();
+    let large = folders.iter().find(|one| one["files"] == PHOTOS).unwrap();
+    let folder = family.disk.plug(&family.pc, 'F').join("Photos");
+    family
+        .answer("choose", large["id"].as_str().unwrap(), Some(&folder))
+        .succeeded();
+    wait();
+    assert_eq!(family.copies(), 0);
+}
+
+#[test]
 fn a_new_pc_asks_for_each_followed_folder_whatever_is_in_it() {
     let family = Family::with_photo_disk();
     let root = family.disk.root();

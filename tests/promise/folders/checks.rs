@@ -74,7 +74,8 @@ impl Family {
         for id in self.known.difference(&self.let_go) {
             assert!(
                 !self.pc.blob(id).exists(),
-                "{id} was copied into the library without a question"
+                "{id} was copied into the library without a question: {}",
+                self.get(&format!("photos/{id}"))["folder"]
             );
         }
     }

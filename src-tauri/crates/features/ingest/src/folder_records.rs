@@ -17,8 +17,19 @@ const SEEN_AGE_MS: u64 = 30 * 86_400_000;
 
 /// Records the folders that have changed.
 pub(crate) async fn update(ingest: &Ingest) -> Result<()> {
+    write(ingest, false).await
+}
+
+/// The same after files have moved. A renamed directory changes a record, although the number of files stays.
+pub(crate) async fn update_after_moves(ingest: &Ingest) -> Result<()> {
+    write(ingest, true).await
+}
+
+async fn write(ingest: &Ingest, have_files_moved: bool) -> Result<()> {
     let here = ingest.clone();
-    let edits = ingest.read(move |view| edits(&here, view)).await?;
+    let edits = ingest
+        .read(move |view| edits(&here, view, have_files_moved))
+        .await?;
     for edits in together(edits) {
         send(ingest, edits).await?;
     }
@@ -26,7 +37,7 @@ pub(crate) async fn update(ingest: &Ingest) -> Result<()> {
 }
 
 /// The edits for the folders whose records are outdated.
-fn edits(ingest: &Ingest, view: &View) -> Result<Vec<Bytes>> {
+fn edits(ingest: &Ingest, view: &View, have_files_moved: bool) -> Result<Vec<Bytes>> {
     let log = view.folders_in_place()?;
     let in_place = &ingest.stores().in_place;
     let own = log
@@ -53,21 +64,22 @@ fn edits(ingest: &Ingest, view: &View) -> Result<Vec<Bytes>> {
         let is_namesake = |one: &Status| one.folder.name == status.folder.name && one.files > 0;
         let shares_name =
             is_namesake(status) && folders.iter().filter(|one| is_namesake(one)).count() > 1;
-        // Its directories are listed again when the number of its files has changed.
+        let directories = || {
+            let files = in_place.files_in(status.folder.id);
+            let hashes =
+                BTreeSet::from_iter(files.iter().map(|file| directory_hash(file.inside())));
+            BTreeSet::from_iter(hashes.into_iter().take(FolderRecord::DIRECTORIES_MAX))
+        };
+        // Listing its directories takes a look at each file, so that is done only after a change.
         let lacks_directories = before.is_some_and(|one| {
             shares_name == one.directories.is_empty()
                 || shares_name && one.files != status.files as u64
+                || shares_name && have_files_moved && one.directories != directories()
         });
         if (is_news(status, before) || lacks_directories) && !is_of_other {
             let mut record = Box::new(status.record());
             if shares_name {
-                let files = in_place.files_in(record.id);
-                let hashes =
-                    BTreeSet::from_iter(files.iter().map(|file| directory_hash(file.inside())));
-                record.directories = hashes
-                    .into_iter()
-                    .take(FolderRecord::DIRECTORIES_MAX)
-                    .collect();
+                record.directories = directories();
             }
             edits.push(
                 LibraryEdit::FolderInPlace {

@@ -14,7 +14,7 @@ use kinfolio_ingest_pipeline::arriving;
 use super::successors::has_picture_of;
 use crate::filling_gaps::together;
 use crate::sources::Source;
-use crate::{Ingest, link_guard};
+use crate::{Ingest, folder_records, link_guard};
 
 /// Moves that are in memory at a time.
 const STEP: usize = 4096;
@@ -54,6 +54,7 @@ pub(super) async fn record(ingest: &Ingest) -> Result<BTreeSet<PathBuf>> {
     let is_supported = feature_level::level(ingest)? >= FeatureLevel::VERSIONS;
     // Each pass has one move of each original, because the next one starts from its result.
     let mut has_more = true;
+    let mut have_files_moved = false;
     while std::mem::take(&mut has_more) {
         for step in ingest.stores().in_place.moves().chunks(STEP) {
             let here = ingest.clone();
@@ -62,6 +63,7 @@ pub(super) async fn record(ingest: &Ingest) -> Result<BTreeSet<PathBuf>> {
             displaced.extend(moves.displaced);
             if is_supported {
                 has_more |= !moves.done.is_empty();
+                have_files_moved |= !moves.changes.is_empty();
                 write(ingest, moves.changes).await?;
                 let in_place = ingest.stores().in_place.clone();
                 ingest
@@ -70,6 +72,9 @@ pub(super) async fn record(ingest: &Ingest) -> Result<BTreeSet<PathBuf>> {
                     .await?;
             }
         }
+    }
+    if have_files_moved {
+        folder_records::update_after_moves(ingest).await?;
     }
     Ok(displaced)
 }
