@@ -116,6 +116,16 @@ pub fn pass(time: Duration) {
     simulation::with(|simulation| simulation.pass(time));
 }
 
+/// All machines of a story sleep for this time. Their wall clocks go on, and their timers stand still.
+///
+/// # Panics
+/// This is no story.
+#[track_caller]
+pub fn close_lids(time: Duration) {
+    assert!(is_story(), "only a story can advance its clock");
+    simulation::with(|simulation| simulation.sleep(time));
+}
+
 /// The time of the story in milliseconds since 1970, or the real time.
 #[must_use]
 pub fn now_ms() -> i64 {

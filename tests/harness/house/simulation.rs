@@ -170,6 +170,14 @@ impl Simulation {
         }
     }
 
+    /// Lets time pass only on the wall clocks.
+    pub(super) fn sleep(&mut self, time: Duration) {
+        for process in self.processes.values_mut() {
+            process.sleep(time);
+        }
+        self.now += time;
+    }
+
     /// Plays until nothing is under way, and nothing has changed for a while.
     pub(super) fn settle(&mut self) -> Result<(), String> {
         let first = self.reports();

@@ -13,6 +13,7 @@
 )]
 
 pub mod activity;
+mod deadline;
 pub mod net;
 mod per_process;
 mod signals;
@@ -26,6 +27,7 @@ use std::path::PathBuf;
 use jiff::Timestamp;
 use kinfolio_common::platform::{self, Disk};
 
+pub use deadline::Deadline;
 pub use per_process::PerProcess;
 pub use signals::{StopSignals, interrupted};
 pub use streams::{Input, Output, stderr, stdin, stdout};

@@ -41,6 +41,8 @@ pub(crate) struct Environment {
     runtime: Handle,
     /// When it started, on both of its clocks.
     started: (Instant, Timestamp),
+    /// The time that has passed only on the wall clock.
+    slept: Mutex<std::time::Duration>,
     random_state: Mutex<u64>,
     /// Its values of each `PerProcess`, by the address of that.
     statics: Mutex<BTreeMap<usize, &'static (dyn Any + Send + Sync)>>,
@@ -91,7 +93,7 @@ pub(crate) fn current() -> Option<Arc<Environment>> {
 impl Environment {
     pub(crate) fn now(&self) -> Timestamp {
         let (instant, timestamp) = self.started;
-        timestamp + instant.elapsed()
+        timestamp + instant.elapsed() + *self.slept.lock()
     }
 
     /// SplitMix64.

@@ -8,10 +8,9 @@ use std::time::Duration;
 
 use hmac::{Hmac, Mac};
 use kinfolio_core::error::Result;
-use kinfolio_environment::{now_ms, random};
+use kinfolio_environment::{Deadline, now_ms, random};
 use parking_lot::Mutex;
 use sha2::Sha256;
-use tokio::time::Instant;
 
 use crate::error::AccessError;
 use crate::{Access, Credential, Grant, Scope, TokenHash, admin_token, password, secrets, tokens};
@@ -41,7 +40,7 @@ const SCOPES: [Scope; 7] = [
 
 /// Unused sign-in codes by their hash, the oldest first.
 #[derive(Default)]
-pub(crate) struct Codes(Mutex<VecDeque<(TokenHash, Instant, Grant)>>);
+pub(crate) struct Codes(Mutex<VecDeque<(TokenHash, Deadline, Grant)>>);
 
 struct Session {
     id: String,
@@ -118,7 +117,7 @@ pub fn new_code(access: &Access, grant: Grant) -> String {
     }
     codes.push_back((
         tokens::hash(&code),
-        Instant::now(),
+        Deadline::after(CODE_LIFETIME),
         Grant { scope, ..grant },
     ));
     code
@@ -132,7 +131,7 @@ pub fn take_code(access: &Access, code: &str) -> Result<Grant, AccessError> {
     let hash = tokens::hash(code);
     let taken = {
         let mut codes = access.state.codes.0.lock();
-        codes.retain(|(_, made, _)| made.elapsed() < CODE_LIFETIME);
+        codes.retain(|(_, deadline, _)| !deadline.has_passed());
         let at = codes.iter().position(|(known, ..)| *known == hash);
         at.and_then(|at| codes.remove(at))
     };

@@ -26,12 +26,12 @@ use axum::http::{HeaderValue, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::Response;
 use kinfolio_api_types::Problem;
+use kinfolio_environment::Deadline;
 use kinfolio_http_access::Caller;
 use kinfolio_library::Library;
 use kinfolio_library::access::{Grant, Scope, password};
 use parking_lot::Mutex;
 use sha2::{Digest, Sha256};
-use tokio::time::Instant;
 
 use crate::App;
 use crate::parameter::take_parameter;
@@ -57,7 +57,7 @@ pub(crate) fn library(app: &App) -> Library {
 
 /// The keys that this router has handed out.
 #[derive(Default)]
-pub(crate) struct Keys(Mutex<Vec<(Key, Instant)>>);
+pub(crate) struct Keys(Mutex<Vec<(Key, Deadline)>>);
 
 /// A key works only with the same credentials, and until the password changes.
 #[derive(PartialEq)]
@@ -82,7 +82,13 @@ impl Keys {
         let key = hex::encode(kinfolio_environment::random::<32>());
         let mut all = self.0.lock();
         all.truncate(KEYS_MAX - 1);
-        all.insert(0, (Key::new(library, caller, &key), Instant::now()));
+        all.insert(
+            0,
+            (
+                Key::new(library, caller, &key),
+                Deadline::after(KEY_LIFETIME),
+            ),
+        );
         key
     }
 
@@ -94,7 +100,7 @@ impl Keys {
     fn has(&self, key: &Key) -> bool {
         let all = self.0.lock();
         all.iter()
-            .any(|(one, made)| one == key && made.elapsed() < KEY_LIFETIME)
+            .any(|(one, deadline)| one == key && !deadline.has_passed())
     }
 }
 

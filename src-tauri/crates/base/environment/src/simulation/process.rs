@@ -73,6 +73,7 @@ impl Process {
             stop: watch::Sender::new(()),
             runtime: runtime.handle().clone(),
             started: (runtime.block_on(async { Instant::now() }), start.time),
+            slept: Mutex::default(),
             random_state: Mutex::new(start.seed),
             statics: Mutex::default(),
             streaming_threads: Mutex::default(),
@@ -116,7 +117,12 @@ impl Process {
         ended.is_ok()
     }
 
-    /// Moves its clocks forward at once, as if its machine had slept. All timers that are due fire together.
+    /// Moves only its wall clock forward, as the sleep of a Mac or a Linux laptop does. No timer fires.
+    pub fn sleep(&mut self, time: Duration) {
+        *self.environment.slept.lock() += time;
+    }
+
+    /// Moves both its clocks forward at once. All timers that are due fire together.
     pub fn skip(&mut self, time: Duration) {
         let _entered = self.inherited().enter();
         if let Some((_, runtime)) = &self.running {
