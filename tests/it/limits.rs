@@ -298,3 +298,22 @@ fn system_csv_has_control_characters_in_a_file_and_none_on_a_terminal() {
     .stdout;
     assert!(shown.contains("lake\u{fffd}[31m\u{fffd}2Jü"), "{shown:?}");
 }
+
+#[test]
+fn a_drop_with_too_many_files_is_refused() {
+    let home = Household::found();
+    let node = home.serve();
+    let paths =
+        json!({ "paths": Vec::from_iter((0..=200_000).map(|number| format!("e/{number}.jpg"))) });
+    let plan = node.client().send("POST", "/api/v1/upload-plan", &paths);
+    let form = format!(
+        "--B\r\nContent-Disposition: form-data; name=\"file\"; filename=\"paths\"\r\n\r\n{paths}\r\n--B--\r\n"
+    );
+    let headers = [("content-type", "multipart/form-data; boundary=B")];
+    let details = node
+        .client()
+        .ask("POST", "/api/v1/upload-details", &headers, form.as_bytes());
+    for answer in [plan, details] {
+        assert_eq!(answer.is(413).json()["code"], "too_many_files");
+    }
+}

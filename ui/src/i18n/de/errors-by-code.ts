@@ -155,6 +155,8 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'Dort gibt es nichts zu importieren. Wählen Sie mindestens eine Datei oder einen Ordner.',
   edit_withheld: 'Diese Änderung dürfen Sie nicht lesen. Fragen Sie auf dem PC der Bibliothek danach.',
   hidden_locked: 'Die verborgenen Fotos sind wieder gesperrt. Öffnen Sie die Seite „Verborgen“ noch einmal.',
+  too_many_files:
+    'Ein Browser kann nicht so viele Dateien auf einmal senden, daher wurde nichts importiert. Ziehen Sie weniger Ordner hierher, oder importieren Sie sie in der App auf einem PC.',
   lists_too_large:
     'Die Listen dieses Exports sind für einen Browser zu groß, deshalb wurde nichts importiert. Ziehen Sie seine ZIP-Dateien hierher, oder importieren Sie ihn in der App an einem PC.',
   may_have_hidden_photos:

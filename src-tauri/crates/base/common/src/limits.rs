@@ -89,6 +89,14 @@ limits! {
     XMP_BINDINGS_MAX: usize = 256;
     /// Tags, albums or people that are read from one file.
     FILE_LABELS_MAX: usize = 256;
+    /// What is hashed to recognise the picture in a file, as a multiple of the file's size.
+    PICTURE_HASH_GROWTH_MAX: u64 = 4;
+    /// What may be hashed on top of that. The pages of a scanned book can all name one colour table.
+    PICTURE_HASH_EXTRA_BYTES: u64 = 16 << 20;
+    /// Images and tiles in a HEIC or AVIF file. One of 200 megapixels has about 800 tiles.
+    HEIF_ITEMS_MAX: usize = 4096;
+    /// Pages and previews in a TIFF or RAW file.
+    TIFF_DIRECTORIES_MAX: usize = 4096;
 
     // Moving in.
 
@@ -102,6 +110,8 @@ limits! {
     EXPORT_DETAILS_BYTES_MAX: usize = 256 << 20;
     /// The text files of exports in one folder that is dropped on a browser.
     DROPPED_LISTS_BYTES_MAX: u64 = 256 << 20;
+    /// Files in one drop on a browser. The details of each take about 2 kB of memory, however short its path is.
+    DROPPED_FILES_MAX: usize = 200_000;
     /// A GPX track. A day with one point in each second has about 10 MB.
     TRACK_BYTES_MAX: u64 = 64 << 20;
     /// The unpacked size of an archive, as a multiple of its own.

@@ -30,6 +30,14 @@ pub enum IngestError {
         "the lists of this export are too large for a browser, so nothing was imported: drop its ZIP files, or import it in the app on a PC"
     )]
     ListsTooLarge,
+    /// A drop on a browser has too many files.
+    #[error(
+        "a browser can send at most {max} files at once, so nothing was imported: drop fewer folders at a time, or import them in the app on a PC"
+    )]
+    TooManyFiles {
+        /// The limit.
+        max: usize,
+    },
     /// The file is one of an encrypted backup.
     #[error(
         "this file belongs to an encrypted backup of Kinfolio, so it was not added: restore the backup with its recovery key"
@@ -49,6 +57,7 @@ impl FeatureError for IngestError {
             Self::OfBackup => Code::BadInput("encrypted_backup"),
             Self::UploadTooLarge { .. } => Code::TooLarge("upload_too_large"),
             Self::ListsTooLarge => Code::TooLarge("lists_too_large"),
+            Self::TooManyFiles { .. } => Code::TooLarge("too_many_files"),
         }
     }
 }

@@ -110,8 +110,9 @@ pub struct UploadPlan {
 /// Which of the files with these paths are uploaded, and with which sidecars.
 ///
 /// # Errors
-/// The library is closing.
+/// There are too many paths, or the library is closing.
 pub async fn plan(ingest: &Ingest, paths: Vec<String>) -> Result<UploadPlan> {
+    dropped::check_count(&paths)?;
     let plan = move || {
         Ok(UploadPlan {
             uploads: upload_plan::plan(&paths),

@@ -7,27 +7,31 @@
 //! CR3, RAF, GIF, HEIF with the compact `mini` header, and videos that are cut off have no such hash. If one of them
 //! changes, it is a new photo. Changes of its sidecar are still followed.
 
+mod digest;
 mod heif;
 mod jpeg;
 mod movie;
 mod tiff;
 
+use kinfolio_common::budget::Budget;
 use kinfolio_metadata::{Picture, PictureHash};
 
 use crate::containers::{chunks, motion};
 use crate::sniff::Format;
+use digest::{Digest, budget_for};
 
 pub use movie::of_movie;
 
-/// The picture of a photo. `None` for other formats, and if the file is too damaged to tell. `orientation` is from
-/// EXIF, and counts unless the format has its own.
+/// The picture of a photo. `None` for other formats, and if the file is too damaged or too repetitive to tell.
+/// `orientation` is from EXIF, and counts unless the format has its own.
 pub fn of_photo(bytes: &[u8], format: Format, orientation: u8) -> Option<Picture> {
+    let budget = &budget_for(bytes.len() as u64);
     let mut found = match format {
-        Format::Jpeg => jpeg::read(bytes)?,
-        Format::Heic | Format::Avif => heif::read(bytes)?,
-        Format::Tiff | Format::TiffRaw => tiff::read(bytes, format == Format::TiffRaw)?,
-        Format::Png => png(bytes)?,
-        Format::Webp => webp(bytes)?,
+        Format::Jpeg => jpeg::read(bytes, budget)?,
+        Format::Heic | Format::Avif => heif::read(bytes, budget)?,
+        Format::Tiff | Format::TiffRaw => tiff::read(bytes, format == Format::TiffRaw, budget)?,
+        Format::Png => png(bytes, budget)?,
+        Format::Webp => webp(bytes, budget)?,
         _ => return None,
     };
     found.orientation.get_or_insert(orientation);
@@ -35,16 +39,33 @@ pub fn of_photo(bytes: &[u8], format: Format, orientation: u8) -> Option<Picture
 }
 
 /// What a format's reader has found in a file.
-#[derive(Default)]
-struct Found {
-    data: Digest,
+struct Found<'b> {
+    data: Digest<'b>,
     extras: Vec<u64>,
-    profile: Digest,
+    profile: Digest<'b>,
     /// As in EXIF, if the format has its own.
     orientation: Option<u8>,
 }
 
-impl Found {
+impl<'b> Found<'b> {
+    fn new(budget: &'b Budget) -> Self {
+        Self {
+            data: Digest::new(budget),
+            extras: Vec::new(),
+            profile: Digest::new(budget),
+            orientation: None,
+        }
+    }
+
+    /// Notes a further part of the photo, such as the video of a motion photo. `None` if the budget is used up.
+    #[must_use]
+    fn add_extra(&mut self, bytes: &[u8]) -> Option<()> {
+        let mut extra = self.data.another();
+        extra.add(bytes)?;
+        self.extras.push(extra.short());
+        Some(())
+    }
+
     fn finish(mut self) -> Picture {
         self.extras.sort_unstable();
         self.extras.dedup();
@@ -58,40 +79,6 @@ impl Found {
             },
             orientation: self.orientation.unwrap_or(1).clamp(1, 8),
         }
-    }
-}
-
-/// A hash that is being computed.
-#[derive(Default)]
-struct Digest(blake3::Hasher);
-
-impl Digest {
-    fn of(bytes: &[u8]) -> u64 {
-        let mut digest = Self::default();
-        digest.add(bytes);
-        digest.short()
-    }
-
-    fn add(&mut self, bytes: &[u8]) {
-        self.0.update(bytes);
-    }
-
-    /// Adds the hash of a large piece. BLAKE3 is fastest on long runs that begin at the start of its input.
-    fn add_large(&mut self, bytes: &[u8]) {
-        self.add(blake3::hash(bytes).as_bytes());
-    }
-
-    fn is_empty(&self) -> bool {
-        self.0.count() == 0
-    }
-
-    fn bytes<const N: usize>(&self) -> [u8; N] {
-        let hash = self.0.finalize();
-        std::array::from_fn(|at| hash.as_bytes()[at])
-    }
-
-    fn short(&self) -> u64 {
-        u64::from_be_bytes(self.bytes())
     }
 }
 
@@ -111,20 +98,20 @@ fn orientation(turns: u8, is_mirrored: bool) -> u8 {
     all[usize::from(turns % 4)]
 }
 
-fn png(bytes: &[u8]) -> Option<Found> {
-    let mut found = Found::default();
+fn png<'b>(bytes: &[u8], budget: &'b Budget) -> Option<Found<'b>> {
+    let mut found = Found::new(budget);
     // Programs divide the data into chunks as they like.
-    let mut pixels = Digest::default();
+    let mut pixels = found.data.another();
     for (name, body) in chunks::png(bytes) {
         match &name {
-            b"IDAT" => pixels.add(body),
+            b"IDAT" => pixels.add(body)?,
             b"IHDR" | b"PLTE" | b"tRNS" | b"acTL" | b"fcTL" | b"fdAT" => {
-                found.data.add(&name);
-                found.data.add_large(body);
+                found.data.add(&name)?;
+                found.data.add_large(body)?;
             }
-            b"iCCP" | b"cICP" | b"gAMA" | b"cHRM" => found.profile.add(body),
+            b"iCCP" | b"cICP" | b"gAMA" | b"cHRM" => found.profile.add(body)?,
             b"IEND" if !pixels.is_empty() => {
-                found.data.add(&pixels.bytes::<32>());
+                found.data.add(&pixels.bytes::<32>())?;
                 return Some(found);
             }
             _ => {}
@@ -133,17 +120,17 @@ fn png(bytes: &[u8]) -> Option<Found> {
     None
 }
 
-fn webp(bytes: &[u8]) -> Option<Found> {
-    let mut found = Found::default();
+fn webp<'b>(bytes: &[u8], budget: &'b Budget) -> Option<Found<'b>> {
+    let mut found = Found::new(budget);
     let mut has_pixels = false;
     for (name, body) in chunks::webp(bytes) {
         match &name {
             b"VP8 " | b"VP8L" | b"ANMF" | b"ALPH" | b"ANIM" => {
                 has_pixels |= !matches!(&name, b"ALPH" | b"ANIM");
-                found.data.add(&name);
-                found.data.add_large(body);
+                found.data.add(&name)?;
+                found.data.add_large(body)?;
             }
-            b"ICCP" => found.profile.add(body),
+            b"ICCP" => found.profile.add(body)?,
             _ => {}
         }
     }

@@ -9,7 +9,7 @@ use std::pin::pin;
 
 use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
-use kinfolio_common::limits::{DROPPED_LISTS_BYTES_MAX, SIDECAR_BYTES_MAX};
+use kinfolio_common::limits::{DROPPED_FILES_MAX, DROPPED_LISTS_BYTES_MAX, SIDECAR_BYTES_MAX};
 use kinfolio_common::platform::read_exact_at;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_environment::PerProcess;
@@ -84,12 +84,13 @@ impl DroppedLists {
     /// What the lists say about the files with these paths. A list that was not sent counts as unreadable.
     ///
     /// # Errors
-    /// The disk is full, or the library is closing.
+    /// There are too many paths, the disk is full, or the library is closing.
     pub async fn details(
         mut self,
         ingest: &Ingest,
         paths: Vec<String>,
     ) -> Result<Vec<DroppedDetails>> {
+        check_count(&paths)?;
         let flushed = self.file.flush().await;
         flushed.doing("write", &ingest.layout().scratch())?;
         let file = self.file.into_std().await;
@@ -103,6 +104,17 @@ impl DroppedLists {
         };
         ingest.tasks().blocking(details).await
     }
+}
+
+/// Refuses a drop whose plan or details would take too much memory.
+pub(super) fn check_count(paths: &[String]) -> Result<()> {
+    if paths.len() > DROPPED_FILES_MAX {
+        return Err(IngestError::TooManyFiles {
+            max: DROPPED_FILES_MAX,
+        }
+        .into());
+    }
+    Ok(())
 }
 
 fn read(file: &File, within: Option<&Range<u64>>) -> Result<Vec<u8>, String> {

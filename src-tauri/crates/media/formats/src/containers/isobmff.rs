@@ -3,6 +3,10 @@
 
 use std::borrow::Cow;
 
+use heifer::heifer_isobmff::HeifFile;
+use heifer::heifer_isobmff::boxes::{ColorInfo, Property};
+use kinfolio_common::limits::READER_DEPTH_MAX;
+
 const MAX_BRANDS: usize = 32;
 const MAX_BOXES: usize = 4096;
 /// Maximum number of bytes that a file may lack at its end.
@@ -103,6 +107,23 @@ pub(super) fn header(bytes: &[u8]) -> Option<(usize, usize)> {
         size => (8, size),
     };
     (size >= header).then_some((header, size))
+}
+
+/// The colour profile of an image, or else that of its first tile.
+///
+/// The library's own function never returns if two images name each other as their tiles.
+pub fn icc_profile<'f>(file: &'f HeifFile<'_>, image: u32) -> Option<&'f [u8]> {
+    let first_tile = |id: &u32| file.referenced_items(*id, b"dimg").first().copied();
+    for id in std::iter::successors(Some(image), first_tile).take(READER_DEPTH_MAX) {
+        for property in file.item_properties(id).ok()? {
+            if let Property::Color(ColorInfo::Icc(profile)) = property
+                && !profile.is_empty()
+            {
+                return Some(profile);
+            }
+        }
+    }
+    None
 }
 
 #[cfg(test)]

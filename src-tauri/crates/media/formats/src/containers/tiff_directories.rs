@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeSet, VecDeque};
 
-/// The most directories that are read. A scanned book has one for each page.
-const DIRECTORIES_MAX: usize = 4096;
+use kinfolio_common::limits::TIFF_DIRECTORIES_MAX;
+
 const ENTRIES_MAX: usize = 1024;
 const SUBDIRECTORIES: u16 = 330;
 
@@ -52,10 +52,10 @@ impl<'a> File<'a> {
                 entries,
             };
             open.extend(self.number_at(start + entries.len(), self.word));
-            let below = directory.numbers(SUBDIRECTORIES).take(DIRECTORIES_MAX);
+            let below = directory.numbers(SUBDIRECTORIES).take(TIFF_DIRECTORIES_MAX);
             open.extend(below.filter_map(|offset| usize::try_from(offset).ok()));
             all.push(directory);
-            if all.len() + open.len() > DIRECTORIES_MAX {
+            if all.len() + open.len() > TIFF_DIRECTORIES_MAX {
                 return None;
             }
         }

@@ -1,5 +1,6 @@
 //! The picture of a JPEG, and what phones and cameras append to it.
 
+use kinfolio_common::budget::Budget;
 use memchr::{memchr, memmem};
 
 use super::{Digest, Found, video_in};
@@ -19,17 +20,19 @@ const APPENDED_MAX: usize = 16;
 /// Parts that Google's phones keep in XMP. Programs format that again, so only their presence counts.
 const IN_XMP: [&[u8]; 3] = [b"GDepth:Data", b"GImage:Data", b"GAudio:Data"];
 
-pub(super) fn read(bytes: &[u8]) -> Option<Found> {
-    let mut found = Found::default();
+pub(super) fn read<'b>(bytes: &[u8], budget: &'b Budget) -> Option<Found<'b>> {
+    let mut found = Found::new(budget);
     let end = add_picture(bytes, &mut found.data)?;
     for (marker, body) in segments(bytes).filter(|(marker, _)| APPLICATIONS.contains(marker)) {
         if marker == ADOBE || body.starts_with(b"ICC_PROFILE\0") {
-            found.profile.add(body);
+            found.profile.add(body)?;
         } else if body.starts_with(b"http://ns.adobe.com/") {
-            let named = IN_XMP
+            for name in IN_XMP
                 .iter()
-                .filter(|name| memmem::find(body, name).is_some());
-            found.extras.extend(named.map(|name| Digest::of(name)));
+                .filter(|name| memmem::find(body, name).is_some())
+            {
+                found.add_extra(name)?;
+            }
         }
     }
     if end == bytes.len() {
@@ -38,33 +41,33 @@ pub(super) fn read(bytes: &[u8]) -> Option<Found> {
     let mut pieces = vec![&bytes[end..]];
     if let Some(video) = video_in(bytes).filter(|video| video.start >= end) {
         pieces = vec![&bytes[end..video.start], &bytes[video.end..]];
-        found.extras.push(Digest::of(&bytes[video]));
+        found.add_extra(&bytes[video])?;
     }
     let mut unknown = Vec::new();
     for piece in pieces {
-        add_appended(piece, frame(bytes), &mut found.extras, &mut unknown);
+        add_appended(piece, frame(bytes), &mut found, &mut unknown);
     }
     // Cameras fill their files up to a round size.
     unknown.retain(|byte| !matches!(byte, 0 | 0xFF));
     if unknown.len() >= TRAILER_BYTES_MIN {
-        found.extras.push(Digest::of(&unknown));
+        found.add_extra(&unknown)?;
     }
     Some(found)
 }
 
 /// Adds the tables and scans of the JPEG that begins here. Returns its length.
-fn add_picture(bytes: &[u8], digest: &mut Digest) -> Option<usize> {
+fn add_picture(bytes: &[u8], digest: &mut Digest<'_>) -> Option<usize> {
     let scans = scans(bytes)?;
     // Programs join the segments of tables, and put them in another order.
     let is_metadata = |marker: &u8| APPLICATIONS.contains(marker) || *marker == COMMENT;
     let mut tables = Vec::from_iter(segments(bytes).filter(|(marker, _)| !is_metadata(marker)));
     tables.sort_by_key(|(marker, _)| *marker);
     for same in tables.chunk_by(|one, other| one.0 == other.0) {
-        digest.add(&[same[0].0]);
-        same.iter().for_each(|(_, body)| digest.add(body));
+        digest.add(&[same[0].0])?;
+        same.iter().try_for_each(|(_, body)| digest.add(body))?;
     }
     let length = length_of_scans(scans).unwrap_or(scans.len());
-    digest.add_large(&scans[..length]);
+    digest.add_large(&scans[..length])?;
     Some(bytes.len() - scans.len() + length)
 }
 
@@ -91,7 +94,7 @@ fn length_of_scans(scans: &[u8]) -> Option<usize> {
 fn add_appended(
     mut rest: &[u8],
     main: Option<Frame>,
-    extras: &mut Vec<u64>,
+    found: &mut Found<'_>,
     unknown: &mut Vec<u8>,
 ) {
     for _ in 0..APPENDED_MAX {
@@ -99,10 +102,10 @@ fn add_appended(
             break;
         };
         let picture = &rest[start..];
-        let mut digest = Digest::default();
+        let mut digest = found.data.another();
         let length = frame(picture).and_then(|_| add_picture(picture, &mut digest));
         if length.is_some() && !is_preview(picture, main) {
-            extras.push(digest.short());
+            found.extras.push(digest.short());
         }
         unknown.extend(&rest[..start]);
         rest = &picture[length.unwrap_or(2)..];

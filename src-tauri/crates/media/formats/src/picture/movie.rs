@@ -4,7 +4,7 @@ use std::io::{self, Read, Seek, SeekFrom};
 
 use kinfolio_metadata::Picture;
 
-use super::{Digest, Found, orientation};
+use super::{Digest, Found, budget_for, orientation};
 use crate::containers::isobmff::{boxes, child};
 use crate::containers::movie::header;
 
@@ -22,8 +22,9 @@ const PIECE_BYTES: usize = 512 << 10;
 /// Reads the whole file. `None` if it is cut off or has no video.
 pub fn of_movie(file: &mut (impl Read + Seek)) -> io::Result<Option<Picture>> {
     let end = file.seek(SeekFrom::End(0))?;
-    let mut found = Found::default();
-    let mut media = Digest::default();
+    let budget = budget_for(end);
+    let mut found = Found::new(&budget);
+    let mut media = found.data.another();
     let mut piece = vec![0; PIECE_BYTES];
     let mut at = 0;
     for _ in 0..BOXES_MAX {
@@ -42,29 +43,37 @@ pub fn of_movie(file: &mut (impl Read + Seek)) -> io::Result<Option<Picture>> {
         if &next.name == b"moov" && left <= INDEX_BYTES_MAX && found.data.is_empty() {
             let mut index = vec![0; left as usize];
             file.read_exact(&mut index)?;
-            add_tracks(&index, &mut found);
+            if add_tracks(&index, &mut found).is_none() {
+                return Ok(None);
+            }
         }
         while &next.name == b"mdat" && left > 0 {
             let piece = &mut piece[..left.min(PIECE_BYTES as u64) as usize];
             file.read_exact(piece)?;
-            media.add(piece);
+            if media.add(piece).is_none() {
+                return Ok(None);
+            }
             left -= piece.len() as u64;
         }
         at = next.end;
     }
+    Ok(finish(found, &media, end - at))
+}
+
+fn finish(mut found: Found<'_>, media: &Digest<'_>, trailer_bytes: u64) -> Option<Picture> {
     if found.orientation.is_none() || media.is_empty() {
-        return Ok(None);
+        return None;
     }
-    found.data.add(&media.bytes::<32>());
-    if end - at >= TRAILER_BYTES_MIN {
-        found.extras.push(Digest::of(&(end - at).to_be_bytes()));
+    found.data.add(&media.bytes::<32>())?;
+    if trailer_bytes >= TRAILER_BYTES_MIN {
+        found.add_extra(&trailer_bytes.to_be_bytes())?;
     }
-    Ok(Some(found.finish()))
+    Some(found.finish())
 }
 
 /// Adds what says how the media data is played. A video can be trimmed by its edit list alone. The offsets of the data
 /// are left out, because they change when the metadata before it grows.
-fn add_tracks(index: &[u8], found: &mut Found) {
+fn add_tracks(index: &[u8], found: &mut Found<'_>) -> Option<()> {
     for (_, track) in boxes(index).filter(|(name, _)| name == b"trak") {
         let at = |path: &[&[u8; 4]]| {
             path.iter()
@@ -76,12 +85,13 @@ fn add_tracks(index: &[u8], found: &mut Found) {
         }
         let tables = [b"stsd", b"stsz", b"stts"].map(|name| at(&[b"mdia", b"minf", b"stbl", name]));
         for table in tables.into_iter().chain([at(&[b"edts", b"elst"])]) {
-            found.data.add_large(table.unwrap_or_default());
+            found.data.add_large(table.unwrap_or_default())?;
         }
         if kind == Some(b"vide") && found.orientation.is_none() {
             found.orientation = Some(at(&[b"tkhd"]).and_then(orientation_of).unwrap_or(1));
         }
     }
+    Some(())
 }
 
 /// From the matrix in the header of a track.

@@ -114,3 +114,93 @@ proptest! {
         }
     }
 }
+
+/// A TIFF whose pages all name one colour table with this many values.
+fn tiff_with_one_palette(pages: u32, values: u32) -> Vec<u8> {
+    const PIXELS_AT: u32 = 8;
+    const PALETTE_AT: u32 = PIXELS_AT + 64;
+    let mut file = b"II*\0".to_vec();
+    file.extend((PALETTE_AT + 2 * values).to_le_bytes());
+    file.resize((PALETTE_AT + 2 * values) as usize, 7);
+    for page in 1..=pages {
+        let entries = [
+            (273_u16, 4_u16, 1, PIXELS_AT),
+            (279, 4, 1, 64),
+            (320, 3, values, PALETTE_AT),
+        ];
+        file.extend(3_u16.to_le_bytes());
+        for (tag, kind, count, value) in entries {
+            file.extend([tag, kind].map(u16::to_le_bytes).as_flattened());
+            file.extend([count, value].map(u32::to_le_bytes).as_flattened());
+        }
+        let next = if page < pages {
+            file.len() as u32 + 4
+        } else {
+            0
+        };
+        file.extend(next.to_le_bytes());
+    }
+    file
+}
+
+#[test]
+fn pages_may_share_a_usual_colour_table_but_not_a_huge_one() {
+    let picture = |values| of_photo(&tiff_with_one_palette(1000, values), Format::Tiff, 1);
+    assert!(picture(768).is_some());
+    assert_eq!(picture(260_000), None);
+}
+
+/// A HEIF file whose images all have the same decoder settings of this size. Each of `tiles` names an image and its tile.
+fn heif(images: u16, settings_bytes: u16, tiles: &[(u16, u16)]) -> Vec<u8> {
+    let full = |name, version: u8, body: &[&[u8]]| {
+        boxed(name, &[&[version, 0, 0, 0], &body.concat()[..]].concat())
+    };
+    let each = |part: &dyn Fn([u8; 2]) -> Vec<u8>| {
+        Vec::from_iter((1..=images).flat_map(|id| part(id.to_be_bytes())))
+    };
+    let settings = [
+        &[1][..],
+        &[0; 20],
+        &[3, 1, 32, 0, 1],
+        &settings_bytes.to_be_bytes(),
+        &vec![7; settings_bytes.into()],
+    ];
+    let uses = each(&|id| [id, [1, 1]].concat());
+    let properties = [
+        boxed(b"ipco", &boxed(b"hvcC", &settings.concat())),
+        full(b"ipma", 0, &[&u32::from(images).to_be_bytes(), &uses]),
+    ];
+    let items = each(&|id| full(b"infe", 2, &[&id, b"\0\0hvc1\0"]));
+    let tile = |(image, tile): &(u16, u16)| {
+        boxed(
+            b"dimg",
+            [*image, 1, *tile].map(u16::to_be_bytes).as_flattened(),
+        )
+    };
+    let parts = [
+        full(b"hdlr", 0, &[b"\0\0\0\0pict", &[0; 13]]),
+        full(b"pitm", 0, &[&[0, 1]]),
+        full(b"iloc", 0, &[&[0x44, 0, 0, 0]]),
+        full(b"iinf", 0, &[&images.to_be_bytes(), &items]),
+        full(b"iref", 0, &[&Vec::from_iter(tiles.iter().flat_map(tile))]),
+        boxed(b"iprp", &properties.concat()),
+    ];
+    [
+        boxed(b"ftyp", b"heic\0\0\0\0mif1heic"),
+        full(b"meta", 0, &[&parts.concat()]),
+    ]
+    .concat()
+}
+
+#[test]
+fn images_may_share_usual_decoder_settings_but_not_huge_ones() {
+    let picture = |bytes| of_photo(&heif(4000, bytes, &[]), Format::Heic, 1);
+    assert!(picture(100).is_some());
+    assert_eq!(picture(60_000), None);
+}
+
+#[test]
+fn two_images_that_are_each_others_tiles_have_no_colour_profile() {
+    let picture = of_photo(&heif(2, 100, &[(1, 2), (2, 1)]), Format::Heic, 1);
+    assert_eq!(picture.unwrap().profile, 0);
+}

@@ -1,7 +1,9 @@
 //! The pictures of a TIFF, a DNG, or a camera's RAW file with the same structure. Previews are left out, because
 //! programs replace them.
 
-use super::{Digest, Found};
+use kinfolio_common::budget::Budget;
+
+use super::Found;
 use crate::containers::tiff_directories::{Directory, directories};
 
 const SUBFILE_TYPE: u16 = 254;
@@ -20,16 +22,16 @@ const JPEG_TABLES: u16 = 347;
 /// Photoshop's layers, and the camera's own file inside a DNG.
 const EXTRAS: [u16; 2] = [37724, 0xC68C];
 
-pub(super) fn read(bytes: &[u8], is_raw: bool) -> Option<Found> {
+pub(super) fn read<'b>(bytes: &[u8], is_raw: bool, budget: &'b Budget) -> Option<Found<'b>> {
     let all = directories(bytes);
     let first = all.first()?;
-    let mut found = Found::default();
+    let mut found = Found::new(budget);
     let mut length = 0_usize;
     for directory in all.iter().filter(|directory| !is_preview(directory)) {
         let pieces = PIECES.iter().flat_map(|&(offsets, lengths)| {
             directory.numbers(offsets).zip(directory.numbers(lengths))
         });
-        let mut pixels = Digest::default();
+        let mut pixels = found.data.another();
         for (offset, size) in pieces {
             let start = usize::try_from(offset).ok()?;
             let piece = bytes.get(start..)?.get(..usize::try_from(size).ok()?)?;
@@ -38,19 +40,19 @@ pub(super) fn read(bytes: &[u8], is_raw: bool) -> Option<Found> {
             if length > bytes.len() * 2 {
                 return None;
             }
-            pixels.add(piece);
+            pixels.add(piece)?;
         }
         if pixels.is_empty() {
             continue;
         }
         for tag in NUMBERS {
-            let numbers = directory.numbers(tag).take(1 << 18);
-            numbers.for_each(|number| found.data.add(&number.to_be_bytes()));
+            let mut numbers = directory.numbers(tag).take(1 << 18);
+            numbers.try_for_each(|number| found.data.add(&number.to_be_bytes()))?;
         }
         found
             .data
-            .add(directory.bytes(JPEG_TABLES).unwrap_or_default());
-        found.data.add(&pixels.bytes::<32>());
+            .add(directory.bytes(JPEG_TABLES).unwrap_or_default())?;
+        found.data.add(&pixels.bytes::<32>())?;
     }
     // Some cameras keep the sensor's data where the directories do not say.
     let misses_sensor = is_raw && first.bytes(DNG_VERSION).is_none() && length < bytes.len() / 2;
@@ -59,9 +61,9 @@ pub(super) fn read(bytes: &[u8], is_raw: bool) -> Option<Found> {
     }
     found
         .profile
-        .add(first.bytes(ICC_PROFILE).unwrap_or_default());
-    let extras = EXTRAS.iter().filter_map(|tag| first.bytes(*tag));
-    found.extras.extend(extras.map(Digest::of));
+        .add(first.bytes(ICC_PROFILE).unwrap_or_default())?;
+    let mut extras = EXTRAS.iter().filter_map(|tag| first.bytes(*tag));
+    extras.try_for_each(|extra| found.add_extra(extra))?;
     Some(found)
 }
 
