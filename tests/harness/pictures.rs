@@ -164,13 +164,13 @@ fn tiff(is_dng: bool) -> Vec<u8> {
     .concat()
 }
 
-/// An XMP sidecar with one property of the namespaces `xmp` or `exif`.
+/// An XMP sidecar with one property of the namespaces `xmp`, `exif` or `dc`.
 #[must_use]
 pub fn sidecar(property: &str, value: &str) -> Vec<u8> {
     let text = format!(
         r#"<x:xmpmeta xmlns:x="adobe:ns:meta/"><rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">
         <rdf:Description xmlns:xmp="http://ns.adobe.com/xap/1.0/" xmlns:exif="http://ns.adobe.com/exif/1.0/"
-        {property}="{value}"/></rdf:RDF></x:xmpmeta>"#
+        xmlns:dc="http://purl.org/dc/elements/1.1/" {property}="{value}"/></rdf:RDF></x:xmpmeta>"#
     );
     text.into_bytes()
 }

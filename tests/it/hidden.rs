@@ -2,6 +2,7 @@
 
 mod callers;
 mod exports;
+mod pictures;
 mod small_files;
 
 use std::path::{Path, PathBuf};

@@ -54,7 +54,7 @@ impl Visitor {
         self.ask("GET", &format!("/photos/{id}?version={version}"), b"")
     }
 
-    fn ids(&self) -> Vec<String> {
+    pub(crate) fn ids(&self) -> Vec<String> {
         let page = self.ask("GET", "/photos", b"").is(200).json();
         page["photos"]
             .as_array()

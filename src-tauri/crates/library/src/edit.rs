@@ -39,7 +39,18 @@ pub async fn apply(
         .core()
         .read(move |view| Ok(view.in_import_order(files)?))
         .await?;
-    let action = Action::allowed(library, changes(&files, &change).collect(), share).await?;
+    let mut edits = Vec::from_iter(changes(&files, &change));
+    if let hidden @ Some(_) = change.hidden {
+        let copies = library
+            .core()
+            .read(move |view| kinfolio_ingest::copies_of(view, &files));
+        let hiding = PhotoChange {
+            hidden,
+            ..PhotoChange::default()
+        };
+        edits.extend(changes(&copies.await?, &hiding));
+    }
+    let action = Action::allowed(library, edits, share).await?;
     let done = action.write(library, count).await?;
     if change.hidden == Some(true) {
         // The map and the facets come from the index alone. If that fails, the edit is still made.

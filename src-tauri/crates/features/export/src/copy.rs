@@ -106,6 +106,11 @@ async fn leaves_as_is(exporter: &Exporter, photo: &PhotoFile, purpose: Purpose) 
     let is_as_released = matches!(purpose, Purpose::Send(chosen) if !chosen.clean_videos);
     Ok(match (keeps.as_is, photo.metadata.kind) {
         (AsIs::All, _) => true,
+        _ if purpose == Purpose::LinkOriginals
+            && has_unapplied_details(exporter, photo).await? =>
+        {
+            false
+        }
         (AsIs::Unedited, _) => !photo.is_picture() || photo.adjustments.is_none(),
         (AsIs::Never, Kind::File)
             if keeps.place && keeps.people || has_ending(&photo.name, &HARMLESS) =>
@@ -125,6 +130,26 @@ async fn leaves_as_is(exporter: &Exporter, photo: &PhotoFile, purpose: Purpose) 
         }
         (AsIs::Never, Kind::Photo | Kind::Raw | Kind::Video) => false,
     })
+}
+
+/// Whether another program has written a caption, title or position into the file which the photo does not show. The
+/// library leaves those out while a link shows the photo, so a visitor must not find them in the download.
+async fn has_unapplied_details(exporter: &Exporter, photo: &PhotoFile) -> Result<bool> {
+    let id = photo.id;
+    if photo.versions.first().is_none_or(|first| *first == id) {
+        return Ok(false);
+    }
+    let added = exporter.read(move |view| Ok(view.added(&id)?)).await?;
+    let Some(contents) = added.and_then(|file| file.metadata.contents) else {
+        return Ok(false);
+    };
+    let in_file = contents.values;
+    let is_unapplied = |text: &String, shown: &String| !text.is_empty() && text != shown;
+    Ok(is_unapplied(&in_file.caption, &photo.caption)
+        || is_unapplied(&in_file.title, &photo.title)
+        || in_file
+            .position
+            .is_some_and(|at| Some(at) != photo.position))
 }
 
 async fn video(exporter: &Exporter, photo: &mut PhotoFile, keeps: Keeps) -> Result<TempPath> {

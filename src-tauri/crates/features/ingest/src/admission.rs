@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use jiff::tz::TimeZone;
 use kinfolio_catalog::{
-    ActionId, EditContext, FileHash, ImportId, LabelKind, LibraryEdit, PhotoChange,
+    ActionId, EditContext, FileHash, ImportId, LabelKind, LibraryEdit, PhotoAdded, PhotoChange,
 };
 use kinfolio_core::error::Result;
 use kinfolio_core::household::settings::{self, settings};
@@ -25,7 +25,6 @@ use kinfolio_messages::Message;
 use kinfolio_stores::FileInPlace;
 use tokio::time::Instant;
 
-use crate::Ingest;
 use crate::arrangements::Arrangements;
 use crate::batch::Batch;
 use crate::filling_gaps::MetadataMerger;
@@ -34,6 +33,7 @@ use crate::origin::{Origin, Rights};
 use crate::record::{self, ImportSource};
 use crate::sources::Source;
 use crate::takeout_parts::TakeoutParts;
+use crate::{Ingest, link_guard, messages};
 use duplicates::Duplicate;
 
 /// What became of a file.
@@ -173,11 +173,16 @@ impl Admission {
             let _ = ingest.stores().previews.remove(&id);
             return Ok(Verdict::Vanished);
         }
-        let earlier = self.find_earlier(&mut prepared).await?;
+        let (earlier, is_copy_of_hidden) = self.find_earlier(&prepared).await?;
+        prepared.described.hidden |= is_copy_of_hidden;
         let mut described = if self.rights.has_labels {
             self.allowed(prepared.described)?
         } else {
-            Described::default()
+            // A guest's copy of a hidden photo is hidden too.
+            Described {
+                hidden: is_copy_of_hidden,
+                ..Described::default()
+            }
         };
         self.note_undefined(&described);
         let album_places = std::mem::take(&mut described.album_places);
@@ -200,6 +205,10 @@ impl Admission {
             Some((earlier, source)) => self.succeed(&mut record, earlier, &source).await?,
             None => None,
         };
+        if self.would_return_to_link(&record).await? {
+            record.hidden = true;
+            warnings.push(messages::RETURNS_HIDDEN.into());
+        }
         if record.change.is_some() {
             let hiding = PhotoChange {
                 hidden: is_hidden_by_file.then_some(true),
@@ -228,6 +237,18 @@ impl Admission {
         // The batch has the claim now.
         std::mem::forget(claim);
         Ok(Verdict::New(warnings))
+    }
+
+    /// Whether a link would show a purged photo that comes back with its former albums and tags. Only an album that
+    /// this import names is meant to get it.
+    async fn would_return_to_link(&self, record: &PhotoAdded) -> Result<bool> {
+        let earlier = self.ingest.projection().view().photo(&record.id)?;
+        let Some(mut photo) = earlier.filter(|photo| photo.purged && !record.hidden) else {
+            return Ok(false);
+        };
+        (photo.purged, photo.trashed) = (false, false);
+        photo.albums.retain(|name| !self.albums.contains(name));
+        link_guard::is_shown(&self.ingest, &photo).await
     }
 
     /// The folder of a file that a worker has found in place, as an import of the whole folder would record it.

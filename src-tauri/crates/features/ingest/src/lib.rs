@@ -23,6 +23,7 @@ pub mod messages;
 mod origin;
 mod record;
 mod reread;
+mod same_picture;
 mod shared_labels;
 mod sources;
 mod takeout_parts;
@@ -41,6 +42,7 @@ use kinfolio_core::tasks::worker;
 pub use error::IngestError;
 pub use in_place::record_answer;
 pub use origin::{Guest, Origin};
+pub use same_picture::copies_of;
 pub use takeout_parts::with_takeout_jsons;
 
 /// The ways into an open library; clones share them.

@@ -39,8 +39,12 @@ struct Changed {
 }
 
 impl Admission {
-    /// Notes where a new file is from, and finds the file that was there before. A copy of a hidden photo is hidden.
-    pub(super) async fn find_earlier(&mut self, file: &mut Prepared) -> Result<Option<Earlier>> {
+    /// Notes where a new file is from, and finds the file that was there before. Also says whether the new one is
+    /// a copy of a hidden photo.
+    pub(super) async fn find_earlier(
+        &mut self,
+        file: &Prepared,
+    ) -> Result<(Option<Earlier>, bool)> {
         let view = self.ingest.projection().view();
         let same_picture = versions::with_picture_of(&view, file.id, &file.metadata)?;
         let mut is_copy_of_hidden = false;
@@ -67,8 +71,7 @@ impl Admission {
         let is_version = earlier
             .as_ref()
             .is_some_and(|one| one.relation == Relation::Version);
-        file.described.hidden |= is_copy_of_hidden && !is_version;
-        Ok(earlier)
+        Ok((earlier, is_copy_of_hidden && !is_version))
     }
 
     async fn look_for_earlier(
