@@ -210,20 +210,27 @@ fn files_that_are_only_online_are_counted_and_read_only_on_request() {
     assert_eq!([&second["added"], &second["online_only"]], [1, 0]);
 }
 
+/// Gives a folder a drive letter under Wine, with the program from `tests/platforms/plug.c`. `None` frees the letter.
+fn plug(letter: &str, folder: Option<&Path>) {
+    ran(std::process::Command::new("wine")
+        .args(["plug.exe", letter])
+        .args(folder))
+    .succeeded();
+}
+
 /// Wine tells the serial number in `.windows-serial` at the top of a drive.
 #[test]
 #[ignore = "needs Wine"]
 fn system_a_photo_disk_and_a_backup_disk_change_their_letters() {
     let pc = Household::found_with(&Program::windows());
-    let drives = wine_prefix().join("dosdevices");
     let [photos, backup, card] = ["1a2b0001", "1a2b0002", "1a2b0003"].map(|serial| {
         let disk = pc.folder(serial);
         put(&disk.join(".windows-serial"), serial.as_bytes());
         disk
     });
-    let plug = |disk: &Path, letter: &str| {
-        let _ = fs::remove_file(drives.join(letter));
-        symlink(disk, drives.join(letter)).unwrap();
+    let connect = |disk: &Path, letter: &str| {
+        plug(letter, None);
+        plug(letter, Some(disk));
     };
     for number in 1..=4 {
         put(
@@ -233,8 +240,8 @@ fn system_a_photo_disk_and_a_backup_disk_change_their_letters() {
     }
     put(&card.join("Photos/other.png"), &picture(100));
     fs::create_dir(backup.join("Kinfolio Backup")).unwrap();
-    plug(&photos, "s:");
-    plug(&backup, "t:");
+    connect(&photos, "s");
+    connect(&backup, "t");
     let node = pc.serve();
     pc.json(["household", "--bucket", r"T:\Kinfolio Backup"]);
     pc.json(["import", "--in-place", "--follow", r"S:\Photos"]);
@@ -242,13 +249,13 @@ fn system_a_photo_disk_and_a_backup_disk_change_their_letters() {
     let folder = || node.client().get("/api/v1/in-place").json()["folders"][0].clone();
     assert_eq!(folder()["disk"], "volume:1A2B-0001");
 
-    plug(&card, "s:");
+    connect(&card, "s");
     eventually("the photo disk is away", || {
         (folder()["state"] == "away").then_some(())
     });
 
-    plug(&photos, "t:");
-    plug(&backup, "u:");
+    connect(&photos, "t");
+    connect(&backup, "u");
     put(&photos.join("Photos/5.png"), &picture(5));
     backed_up(&node, 5);
     assert_eq!(folder()["path"], r"T:\Photos");
@@ -266,8 +273,8 @@ fn system_a_photo_disk_and_a_backup_disk_change_their_letters() {
         "{status:#}"
     );
     assert!(node.terminate().success());
-    for letter in ["s:", "t:", "u:"] {
-        fs::remove_file(drives.join(letter)).unwrap();
+    for letter in ["s", "t", "u"] {
+        plug(letter, None);
     }
 }
 

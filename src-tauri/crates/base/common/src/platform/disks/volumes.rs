@@ -8,29 +8,31 @@ use std::ptr::null_mut;
 
 use windows_sys::Win32::NetworkManagement::WNet::WNetGetConnectionW;
 use windows_sys::Win32::Storage::FileSystem::{
-    GetDriveTypeW, GetLogicalDrives, GetVolumeInformationW, GetVolumePathNameW,
+    GetDriveTypeW, GetVolumeInformationW, GetVolumePathNameW,
 };
 
 use super::{Disk, share_id};
 
-/// What `GetDriveTypeW` returns for a share.
+/// What `GetDriveTypeW` returns for a letter that is not in use, and for a share.
+const DRIVE_NO_ROOT_DIR: u32 = 1;
 const DRIVE_REMOTE: u32 = 4;
 
 /// The room for a path that the system writes, in UTF-16 units.
 const PATH_UNITS: u32 = 32_768;
 
-#[expect(unsafe_code, reason = "the standard library does not wrap this call")]
+/// Each letter is asked, because Wine's list of the used ones lacks drives that were connected after its start.
 pub(super) fn connected() -> Vec<Disk> {
-    // SAFETY: The call has no arguments.
-    let used = unsafe { GetLogicalDrives() };
-    let letters = ('A'..='Z').zip(0..).filter(|(_, bit)| used >> bit & 1 == 1);
-    letters.filter_map(|(letter, _)| drive(letter)).collect()
+    ('A'..='Z').filter_map(drive).collect()
 }
 
-/// The disk at a drive letter. `None` for a card reader without a card.
+/// The disk at a drive letter. `None` for a free letter, and for a card reader without a card.
 fn drive(letter: char) -> Option<Disk> {
     let root = PathBuf::from(format!("{letter}:\\"));
-    if is_remote(&root) {
+    let kind = drive_type(&root);
+    if kind == DRIVE_NO_ROOT_DIR {
+        return None;
+    }
+    if kind == DRIVE_REMOTE {
         return Some(Disk {
             id: share_of(letter).as_deref().map(share_id),
             root,
@@ -114,10 +116,10 @@ fn volume_path(path: &Path) -> io::Result<PathBuf> {
 }
 
 #[expect(unsafe_code, reason = "the standard library does not wrap this call")]
-fn is_remote(root: &Path) -> bool {
+fn drive_type(root: &Path) -> u32 {
     let name = wide(root);
     // SAFETY: `name` ends with a zero.
-    unsafe { GetDriveTypeW(name.as_ptr()) == DRIVE_REMOTE }
+    unsafe { GetDriveTypeW(name.as_ptr()) }
 }
 
 /// The share that a drive letter stands for. The system knows that without asking the server.
