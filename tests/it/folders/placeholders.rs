@@ -101,3 +101,14 @@ fn new_photos_are_added_beside_folders_that_have_become_placeholders() {
     assert!(family.adds_new_photos_in(&family.folder, 100));
     assert_eq!(family.get("ledger")["deleted_files"], 0);
 }
+
+#[test]
+fn a_file_with_one_letter_is_no_placeholder() {
+    let family = Family::with_photo_disk();
+    let file = family.pc.folder("a.jpg");
+    put(&file, b"7");
+    assert_eq!(
+        family.pc.json(["import".as_ref(), file.as_os_str()])["added"],
+        1
+    );
+}

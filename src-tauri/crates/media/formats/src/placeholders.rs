@@ -30,10 +30,12 @@ const BYTES_MAX: u64 = 4 << 10;
 
 /// Whether the file with this path and length stands for one on a server.
 ///
-/// Some clients keep the name, and leave one byte in the file. An empty file is no placeholder here, because everything
-/// that reads files reports it as empty.
+/// Some clients keep the name, and leave one blank byte in the file. An empty file is no placeholder here, because
+/// everything that reads files reports it as empty.
 pub fn is_placeholder(path: &Path, size: u64) -> bool {
-    has_placeholder_name(path) && size <= BYTES_MAX || size == 1 && has_media_name(path)
+    let has_text = || std::fs::read(path).is_ok_and(|bytes| bytes.iter().any(u8::is_ascii_graphic));
+    has_placeholder_name(path) && size <= BYTES_MAX
+        || size == 1 && has_media_name(path) && !has_text()
 }
 
 /// Whether a file is named like a placeholder, such as `IMG_1.jpg.nextcloud` or `.IMG_1.HEIC.icloud`.
