@@ -107,9 +107,12 @@ pub async fn summary(library: &Library) -> Result<Summary> {
     let has_trouble = |(folder, status): &&(watched::Folder, Option<watched::Status>)| {
         // Cards and disks come and go, but a folder in the home folder does not.
         let is_at_home = || home_folder().is_some_and(|home| folder.path.starts_with(home));
-        status.as_ref().is_some_and(|status| match folder.in_place {
-            true => status.trouble.is_some(),
-            false => status.is_missing && is_at_home(),
+        status.as_ref().is_some_and(|status| {
+            if folder.in_place {
+                status.trouble.is_some()
+            } else {
+                status.is_missing && is_at_home()
+            }
         })
     };
     let with_trouble = watched.iter().filter(has_trouble).count() as u64;

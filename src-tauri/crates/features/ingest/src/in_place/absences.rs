@@ -133,7 +133,7 @@ fn plan(
             _ if is_held && status.folder.following.is_none() => plan.unneeded.push(absence.file),
             (Instead::File(_), _) => plan.deleted.push(absence.file),
             _ if has_other_version && !is_replaced && absence.file.mark() == Mark::Listed => {
-                plan.other_versions.push(absence.file)
+                plan.other_versions.push(absence.file);
             }
             _ if is_replaced => plan.deleted.push(absence.file),
             _ => losses.push(Loss {

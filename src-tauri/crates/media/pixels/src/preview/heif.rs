@@ -372,7 +372,7 @@ impl<'a> Picture<'a> {
                 _ => None,
             })
         });
-        let icc = kinfolio_formats::containers::isobmff::icc_profile(&self.file, self.id);
+        let icc = kinfolio_formats::containers::isobmff::icc_profile(self.file, self.id);
         match (said.or_else(|| self.stream_colours()), icc) {
             (Some(coded), _) if coded.is_hdr() => Some(Colours::Coded(coded)),
             (_, Some(icc)) => Some(Colours::Icc(icc.to_vec())),

@@ -200,9 +200,11 @@ impl InPlace {
         let answered = self.destinations_at(folder, &found.path);
         self.change_folder(folder.id, |folder| {
             // A choice of the place of the missing files says nothing about the files that are elsewhere.
-            folder
-                .destinations
-                .retain(|id| !answered.contains(id) && !(files.is_empty() && answered.is_empty()));
+            folder.destinations.retain(|id| !answered.contains(id));
+            // Somebody who chooses none of the destinations wants none of them followed.
+            if files.is_empty() && answered.is_empty() {
+                folder.destinations.clear();
+            }
             folder.is_given_up = false;
             if folder.clones == Clones::Seen {
                 folder.clones = Clones::Accepted;
