@@ -53,6 +53,27 @@ fn what_waits_is_not_lost_with_the_device_that_adopted_the_rest() {
 }
 
 #[test]
+fn what_is_accepted_before_a_restored_pcs_first_change_reaches_its_photos() {
+    let (pc, backup, first) = one_pc();
+    on(&pc, |node| link(&pc, node, json!({})));
+    try_out(&backup, &first);
+    // The order of the copies once depended on a random number that each start of the PC draws.
+    for seed in 2..8 {
+        on(&pc, |_| {
+            import(&pc, seed, &["--album", "Lake", "--tag", "late"])
+        });
+    }
+    let (new, _) = backup.try_restore("New", &[]);
+    on(&new, |_| {
+        new.finds("tag:late", 6);
+        accept(&new);
+        edit(&new, &first, &["--caption", "The first change"]);
+        harness::house::settle();
+        new.finds("tag:late album:Lake", 6);
+    });
+}
+
+#[test]
 fn accepting_does_not_bring_back_what_the_author_took_back() {
     let (pc, backup, first) = one_pc();
     let (private, secret) = on(&pc, |node| {

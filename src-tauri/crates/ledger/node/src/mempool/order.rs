@@ -23,7 +23,11 @@ impl Mempool {
         is_wanted: fn(&Entry) -> bool,
     ) -> impl Iterator<Item = &'a Entry> + use<'a> {
         let mut devices = BTreeMap::<DeviceId, VecDeque<_>>::new();
-        for (author, batches) in &self.waiting {
+        let mut incarnations = Vec::from_iter(&self.waiting);
+        incarnations.sort_by_key(|(author, batches)| {
+            (author.incarnation.counter, follows_a_twin(author, batches))
+        });
+        for (author, batches) in incarnations {
             let start = from.get(author).copied().unwrap_or(0);
             devices
                 .entry(author.device)
@@ -61,4 +65,21 @@ impl Mempool {
             std::mem::replace(&mut heads[at], queues[at].next()).map(|(entry, _)| entry)
         })
     }
+}
+
+/// Whether the author of these batches had seen another incarnation of its device with the same counter. The nonces do
+/// not say which of the two comes first.
+///
+/// For example, the part of an adopted import that waited for a person gets such an incarnation. It adds a photo to an
+/// album, and would have no effect before the copy that adds the photo.
+fn follows_a_twin(author: &Owner, batches: &BTreeMap<u64, Entry>) -> bool {
+    let mut seen = batches
+        .values()
+        .take(1)
+        .flat_map(|entry| &entry.summary.seen);
+    seen.any(|edit| {
+        edit.device == author.device
+            && edit.incarnation.counter == author.incarnation.counter
+            && edit.incarnation != author.incarnation
+    })
 }
