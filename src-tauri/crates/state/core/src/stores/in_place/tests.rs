@@ -163,9 +163,12 @@ fn a_moved_folder_is_found_by_a_sample_and_each_file_is_hashed_before_it_is_read
         .unwrap();
     fs::create_dir(setup.path("copied")).unwrap();
     for entry in fs::read_dir(setup.path("photos")).unwrap().flatten() {
-        // Under Wine, `fs::copy` keeps all times of a file, so that nothing would tell the copy from the original.
-        let bytes = fs::read(entry.path()).unwrap();
-        fs::write(setup.path("copied").join(entry.file_name()), bytes).unwrap();
+        let copy = setup.path("copied").join(entry.file_name());
+        fs::copy(entry.path(), &copy).unwrap();
+        // A copy can have all times of its original: under Wine, or if both are written within one tick of the clock.
+        let file = fs::File::options().write(true).open(copy).unwrap();
+        file.set_modified(std::time::UNIX_EPOCH + std::time::Duration::from_hours(1000))
+            .unwrap();
     }
     fs::remove_dir_all(setup.path("photos")).unwrap();
     assert_eq!(setup.found_at(setup.a), setup.path("copied/a.jpg"));
