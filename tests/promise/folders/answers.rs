@@ -52,7 +52,21 @@ impl Family {
     /// The family tries one folder after the other, so most of its choices are wrong ones.
     fn answer(&mut self, asked: &Value, prng: &mut Prng) -> String {
         let id = text(&asked["id"]);
-        for folder in &self.folders {
+        // Without any file to compare, Kinfolio has to believe the family. So that names a folder that it uses.
+        let is_believed = asked["question"] == "device_gone" && asked["files"] == 0;
+        let mut folders = Vec::from_iter(&self.folders);
+        if is_believed {
+            let listed = self.listed();
+            let is_followed = |path: &Path| {
+                listed.iter().any(|one| {
+                    one["followed"] == true
+                        && one["path"].as_str().map(Path::new) == Some(path)
+                        && one["question"].is_null()
+                })
+            };
+            folders.sort_by_key(|one| !one.is_followed || is_followed(&self.path_of(one)));
+        }
+        for folder in folders {
             let path = self.path_of(folder);
             let chosen = ran(self.pc.command(["in-place", "choose", &id]).arg(&path));
             if chosen.code == Some(0) {
