@@ -165,7 +165,7 @@ mod tests {
 23 21 8:1 / /boot/efi rw - vfat /dev/sda1 rw
 24 21 7:3 / /snap/firefox/1 ro - squashfs /dev/loop3 ro
 25 21 0:25 / /run rw - tmpfs tmpfs rw
-26 25 0:30 /root/netns /run/netns rw - btrfs /dev/sda2 rw
+26 25 0:30 /netns /run/netns rw - btrfs /dev/sda2 rw
 27 25 0:50 / /run/user/1000/doc rw - fuse /dev/fuse rw
 28 25 8:17 / /run/media/anna/My\040Disk rw - fuseblk /dev/sdb1 rw
 29 21 0:60 / /mnt/nas rw - cifs //nas/photos rw";

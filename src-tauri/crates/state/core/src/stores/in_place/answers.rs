@@ -143,7 +143,7 @@ impl InPlace {
         let places = self.likely_places(folder, &connected_disks());
         let is_allowed = |path: &Path| !is_on_card(path) || is_on_card(&folder.real);
         let found = self.best_match(folder, &asked.files, &places, &is_allowed)?;
-        // Whoever accepts it follows that folder.
+        // Accepting the suggestion makes Kinfolio follow that folder, so it must not be full of other photos.
         let is_fit = folder.following.is_none()
             || self.likeness(folder, &asked.files, &found) != Likeness::Other;
         (found.has_half() && is_fit).then_some(found.path)

@@ -38,7 +38,7 @@ impl Table {
 }
 
 impl InPlace {
-    /// Notes that files have moved on from one folder to another. Whoever asks about the first asks about the second.
+    /// Notes that files have moved again. Each folder that has `from` as a destination gets `to` as another one.
     pub(super) fn note_moved_on(&self, from: FolderId, to: FolderId) -> Result<()> {
         self.change(|table| {
             let folders = table.folders.values().map(|row| &row.folder);

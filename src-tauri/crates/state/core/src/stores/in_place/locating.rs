@@ -326,7 +326,7 @@ impl InPlace {
             Location::Here if sample.is_empty() => {
                 is_at_old_root || folder.disk.root == Path::new("")
             }
-            // A stick can have a folder of the same name. The folder's own disk may have all its files sorted anew.
+            // A stick can have a folder of the same name. On the right disk, the files may be in other subfolders.
             Location::Here => {
                 is_at_old_root
                     && (spot.is_empty
