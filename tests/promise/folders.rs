@@ -51,6 +51,8 @@ struct Disk {
     role: Role,
     /// For how long the PC has not seen it.
     days_away: u32,
+    /// Whether the PC has seen it since the family began to use it.
+    is_noticed: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

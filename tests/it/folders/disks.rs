@@ -22,6 +22,20 @@ fn a_disk_is_found_at_another_letter_and_stays_followed() {
     }
 }
 
+#[test]
+fn a_disk_without_a_serial_number_is_found_when_it_takes_the_letter_of_a_card() {
+    let mut family = Family::on_disk(Drive::without_serial());
+    let mut card = Drive::without_serial();
+    put(&card.root().join("DCIM/100CANON/IMG_1.png"), &picture(99));
+    family.disk.unplug();
+    card.plug(&family.pc, 'G');
+    wait();
+    card.unplug();
+    let folder = family.disk.plug(&family.pc, 'G').join("Photos");
+    wait();
+    assert_eq!(family.states(), [(folder, "here".into())].into());
+}
+
 /// On Windows the path of a file never begins like the canonical path of its disk, `\\?\E:\`. A link gives the same
 /// difference.
 #[test]

@@ -5,7 +5,7 @@ use harness::library::{Household, ran};
 use harness::pictures::{put, small};
 use harness::prng::Prng;
 
-use super::{Family, LETTERS, Role, files_in, one_of, wait};
+use super::{Disk, Family, LETTERS, Role, files_in, one_of, wait};
 
 /// Plugs a disk in under one of the first free letters. Returns that.
 pub(super) fn plug(drive: &mut Drive, pc: &Household, prng: &mut Prng) -> char {
@@ -45,9 +45,13 @@ impl Family {
         Some(format!("disk {disk} is unplugged"))
     }
 
-    /// Any disk gets any letter, also one that was replaced long ago.
+    /// Any disk gets any letter, also one that was replaced long ago. While the old disk is connected, nothing says
+    /// that the family uses a copy of it, so the PC has to see the copy alone first.
     pub(super) fn plug_any(&mut self, prng: &mut Prng) -> Option<String> {
-        let at = self.some_disk(prng, |role, _| role != Role::Lost)?;
+        let is_new = |disk: &Disk| disk.role == Role::Photos && !disk.is_noticed;
+        let has_new = self.disks.iter().any(is_new);
+        let is_usable = |role, _| role != Role::Lost && !(role == Role::Retired && has_new);
+        let at = self.some_disk(prng, is_usable)?;
         let disk = &mut self.disks[at];
         let letter = plug(&mut disk.drive, &self.pc, prng);
         Some(format!(
@@ -80,7 +84,7 @@ impl Family {
         ))
     }
 
-    /// The family goes on with a copy of a disk, and puts the old one into the drawer.
+    /// The family goes on with a copy of a disk, and puts the old ones into the drawer.
     pub(super) fn clone_disk(&mut self, prng: &mut Prng) -> Option<String> {
         let old = self.connected_photo_disk(prng)?;
         let drive = &self.disks[old].drive;
@@ -91,8 +95,14 @@ impl Family {
             copy_with_times(&drive.root().join("."), &larger.root());
             (larger, "a larger disk")
         };
-        self.disks[old].drive.unplug();
         self.disks[old].role = Role::Retired;
+        for disk in self
+            .disks
+            .iter_mut()
+            .filter(|one| one.role == Role::Retired)
+        {
+            disk.drive.unplug();
+        }
         let new = self.add_disk(copy, Role::Photos);
         let letter = plug(&mut self.disks[new].drive, &self.pc, prng);
         for folder in self.folders.iter_mut().filter(|one| one.disk == Some(old)) {

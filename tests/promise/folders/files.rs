@@ -26,6 +26,10 @@ impl Family {
         {
             return None;
         }
+        // A restored PC lets imports wait until it has asked the backup.
+        if !self.backup.is_plugged() && self.get("ledger")["restored"] == true {
+            return None;
+        }
         let disk = match prng.below(5) {
             0 => None,
             1 => self.some_folder(prng).and_then(|at| self.folders[at].disk),
@@ -60,6 +64,7 @@ impl Family {
             drive,
             role,
             days_away: 0,
+            is_noticed: false,
         });
         self.disks.len() - 1
     }

@@ -33,7 +33,7 @@ use crate::{Ingest, deleted_files, folder_records};
 const STEP: usize = 1024;
 
 /// The pause after a round is this many times as long as looking at the files took, within these limits.
-const REST_PER_ROUND: u32 = 900;
+const REST_PER_ROUND: u32 = 1200;
 const REST: (Duration, Duration) = (Duration::from_secs(10), Duration::from_secs(3600));
 
 /// How long a round hashes files whose times have changed, before it attends to the rest.

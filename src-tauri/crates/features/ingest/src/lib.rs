@@ -81,7 +81,7 @@ impl Ingest {
         }
         if is_node {
             worker::start(&ingest, upload::resumable::Expiring);
-            worker::start(&ingest, in_place::folders::LocatingFolders);
+            worker::start(&ingest, in_place::folders::LocatingFolders::default());
             worker::start(&ingest, in_place::FollowingFiles::default());
             worker::start(&ingest, hashing::Hashing::default());
             worker::start(&ingest, contents::ReadingContents::default());

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use kinfolio_catalog::Revision;
 use kinfolio_core::error::Result;
 use kinfolio_core::tasks::worker::{Errors, Next, Worker};
 use tokio::sync::watch;
@@ -11,7 +12,11 @@ use crate::{Ingest, folder_records, watched};
 /// The pause between two looks. One asks for the connected disks and a few files of each folder, however many it has.
 const PAUSE: Duration = Duration::from_secs(5);
 
-pub(crate) struct LocatingFolders;
+#[derive(Default)]
+pub(crate) struct LocatingFolders {
+    /// The revisions of the folders and of the catalogue that were published last, and whether the ledger could record.
+    published: Option<(u64, Revision, bool)>,
+}
 
 impl Worker<Ingest> for LocatingFolders {
     const ERRORS: Errors<Ingest> = Errors::Log("cannot check the folders that were left in place");
@@ -26,7 +31,15 @@ impl Worker<Ingest> for LocatingFolders {
             .tasks()
             .blocking(move || in_place.locate_all())
             .await?;
-        publish(ingest).await?;
+        let now = Some((
+            ingest.stores().in_place.revision(),
+            ingest.projection().view().revision(),
+            ingest.may_record(),
+        ));
+        if self.published != now {
+            publish(ingest).await?;
+            self.published = now;
+        }
         Ok(if ingest.stores().in_place.folders().is_empty() {
             Next::Change
         } else {

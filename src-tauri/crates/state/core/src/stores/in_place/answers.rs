@@ -238,6 +238,7 @@ impl InPlace {
             )?;
         }
         self.search_for(self.absent_among(files))?;
+        self.forget_found_elsewhere(files)?;
         let ids = BTreeSet::from_iter(files.iter().map(|file| file.id));
         let gone = ids
             .iter()
@@ -268,6 +269,19 @@ impl InPlace {
         })?;
         self.file_news.send_replace(());
         Ok(())
+    }
+
+    /// Stops asking for missing files whose originals are listed at another path. For example, the folder was copied
+    /// to a larger disk, and a directory was renamed there.
+    fn forget_found_elsewhere(&self, files: &[ListedFile]) -> Result<()> {
+        let table = self.table.lock();
+        let mut missing = Vec::from_iter(files.iter().filter_map(|file| table.current(file)));
+        drop(table);
+        let is_here = |folder: &FolderId| self.table.lock().location(*folder) == Location::Here;
+        missing.retain(|file| {
+            file.mark() == Mark::Missing && self.folders_of(&file.id).iter().any(is_here)
+        });
+        self.forget(&missing)
     }
 
     /// The files of a question that cannot be read now.

@@ -10,6 +10,8 @@
 //! No file is read for this. One whose times have changed is hashed when it is needed, or in the background.
 
 use std::collections::BTreeSet;
+use std::ffi::OsString;
+use std::fs;
 use std::path::Path;
 
 use kinfolio_catalog::FolderId;
@@ -69,17 +71,22 @@ impl InPlace {
         let Some(_alone) = self.searching.try_lock() else {
             return Ok(());
         };
+        let with_names = |disk: &Disk| (disk.clone(), names_if_without_id(disk));
+        let disks = Vec::from_iter(connected.iter().map(with_names));
         let (folder, new) = {
             let mut table = self.table.lock();
             let Some(row) = table.folders.get_mut(&id) else {
                 return Ok(());
             };
-            let searched = std::mem::replace(&mut row.sighting.searched_disks, connected.to_vec());
+            let searched = std::mem::replace(&mut row.sighting.searched_disks, disks.clone());
             row.sighting
                 .copy
                 .take_if(|(_, disk)| !connected.contains(disk));
-            let new = connected.iter().filter(|disk| !searched.contains(disk));
-            (row.folder.clone(), Vec::from_iter(new.cloned()))
+            let new = disks.into_iter().filter(|one| !searched.contains(one));
+            (
+                row.folder.clone(),
+                Vec::from_iter(new.map(|(disk, _)| disk)),
+            )
         };
         if new.is_empty() || folder.is_given_up {
             return Ok(());
@@ -315,6 +322,15 @@ impl InPlace {
         self.file_news.send_replace(());
         Ok(())
     }
+}
+
+/// The names in the root of a disk, if nothing else tells it from other disks.
+fn names_if_without_id(disk: &Disk) -> BTreeSet<OsString> {
+    if disk.id.is_some() || disk.may_hang {
+        return BTreeSet::new();
+    }
+    let entries = fs::read_dir(&disk.root).into_iter().flatten().flatten();
+    entries.map(|entry| entry.file_name()).collect()
 }
 
 /// A file at a path in another folder. It is trusted only if the system says the same about it as before.

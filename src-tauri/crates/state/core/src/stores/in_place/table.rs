@@ -1,6 +1,7 @@
 //! The list of folders and files in memory, and the changes that it takes. Nothing here asks the file system.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
 use kinfolio_catalog::{FileHash, FolderId};
@@ -50,8 +51,9 @@ pub(super) struct Sighting {
     /// A folder that may have taken its place while it is away, with the connected disk of that. A person has to say
     /// so.
     pub(super) copy: Option<(PathBuf, Disk)>,
-    /// The connected disks on which a copy of it was looked for since it went away.
-    pub(super) searched_disks: Vec<Disk>,
+    /// The connected disks on which a copy of it was looked for since it went away. A disk without an id has the names
+    /// in its root too, because another one can take its letter between two looks.
+    pub(super) searched_disks: Vec<(Disk, BTreeSet<OsString>)>,
     /// How many files of its sample were there at the last look.
     pub(super) sample_found: Option<usize>,
     /// Whether it had none of them, not even with another length.
