@@ -153,6 +153,19 @@ limits! {
 
     /// The files and folders among which files in place are looked for after they have moved.
     SEARCHED_ENTRIES_MAX: usize = 2_000_000;
+
+    // Street maps.
+
+    /// A tile or a directory in a map file, before and after it is unpacked.
+    MAP_PIECE_BYTES_MAX: u64 = 16 << 20;
+    /// The directories of a map file between its header and a tile.
+    MAP_DEPTH_MAX: usize = 4;
+    /// One answer of a tile server, also after it is unpacked. A tile of a large city has about 2 MB.
+    TILE_BYTES_MAX: usize = 8 << 20;
+    /// The time for that answer as a whole.
+    TILE_TIME_MAX: Duration = Duration::from_secs(10);
+    /// Its redirects.
+    TILE_REDIRECTS_MAX: usize = 3;
 }
 
 #[cfg(test)]

@@ -9,12 +9,9 @@ use std::ops::Range;
 use std::path::Path;
 
 use flate2::read::GzDecoder;
+use kinfolio_common::limits::{MAP_DEPTH_MAX, MAP_PIECE_BYTES_MAX};
 
 const HEADER_BYTES: usize = 127;
-/// Largest directory or tile in bytes, before and after it is unpacked.
-const PIECE_BYTES_MAX: u64 = 16 << 20;
-/// Most directories between the header and a tile.
-const DEPTH_MAX: usize = 4;
 const ZOOM_MAX: u8 = 26;
 /// How many entries of each directory [`Archive::check`] reads, evenly spread.
 const SAMPLES: usize = 8;
@@ -109,7 +106,7 @@ impl Archive {
     /// Reads samples of the directories and tiles.
     pub(super) fn check(&mut self) -> Result<(), ArchiveError> {
         let mut directories = vec![self.root.clone()];
-        for _ in 0..DEPTH_MAX {
+        for _ in 0..MAP_DEPTH_MAX {
             for directory in std::mem::take(&mut directories) {
                 let entries = self.directory(directory)?;
                 for entry in entries
@@ -141,7 +138,7 @@ impl Archive {
         }
         let wanted = tile_id(zoom, x, y);
         let mut directory = self.root.clone();
-        for _ in 0..DEPTH_MAX {
+        for _ in 0..MAP_DEPTH_MAX {
             let entries = self.directory(directory)?;
             match entries[..entries.partition_point(|entry| entry.tile <= wanted)].last() {
                 Some(entry) if entry.run == 0 => directory = within(&self.leaves, entry)?,
@@ -167,16 +164,16 @@ impl Archive {
 
     fn read(&mut self, at: Range<u64>, is_packed: bool) -> Result<Vec<u8>, ArchiveError> {
         self.file.seek(SeekFrom::Start(at.start))?;
-        let stored = (&self.file).take((at.end - at.start).min(PIECE_BYTES_MAX + 1));
+        let stored = (&self.file).take((at.end - at.start).min(MAP_PIECE_BYTES_MAX + 1));
         let mut bytes = Vec::new();
         let read = if is_packed {
             GzDecoder::new(stored)
-                .take(PIECE_BYTES_MAX + 1)
+                .take(MAP_PIECE_BYTES_MAX + 1)
                 .read_to_end(&mut bytes)
         } else {
-            stored.take(PIECE_BYTES_MAX + 1).read_to_end(&mut bytes)
+            stored.take(MAP_PIECE_BYTES_MAX + 1).read_to_end(&mut bytes)
         };
-        (read.is_ok() && bytes.len() as u64 <= PIECE_BYTES_MAX)
+        (read.is_ok() && bytes.len() as u64 <= MAP_PIECE_BYTES_MAX)
             .then_some(bytes)
             .ok_or(ArchiveError::Damaged)
     }

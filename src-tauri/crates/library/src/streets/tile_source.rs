@@ -2,9 +2,9 @@
 //! time are limited.
 
 use std::io::Read;
-use std::time::Duration;
 
 use flate2::read::GzDecoder;
+use kinfolio_common::limits::{TILE_BYTES_MAX, TILE_REDIRECTS_MAX, TILE_TIME_MAX};
 use kinfolio_core::outgoing;
 use reqwest::redirect::Policy;
 use reqwest::{Client, StatusCode, Url, header};
@@ -12,13 +12,6 @@ use serde::{Deserialize, Serialize};
 
 use super::StreetsError;
 
-/// How long one answer may take as a whole.
-const ANSWER_TIME_MAX: Duration = Duration::from_secs(10);
-
-/// The most bytes of one answer, also after it is unpacked. A tile of a large city has about 2 MB.
-const ANSWER_BYTES_MAX: usize = 8 << 20;
-
-const REDIRECTS_MAX: usize = 3;
 const ATTRIBUTION_CHARS_MAX: usize = 300;
 const ZOOM_MAX: u8 = 22;
 
@@ -52,7 +45,7 @@ pub(super) fn client() -> Result<Client, StreetsError> {
             .previous()
             .iter()
             .all(|url| url.origin() == attempt.url().origin());
-        if is_near && attempt.previous().len() <= REDIRECTS_MAX {
+        if is_near && attempt.previous().len() <= TILE_REDIRECTS_MAX {
             attempt.follow()
         } else {
             attempt.stop()
@@ -61,10 +54,7 @@ pub(super) fn client() -> Result<Client, StreetsError> {
     let builder = outgoing::client_builder()
         .redirect(redirects)
         .referer(false);
-    builder
-        .timeout(ANSWER_TIME_MAX)
-        .build()
-        .map_err(unreachable)
+    builder.timeout(TILE_TIME_MAX).build().map_err(unreachable)
 }
 
 impl Source {
@@ -139,7 +129,7 @@ async fn get(client: &Client, url: Url) -> Result<Vec<u8>, StreetsError> {
     let too_large = || unusable("its answer is too large");
     let mut bytes = Vec::new();
     while let Some(piece) = response.chunk().await.map_err(unreachable)? {
-        if bytes.len() + piece.len() > ANSWER_BYTES_MAX {
+        if bytes.len() + piece.len() > TILE_BYTES_MAX {
             return Err(too_large());
         }
         bytes.extend_from_slice(&piece);
@@ -149,10 +139,10 @@ async fn get(client: &Client, url: Url) -> Result<Vec<u8>, StreetsError> {
     }
     let mut unpacked = Vec::new();
     let read = GzDecoder::new(&bytes[..])
-        .take(ANSWER_BYTES_MAX as u64 + 1)
+        .take(TILE_BYTES_MAX as u64 + 1)
         .read_to_end(&mut unpacked);
     read.map_err(|_| unusable("its answer is damaged"))?;
-    (unpacked.len() <= ANSWER_BYTES_MAX)
+    (unpacked.len() <= TILE_BYTES_MAX)
         .then_some(unpacked)
         .ok_or_else(too_large)
 }

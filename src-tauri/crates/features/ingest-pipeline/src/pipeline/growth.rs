@@ -113,6 +113,25 @@ fn icloud(folder: &Path, count: usize) {
     }
 }
 
+/// Each service and each program has a module of its own. A new one fails here until a test begins with its name.
+#[test]
+fn every_reader_has_a_test_here() {
+    const HELPERS: [&str; 4] = ["database", "files", "tag_tree", "tests"];
+    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
+    let mut readers = Vec::new();
+    for folder in ["exports", "other_libraries"] {
+        for entry in fs::read_dir(source.join(folder)).unwrap() {
+            let path = entry.unwrap().path();
+            readers.push(path.file_stem().unwrap().to_string_lossy().into_owned());
+        }
+    }
+    readers.retain(|name| !HELPERS.contains(&name.as_str()));
+    assert!(readers.len() >= 7, "{readers:?}");
+    let tests = include_str!("growth.rs");
+    readers.retain(|name| !tests.contains(&format!("#[test]\nfn {name}")));
+    assert_eq!(readers, [""; 0], "these readers have no test");
+}
+
 #[test]
 fn icloud_lists() {
     check(icloud);
@@ -145,7 +164,7 @@ fn a_drop_on_a_browser() {
 }
 
 #[test]
-fn facebook_and_instagram() {
+fn meta_posts_of_facebook_and_instagram() {
     check(|folder, count| {
         photos(folder, count, |at| {
             format!("your_facebook_activity/media/{at}.jpg")
