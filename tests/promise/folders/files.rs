@@ -108,6 +108,13 @@ impl Family {
     /// Some of the places are likely ones, and about others Kinfolio has to ask.
     pub(super) fn move_folder(&mut self, prng: &mut Prng) -> Option<String> {
         let at = self.some_folder(prng)?;
+        // A new disk that lacks the folder under its name looks like any other disk, so the PC has to see it first.
+        if self.folders[at]
+            .disk
+            .is_some_and(|disk| !self.disks[disk].is_noticed)
+        {
+            return None;
+        }
         let from = self.path_of(&self.folders[at]);
         let name = from.file_name()?;
         // A disk without a serial number that lacks the folder looks like any other disk, so the folder has to be found.

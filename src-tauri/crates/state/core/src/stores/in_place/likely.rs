@@ -15,7 +15,7 @@ use kinfolio_stores::FileState;
 use walkdir::{DirEntry, WalkDir};
 
 use super::InPlace;
-use super::folder::Folder;
+use super::folder::{Folder, Location};
 use super::probe::has_stand_in;
 use super::table::ListedFile;
 
@@ -184,9 +184,12 @@ impl InPlace {
                 // These are second copies that Kinfolio knows, so nothing has moved there.
                 let is_listed = |file: &ListedFile| {
                     let there = found.path.join(found.inside(file));
+                    // A disk that is away may have had this letter.
+                    let is_other =
+                        |id| id != folder.id && self.table.lock().location(id) != Location::NoDisk;
                     self.files_of(&file.id)
                         .iter()
-                        .any(|one| one.path == there && one.folder() != folder.id)
+                        .any(|one| one.path == there && is_other(one.folder()))
                 };
                 let rank = (
                     found.found,
