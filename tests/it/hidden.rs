@@ -2,6 +2,7 @@
 
 mod callers;
 mod exports;
+mod held;
 mod pictures;
 mod small_files;
 

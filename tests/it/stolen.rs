@@ -434,6 +434,77 @@ fn a_stolen_laptop_that_recovers_the_household_cannot_delete_originals_here() {
     assert_eq!(three.homes[0].json(["verify", "--deep"])["ok"], true);
 }
 
+#[test]
+fn a_theft_whose_removal_waits_is_in_the_status_and_outlasts_a_restore() {
+    let (three, backup) = three_with_a_purge_by_the_thief(false);
+    let status = three.homes[0].run(["status"]).stdout;
+    assert!(
+        status.contains("Laptop is reported as stolen, and its removal waits"),
+        "{status}"
+    );
+    let key = key(&three.homes[0]);
+    let Three { homes, nodes } = three;
+    drop(nodes);
+    let (new, restored) = try_restore(&backup, &key);
+    assert!(matches!(restored.code, Some(0 | 3)), "{restored:?}");
+    let _node = new.serve();
+    add(&new, 3);
+    new.finds("is:trashed", 1);
+    assert_eq!(new.json(["verify", "--deep"])["ok"], true);
+    let theft = new.ask_node(THEFT);
+    assert_eq!(
+        (&theft["device"], &theft["needs_key"]),
+        (&json!("Laptop"), &json!(true))
+    );
+    drop(homes);
+}
+
+#[test]
+fn the_family_removes_a_laptop_that_reports_its_pc_as_stolen() {
+    let (mut three, _) = three_with_a_purge_by_the_thief(false);
+    three.homes[1].run(["devices", "remove", "Here", "--stolen", "--yes"]);
+    house::advance(seconds(120));
+    three.kill(1);
+    three.start(2);
+    shows(&three.homes[0], THEFT, "removing", false);
+    house::advance(seconds(120));
+    let ours = token(&three.homes[0], "Script", three.node(2));
+    assert!(accepts(three.node(0), &ours));
+    let members = three.ledger(2)["members"].clone();
+    let members = members.as_array().unwrap();
+    let is_trusted = |one: &Value| one["name"] != "Laptop" && one["reported"].is_null();
+    assert!(
+        members.len() == 2 && members.iter().all(is_trusted),
+        "{members:?}"
+    );
+}
+
+#[test]
+fn a_second_stolen_device_can_be_reported_after_the_pc_has_gone_on_alone() {
+    let mut three = Three::found();
+    let theirs = token(&three.homes[2], "Frame", three.node(0));
+    three.kill(1);
+    three.kill(2);
+    house::advance(seconds(30));
+    let home = &three.homes[0];
+    home.json(["devices", "recover"]);
+    home.json(["devices", "remove", "NAS", "--gone", "--yes"]);
+    home.json(STOLEN);
+    let former = home.ask_node(THEFT)["former"].clone();
+    assert_eq!((&former[0]["name"], former.get(1)), (&json!("NAS"), None));
+    let report = format!(
+        "/api/v1/devices/{}?stolen=true",
+        former[0]["id"].as_str().unwrap()
+    );
+    let _ = home.at_socket().send("DELETE", &report, &json!({})).is(200);
+    let theft = home.ask_node(THEFT);
+    assert_eq!(
+        json!([theft["device"], theft["needs_key"], theft["former"]]),
+        json!(["NAS", true, []])
+    );
+    assert!(!accepts(three.node(0), &theirs));
+}
+
 /// Each file shows that another step has begun or ended. The node is killed as soon as it has this text.
 const STEPS: [(&str, &str); 6] = [
     ("removals.json", "Laptop"),

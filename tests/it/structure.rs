@@ -416,19 +416,44 @@ fn files_and_lines_are_not_too_long() {
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
-/// Only there is the question asked whether a link would show more.
+/// The gate is asked on the way to these calls, so no other file can write an edit without its answer.
 #[test]
-fn the_library_writes_the_actions_of_people_in_one_place() {
+fn only_the_files_that_ask_the_gate_write_to_the_ledger() {
+    let writers = [
+        // These three ask the gate.
+        "features/backup-branches/src/joining/adopting.rs",
+        "state/core/src/pending.rs",
+        "state/core/src/writing/submit.rs",
+        // It writes only records of held changes, which the gate has made.
+        "features/backup-branches/src/joining/held.rs",
+        // It marks what a backup has lost, and pauses links.
+        "features/backup/src/restore/gap.rs",
+        // It refuses entries that are edits of the library.
+        "library/src/ledger.rs",
+        // It writes only the feature level.
+        "state/core/src/writing/feature_level.rs",
+    ];
+    let crates = root().join("src-tauri/crates");
     let mut files = Vec::new();
-    collect(&root().join("src-tauri/crates/library/src"), &mut files);
+    collect(&crates, &mut files);
     files.retain(|path| {
         let text = fs::read_to_string(path).unwrap_or_default();
         let code = text.split("#[cfg(test)]").next().unwrap_or_default();
-        !path.ends_with("tests.rs") && code.contains("undoable_context")
+        let code = String::from_iter(code.split_whitespace());
+        let is_test = path
+            .iter()
+            .any(|part| part == "tests" || part == "tests.rs");
+        let mut calls = ["submit(", "adopt(", "carry("].into_iter();
+        let writes = calls.any(|call| {
+            ["node.", "node()."]
+                .iter()
+                .any(|node| code.contains(&[node, call].concat()))
+        });
+        writes && !is_test && !path.starts_with(crates.join("ledger"))
     });
     assert_eq!(
-        files,
-        [root().join("src-tauri/crates/library/src/action.rs")]
+        BTreeSet::from_iter(files),
+        BTreeSet::from(writers.map(|file| crates.join(file)))
     );
 }
 

@@ -3,12 +3,18 @@
 use std::fs;
 
 use harness::desktop::{ENTER, Failure, Page};
+use harness::library::Household;
+use harness::pictures::{put, sidecar};
 use harness::session::{Chromium, Kind, Preferences, UiSession};
 
 use crate::looks::look_at_all_sizes;
 use crate::steps::{
     click, ids, library_of, named, open_page, until_attribute, until_found, until_gone, until_said,
 };
+
+crate::in_window_and_browser! {
+    same: a_caption_from_another_program_waits_until_a_parent_applies_it;
+}
 
 const PASSWORD: &str = "blue lake 1965";
 
@@ -179,4 +185,43 @@ fn merge_with_private_album(
     until_gone(page, "label-name")?;
     until_said(page, "label-page", "Home")?;
     until_found(session, "album:Home", 8).map(drop)
+}
+
+fn a_caption_from_another_program_waits_until_a_parent_applies_it(
+    kind: Kind,
+) -> Result<(), Failure> {
+    let home = Household::found();
+    let folder = home.sample("Lake", 3);
+    let path = folder.to_str().unwrap();
+    home.json(["import", "--album", "Lake", path]);
+    home.json([
+        "household",
+        "--public-address",
+        "https://photos.example.org",
+    ]);
+    home.json(["links", "add", "Lake"]);
+    let files = walkdir::WalkDir::new(&folder).into_iter().flatten();
+    for file in Vec::from_iter(files.filter(|file| file.file_type().is_file())) {
+        let caption = sidecar("dc:description", "The day before the operation");
+        put(&file.path().with_extension("xmp"), &caption);
+    }
+    home.json(["import", path]);
+    let is_window = kind == Kind::Window;
+    let preferences = Preferences {
+        german: is_window,
+        dark: is_window,
+    };
+    let session = UiSession::at(kind, home, preferences)?;
+    let page = &session.page;
+    click(page, "ledger-line")?;
+    until_said(page, "held-changes", "The day before the operation")?;
+    if is_window {
+        session.picture("held-changes")?;
+    } else {
+        look_at_all_sizes(page, "held-changes")?;
+    }
+    click(page, "held-apply-all")?;
+    until_gone(page, "held-changes")?;
+    session.household.finds("operation", 3);
+    Ok(())
 }

@@ -6,7 +6,7 @@ use std::process::Command;
 use harness::library::ran;
 use harness::tools::project;
 
-use crate::step::{Event, Fate, Kind, Way, Work, all_kinds, folder_kinds};
+use crate::step::{Deed, Event, Fate, Kind, Way, Work, all_kinds, folder_kinds, sharing_kinds};
 
 /// The step for each field of the ledger's edits, each origin, and each source file that brings files in.
 const COVERED: &[(Kind, &str)] = &[
@@ -30,6 +30,9 @@ const COVERED: &[(Kind, &str)] = &[
     (Kind::InPlace(Fate::Moved), "files_moved"),
     (Kind::Folders(Event::NewFolder), "folder_in_place"),
     (Kind::ChangedElsewhere, "file_changed contents_read"),
+    (Kind::Sharing(Deed::ChangeFile), "change_held"),
+    (Kind::Sharing(Deed::AnswerHeld), "held_changes_answered"),
+    (Kind::Sharing(Deed::Theft), "device_reported"),
     (Kind::Trash, "trash"),
     (Kind::Purge, "photos_purged originals_deleted"),
     (Kind::Undo, "action_undone"),
@@ -133,7 +136,7 @@ fn every_kind_of_edit_and_every_way_in_has_a_step() {
             .lines()
             .filter_map(|path| Some(&path[path.rmatch_indices('/').nth(1)?.0 + 1..])),
     );
-    let kinds = [all_kinds(), folder_kinds()].concat();
+    let kinds = [all_kinds(), folder_kinds(), sharing_kinds()].concat();
     let planned = COVERED
         .iter()
         .filter(|(kind, _)| kinds.iter().any(|(one, _)| one == kind));

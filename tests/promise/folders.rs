@@ -249,7 +249,7 @@ fn wait() {
     house::advance(seconds(60));
 }
 
-fn one_of<T>(prng: &mut Prng, all: impl IntoIterator<Item = T>) -> Option<T> {
+pub fn one_of<T>(prng: &mut Prng, all: impl IntoIterator<Item = T>) -> Option<T> {
     let mut all = Vec::from_iter(all);
     let at = prng.below(all.len().max(1) as u64);
     (!all.is_empty()).then(|| all.swap_remove(usize::try_from(at).unwrap()))

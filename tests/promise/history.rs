@@ -7,7 +7,8 @@ use harness::failures::Fault;
 use harness::house;
 
 use crate::folders::Family;
-use crate::step::{FIRST_FOLDER_SEED, Kind, PlannedStep, plan};
+use crate::sharing::SharingFamily;
+use crate::step::{FIRST_FOLDER_SEED, FIRST_SHARING_SEED, Kind, PlannedStep, plan};
 use crate::world::World;
 
 /// Longest time for which a shorter history is looked for, unless `KINFOLIO_SHORTEN_SECONDS` says so.
@@ -77,10 +78,10 @@ impl History {
     /// # Errors
     /// A promise was not kept.
     pub fn play(&self) -> Result<String, Box<Failed>> {
-        if self.seed < FIRST_FOLDER_SEED {
-            self.play_on::<World>()
-        } else {
-            self.play_on::<Family>()
+        match self.seed {
+            ..FIRST_FOLDER_SEED => self.play_on::<World>(),
+            FIRST_FOLDER_SEED..FIRST_SHARING_SEED => self.play_on::<Family>(),
+            FIRST_SHARING_SEED.. => self.play_on::<SharingFamily>(),
         }
     }
 

@@ -8,6 +8,7 @@
 //! the catalogue (`searches`). A seed that fails is told with its steps, and so is the shortest history found that still fails.
 //!
 //! Histories of a second sort are about a family's folders and disks, and have promises of their own (`folders`).
+//! Those of a third sort are about who gets to see what, and about a theft (`sharing`).
 
 #![allow(
     clippy::unwrap_used,
@@ -28,6 +29,7 @@ mod promises;
 mod removals;
 mod safety;
 mod searches;
+mod sharing;
 mod step;
 mod tidy_up;
 mod upkeep;
@@ -45,7 +47,7 @@ use harness::house;
 use harness::prng::Prng;
 
 use crate::history::{Failed, History, number_from};
-use crate::step::{Event, FIRST_FOLDER_SEED, Fate, Kind, Way, Work};
+use crate::step::{Deed, Event, FIRST_FOLDER_SEED, FIRST_SHARING_SEED, Fate, Kind, Way, Work};
 
 harness::link_kinfolio!();
 
@@ -174,6 +176,28 @@ fn a_family_moves_its_photos_to_a_new_disk_and_then_to_a_new_pc() {
     plays(FIRST_FOLDER_SEED + 1, events.map(Kind::Folders));
 }
 
+/// Two of the earlier disks have had the letter of the last one.
+#[test]
+fn a_folder_is_found_on_the_last_of_several_disks_with_one_letter() {
+    let mut history = History::of(4_409_801_706, STEPS);
+    history.keep(&Vec::from_iter(6..=20));
+    history.play().unwrap_or_else(|failed| panic!("{failed}"));
+}
+
+#[test]
+fn visitors_and_tokens_get_only_what_a_person_has_agreed_to() {
+    for seed in 0..harness::size(4, 40) {
+        lives(FIRST_SHARING_SEED + seed);
+    }
+}
+
+#[test]
+fn a_thief_destroys_nothing_and_gains_no_access() {
+    use Deed::{FinishRemoval, Theft, ThiefWorks};
+    let deeds = [&[Theft][..], &[ThiefWorks; 8], &[FinishRemoval, ThiefWorks]].concat();
+    plays(FIRST_SHARING_SEED, deeds.into_iter().map(Kind::Sharing));
+}
+
 #[test]
 fn files_that_two_devices_change_apart_stay_one_photo() {
     use Kind::{Backup, Burn, ChangedElsewhere, Settle};
@@ -292,15 +316,21 @@ fn explore() {
     let prng = Mutex::new(Prng::seeded());
     let failures = Mutex::new(Failures::default());
     let histories = AtomicU64::new(0);
-    // A third of the seeds are about folders, unless `KINFOLIO_ONLY_FOLDERS` is set. Those need the clock of a story.
-    let (first, count) = match std::env::var_os("KINFOLIO_ONLY_FOLDERS") {
-        _ if !house::is_story() => (0, FIRST_FOLDER_SEED),
-        Some(_) => (FIRST_FOLDER_SEED, FIRST_FOLDER_SEED),
-        None => (0, FIRST_FOLDER_SEED / 2 * 3),
+    // The first seed of each sort of history. Only the first sort works without the clock of a story.
+    let sorts: &[u64] = match std::env::var("KINFOLIO_ONLY").as_deref() {
+        _ if !house::is_story() => &[0],
+        Ok("folders") => &[FIRST_FOLDER_SEED],
+        Ok("sharing") => &[FIRST_SHARING_SEED],
+        _ => &[0, FIRST_FOLDER_SEED, FIRST_SHARING_SEED],
     };
     let play = || {
         while begun.elapsed() < Duration::from_secs(seconds) {
-            let seed = first + prng.lock().unwrap().below(count);
+            let drawn = prng
+                .lock()
+                .unwrap()
+                .below(sorts.len() as u64 * FIRST_FOLDER_SEED);
+            let seed = sorts[usize::try_from(drawn / FIRST_FOLDER_SEED).unwrap()]
+                + drawn % FIRST_FOLDER_SEED;
             if let Err(failed) = History::of(seed, STEPS).play() {
                 failures.lock().unwrap().add(&failed.fault.clone(), failed);
             }

@@ -114,6 +114,8 @@ pub enum Kind {
     Released(&'static str),
     /// This happens to a family with folders in place. Such steps make histories of their own.
     Folders(Event),
+    /// This happens to a family that shares albums. Such steps make histories of their own too.
+    Sharing(Deed),
 }
 
 impl Kind {
@@ -164,6 +166,27 @@ listed! {
     /// What happens to a family with folders in place.
     Event: NewFolder, NewPhotos, DeleteFile, MoveFolder, MovePart, Unplug, Plug, Swap, Clone, LoseDisk, MoveBackup,
         ReplacePc, Answer, Off, Kill, On, Months
+}
+
+listed! {
+    /// What happens to a family that shares albums.
+    Deed: Import, Edit, EditAsReleased, Undo, Redo, MergeAlbums, Purge, ImportAgain, ChangeFile, SendCopy, Link, Revoke,
+        AnswerHeld, Restart, Theft, ThiefWorks, FinishRemoval
+}
+
+/// The seeds from this one on make histories of a family that shares albums.
+pub const FIRST_SHARING_SEED: u64 = 2 * FIRST_FOLDER_SEED;
+
+/// The kinds of those histories, each with how often it happens.
+pub fn sharing_kinds() -> Vec<(Kind, u64)> {
+    let weight = |deed| match deed {
+        Deed::Edit => 12,
+        Deed::ChangeFile | Deed::SendCopy | Deed::ThiefWorks => 6,
+        Deed::MergeAlbums | Deed::Revoke | Deed::Restart | Deed::FinishRemoval => 1,
+        _ => 3,
+    };
+    let weighted = |&deed| (Kind::Sharing(deed), weight(deed));
+    Deed::ALL.iter().map(weighted).collect()
 }
 
 /// The seeds from this one on make histories of a family with folders in place.
@@ -272,7 +295,8 @@ pub fn plan(seed: u64, count: usize) -> Vec<PlannedStep> {
     let mut kinds = match seed {
         ..100 => KINDS.to_vec(),
         100..FIRST_FOLDER_SEED => all_kinds(),
-        FIRST_FOLDER_SEED.. => folder_kinds(),
+        FIRST_FOLDER_SEED..FIRST_SHARING_SEED => folder_kinds(),
+        FIRST_SHARING_SEED.. => sharing_kinds(),
     };
     kinds.retain(|(kind, _)| {
         let always = matches!(
@@ -281,6 +305,7 @@ pub fn plan(seed: u64, count: usize) -> Vec<PlannedStep> {
                 | Kind::Edit
                 | Kind::On
                 | Kind::Folders(Event::NewPhotos | Event::Plug | Event::On | Event::Answer)
+                | Kind::Sharing(Deed::Edit | Deed::Link | Deed::ThiefWorks)
         );
         // The random numbers are drawn in any case, so that the others stay as they are.
         (prng.below(2) > 0) | always

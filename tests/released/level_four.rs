@@ -114,6 +114,20 @@ fn the_theft_is_still_listed() {
 }
 
 #[test]
+fn the_theft_moves_from_its_file_into_the_ledger() {
+    let home = FOURTH.recovered();
+    let _node = home.serve();
+    house::settle();
+    for file in ["stolen.json", "spare/stolen.json"] {
+        assert!(!home.root().join(file).exists(), "{file}");
+    }
+    // A removed device that is not known as stolen would be offered for a report.
+    let former = home.ask_node("/api/v1/household/theft")["former"].to_string();
+    assert!(!former.contains("Old laptop"), "{former}");
+    assert_eq!(home.json(["status"])["lost_files"], Value::Null);
+}
+
+#[test]
 fn an_adopted_unhiding_waits_until_a_person_accepts_it() {
     let home = other_library("adopted");
     FOURTH.unpack_from("other-libraries.tar.gz", "backup", &home.folder(""));

@@ -3,17 +3,19 @@
 use std::time::Duration;
 
 use harness::house;
+use harness::http::Client;
 use harness::library::{Household, Node, ran};
-use harness::pictures::{put, sidecar, small, with_xmp};
+use harness::pictures::{put, sidecar, small, with_raw_and_video, with_xmp};
 use harness::prng::Prng;
 use serde_json::{Value, json};
 
 use super::import;
-use crate::adjustments::upload;
+use crate::access::add_token;
+use crate::adjustments::{change, gradient, upload};
 use crate::links::{Visitor, link};
 
 /// A file with the picture `number` and this caption.
-fn file(number: u64, caption: &str) -> Vec<u8> {
+pub(super) fn file(number: u64, caption: &str) -> Vec<u8> {
     with_xmp(
         &small(&mut Prng::new(number)),
         &sidecar("dc:description", caption),
@@ -21,7 +23,7 @@ fn file(number: u64, caption: &str) -> Vec<u8> {
 }
 
 /// A household whose album Lake has `a.png` and `b.png` from its folder `Photos`. Returns the id of the first.
-fn with_album() -> (Household, Node, String) {
+pub(super) fn with_album() -> (Household, Node, String) {
     let home = Household::found();
     let node = home.serve();
     let folder = home.folder("Photos");
@@ -32,7 +34,7 @@ fn with_album() -> (Household, Node, String) {
     (home, node, id)
 }
 
-fn visitor(home: &Household, node: &Node, options: Value) -> Visitor {
+pub(super) fn visitor(home: &Household, node: &Node, options: Value) -> Visitor {
     Visitor::of(node, &link(home, node, options).0, None)
 }
 
@@ -99,6 +101,110 @@ fn a_visitors_download_lacks_a_new_caption_that_the_library_has_left_out() {
     home.run(["edit", &id, "--caption", "Only for us"])
         .succeeded();
     assert_eq!(visitor.photo(&id, "download").body, file(1, "Only for us"));
+}
+
+#[test]
+fn a_changed_copy_from_a_program_goes_where_its_picture_is() {
+    let (home, node, purged) = with_album();
+    let trashed = upload(&node.client(), "b.png", &file(2, "On the way"));
+    home.json(["edit", &purged, &trashed, "--trash", "on"]);
+    home.json(["purge", &purged, "--last-copy", &purged, "--yes"]);
+    let program = Client::new(node.api(), Some(&add_token(&home, "Camera", "add")));
+    for number in [1, 2] {
+        let sent = program.ask(
+            "POST",
+            "/api/v1/files?name=c.png",
+            &[],
+            &file(number, "Again"),
+        );
+        assert_eq!(sent.json()["trashed"], true);
+    }
+    home.finds("", 0);
+    home.finds("is:trashed", 2);
+}
+
+#[test]
+fn a_motion_photo_is_kept_although_its_still_picture_was_purged() {
+    let home = Household::found();
+    let node = home.serve();
+    let still = gradient(10);
+    let id = upload(&node.client(), "a.jpg", &still);
+    home.json(["edit", &id, "--trash", "on"]);
+    home.json(["purge", &id, "--last-copy", &id, "--yes"]);
+    let [.., (_, video)] = with_raw_and_video(&mut Prng::new(1), 2);
+    let xmp = format!(
+        "http://ns.adobe.com/xap/1.0/\0<x:xmpmeta xmlns:x=\"adobe:ns:meta/\"><rdf:RDF \
+        xmlns:rdf=\"http://www.w3.org/1999/02/22-rdf-syntax-ns#\"><rdf:Description \
+        xmlns:GCamera=\"http://ns.google.com/photos/1.0/camera/\" GCamera:MicroVideo=\"1\" \
+        GCamera:MicroVideoOffset=\"{}\"/></rdf:RDF></x:xmpmeta>",
+        video.len()
+    );
+    let length = u16::try_from(xmp.len() + 2).unwrap().to_be_bytes();
+    let whole = [
+        &still[..2],
+        &[0xff, 0xe1],
+        &length,
+        xmp.as_bytes(),
+        &still[2..],
+        &video,
+    ]
+    .concat();
+    let program = Client::new(node.api(), Some(&add_token(&home, "Camera", "add")));
+    let sent = program.ask("POST", "/api/v1/files?name=a.jpg", &[], &whole);
+    assert_eq!(sent.json()["trashed"], false);
+    home.finds("", 1);
+}
+
+#[test]
+fn hiding_one_of_many_black_frames_hides_no_other() {
+    let home = Household::found();
+    let node = home.serve();
+    let mut black = std::io::Cursor::new(Vec::new());
+    image::GrayImage::new(24, 24)
+        .write_to(&mut black, image::ImageFormat::Png)
+        .unwrap();
+    let frame = |number: u32| {
+        with_xmp(
+            black.get_ref(),
+            &sidecar("dc:description", &number.to_string()),
+        )
+    };
+    let add = |number: u32| upload(&node.client(), &format!("{number}.png"), &frame(number));
+    let ids = Vec::from_iter((0..20).map(add));
+    home.json(["edit", &ids[0], "--hide", "on"]);
+    add(20);
+    home.finds("is:hidden", 1);
+    home.finds("-is:hidden", 20);
+}
+
+#[test]
+fn only_an_admin_is_told_what_was_recorded_about_a_purged_photo() {
+    let (home, node, id) = with_album();
+    let details = json!({ "caption": "At the doctor", "position": [43.77, 11.25], "trash": true });
+    let _ = change(&node.client(), &id, &details).is(200);
+    home.json(["purge", &id, "--last-copy", &id, "--yes"]);
+    let told = |client: Client| {
+        let height = client.get("/api/v1/ledger").json()["height"]
+            .as_u64()
+            .unwrap();
+        let blocks = (0..=height).map(|height| format!("ledger/blocks/{height}"));
+        let parts = ["", "/history", "/sidecar"].map(|part| format!("photos/{id}{part}"));
+        let paths = blocks
+            .chain(parts)
+            .chain(["undo", "imports"].map(str::to_owned));
+        let all = paths.flat_map(|path| client.get(&format!("/api/v1/{path}")).body);
+        let list = client.send("POST", "/api/v1/photo-list", &json!({ "ids": [id] }));
+        let all = String::from_utf8(all.chain(list.body).collect()).unwrap();
+        let in_hex = String::from_iter("doctor".bytes().map(|byte| format!("{byte:02x}")));
+        ["a.png", "doctor", "43.77", &in_hex].map(|detail| all.contains(detail))
+    };
+    let editor = Client::new(node.api(), Some(&add_token(&home, "Script", "edit")));
+    assert_eq!(
+        editor.get(&format!("/api/v1/photos/{id}")).json()["purged"],
+        true
+    );
+    assert_eq!(told(editor), [false; 4]);
+    assert_eq!(told(node.client())[..3], [true; 3]);
 }
 
 #[test]

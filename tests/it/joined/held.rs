@@ -33,10 +33,10 @@ fn what_waits_is_not_lost_with_the_device_that_adopted_the_rest() {
     on(&pc, |node| link_with_search(&pc, node));
     let spare = try_out(&backup, &first);
     on(&pc, |_| {
-        import(&pc, 2, &["--album", "Summer"]);
+        import(&pc, 2, &["--album", "Summer", "--tag", "lake"]);
         edit(&pc, &first, &["--caption", "Grandma"]);
     });
-    on(&spare, |_| spare.finds("album:Summer", 0));
+    on(&spare, |_| spare.finds("album:Summer -is:hidden", 0));
 
     let (new, done) = backup.try_restore("New", &[]);
     let told = done.exited(3).json()["left_out"].to_string();
@@ -74,7 +74,33 @@ fn what_is_accepted_before_a_restored_pcs_first_change_reaches_its_photos() {
 }
 
 #[test]
-fn accepting_does_not_bring_back_what_the_author_took_back() {
+fn each_of_several_imports_that_a_search_would_show_waits() {
+    let (pc, backup, first) = one_pc();
+    let secret = on(&pc, |node| link_with_search(&pc, node));
+    let spare = backup.restore("Spare");
+    on(&spare, |_| {
+        for seed in 2..8 {
+            let photo = import(&spare, seed, &[]);
+            edit(
+                &spare,
+                &photo,
+                &["--add-tag", "lake", "--caption", "Private"],
+            );
+            import(&spare, seed + 10, &["--tag", "lake"]);
+        }
+    });
+    on(&pc, |node| {
+        let visitor = Visitor::of(node, &secret, None);
+        pc.finds("", 13);
+        assert_eq!(visitor.ids(), [first.as_str()]);
+        accept(&pc);
+        harness::house::settle();
+        assert_eq!(visitor.ids().len(), 13);
+    });
+}
+
+#[test]
+fn nothing_waits_of_what_the_author_took_back() {
     let (pc, backup, first) = one_pc();
     let (private, secret) = on(&pc, |node| {
         let private = [2, 3, 4, 5].map(|seed| import(&pc, seed, &[]));
@@ -98,7 +124,7 @@ fn accepting_does_not_bring_back_what_the_author_took_back() {
 
     let (new, _) = backup.try_restore("New", &[]);
     on(&new, |node| {
-        accept(&new);
+        assert_eq!(new.json(["held"])["ids"], json!([]));
         new.finds("is:hidden", 2);
         let visitor = Visitor::of(node, &secret, None);
         let shown = |photo| visitor.photo(photo, "download").status == 200;

@@ -128,7 +128,7 @@ fn a_link_to_a_person_shows_nobody_else_once_her_photos_are_gone() {
     for gone in ["trash", "hidden"] {
         edit(&anna, json!({ gone: true }));
         sees(&visitor, &[]);
-        home.json(["undo"]);
+        home.json(["undo", "--yes"]);
     }
     let _ = client
         .send("PATCH", "/api/v1/people/Anna", &json!({ "name": "Oma" }))

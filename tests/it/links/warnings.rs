@@ -77,7 +77,7 @@ fn a_change_is_held_back_exactly_if_a_link_would_show_more() {
         let undone = if route == settings {
             client.send(method, &format!("/api/v1/{route}"), &search)
         } else {
-            client.ask("POST", "/api/v1/undo", &[], b"")
+            client.ask("POST", "/api/v1/undo?share=yes", &[], b"")
         };
         assert_eq!(undone.status, 200);
     }
@@ -87,7 +87,8 @@ fn a_change_is_held_back_exactly_if_a_link_would_show_more() {
     merged.is_problem(409, "shown_through_link");
     for (command, code, shown) in [
         (vec!["albums", "rename", "Lake", "Home"], 1, 1),
-        (vec!["edit", &hidden, "--hide", "off"], 0, 2),
+        (vec!["edit", &hidden, "--hide", "off"], 1, 1),
+        (vec!["edit", &hidden, "--hide", "off", "--yes"], 0, 2),
         (vec!["albums", "rename", "Lake", "Home", "--yes"], 0, 3),
     ] {
         let ran = harness::library::ran(home.command([command[0]]).args(&command[1..]));

@@ -33,4 +33,9 @@ export const links = {
   list: () => data(api.GET('/api/v1/links')),
   create: (body: NewLinkBody) => data(api.POST('/api/v1/links', { body })),
   revoke: (id: string) => state(api.DELETE('/api/v1/links/{id}', at({ id }))),
+
+  /** The changes that wait because a link would show more. Only the first are described. */
+  held: () => data(api.GET('/api/v1/held-changes', { params: { query: { limit: 20 } } })),
+  answerHeld: (ids: string[], apply: boolean) =>
+    data(api.POST('/api/v1/held-changes', { body: { ids, apply } })),
 };

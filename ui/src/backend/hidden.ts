@@ -3,7 +3,7 @@ import type { Middleware } from 'openapi-fetch';
 
 /** Lists such as tags and albums outlast the page Hidden, so they never get the key. */
 const ABOUT_PHOTOS =
-  /^\/api\/v1\/(photos|photo-list|edits|shift|rotate|purge|undo|redo|exports|downloads|search)\b/;
+  /^\/api\/v1\/(photos|photo-list|edits|shift|rotate|purge|undo|redo|exports|downloads|search|held-changes)\b/;
 
 export const unlocked: { key?: string } = {};
 

@@ -179,7 +179,9 @@ export class HttpClient {
 
   /** Rotates photos clockwise by a multiple of 90 degrees. One undo reverts it. */
   rotate = (which: PhotoSelection, degrees: number) =>
-    data(api.POST('/api/v1/rotate', { body: { ...which, group, degrees } }));
+    withConsent((share) =>
+      data(api.POST('/api/v1/rotate', { params: { query: { share } }, body: { ...which, group, degrees } })),
+    );
 
   /**
    * Deletes the originals of photos in the trash on all devices. Photos in `last_copies` are deleted even without
@@ -211,16 +213,17 @@ export class HttpClient {
     (await data(api.GET('/api/v1/folders', { params: { query: { path } } }))).folders;
 
   /** Names, merges, splits, rejects or hides faces. One undo reverts it. */
-  decideFaces = (body: FaceDecision) => data(api.POST('/api/v1/face-decisions', { body }));
+  decideFaces = (body: FaceDecision) =>
+    withConsent((share) => data(api.POST('/api/v1/face-decisions', { params: { query: { share } }, body })));
 
   /** Every edit of a photo, oldest first. */
   history = async (id: string) => (await data(api.GET('/api/v1/photos/{id}/history', at({ id })))).entries;
 
   /** Undoes this device's last action for the whole household. Throws `nothing_to_undo` if there is none. */
-  undo = () => data(api.POST('/api/v1/undo'));
+  undo = () => withConsent((share) => data(api.POST('/api/v1/undo', { params: { query: { share } } })));
 
   /** Repeats what was undone last. Throws `nothing_to_redo` after any other action. */
-  redo = () => data(api.POST('/api/v1/redo'));
+  redo = () => withConsent((share) => data(api.POST('/api/v1/redo', { params: { query: { share } } })));
 
   /** A preview of the next undo, with the number of photos whose original is gone. */
   undoing = () => data(api.GET('/api/v1/undo'));
@@ -366,7 +369,7 @@ export class HttpClient {
     const sizes = beside.length > 0 ? beside.map(({ size }) => size).join() : undefined;
     return data(
       api.POST('/api/v1/files', {
-        params: { query: { name: path, import: batch, modified, zone, beside: sizes } },
+        params: { query: { name: path, import: batch, modified, zone, beside: sizes, hold: true } },
         headers: { 'content-type': 'application/octet-stream' },
         // The generated type of a binary body is a text.
         body: '',
@@ -380,7 +383,10 @@ export class HttpClient {
   importArchives = (files: readonly File[], signal: AbortSignal) => {
     const form = new FormData();
     for (const file of files) form.append('file', file, file.name);
-    return data(api.POST('/api/v1/archives', { body: { file: '' }, bodySerializer: () => form, signal }));
+    const params = { query: { hold: true } };
+    return data(
+      api.POST('/api/v1/archives', { params, body: { file: '' }, bodySerializer: () => form, signal }),
+    );
   };
 
   readonly access = access;

@@ -24,6 +24,8 @@ export type {
   BucketBody as BucketState,
   DiskBody as BackupDisk,
   AbsentBody as Absent,
+  HeldBody as HeldChange,
+  HeldChanges,
   LateChangesBody as LateChanges,
   RehearsalBody as Rehearsal,
   RemarkBody as Remark,

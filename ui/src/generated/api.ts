@@ -841,6 +841,31 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/held-changes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists the changes that wait for a person
+         * @description A change is held if nobody could be asked, and a link would show more with it or it would show a hidden photo. One
+         *     that waits only for links is applied when they end.
+         */
+        get: operations["list_held"];
+        put?: never;
+        /**
+         * Applies or discards changes that wait
+         * @description Ids of changes that wait no longer are skipped. Undo does not revert an answer.
+         */
+        post: operations["answer_held"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/hidden/lock": {
         parameters: {
             query?: never;
@@ -1647,7 +1672,7 @@ export interface paths {
         };
         /**
          * Returns a photo's record
-         * @description Its `ETag` is for `If-Match` of a change.
+         * @description Its `ETag` is for `If-Match` of a change. Only an admin gets the name and the details of a purged photo.
          */
         get: operations["record"];
         put?: never;
@@ -4104,6 +4129,13 @@ export interface components {
          * @enum {string}
          */
         FormatName: "shown" | "originals" | "jpeg";
+        /** @description A device that was removed. */
+        FormerDevice: {
+            /** @description Its id, hex. */
+            id: string;
+            /** @description Its name. */
+            name: string;
+        };
         /** @description A backup of Kinfolio among the files to import. */
         FoundBackup: {
             /** @description If true, no import takes its files, and they are not counted. */
@@ -4140,6 +4172,71 @@ export interface components {
             /** @description The program's version. */
             version: string;
         };
+        /** @description A person's answer to changes that wait. */
+        HeldAnswer: {
+            /** @description `true` applies them, `false` discards them. */
+            apply: boolean;
+            /** @description Their ids. */
+            ids: string[];
+        };
+        /** @description The result of an answer. */
+        HeldAnswered: {
+            /**
+             * Format: int64
+             * @description How many of the changes still waited.
+             */
+            changes: number;
+            /** @description Whether the answer is in the chain. */
+            state: components["schemas"]["State"];
+        };
+        /** @description A change that waits. */
+        HeldBody: {
+            /** @description The albums whose links would show more. */
+            albums: string[];
+            /** @description When that was, if it is known. */
+            at?: string | null;
+            change?: null | components["schemas"]["ChangeBody"];
+            /** @description The name of the device that has made it. */
+            device_name?: string | null;
+            /**
+             * Format: int64
+             * @description The number of files that it names.
+             */
+            files: number;
+            /** @description Its id. */
+            id: string;
+            label?: null | components["schemas"]["MovedBody"];
+            /** @description The first of them. */
+            photos: components["schemas"]["HeldPhoto"][];
+            /** @description Whether it waits for a person even without a link, because it could show a hidden photo. */
+            unhides: boolean;
+            /** @description Its kind. */
+            what: components["schemas"]["HeldWhat"];
+        };
+        /** @description The changes that wait. */
+        HeldChanges: {
+            /** @description The first of them. */
+            changes: components["schemas"]["HeldBody"][];
+            /**
+             * Format: int64
+             * @description How many further ones are about hidden photos. They are listed with the key for those.
+             */
+            hidden: number;
+            /** @description The ids of all that you may see, the oldest first. */
+            ids: string[];
+        };
+        /** @description A photo that a held change names. */
+        HeldPhoto: {
+            /** @description Its id. */
+            id: string;
+            /** @description The name of its file. */
+            name: string;
+        };
+        /**
+         * @description The kind of a change that waits.
+         * @enum {string}
+         */
+        HeldWhat: "changed" | "shown" | "file_changed" | "moved" | "label" | "undo" | "other";
         /** @description A key to the hidden photos. */
         HiddenKey: {
             /** @description The value for the parameter `hidden`. */
@@ -4669,6 +4766,12 @@ export interface components {
              * @description The chain's height.
              */
             height: number;
+            /**
+             * Format: int64
+             * @description How many changes wait, because a link would show more or a hidden photo would be shown. See
+             *     `GET /api/v1/held-changes`.
+             */
+            held_changes?: number;
             /** @description The household's name. */
             household: string;
             /**
@@ -4918,6 +5021,7 @@ export interface components {
             pruned: boolean;
             /** @description Whether it can be reached. */
             reachable: boolean;
+            reported?: null | components["schemas"]["ReportBody"];
             /** @description `voter` or `observer`. */
             role: string;
             /** @description Whether it may show hidden photos like any other, because its version is not known to hide them. */
@@ -5877,6 +5981,11 @@ export interface components {
             /** @description When its copy was last verified. */
             verified_at?: string | null;
         };
+        /**
+         * @description Why a device is being removed.
+         * @enum {string}
+         */
+        ReportBody: "unused" | "stolen";
         /** @description What was made on a removed device, and has ended with it. */
         RevokedBody: {
             /** @description The albums of links. Only if it was stolen. */
@@ -5993,7 +6102,7 @@ export interface components {
              * @description The English text, with `{names}` as placeholders for values.
              * @enum {string}
              */
-            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "`match:` takes `forms` or `words`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`like:` needs the id of a photo" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "the end of this archive is missing, so not all of its photos were imported: download it again" | "this archive is damaged ({error}), so nothing in it was imported: download it again" | "this archive unpacks to more than {max} times its size, so nothing in it was imported. If you trust it, unpack it and import the folder" | "this archive has more than {max} files, so nothing in it was imported. If you trust it, unpack it and import the folder" | "this archive has more than {max} levels of folders, so nothing in it was imported. If you trust it, unpack it and import the folder" | "a name or header in this archive is too long, so nothing in it was imported. If you trust it, unpack it and import the folder" | "reading this database takes too much time or memory, so albums, tags and people from it are missing: export the photos from its program with sidecars" | "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then" | "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars" | "not all details in this file of an export could be used ({error}): download the export again, and import it unchanged" | "this file of an export has too many details for the memory, so some albums, captions, favourites and dates are missing. If the export has several parts, import fewer at a time" | "it was hidden, because iCloud's lists leave open whether it is one of the hidden photos. Open the page Hidden, and decide whether others may see it" | "it was hidden, because a browser cannot tell which photos of Apple Photos are hidden. Open the page Hidden, and decide whether others may see it. To get albums and names, import the library in the app on a PC" | "the columns of this list are not those that Apple writes, such as imgName and hidden. Download the export again, and import it unchanged" | "rows of this list have no file among those imported ({count}): {names}. If the export has further parts, import all together" | "names in this list fit several photos ({count}): {names}. Look whether the album has the right ones" | "this list of iCloud says which photos are hidden, but it came without them, so they may be shown: import its whole folder" | "iCloud's lists do not have its name, so it has no date or favourite from there" | "it may be one that was deleted in iCloud, because several photos have its name. Look whether you want it" | "this track has more than {max} MB, so it is kept but gives no photo a place: split it into shorter ones, and import these" | "the track {name} covers {first} to {last} (UTC). Tidy up proposes places for the photos of that time" | "this track covers {first} to {last}, but does not name its time zone. It counts as UTC unless local time fits your photos better: check the places that Tidy up proposes" | "this track has no points with times, so it is kept but gives no photo a place: export the recorded activity, not the planned route" | "this folder of digiKam was not found: connect its disk and import the database again" | "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again" | "a system or another program keeps {name} for itself. If you want it, import it by itself" | "it only accompanies a photo or video, and is not kept as a file" | "it is in the trash of the program that it comes from" | "its photo was deleted for good. Import the file by hand to bring it back" | "Kinfolio keeps its own copies here: do not delete it" | "it belongs to a library of Kinfolio, of which only the originals are imported" | "it belongs to an encrypted backup of Kinfolio, which cannot be imported. To get its photos, restore the backup with its recovery key" | "this folder holds snapshots of the disk, and was not opened" | "another path leads to the same folder, which is read only once" | "this is a library of Apple Photos: import it by hand, so that its albums come along and its trash does not" | "the database lists it, but it is outside of what you chose: import its folder too" | "the database lists it, but it is not there: connect its disk, and import its folder" | "it is only in a shared album: add it to the library in Photos, then import again" | "its name is that of a hidden or unfinished file" | "it is neither a photo nor a video. If you want it, import it by hand" | "not all of this archive was read, because names repeat in it or other data comes before it: unpack it with another program" | "the download of this archive is not finished: wait for it, or download it again" | "this archive is kept as one file. To see its photos, unpack it and import the folder" | "this archive holds {count} photos or videos, and is kept as one file. To see them, drop it on the app, or import it with --unpack" | "this archive is inside another archive, and is kept as one file. To see its photos, unpack the outer one and import the folder" | "this archive has a password, so its photos cannot be shown: unpack it with another program, and import the folder" | "this archive is compressed in a way that Kinfolio cannot read: unpack it with another program, and import the folder" | "this archive holds the library of another program, and is kept as one file. Unpack it and import the folder, so that its albums come along and its trash does not" | "its name may be wrong, because the archive does not say which character set (code page) its names have. The file itself is complete" | "this database cannot be read, so albums, tags and people from it are missing. It may be from a version of its program that Kinfolio does not know: update Kinfolio, or export the photos from there with sidecars" | "the photo that it describes has not arrived. If the Takeout has another part, import that too" | "it only stands for a file in iCloud: download that file, then try again" | "it only stands for a file on the server of a sync program, such as Nextcloud: download that file, then try again" | "it is only in OneDrive or iCloud, and was not downloaded" | "another program has it open: close that program, then try again" | "its end is missing. It is imported when it is complete, or after a day as it is" | "it is neither a photo nor a video, whatever its name says: it may be damaged. If you want it, import it by hand" | "files were added to this folder or taken out while it was being read: try again" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the position in {name} was not used, because its coordinates are not numbers: set the position on the map" | "the Takeout file {name} was not used: {error}" | "it was hidden, because the file that says whether it is hidden is too large or cannot be read. Open the page Hidden, and decide whether others may see it" | "Picasa's file in this folder has too many details for the memory, so its albums, people and captions are missing" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "only ffmpeg could read it, so it may be damaged: look at the photo" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "the file {name} of this PC was lost or damaged, so no password works here and hidden photos stay locked. Turn on another PC of the household, or set or remove the password in the settings" | "the file {name} of this PC was lost or damaged, so all browsers were signed out. Sign in again" | "the file {name} of this PC was lost or damaged, so it has a new token, and all browsers were signed out. Give the new token to the programs that used the old one" | "the file {name} of this PC was lost or damaged, so it may not find photos that were left in place. Import their folders again" | "the file {name} of this PC is empty, so its limits and addresses are the usual ones. If you had changed them, enter them again" | "the file {name} of this PC was lost or damaged, and was put back from its copy. If that happens again, have the disk checked" | "the file {name} of this PC was lost or damaged, and so was its copy. Look whether your devices, watched and updated folders and backup are as you left them" | "cannot use {path}: {error}" | "its original was being purged: import it again" | "it has no preview yet, because its file could not be read again: connect its disk, or import it again" | "its caption stays as it is here; the file says: {told}" | "its title was not changed; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "its details stay as they are here, because a link would show the photo with the new ones: set them in Kinfolio if you want that" | "it was deleted for good before, and came back hidden because a link would show it: show it again on the page Hidden if visitors may see it" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "it could not be downloaded ({error}): import again, which skips what is here" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost" | "it has a second copy" | "its second copy is on {device}, which was last seen on {day}" | "its second copy is in the backup, which was last seen on {day}" | "a copy is on {device}, which was not seen since {day}: start Kinfolio there, and check again" | "a copy is in the backup, which was not seen since {day}: connect it, and check again" | "the backup is not on the disk or in the cloud that is in its place: connect the right disk, or start a new backup there" | "its copy in the backup is missing or damaged: leave Kinfolio running until it is stored again, and check again" | "its copy in the backup may be on the same disk as the other one: put the backup on another disk" | "it is empty (0 bytes): if it should be a photo, get it again from its camera or cloud and import it. Otherwise delete it, and check again" | "your account may not read it: change its access rights, and check again" | "it cannot be read ({error}): connect its disk again or try another card reader, and check again" | "the household has only one copy: connect the backup or start another PC" | "it was left in its folder, and the household has no copy: set up a backup, or import it as a copy" | "it was left in its folder, and the household has only one copy besides: import it as a copy before you delete it" | "its copy in the library is missing or damaged: import it again" | "it is not in the library: import it" | "this folder has no files: connect its disk, or check without it" | "its photo is in the trash" | "it was tidied up as a copy, and the better photo is safe" | "it belongs to another account: import it with the key of that account" | "some details are missing, because the key lacks the permission {permission}: add it, and import again" | "the server did not say how many photos it has: compare the numbers yourself, or give the key the permission asset.statistics" | "photos in the trash and in the locked folder of Immich are not copied" | "{path}: {reason}" | "this device was removed, so it no longer uses the household's backup" | "a restore from this backup would leave out this device's photos and changes, because another PC has replaced the recovery key or removed this device. So the backup is no copy of them. Join that PC again, or choose another backup here" | "{count} originals that the household had stored are missing in the backup {bucket}, for example {first}. Make sure that no person and no lifecycle rule deletes anything there. If you have another copy of them, import it" | "the earlier backup {earlier} has the only copy of {count} of your originals, and they cannot be read there: connect it, so that they are copied to {bucket}" | "{loss}. If you replaced the backup with an older copy, its originals are checked as well and stored again if they are missing. Leave the disk connected until nothing is waiting any more" | "a file with changes from {name} in the backup {bucket} is not used, because {why}" | "a file with changes from {name} in the backup was left out, because {why}" | "it is damaged" | "a later version of Kinfolio wrote it" | "no device of this household signed it" | "it builds on changes of the household that this device does not have" | "{why}: update Kinfolio on this device" | "{why}: that device is removed, so import its last photos again from where they came" | "{why}: switch that device on with the backup connected, so that it stores them again" | "earlier changes are missing there: switch that device on with the backup connected" | "{name} runs an older version of Kinfolio: update it there" | "some changes from {name} build on earlier ones that the backup lacks, so photos or edits may be missing" | "the file {file} of the backup, which lists a branch of the ledger, is missing or damaged" | "the backup has a part of the ledger to which no other file leads" | "links and tokens are off, because what is missing may have hidden a photo or revoked one of them: hide again what must be hidden, then switch them on in the app or with `kinfolio resume-access`" | "the original {id} has no record, and is damaged in the backup" | "1 original has no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden" | "{count} originals have no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden" | "{what}: start Kinfolio, and accept or dismiss them" | "the removed device {name} has left photos or changes in the backup" | "changes from {name} could unhide photos or make a link show more" | "the backup {bucket} is full: free some space there, or raise its quota" | "the backup {bucket} does not permit this ({detail}): allow these credentials to read, write and list there" | "the backup {bucket} failed ({detail}): try again later" | "the system denies access" | "no error code" | "no reason was given" | "segment {number} of the ledger in the backup {bucket} is damaged: a device that has its blocks writes it again while Kinfolio runs there" | "the ledger in the backup {bucket} needs a newer version of Kinfolio (segment {number}: {reason}): update Kinfolio on this device; nothing was changed" | "a part of the household's ledger is missing in the backup {bucket}: it was reset to an older state, or something in it was deleted. This device writes the missing part again. Make sure that no person and no lifecycle rule deletes anything there" | "the backup {bucket} holds the ledger of another household (segment {number}): use another address, or an empty folder in this one" | "segment {number} of the ledger in the backup {bucket} was rejected: {reason}; either it was modified or there are two histories: keep the backup and this device's folder as they are, and compare with the household's other devices (`kinfolio verify`, `kinfolio devices`)" | "a part of the ledger in the backup {bucket} is missing or was replaced (segment {number} begins at block {found}, not {expected}): if the backup keeps older versions of its files, restore them" | "segment {number} of the ledger in the backup" | "segment {number} of branch {branch} of the ledger in the backup" | "{segment} is missing or damaged, so the changes in block {first} are left out" | "{segment} is missing or damaged, so the changes in blocks {first} to {last} are left out" | "{segment} is missing or damaged, so its changes from block {first} on are left out" | "{segment} has changes from block {first} on that no known device of this household signed, so they are left out" | "an unknown device" | "{path} is not there, or is not the folder that was chosen: connect its disk, or choose it again" | "{path} was left as it is, because it is not kept up to date: check the path" | "{path} was left as it is, because it is a link: replace it with a folder" | "{path} was left as it is, because the library's copy is damaged: import this one" | "{path} was left as it is, because somebody else wrote or changed it, so it lacks the photo's details: delete it to get a new one" | "it refuses this device: {why}" | "the other device runs an older version of Kinfolio (protocol {there} there, {here} here): update Kinfolio there" | "the other device runs a newer version of Kinfolio (protocol {there} there, {here} here): update Kinfolio on this device" | "it belongs to household {id}" | "its library is a copy of this one. Stop one of the two, and invite that PC as a new device" | "a copy of its library runs elsewhere. Stop one of the two, and invite that PC as a new device" | "its library is older than before: it was restored from a backup, or is a copy. It catches up before it votes again. If the original library is still in use, stop one of the two" | "its block {height} is {hash}, which differs from the block of this device" | "it did not join the recovery after block {fork}, and continues with the devices that were considered lost. To make it join, run this command on it: kinfolio devices follow {device}" | "it was recovered after block {fork} and continues without the devices that still use the earlier ledger. To join it, run: kinfolio devices follow {device}" | "it was recovered after block {fork}, and so was this device, so there are two ledgers. Choose one, and run this command on the other device: kinfolio devices follow {device}" | "everybody with a link to “{albums}” will see one more photo" | "everybody with a link to “{albums}” will see {count} more photos" | "a smart album cannot ask for trips or home, because Kinfolio learns from your photos where you live, and that can change: name a place or a time instead" | "{variable} is not valid: write it like {example}" | "cannot listen on {address} ({error}): close the program that uses it, or set {variable}";
+            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "`match:` takes `forms` or `words`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`like:` needs the id of a photo" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "the end of this archive is missing, so not all of its photos were imported: download it again" | "this archive is damaged ({error}), so nothing in it was imported: download it again" | "this archive unpacks to more than {max} times its size, so nothing in it was imported. If you trust it, unpack it and import the folder" | "this archive has more than {max} files, so nothing in it was imported. If you trust it, unpack it and import the folder" | "this archive has more than {max} levels of folders, so nothing in it was imported. If you trust it, unpack it and import the folder" | "a name or header in this archive is too long, so nothing in it was imported. If you trust it, unpack it and import the folder" | "reading this database takes too much time or memory, so albums, tags and people from it are missing: export the photos from its program with sidecars" | "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then" | "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars" | "not all details in this file of an export could be used ({error}): download the export again, and import it unchanged" | "this file of an export has too many details for the memory, so some albums, captions, favourites and dates are missing. If the export has several parts, import fewer at a time" | "it was hidden, because iCloud's lists leave open whether it is one of the hidden photos. Open the page Hidden, and decide whether others may see it" | "it was hidden, because a browser cannot tell which photos of Apple Photos are hidden. Open the page Hidden, and decide whether others may see it. To get albums and names, import the library in the app on a PC" | "the columns of this list are not those that Apple writes, such as imgName and hidden. Download the export again, and import it unchanged" | "rows of this list have no file among those imported ({count}): {names}. If the export has further parts, import all together" | "names in this list fit several photos ({count}): {names}. Look whether the album has the right ones" | "this list of iCloud says which photos are hidden, but it came without them, so they may be shown: import its whole folder" | "iCloud's lists do not have its name, so it has no date or favourite from there" | "it may be one that was deleted in iCloud, because several photos have its name. Look whether you want it" | "this track has more than {max} MB, so it is kept but gives no photo a place: split it into shorter ones, and import these" | "the track {name} covers {first} to {last} (UTC). Tidy up proposes places for the photos of that time" | "this track covers {first} to {last}, but does not name its time zone. It counts as UTC unless local time fits your photos better: check the places that Tidy up proposes" | "this track has no points with times, so it is kept but gives no photo a place: export the recorded activity, not the planned route" | "this folder of digiKam was not found: connect its disk and import the database again" | "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again" | "a system or another program keeps {name} for itself. If you want it, import it by itself" | "it only accompanies a photo or video, and is not kept as a file" | "it is in the trash of the program that it comes from" | "its photo was deleted for good. Import the file by hand to bring it back" | "Kinfolio keeps its own copies here: do not delete it" | "it belongs to a library of Kinfolio, of which only the originals are imported" | "it belongs to an encrypted backup of Kinfolio, which cannot be imported. To get its photos, restore the backup with its recovery key" | "this folder holds snapshots of the disk, and was not opened" | "another path leads to the same folder, which is read only once" | "this is a library of Apple Photos: import it by hand, so that its albums come along and its trash does not" | "the database lists it, but it is outside of what you chose: import its folder too" | "the database lists it, but it is not there: connect its disk, and import its folder" | "it is only in a shared album: add it to the library in Photos, then import again" | "its name is that of a hidden or unfinished file" | "it is neither a photo nor a video. If you want it, import it by hand" | "not all of this archive was read, because names repeat in it or other data comes before it: unpack it with another program" | "the download of this archive is not finished: wait for it, or download it again" | "this archive is kept as one file. To see its photos, unpack it and import the folder" | "this archive holds {count} photos or videos, and is kept as one file. To see them, drop it on the app, or import it with --unpack" | "this archive is inside another archive, and is kept as one file. To see its photos, unpack the outer one and import the folder" | "this archive has a password, so its photos cannot be shown: unpack it with another program, and import the folder" | "this archive is compressed in a way that Kinfolio cannot read: unpack it with another program, and import the folder" | "this archive holds the library of another program, and is kept as one file. Unpack it and import the folder, so that its albums come along and its trash does not" | "its name may be wrong, because the archive does not say which character set (code page) its names have. The file itself is complete" | "this database cannot be read, so albums, tags and people from it are missing. It may be from a version of its program that Kinfolio does not know: update Kinfolio, or export the photos from there with sidecars" | "the photo that it describes has not arrived. If the Takeout has another part, import that too" | "it only stands for a file in iCloud: download that file, then try again" | "it only stands for a file on the server of a sync program, such as Nextcloud: download that file, then try again" | "it is only in OneDrive or iCloud, and was not downloaded" | "another program has it open: close that program, then try again" | "its end is missing. It is imported when it is complete, or after a day as it is" | "it is neither a photo nor a video, whatever its name says: it may be damaged. If you want it, import it by hand" | "files were added to this folder or taken out while it was being read: try again" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the position in {name} was not used, because its coordinates are not numbers: set the position on the map" | "the Takeout file {name} was not used: {error}" | "it was hidden, because the file that says whether it is hidden is too large or cannot be read. Open the page Hidden, and decide whether others may see it" | "Picasa's file in this folder has too many details for the memory, so its albums, people and captions are missing" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "only ffmpeg could read it, so it may be damaged: look at the photo" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "everybody with a link to “{albums}” will see one more photo" | "everybody with a link to “{albums}” will see {count} more photos" | "the file {name} of this PC was lost or damaged, so no password works here and hidden photos stay locked. Turn on another PC of the household, or set or remove the password in the settings" | "the file {name} of this PC was lost or damaged, so all browsers were signed out. Sign in again" | "the file {name} of this PC was lost or damaged, so it has a new token, and all browsers were signed out. Give the new token to the programs that used the old one" | "the file {name} of this PC was lost or damaged, so it may not find photos that were left in place. Import their folders again" | "the file {name} of this PC is empty, so its limits and addresses are the usual ones. If you had changed them, enter them again" | "the file {name} of this PC was lost or damaged, and was put back from its copy. If that happens again, have the disk checked" | "the file {name} of this PC was lost or damaged, and so was its copy. Look whether your devices, watched and updated folders and backup are as you left them" | "cannot use {path}: {error}" | "its original was being purged: import it again" | "it has no preview yet, because its file could not be read again: connect its disk, or import it again" | "its caption stays as it is here; the file says: {told}" | "its title was not changed; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "its details stay as they are here, because a link would show the photo with the new ones: set them in Kinfolio if you want that" | "a part of its change is held, because a link would show more: apply or discard it under Held changes" | "it was deleted before, and came back hidden because a link would show it: show it again on the page Hidden if visitors may see it" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "it could not be downloaded ({error}): import again, which skips what is here" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost" | "it has a second copy" | "its second copy is on {device}, which was last seen on {day}" | "its second copy is in the backup, which was last seen on {day}" | "a copy is on {device}, which was not seen since {day}: start Kinfolio there, and check again" | "a copy is in the backup, which was not seen since {day}: connect it, and check again" | "the backup is not on the disk or in the cloud that is in its place: connect the right disk, or start a new backup there" | "its copy in the backup is missing or damaged: leave Kinfolio running until it is stored again, and check again" | "its copy in the backup may be on the same disk as the other one: put the backup on another disk" | "it is empty (0 bytes): if it should be a photo, get it again from its camera or cloud and import it. Otherwise delete it, and check again" | "your account may not read it: change its access rights, and check again" | "it cannot be read ({error}): connect its disk again or try another card reader, and check again" | "the household has only one copy: connect the backup or start another PC" | "it was left in its folder, and the household has no copy: set up a backup, or import it as a copy" | "it was left in its folder, and the household has only one copy besides: import it as a copy before you delete it" | "its copy in the library is missing or damaged: import it again" | "it is not in the library: import it" | "this folder has no files: connect its disk, or check without it" | "its photo is in the trash" | "it was tidied up as a copy, and the better photo is safe" | "it belongs to another account: import it with the key of that account" | "some details are missing, because the key lacks the permission {permission}: add it, and import again" | "the server did not say how many photos it has: compare the numbers yourself, or give the key the permission asset.statistics" | "photos in the trash and in the locked folder of Immich are not copied" | "{path}: {reason}" | "this device was removed, so it no longer uses the household's backup" | "a restore from this backup would leave out this device's photos and changes, because another PC has replaced the recovery key or removed this device. So the backup is no copy of them. Join that PC again, or choose another backup here" | "{count} originals that the household had stored are missing in the backup {bucket}, for example {first}. Make sure that no person and no lifecycle rule deletes anything there. If you have another copy of them, import it" | "the earlier backup {earlier} has the only copy of {count} of your originals, and they cannot be read there: connect it, so that they are copied to {bucket}" | "{loss}. If you replaced the backup with an older copy, its originals are checked as well and stored again if they are missing. Leave the disk connected until nothing is waiting any more" | "a file with changes from {name} in the backup {bucket} is not used, because {why}" | "a file with changes from {name} in the backup was left out, because {why}" | "it is damaged" | "a later version of Kinfolio wrote it" | "no device of this household signed it" | "it builds on changes of the household that this device does not have" | "{why}: update Kinfolio on this device" | "{why}: that device is removed, so import its last photos again from where they came" | "{why}: switch that device on with the backup connected, so that it stores them again" | "earlier changes are missing there: switch that device on with the backup connected" | "{name} runs an older version of Kinfolio: update it there" | "some changes from {name} build on earlier ones that the backup lacks, so photos or edits may be missing" | "the file {file} of the backup, which lists a branch of the ledger, is missing or damaged" | "the backup has a part of the ledger to which no other file leads" | "links and tokens are off, because what is missing may have hidden a photo or revoked one of them: hide again what must be hidden, then switch them on in the app or with `kinfolio resume-access`" | "the original {id} has no record, and is damaged in the backup" | "1 original has no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden" | "{count} originals have no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden" | "{what}: start Kinfolio, and accept or dismiss them" | "the removed device {name} has left photos or changes in the backup" | "changes from {name} could unhide photos or make a link show more" | "the backup {bucket} is full: free some space there, or raise its quota" | "the backup {bucket} does not permit this ({detail}): allow these credentials to read, write and list there" | "the backup {bucket} failed ({detail}): try again later" | "the system denies access" | "no error code" | "no reason was given" | "segment {number} of the ledger in the backup {bucket} is damaged: a device that has its blocks writes it again while Kinfolio runs there" | "the ledger in the backup {bucket} needs a newer version of Kinfolio (segment {number}: {reason}): update Kinfolio on this device; nothing was changed" | "a part of the household's ledger is missing in the backup {bucket}: it was reset to an older state, or something in it was deleted. This device writes the missing part again. Make sure that no person and no lifecycle rule deletes anything there" | "the backup {bucket} holds the ledger of another household (segment {number}): use another address, or an empty folder in this one" | "segment {number} of the ledger in the backup {bucket} was rejected: {reason}; either it was modified or there are two histories: keep the backup and this device's folder as they are, and compare with the household's other devices (`kinfolio verify`, `kinfolio devices`)" | "a part of the ledger in the backup {bucket} is missing or was replaced (segment {number} begins at block {found}, not {expected}): if the backup keeps older versions of its files, restore them" | "segment {number} of the ledger in the backup" | "segment {number} of branch {branch} of the ledger in the backup" | "{segment} is missing or damaged, so the changes in block {first} are left out" | "{segment} is missing or damaged, so the changes in blocks {first} to {last} are left out" | "{segment} is missing or damaged, so its changes from block {first} on are left out" | "{segment} has changes from block {first} on that no known device of this household signed, so they are left out" | "an unknown device" | "{path} is not there, or is not the folder that was chosen: connect its disk, or choose it again" | "{path} was left as it is, because it is not kept up to date: check the path" | "{path} was left as it is, because it is a link: replace it with a folder" | "{path} was left as it is, because the library's copy is damaged: import this one" | "{path} was left as it is, because somebody else wrote or changed it, so it lacks the photo's details: delete it to get a new one" | "it refuses this device: {why}" | "the other device runs an older version of Kinfolio (protocol {there} there, {here} here): update Kinfolio there" | "the other device runs a newer version of Kinfolio (protocol {there} there, {here} here): update Kinfolio on this device" | "it belongs to household {id}" | "its library is a copy of this one. Stop one of the two, and invite that PC as a new device" | "a copy of its library runs elsewhere. Stop one of the two, and invite that PC as a new device" | "its library is older than before: it was restored from a backup, or is a copy. It catches up before it votes again. If the original library is still in use, stop one of the two" | "its block {height} is {hash}, which differs from the block of this device" | "it did not join the recovery after block {fork}, and continues with the devices that were considered lost. To make it join, run this command on it: kinfolio devices follow {device}" | "it was recovered after block {fork} and continues without the devices that still use the earlier ledger. To join it, run: kinfolio devices follow {device}" | "it was recovered after block {fork}, and so was this device, so there are two ledgers. Choose one, and run this command on the other device: kinfolio devices follow {device}" | "a smart album cannot ask for trips or home, because Kinfolio learns from your photos where you live, and that can change: name a place or a time instead" | "{variable} is not valid: write it like {example}" | "cannot listen on {address} ({error}): close the program that uses it, or set {variable}";
             /** @description The values by placeholder. */
             values: {
                 [key: string]: string;
@@ -6325,6 +6434,8 @@ export interface components {
         TheftSteps: {
             /** @description The stolen device's name. Null if there was no theft, or the list was closed. */
             device?: string | null;
+            /** @description The devices that were removed, but not as stolen. They can still be reported. */
+            former: components["schemas"]["FormerDevice"][];
             /** @description Its id, hex. */
             id?: string | null;
             /** @description Whether the recovery key has to be replaced. */
@@ -6928,11 +7039,18 @@ export type FolderStateName = components['schemas']['FolderStateName'];
 export type FoldersInPlace = components['schemas']['FoldersInPlace'];
 export type FormatBody = components['schemas']['FormatBody'];
 export type FormatName = components['schemas']['FormatName'];
+export type FormerDevice = components['schemas']['FormerDevice'];
 export type FoundBackup = components['schemas']['FoundBackup'];
 export type GroupBody = components['schemas']['GroupBody'];
 export type GroupFaces = components['schemas']['GroupFaces'];
 export type GuessedFrom = components['schemas']['GuessedFrom'];
 export type Health = components['schemas']['Health'];
+export type HeldAnswer = components['schemas']['HeldAnswer'];
+export type HeldAnswered = components['schemas']['HeldAnswered'];
+export type HeldBody = components['schemas']['HeldBody'];
+export type HeldChanges = components['schemas']['HeldChanges'];
+export type HeldPhoto = components['schemas']['HeldPhoto'];
+export type HeldWhat = components['schemas']['HeldWhat'];
 export type HiddenKey = components['schemas']['HiddenKey'];
 export type History = components['schemas']['History'];
 export type HistoryItem = components['schemas']['HistoryItem'];
@@ -7043,6 +7161,7 @@ export type RemarkKindBody = components['schemas']['RemarkKindBody'];
 export type RenewedWebhook = components['schemas']['RenewedWebhook'];
 export type ReorderBody = components['schemas']['ReorderBody'];
 export type Replica = components['schemas']['Replica'];
+export type ReportBody = components['schemas']['ReportBody'];
 export type RevokedBody = components['schemas']['RevokedBody'];
 export type RoleBody = components['schemas']['RoleBody'];
 export type RotateBody = components['schemas']['RotateBody'];
@@ -7223,7 +7342,7 @@ export interface operations {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
                  *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals, and otherwise `yes`.
+                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
                  */
                 share?: "ask" | "yes";
             };
@@ -7264,7 +7383,7 @@ export interface operations {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
                  *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals, and otherwise `yes`.
+                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
                  */
                 share?: "ask" | "yes";
             };
@@ -7435,7 +7554,7 @@ export interface operations {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
                  *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals, and otherwise `yes`.
+                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
                  */
                 share?: "ask" | "yes";
             };
@@ -7521,7 +7640,7 @@ export interface operations {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
                  *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals, and otherwise `yes`.
+                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
                  */
                 share?: "ask" | "yes";
             };
@@ -7567,7 +7686,13 @@ export interface operations {
     };
     import_archives: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description With `true`, what the files say about photos that the library has waits in `/api/v1/held-changes` if a link
+                 *     would show more.
+                 */
+                hold?: boolean;
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -8394,7 +8519,7 @@ export interface operations {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
                  *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals, and otherwise `yes`.
+                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
                  */
                 share?: "ask" | "yes";
             };
@@ -8707,7 +8832,14 @@ export interface operations {
     };
     decide_faces: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
+                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
+                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
+                 */
+                share?: "ask" | "yes";
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -9037,6 +9169,11 @@ export interface operations {
                  *     together.
                  */
                 import?: string;
+                /**
+                 * @description With `true`, what the file says about a photo that the library has waits in `/api/v1/held-changes` if a link
+                 *     would show more.
+                 */
+                hold?: boolean;
             };
             header?: never;
             path?: never;
@@ -9112,6 +9249,77 @@ export interface operations {
             403: components["responses"]["Problem"];
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    list_held: {
+        parameters: {
+            query?: {
+                /** @description From 1 to 1,000. The default is 50. */
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HeldChanges"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    answer_held: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "apply": true,
+                 *       "ids": [
+                 *         "5d41402abc4b2a76"
+                 *       ]
+                 *     }
+                 */
+                "application/json": components["schemas"]["HeldAnswer"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HeldAnswered"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -9638,7 +9846,13 @@ export interface operations {
     };
     start: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description With `true`, what the files say about photos that the library has waits in `/api/v1/held-changes` if a link
+                 *     would show more.
+                 */
+                hold?: boolean;
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -10689,7 +10903,7 @@ export interface operations {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
                  *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals, and otherwise `yes`.
+                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
                  */
                 share?: "ask" | "yes";
             };
@@ -10730,7 +10944,7 @@ export interface operations {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
                  *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals, and otherwise `yes`.
+                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
                  */
                 share?: "ask" | "yes";
             };
@@ -11114,7 +11328,7 @@ export interface operations {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
                  *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals, and otherwise `yes`.
+                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
                  */
                 share?: "ask" | "yes";
             };
@@ -11997,7 +12211,14 @@ export interface operations {
     };
     redo: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
+                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
+                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
+                 */
+                share?: "ask" | "yes";
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -12024,7 +12245,14 @@ export interface operations {
     };
     rotate: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
+                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
+                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
+                 */
+                share?: "ask" | "yes";
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -12375,7 +12603,7 @@ export interface operations {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
                  *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals, and otherwise `yes`.
+                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
                  */
                 share?: "ask" | "yes";
             };
@@ -12793,7 +13021,7 @@ export interface operations {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
                  *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals, and otherwise `yes`.
+                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
                  */
                 share?: "ask" | "yes";
             };
@@ -12834,7 +13062,7 @@ export interface operations {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
                  *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals, and otherwise `yes`.
+                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
                  */
                 share?: "ask" | "yes";
             };
@@ -12946,7 +13174,7 @@ export interface operations {
                 /**
                  * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
                  *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals, and otherwise `yes`.
+                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
                  */
                 share?: "ask" | "yes";
             };
@@ -13318,7 +13546,14 @@ export interface operations {
     };
     undo: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
+                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
+                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
+                 */
+                share?: "ask" | "yes";
+            };
             header?: never;
             path?: never;
             cookie?: never;

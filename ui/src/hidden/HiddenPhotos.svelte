@@ -5,6 +5,7 @@
   import Empty from '../design/Empty.svelte';
   import Explained from '../design/Explained.svelte';
   import Page from '../design/Page.svelte';
+  import HeldChanges from '../household/HeldChanges.svelte';
   import { t } from '../i18n/i18n';
   import { Found } from '../search/found.svelte';
   import FoundGrid from '../search/FoundGrid.svelte';
@@ -14,7 +15,8 @@
 
   const { lock }: { lock: () => void } = $props();
 
-  const { backend, trouble } = getConnection();
+  const connection = getConnection();
+  const { backend, trouble } = connection;
   const browsing = getBrowsing();
   const found = new Found(backend, (error) => (codeOf(error) === 'hidden_locked' ? lock() : trouble(error)));
   let shown = $state<HiddenView>('photos');
@@ -64,6 +66,7 @@
           ondecided={() => show('photos')}
         />
       {/if}
+      {#if shown === 'photos' && connection.ledger?.held_changes}<HeldChanges />{/if}
     {/snippet}
     <FoundGrid {found} query={view.query} testid="hidden-photos" label={title} {empty} />
   </Explained>

@@ -215,6 +215,9 @@
         <span class="dot"></span>
         {summary(member, where === 'here' && backend.desktop !== null, household.now)}
       </p>
+      {#if member.reported}<p class="trouble" role="alert" data-testid="device-reported">
+          {t(`device.reported.${member.reported}`)}
+        </p>{/if}
       {#if member.disk_full}<p class="trouble" role="alert" data-testid="device-full">
           {t('device.full')}
         </p>{/if}

@@ -25,6 +25,7 @@
   import DeletedFiles from './DeletedFiles.svelte';
   import { inOrder } from './device';
   import DeviceCard from './DeviceCard.svelte';
+  import HeldChanges from './HeldChanges.svelte';
   import { mayChange, newcomer } from './household-state.svelte';
   import { countdown } from './invitation';
   import RecoveryKeyDialog from './RecoveryKeyDialog.svelte';
@@ -80,6 +81,8 @@
   const lostFiles = $derived(
     (ledger?.lost_files ?? []).filter((file) => aboutLostFile(file) !== line?.advice),
   );
+  /** Those that would show more are among the held changes. */
+  const lateChanges = $derived((ledger?.bucket?.late ?? []).filter(({ reason }) => reason !== 'shows_more'));
   const leadsToBackup = $derived(connection.status.risks.some(({ action }) => action === 'show'));
   /** Just after the start, other devices may still be connecting. */
   const ALONE_MIN_MS = 20_000;
@@ -169,6 +172,7 @@
     {#if ledger.deleted_files && isMember && may('POST /api/v1/deleted-files')}
       {#key ledger.deleted_files}<DeletedFiles />{/key}
     {/if}
+    {#if ledger.held_changes && isMember && may('POST /api/v1/held-changes')}<HeldChanges />{/if}
     {#if ledger.bucket?.new_versions && isMember && isAdmin}
       <NewVersions count={ledger.bucket.new_versions} bytes={ledger.bucket.new_version_bytes ?? 0} />
     {/if}
@@ -193,7 +197,7 @@
       </Attention>
     {/each}
     {#if may('POST /api/v1/devices/{id}/late-changes')}
-      {#each ledger.bucket?.late ?? [] as late (late.device)}<LateChanges {late} />{/each}
+      {#each lateChanges as late (late.device)}<LateChanges {late} />{/each}
     {/if}
     <ConflictsLine />
     {#if settings.shared && may('POST /api/v1/household/conflicts')}<SettingConflicts

@@ -27,8 +27,11 @@
     );
 </script>
 
-<!-- Changes in the backup that may be a thief's, or that show more to others. A person decides about them. -->
-<Attention testid="late-changes" text={t(`late.${late.reason ?? 'removed'}`, { device: spoken(late) })}>
+<!-- Changes in the backup that may be a thief's. A person decides about them. -->
+<Attention
+  testid="late-changes"
+  text={t(late.reason === 'old_key' ? 'late.old_key' : 'late.removed', { device: spoken(late) })}
+>
   <button class="button" data-testid="late-dismiss" disabled={answering.busy} onclick={() => answer(false)}>
     {t('late.dismiss')}
   </button>

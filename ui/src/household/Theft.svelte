@@ -5,6 +5,7 @@
   import { messageOf } from '../backend/backend';
   import type { Ledger, TheftSteps } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
+  import Confirm from '../design/Confirm.svelte';
   import CopyField from '../design/CopyField.svelte';
   import { t, texts } from '../i18n/i18n';
   import { isFolder } from './bucket';
@@ -22,6 +23,7 @@
 
   let steps = $state.raw<TheftSteps | null>(null);
   let asking = $state<'key' | 'password' | null>(null);
+  let reporting = $state.raw<TheftSteps['former'][number] | null>(null);
 
   const names = (all: string[]) =>
     texts.list(
@@ -115,6 +117,18 @@
         {/if}
       </ul>
     {/if}
+    {#if steps.device && steps.former.length > 0}
+      <ul>
+        {#each steps.former as former (former.id)}
+          {@render step(
+            t('theft.former', { device: texts.isolated(former.name) }),
+            'theft-former',
+            t('theft.former.go'),
+            () => (reporting = former),
+          )}
+        {/each}
+      </ul>
+    {/if}
     {#if closing.fault}<p class="fault" role="alert">{closing.fault}</p>{/if}
     {#if !steps.needs_key}
       <button class="button close" data-testid="theft-close" disabled={closing.busy} onclick={close}>
@@ -122,6 +136,19 @@
       </button>
     {/if}
   </section>
+{/if}
+{#if reporting}
+  {@const { id, name } = reporting}
+  <Confirm
+    testid="theft-report"
+    title={t('theft.former.title', { device: texts.isolated(name) })}
+    go={t('theft.former.confirm')}
+    act={() => backend.removeDevice(id, true, true).then(load)}
+    why={(error) => texts.capitalised(messageOf(error))}
+    onclose={() => (reporting = null)}
+  >
+    <p>{t('remove.stolen.hint')}</p>
+  </Confirm>
 {/if}
 {#if asking === 'key'}
   <RecoveryKeyDialog household={ledger.household} replaces onclose={() => (asking = null)} />

@@ -169,7 +169,6 @@ describe('another PC that goes on separately', () => {
   it.each([
     ['removed', 'was removed'],
     ['old_key', 'a recovery key that you have replaced'],
-    ['shows_more', 'could show hidden photos again'],
   ] as const)('has changes that wait for the reason %s', async (reason, words) => {
     await open({ late: [{ device: 'ab', name: 'Old PC', reason }] });
     expect(text('late-changes')).toContain(words);

@@ -178,7 +178,7 @@ function sayProgress(ledger: Ledger, words: Texts, settled: number): Status | nu
 function sayAtRest(ledger: Ledger, words: Texts): Status {
   const { members, pending, quorum, safety, bucket } = ledger;
   if (!safety) return ['waiting', words.t('status.counting')];
-  if (bucket?.late?.length) return ['warning', words.t('status.late.changes')];
+  if (bucket?.late?.length || ledger.held_changes) return ['warning', words.t('status.late.changes')];
   if (ledger.deleted_files) return ['warning', words.t('status.deleted', { count: ledger.deleted_files })];
   if (ledger.restored) return ['good', words.t('status.restored')];
   const [overdue] = ledger.overdue ?? [];

@@ -25,7 +25,9 @@ export function householdProblems(ledger: Ledger, words: Texts): HouseholdProble
   const folders = ledger.folder_questions ? folderStatus(ledger, words) : null;
   if (folders) found.push({ key: 'folders', title: folders.sentence, body: words.t('own.notice.open') });
   for (const late of ledger.bucket?.late ?? []) {
-    const body = words.t(`late.${late.reason ?? 'removed'}`, { device: spoken(late, words) });
+    const reason = late.reason ?? 'removed';
+    const device = spoken(late, words);
+    const body = reason === 'shows_more' ? words.t('held.lead') : words.t(`late.${reason}`, { device });
     found.push({ key: `late:${late.device}`, title: words.t('notice.ledger'), body });
   }
   return found;

@@ -243,6 +243,7 @@ function libraryRequests(script: Script) {
       outdated: [],
       needs_password: false,
       webhooks: [],
+      former: [],
     },
     closeTheft: undefined,
     recover: { epoch: 'e0'.repeat(32), height: sample.CHAIN.height },
@@ -289,6 +290,8 @@ function collectionRequests(script: Script) {
       reorder: 'committed',
     }),
     links: mockRequests<Backend['links']>(outage, {
+      held: { ids: [], changes: [], hidden: 0 },
+      answerHeld: { changes: 1, state: 'committed' },
       list: { public_address: null, links: [] },
       create: unscripted,
       revoke: 'committed',

@@ -1,40 +1,41 @@
-//! The one way in which this crate writes what a person does. Nothing is written without the answer to the question
-//! whether a link may show more photos afterwards.
+//! Writes what a person does as one action, after the gate has allowed all of it.
 
 mod batches;
 
 use bytes::Bytes;
 use kinfolio_catalog::LibraryEdit;
 use kinfolio_core::error::Result;
+use kinfolio_core::gate::{Cause, Gate, Share};
 use kinfolio_core::writing::submit::{Done, undoable_context};
 
 use crate::Library;
-use crate::link_exposure::{self, Share};
 
 /// Edits that may be written. One undo reverts them all.
 pub(crate) struct Action {
     parts: Vec<Vec<Bytes>>,
+    cause: Cause,
     /// The number of files that change.
     files: u64,
 }
 
 impl Action {
     /// # Errors
-    /// [`link_exposure::ShowsMore`], or the catalogue cannot be read.
+    /// [`kinfolio_core::gate::ShowsMore`], or the catalogue cannot be read.
     pub(crate) async fn allowed(
         library: &Library,
         edits: Vec<LibraryEdit>,
         share: Share,
     ) -> Result<Self> {
-        link_exposure::check(library, &edits, share).await?;
         let files = |edit: &LibraryEdit| match edit {
             LibraryEdit::Change { photos, .. } | LibraryEdit::Found { photos, .. } => photos.len(),
             _ => 0,
         };
         let context = crate::phones::named_in(undoable_context(), library.core(), library.phone)?;
+        let payloads = Vec::from_iter(edits.iter().map(|edit| edit.encode_on(context)));
         Ok(Self {
+            cause: Box::pin(Gate::of(library.core()).ask(share, &payloads)).await?,
             files: edits.iter().map(files).sum::<usize>() as u64,
-            parts: batches::split(edits.iter().map(|edit| edit.encode_on(context)).collect()),
+            parts: batches::split(payloads),
         })
     }
 
@@ -54,6 +55,13 @@ impl Action {
 
     /// The same for a caller that holds the lock against undoing.
     pub(crate) async fn write_locked(self, library: &Library, photos: u64) -> Result<Done> {
-        batches::write(library, self.parts, self.files.max(photos), photos).await
+        batches::write(
+            library,
+            &self.cause,
+            self.parts,
+            self.files.max(photos),
+            photos,
+        )
+        .await
     }
 }

@@ -5,7 +5,6 @@
 //! photos that are not in it yet, optionally only those from the same days.
 
 mod overview;
-mod waiting;
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
@@ -17,6 +16,7 @@ use kinfolio_catalog::{
 };
 use kinfolio_core::Core;
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::gate::sent;
 use kinfolio_core::reading::query::{self, Found, QueryError};
 use kinfolio_core::reading::{labels, photo};
 use kinfolio_core::writing::feature_level;
@@ -132,14 +132,6 @@ async fn counts(library: &Library, of_whole_photos: bool) -> Result<Vec<LabelCou
         }
     }
     Ok(counts)
-}
-
-/// Whether the links of an album show a photo that is in it. Documents and other files are not shared.
-pub(crate) fn is_shown(photo: &PhotoFile) -> bool {
-    !photo.trashed
-        && photo.is_current()
-        && !photo.hidden
-        && photo.metadata.kind != kinfolio_catalog::Kind::File
 }
 
 /// The query for the photos of an album.
@@ -307,7 +299,16 @@ pub(crate) async fn members(library: &Library, name: &str) -> Result<Members> {
         None => Vec::new(),
     };
     let waiting = match &album.search {
-        Some(search) => Box::pin(waiting::among(library, name, search, &found)).await?,
+        Some(search) => {
+            let (view, name) = (library.core().view(), name.to_owned());
+            Box::pin(sent::waiting(
+                library.searcher(),
+                &view,
+                (&name, search),
+                &found,
+            ))
+            .await?
+        }
         None => HashSet::new(),
     };
     let label = LabelRename {

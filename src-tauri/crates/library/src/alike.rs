@@ -22,7 +22,7 @@ use kinfolio_stores::{OriginalStore, original_check};
 
 use crate::Library;
 use crate::action::Action;
-use crate::link_exposure::Share;
+use crate::edit::Share;
 
 /// Most groups on one page.
 pub const GROUPS_MAX: usize = 500;

@@ -3,6 +3,7 @@
 use kinfolio_catalog::{LabelKind, LibraryEdit, PhotoChange, SettingsChange, WallTime};
 use kinfolio_core::Core;
 use kinfolio_core::error::Result;
+use kinfolio_core::gate::Gate;
 use kinfolio_core::reading::labels;
 use kinfolio_core::reading::selection::selected;
 use kinfolio_core::reading::whole_photos::SelectedFiles;
@@ -12,9 +13,9 @@ use kinfolio_core::writing::submit::changes;
 use crate::action::Action;
 use crate::albums::{self, AlbumSetting};
 use crate::error::EditError;
-use crate::{Library, fields, link_exposure, pictures};
+use crate::{Library, fields, pictures};
 
-pub use crate::link_exposure::Share;
+pub use kinfolio_core::gate::Share;
 pub use kinfolio_core::reading::selection::{PHOTOS_MAX, Selection};
 pub use kinfolio_core::writing::submit::{CommitState, Done};
 
@@ -78,7 +79,8 @@ pub async fn album(
             .collect(),
         ..SettingsChange::default()
     };
-    link_exposure::check(library, &[LibraryEdit::Settings(change)], share).await?;
+    let payloads = [LibraryEdit::Settings(change.checked()?).encode()];
+    Box::pin(Gate::of(library.core()).ask(share, &payloads)).await?;
     albums::write(library, &name, settings).await
 }
 

@@ -28,7 +28,7 @@ use kinfolio_node::{
 use crate::Library;
 use crate::error::HouseholdError;
 
-pub use kinfolio_catalog::{Placement, Settings, SettingsChange, Span};
+pub use kinfolio_catalog::{Placement, Report, Settings, SettingsChange, Span};
 pub use kinfolio_core::household::peers::is_removed;
 pub use kinfolio_core::household::settings::settings;
 pub use recovery::{follow, recover};
@@ -91,6 +91,8 @@ pub struct Device {
     pub behind: Option<network::Behind>,
     /// The address that a person has entered for it on this device.
     pub address: Option<String>,
+    /// The report that it is stolen or is to be removed. The removal waits for a majority.
+    pub report: Option<Report>,
 }
 
 /// The household's devices, this one included.
@@ -109,7 +111,10 @@ pub fn devices(library: &Library) -> Result<Vec<Device>> {
     let bucket = library.core().copies().backup_place.name();
     let held = |member: &MemberStatus| counts.as_ref()?.on(member.id);
     let stored = || counts.as_ref()?.bucket(bucket.as_ref()?);
+    let standings = kinfolio_core::household::standing::read(library.core())?;
     let device = |member: MemberStatus| {
+        let mut reports = standings.reports().map(|(_, report)| report);
+        let removal = reports.find(|report| report.device == member.id);
         let held = match member.role {
             Role::Bucket => None,
             _ => held(&member),
@@ -120,6 +125,7 @@ pub fn devices(library: &Library) -> Result<Vec<Device>> {
         };
         Device {
             placement: settings.placement(member.id),
+            report: standings.theft_of(member.id).or(removal),
             originals,
             sole: held.map(|held| held.sole),
             paired: held.map(|held| held.paired),

@@ -8,7 +8,7 @@ use kinfolio_core::writing::submit::Done;
 
 use crate::Library;
 use crate::action::Action;
-use crate::link_exposure::Share;
+use crate::edit::Share;
 
 pub use kinfolio_core::reading::labels::{as_known, known, list, shared_albums};
 

@@ -21,12 +21,12 @@ mod error;
 mod event;
 pub mod fields;
 pub mod folder_view;
+pub mod held;
 pub mod household;
 pub mod household_tasks;
 pub mod in_place;
 pub mod labels;
 pub mod ledger;
-mod link_exposure;
 pub mod links;
 pub mod messages;
 mod opening;
@@ -107,6 +107,8 @@ struct Inner {
     replication: kinfolio_replication::Replication,
     tidy: kinfolio_tidy::Tidy,
     events: broadcast::Sender<Event>,
+    /// Whether this process stays open and runs all workers, unlike a short command.
+    is_node: bool,
     albums: albums::Cache,
     suggestions: in_place::Suggestions,
     conversions: videos::Conversions,

@@ -14,6 +14,7 @@ use kinfolio_catalog::album::{AlbumSetting, Link, LinkHash};
 use kinfolio_common::hex_id;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::household::settings::settings;
+use kinfolio_core::writing::held;
 use kinfolio_core::writing::submit::CommitState;
 use kinfolio_environment::{now_ms, random};
 use sha2::{Digest, Sha256};
@@ -134,7 +135,7 @@ pub async fn create(
     ))
 }
 
-/// Revokes a link: here at once, on other devices when they learn of it.
+/// Revokes a link: here at once, on other devices when they learn of it. What has waited for it is applied.
 ///
 /// # Errors
 /// There is no such link, or the ledger cannot write.
@@ -143,10 +144,8 @@ pub async fn revoke(library: &Library, id: LinkId) -> Result<CommitState, LinkEr
         .into_iter()
         .find(|listed| listed.id() == id)
         .ok_or(LinkError::Unknown)?;
-    Ok(albums::write(
-        library,
-        &listed.album,
-        vec![AlbumSetting::Link(listed.hash, None)],
-    )
-    .await?)
+    let revocation = vec![AlbumSetting::Link(listed.hash, None)];
+    let state = albums::write(library, &listed.album, revocation).await?;
+    held::release(library.core()).await;
+    Ok(state)
 }

@@ -6,8 +6,6 @@ pub use kinfolio_ingest::messages as of_imports;
 pub use kinfolio_messages::{Message, MessageText, Trouble, united};
 
 kinfolio_messages::messages! {
-    LINK_SHOWS_ONE_MORE = "everybody with a link to “{albums}” will see one more photo";
-    LINK_SHOWS_MORE = "everybody with a link to “{albums}” will see {count} more photos";
     SMART_ALBUM_ABOUT_HOME = "a smart album cannot ask for trips or home, because Kinfolio learns from your photos where you live, and that can change: name a place or a time instead";
     BAD_PHONE_ADDRESS = "{variable} is not valid: write it like {example}";
     CANNOT_LISTEN = "cannot listen on {address} ({error}): close the program that uses it, or set {variable}";

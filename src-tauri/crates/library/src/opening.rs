@@ -166,7 +166,7 @@ impl Opened {
             recognizer.start();
         }
         let findings: Arc<dyn Findings> = Arc::new(recognizer.clone());
-        ingest.search_with(&findings);
+        core.search_with(&findings);
         let searcher = Searcher::new(core.clone(), findings);
         let exporter = Exporter::new(
             searcher.clone(),
@@ -185,6 +185,7 @@ impl Opened {
             replication,
             events,
             tidy: kinfolio_tidy::Tidy::new(&core, Arc::new(recognizer.clone())),
+            is_node,
             albums: Default::default(),
             suggestions: Default::default(),
             conversions: Default::default(),
@@ -204,6 +205,7 @@ impl Opened {
         // A short command reaches no other device, so it would take all of them for lost.
         if is_node {
             worker::start(&library, crate::household::removal::FinishingRemovals);
+            worker::start(&core, kinfolio_core::writing::held::Releasing::default());
             kinfolio_export::updated::start(library.exporter());
         }
         Ok(library)

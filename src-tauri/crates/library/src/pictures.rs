@@ -11,6 +11,7 @@ use kinfolio_catalog::{
 };
 use kinfolio_core::Core;
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::gate::Share;
 use kinfolio_core::reading::selection::{Selection, resolve};
 use kinfolio_core::reading::whole_photos::SelectedFiles;
 use kinfolio_core::writing::feature_level;
@@ -22,7 +23,6 @@ use kinfolio_stores::PreviewSize;
 
 use crate::Library;
 use crate::action::Action;
-use crate::link_exposure::Share;
 
 /// The pictures in a selection, as the result of `keep` for each. Of files that belong together, only the one that
 /// lists show is adjusted.
@@ -73,7 +73,12 @@ pub(crate) async fn adjustable(
 ///
 /// # Errors
 /// A photo is unknown, the query is invalid, a device needs an update, or the ledger cannot write.
-pub async fn rotate(library: &Library, selection: Selection, turns: u8) -> Result<Done> {
+pub async fn rotate(
+    library: &Library,
+    selection: Selection,
+    turns: u8,
+    share: Share,
+) -> Result<Done> {
     feature_level::need(library.core(), FeatureLevel::ADJUSTMENTS).await?;
     // Two rotations at the same time would begin from the same values.
     let _alone = library.core().writing().exclusive().await;
@@ -95,7 +100,7 @@ pub async fn rotate(library: &Library, selection: Selection, turns: u8) -> Resul
         feature_level::need(library.core(), change.level()).await?;
         edits.extend(changes(&files, &change));
     }
-    let action = Action::allowed(library, edits, Share::Yes).await?;
+    let action = Action::allowed(library, edits, share).await?;
     action.write_locked(library, count).await
 }
 

@@ -13,8 +13,8 @@ use kinfolio_core::writing::submit::CommitState;
 use kinfolio_search::folded;
 
 use crate::action::Action;
+use crate::edit::Share;
 use crate::error::EditError;
-use crate::link_exposure::Share;
 use crate::{Library, albums};
 
 /// The own places by name.

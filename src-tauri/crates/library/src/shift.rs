@@ -10,7 +10,7 @@ use kinfolio_core::writing::submit::Done;
 
 use crate::Library;
 use crate::action::Action;
-use crate::link_exposure::Share;
+use crate::edit::Share;
 
 /// Most files in one shift. Each needs an edit of its own, and all have to fit one batch of 4 MiB.
 pub const FILES_MAX: usize = 30_000;

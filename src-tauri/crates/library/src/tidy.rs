@@ -11,7 +11,7 @@ use kinfolio_core::writing::submit::{Done, PHOTOS_PER_PAYLOAD};
 pub use kinfolio_tidy::{Card, Folder, Proposal, Reason, Step, version};
 
 use crate::action::Action;
-use crate::link_exposure::Share;
+use crate::edit::Share;
 use crate::{Library, alike};
 
 /// What people answer.

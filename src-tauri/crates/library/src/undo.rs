@@ -13,8 +13,9 @@ use kinfolio_core::Core;
 use kinfolio_core::copies::copy_counts::CopyCounts;
 use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::Result;
+use kinfolio_core::gate::{Gate, Share};
 use kinfolio_core::writing::large_changes;
-use kinfolio_core::writing::submit::{CommitState, edit_context, send};
+use kinfolio_core::writing::submit::{CommitState, edit_context, send_for};
 
 use crate::Library;
 use crate::error::EditError;
@@ -30,6 +31,8 @@ const NAMED_MAX: usize = 5;
 pub struct Undone {
     /// The action that was undone.
     pub action: Action,
+    /// Whether it tells what was recorded about a photo that is purged by now.
+    pub has_purged: bool,
     /// Number of photos that were reverted, at least in part.
     pub undone: u64,
     /// How many of those are files that belong to another one, such as the video of a Live Photo.
@@ -52,8 +55,8 @@ pub struct Undone {
 /// can be undone again.
 ///
 /// # Errors
-/// [`EditError::NothingToUndo`], or a ledger that cannot write.
-pub async fn undo(library: &Library) -> Result<Undone> {
+/// [`EditError::NothingToUndo`], a link would show more, or the ledger cannot write.
+pub async fn undo(library: &Library, share: Share) -> Result<Undone> {
     // Two undos at the same time would refer to the same action.
     let _alone = library.core().writing().exclusive().await;
     let mut redo = library.inner.redo.lock().await;
@@ -71,19 +74,24 @@ pub async fn undo(library: &Library) -> Result<Undone> {
     let _changing = large_changes::begin(library.core(), action.photos);
     let context = crate::phones::named_in(edit_context(), library.core(), library.phone)?;
     let undoing = |name| LibraryEdit::Undo(name).encode_on(context);
-    if !idle.is_empty() {
-        send(library.core(), idle.into_iter().map(undoing).collect()).await?;
+    // The actions that changed nothing count too: a second move to the trash keeps the photo there.
+    let mut payloads = Vec::from_iter(idle.into_iter().chain([action.name]).map(undoing));
+    let cause = Box::pin(Gate::of(library.core()).ask(share, &payloads)).await?;
+    let undo = payloads.split_off(payloads.len() - 1);
+    if !payloads.is_empty() {
+        send_for(library.core(), &cause, payloads).await?;
     }
-    let sent = send(library.core(), vec![undoing(action.name)]).await?;
+    let (sent, _) = send_for(library.core(), &cause, undo).await?;
     let came = library.core().read(move |view| {
         Ok((
             view.undone_by(&sent.first)?,
             view.to_undo(device)?.1,
             undone_parts(view, &edits, &sent.first)?,
+            has_purged(view, &edits)?,
             edits,
         ))
     });
-    let (came, before, parts, edits) = came.await?;
+    let (came, before, parts, has_purged, edits) = came.await?;
     let came = came.unwrap_or_default();
     // Files are read again only once.
     let edits = if action.kind == ActionKind::Reread {
@@ -94,6 +102,7 @@ pub async fn undo(library: &Library) -> Result<Undone> {
     redo.push(action.clone(), edits, sent.first, before);
     Ok(Undone {
         action,
+        has_purged,
         undone: came.undone,
         parts,
         skipped: came.skipped,
@@ -120,6 +129,10 @@ fn files_of(edits: &[LibraryEdit]) -> impl Iterator<Item = &FileHash> {
     })
 }
 
+fn has_purged(view: &View, edits: &[LibraryEdit]) -> Result<bool> {
+    crate::withheld::has_purged(view, files_of(edits).copied())
+}
+
 /// Refuses an action whose edits changed photos that the view leaves out. Undoing it could show them again, and its
 /// description says what was recorded about them.
 fn expect_shown(view: &View, edits: &[LibraryEdit]) -> Result<()> {
@@ -143,6 +156,8 @@ fn expect_label_shown(view: &View, action: &Action) -> Result<()> {
 pub struct Consequences {
     /// The action that would be undone.
     pub action: Action,
+    /// Whether it tells what was recorded about a photo that is purged by now.
+    pub has_purged: bool,
     /// Photos that would return from the trash but could not be opened. Their originals were
     /// purged, or are not known to be on any device or in the bucket.
     pub gone: u64,
@@ -169,9 +184,11 @@ pub async fn consequences(library: &Library) -> Result<Consequences> {
         let Some(action) = view.last_action(device)? else {
             return Ok(None);
         };
-        expect_shown(view, &view.repetition(action.name)?)?;
+        let edits = view.repetition(action.name)?;
+        expect_shown(view, &edits)?;
         expect_label_shown(view, &action)?;
         let mut foreseen = Consequences {
+            has_purged: has_purged(view, &edits)?,
             gone: 0,
             gone_names: Vec::new(),
             action,
@@ -186,6 +203,7 @@ pub async fn consequences(library: &Library) -> Result<Consequences> {
                 continue;
             };
             foreseen.gone += 1;
+            foreseen.has_purged |= purged;
             if foreseen.gone_names.len() < NAMED_MAX {
                 foreseen.gone_names.push(photo.name);
             }

@@ -1,5 +1,5 @@
-//! What a caller may not read of the ledger's raw edits: anything about a photo that is hidden from them, and how
-//! others get access.
+//! What a caller may not read of the ledger's raw edits: anything about a photo that is hidden from them, the details
+//! of a purged photo, and how others get access.
 
 use kinfolio_catalog::album::AlbumSetting;
 use kinfolio_catalog::{FileHash, LibraryEdit, View};
@@ -19,7 +19,9 @@ pub fn is_withheld(view: &View, payload: &Payload, is_admin: bool) -> Result<boo
         Payload::Task(task) => return is_in_text(view, &task.to_string()),
         _ => return Ok(false),
     };
-    let is_secret = match LibraryEdit::decode(bytes) {
+    let edit = LibraryEdit::decode(bytes);
+    let has_details = !matches!(edit, Ok(LibraryEdit::Purged { .. }));
+    let is_secret = match edit {
         Ok(LibraryEdit::Settings(change)) => {
             let mut albums = change.albums.iter();
             let has_link = albums.any(|(_, setting)| matches!(setting, AlbumSetting::Link(..)));
@@ -28,16 +30,37 @@ pub fn is_withheld(view: &View, payload: &Payload, is_admin: bool) -> Result<boo
                 || has_labels && view.withholds_any()?
         }
         // These name a file that has left an inbox, or a label, without the ids of the photos.
-        Ok(LibraryEdit::Uploads(_) | LibraryEdit::LabelMoved(_)) => view.withholds_any()?,
+        Ok(LibraryEdit::Uploads(_)) => {
+            view.withholds_any()? || !is_admin && view.has_purged_any()?
+        }
+        Ok(LibraryEdit::LabelMoved(_)) => view.withholds_any()?,
         // A path tells what a PC has, and its name or albums may be those of hidden photos.
         Ok(LibraryEdit::FolderInPlace { .. }) => !is_admin || view.withholds_any()?,
+        // It can contain any of these, and what nobody has agreed to yet.
+        Ok(LibraryEdit::Held(_)) => !is_admin || view.withholds_any()?,
         Ok(_) => false,
         Err(_) => !is_admin,
     };
     // The ids are found without knowing the kind of edit, so this also holds for kinds that are added later.
     let fields = bytes.windows(usize::from(ID_BYTES) + 1);
     let ids = fields.filter_map(|field| field.strip_prefix(&[ID_BYTES])?.try_into().ok());
-    Ok(is_secret || is_among(view, ids.map(FileHash))?)
+    let ids = ids.map(FileHash);
+    Ok(is_secret
+        || is_among(view, ids.clone())?
+        || !is_admin && has_details && has_purged(view, ids)?)
+}
+
+/// Whether one of these photos is purged. Only an admin is told its name, caption or position.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub fn has_purged(view: &View, ids: impl Iterator<Item = FileHash>) -> Result<bool> {
+    for id in ids {
+        if !view.contains_unpurged(&id)? && view.contains(&id)? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Whether a text has the id of a photo that the view leaves out.

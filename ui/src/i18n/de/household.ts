@@ -162,8 +162,6 @@ export const household: In<typeof english> = {
     '{device} wurde entfernt, aber im Backup liegen Fotos oder Änderungen von dort, die Ihrer Bibliothek fehlen. Sie können von Ihrer Familie stammen und die einzige Kopie sein. Ignorieren Sie sie nur, wenn Fremde sie gemacht haben könnten.',
   'late.old_key':
     'Im Backup liegen Fotos oder Änderungen von {device}. Jener PC verwendet einen Wiederherstellungsschlüssel, den Sie ersetzt haben. Übernehmen Sie sie nur, wenn er Ihrer Familie gehört. Ignorieren Sie sie, wenn Fremde den alten Schlüssel haben könnten.',
-  'late.shows_more':
-    'Änderungen von {device} könnten verborgene Fotos wieder sichtbar machen oder dazu führen, dass ein Link mehr Fotos zeigt. Übernehmen Sie sie nur, wenn Sie das möchten.',
   'late.accept': 'Änderungen übernehmen',
   'late.dismiss': 'Ignorieren',
   'late.accepted': 'Die Änderungen wurden in Ihre Bibliothek übernommen.',

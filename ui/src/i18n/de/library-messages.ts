@@ -14,8 +14,10 @@ export const libraryMessages: Record<MessageText, string> = {
     'wer einen Link zu „{albums}“ hat, sieht dann {count} weitere Fotos',
   'its details stay as they are here, because a link would show the photo with the new ones: set them in Kinfolio if you want that':
     'seine Angaben bleiben hier unverändert, weil ein Link das Foto mit den neuen zeigen würde: Setzen Sie sie in Kinfolio, wenn Sie das möchten',
-  'it was deleted for good before, and came back hidden because a link would show it: show it again on the page Hidden if visitors may see it':
-    'es war endgültig gelöscht und ist jetzt verborgen, weil ein Link es zeigen würde: Zeigen Sie es auf der Seite „Verborgen“ wieder an, wenn Besucher es sehen dürfen',
+  'a part of its change is held, because a link would show more: apply or discard it under Held changes':
+    'ein Teil seiner Änderung wartet, weil ein Link sonst mehr zeigen würde: Übernehmen oder verwerfen Sie ihn unter „Wartende Änderungen“',
+  'it was deleted before, and came back hidden because a link would show it: show it again on the page Hidden if visitors may see it':
+    'es war gelöscht und ist jetzt verborgen, weil ein Link es zeigen würde: Zeigen Sie es auf der Seite „Verborgen“ wieder an, wenn Besucher es sehen dürfen',
   'the query is nested more than {max} deep':
     'die Suche hat mehr als {max} Ebenen von Klammern; verwenden Sie weniger',
   'the query has more than {max} words and fields':

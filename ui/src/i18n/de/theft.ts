@@ -46,5 +46,12 @@ export const theft: In<typeof english> = {
     'Haben Handys oder Browser das Zertifikat des Haushalts, entfernen Sie es dort, und installieren Sie das neue.',
   'theft.check':
     'Prüfen Sie Geräte, Handys, Tokens, Links und das Backup auf Einträge, die nicht von Ihnen sind.',
+  'theft.former': '{device} ist ebenfalls entfernt. Melden Sie es, falls auch dieses Gerät gestohlen wurde.',
+  'theft.former.go': 'Als gestohlen melden …',
+  'theft.former.title': '{device} als gestohlen melden?',
+  'theft.former.confirm': 'Als gestohlen melden',
+  'device.reported.stolen':
+    'Es ist als gestohlen gemeldet. Schalten Sie Ihre anderen Geräte ein, damit es entfernt wird.',
+  'device.reported.unused': 'Es wird entfernt. Schalten Sie dafür Ihre anderen Geräte ein.',
   'theft.close': 'Ich habe alles erledigt',
 };

@@ -154,8 +154,6 @@ export const household = {
     '{device} was removed, but the backup has photos or changes from it that your library lacks. They may be your family’s last work there, and the only copy. Dismiss them only if a stranger may have made them.',
   'late.old_key':
     'The backup has photos or changes from {device}, which uses a recovery key that you have replaced. Accept them only if that PC is your family’s. Dismiss them if a stranger may have the old key.',
-  'late.shows_more':
-    'Changes from {device} could show hidden photos again, or make a link show more photos. Accept them only if you want that.',
   'late.accept': 'Accept changes',
   'late.dismiss': 'Dismiss',
   'late.accepted': 'The changes were added to your library.',

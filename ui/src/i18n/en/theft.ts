@@ -37,5 +37,11 @@ export const theft = {
     'If phones or browsers have the household’s certificate, remove it there and install the new one.',
   'theft.check':
     'Look through devices, phones, tokens, links and the backup for anything that you did not set up.',
+  'theft.former': '{device} is removed too. If it was stolen as well, report that.',
+  'theft.former.go': 'Report as stolen…',
+  'theft.former.title': 'Report {device} as stolen?',
+  'theft.former.confirm': 'Report as stolen',
+  'device.reported.stolen': 'It is reported as stolen. Turn on your other devices to finish its removal.',
+  'device.reported.unused': 'It is being removed. Turn on your other devices to finish that.',
   'theft.close': 'I have done all this',
 } as const;

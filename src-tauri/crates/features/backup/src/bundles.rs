@@ -14,8 +14,9 @@ use kinfolio_backup_branches::bucket_error;
 use kinfolio_backup_branches::joining::read_bundle;
 use kinfolio_backup_store::{Bucket, BundleFile};
 use kinfolio_core::error::Result;
+use kinfolio_core::gate::Gate;
 use kinfolio_core::household::peers;
-use kinfolio_core::household::pending::{self, Finding, Listing, Source};
+use kinfolio_core::pending::{self, Finding, Listing, Source};
 use kinfolio_core::projection::updating;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_messages::Message;
@@ -119,14 +120,26 @@ impl Bundles {
             outdated.is_none() || range.author.device == here || holding != Holding::Missing
         };
         let source = &InBucket(bucket);
-        let mut is_new =
-            pending::take(node, source, &mut self.listing, Intake::InOrder, is_wanted).await?;
+        let mut is_new = pending::take(
+            (node, Gate::of(backup)),
+            source,
+            &mut self.listing,
+            Intake::InOrder,
+            is_wanted,
+        )
+        .await?;
         // The rest may build on blocks that are only in the bucket. Other work reports what is wrong with those.
         if self.with(Finding::Open).next().is_some()
             && new_blocks::fetch(backup).await.is_ok_and(|is_new| is_new)
         {
-            is_new |=
-                pending::take(node, source, &mut self.listing, Intake::InOrder, is_wanted).await?;
+            is_new |= pending::take(
+                (node, Gate::of(backup)),
+                source,
+                &mut self.listing,
+                Intake::InOrder,
+                is_wanted,
+            )
+            .await?;
         }
         let strangers = gone::strangers(&self.listing);
         if !strangers.is_empty() && strangers != before_strangers {

@@ -9,7 +9,10 @@ use kinfolio_backup_branches::joining::{
 };
 use kinfolio_backup_branches::{self as branches, Part, as_bucket_error, bucket_error, segments};
 use kinfolio_backup_store::{Bucket, BucketError};
-use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_catalog::Held;
+use kinfolio_core::error::Result;
+use kinfolio_core::gate::Gate;
+use kinfolio_core::household::standing;
 use kinfolio_core::projection::updating;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_environment::now_ms;
@@ -43,6 +46,9 @@ impl Worker<Backup> for Joining {
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         backup.tasks().after_first_photos().await;
+        if backup.may_record() {
+            migrate(backup).await?;
+        }
         let Some(bucket) = backup.link().open().await.transpose()? else {
             return Ok(Next::Change);
         };
@@ -50,6 +56,19 @@ impl Worker<Backup> for Joining {
         look(backup, &bucket, &mut others, None).await?;
         Ok(Next::Within(pace::look_pause(backup, &bucket)))
     }
+}
+
+/// Moves into the ledger what version 0.4 has kept on this device: removals, and the changes that wait.
+async fn migrate(backup: &Backup) -> Result<()> {
+    let knowledge = &backup.link().knowledge;
+    for device in knowledge.older_removals() {
+        kinfolio_core::writing::reports::report(backup, device, false).await?;
+    }
+    knowledge.forget_older_removals()?;
+    if held::migrate(backup.layout().root(), backup.node(), &Gate::of(backup)).await? {
+        updating::update(backup).await?;
+    }
+    Ok(())
 }
 
 /// Adopts what is new now. Returns false if some of it waits for a person.
@@ -75,7 +94,7 @@ async fn look(
             note_left_out(backup, bucket, true)?;
         }
     }
-    joined.and(report(backup, bucket, others))
+    joined.and(report(backup, bucket, others).await)
 }
 
 async fn join(
@@ -124,12 +143,15 @@ async fn join(
         };
     }
     if is_new {
-        let root = backup.layout().root();
-        let view = backup.projection().view();
-        let mut adopter = Adopter::new(backup.node(), root, view)?;
+        let mut adopter = Adopter::new(backup.node(), Gate::of(backup));
         adopter.accepted = accepted;
-        for device in knowledge.removed() {
-            others.findings.signers.remove(device);
+        // The chain does not show a removal that waits, or one of a device that a restore had removed already.
+        let standings = standing::read(backup)?;
+        let reported = standings.reports().map(|(_, report)| report.device);
+        for device in reported.chain(knowledge.older_removals()) {
+            if device != backup.device() {
+                others.findings.signers.remove(device);
+            }
         }
         let parts = &parts[..];
         let restored = None;
@@ -147,9 +169,10 @@ async fn join(
         }
         let forgery = news::of_forgery(others).map(|text| (now_ms(), text));
         let news = news::of_use(others, backup.node(), parts, &lines)?.or(forgery);
+        // What waits is found again after each start, and so are the names of the devices whose changes are held.
+        let is_done =
+            others.findings.waiting.is_empty() && held_of_others(backup).await?.is_empty();
         knowledge.change(&name, |known| {
-            // What waits is found again after each start.
-            let is_done = others.findings.waiting.is_empty();
             known.adopted_for = if is_done { state } else { String::new() };
             known.adopted = progress(others);
             if news.as_ref().map(|news| &news.1) != known.news.as_ref().map(|news| &news.1) {
@@ -159,7 +182,6 @@ async fn join(
     } else if lines.is_empty() {
         knowledge.change(&name, |known| known.news = None)?;
     }
-    held::forget_accepted(backup.layout().root(), backup.node()).await?;
     if is_new || is_changed {
         let is_left_out = is_left_out(backup, bucket, others, &parts).await?;
         note_left_out(backup, bucket, is_left_out)?;
@@ -235,7 +257,7 @@ fn note_left_out(backup: &Backup, bucket: &Bucket, is_left_out: bool) -> Result<
     Ok(())
 }
 
-fn report(backup: &Backup, bucket: &Bucket, others: &Others) -> Result<()> {
+async fn report(backup: &Backup, bucket: &Bucket, others: &Others) -> Result<()> {
     let link = backup.link();
     let known = link.knowledge.of(&bucket.to_string());
     match known
@@ -252,9 +274,12 @@ fn report(backup: &Backup, bucket: &Bucket, others: &Others) -> Result<()> {
     }
     let dismissed = link.local().get().dismissed;
     let mut late = BTreeMap::new();
-    for held in held::read(backup.layout().root())? {
-        if held.is_asked {
-            late.insert(held.device, (held.name, WaitReason::ShowsMore));
+    let names = BTreeMap::from_iter(backup.projection().view().devices()?);
+    for held in held_of_others(backup).await? {
+        if !dismissed.contains(&held.change.id.to_string()) {
+            let name = names.get(&held.author).cloned();
+            let name = name.unwrap_or_else(|| others.findings.name(held.author));
+            late.insert(held.author, (name, WaitReason::ShowsMore));
         }
     }
     for (device, waiting) in &others.findings.waiting {
@@ -273,6 +298,14 @@ fn report(backup: &Backup, bucket: &Bucket, others: &Others) -> Result<()> {
     Ok(())
 }
 
+/// The changes from other branches that the gate has held.
+async fn held_of_others(backup: &Backup) -> Result<Vec<Held>> {
+    let read = backup.read(|view| Ok(view.held(|change| change.is_adopted)?));
+    let mut all = read.await?;
+    all.retain(|held| !held.edits.is_empty());
+    Ok(all)
+}
+
 /// Takes the changes of a device that wait for a person, or stops asking about them on this device. Dismissed ones
 /// can still be accepted. Returns whether there were any.
 ///
@@ -283,45 +316,28 @@ pub async fn settle_late_changes(backup: &Backup, device: DeviceId, accepts: boo
     bundles::fetch_all(backup, &bucket).await?;
     let mut others = backup.state.others.lock().await;
     look(backup, &bucket, &mut others, None).await?;
-    let root = backup.layout().root();
     let waiting = others.findings.waiting.get(&device);
-    let mut all_held = held::read(root)?;
-    let is_held = all_held
-        .iter()
-        .any(|one| one.device == device && !one.is_retraction);
+    let mut all_held = held_of_others(backup).await?;
+    all_held.retain(|held| held.author == device);
     match (waiting, accepts) {
-        (None, _) if !is_held => return Ok(false),
+        (None, _) if all_held.is_empty() => return Ok(false),
         (Some(_), true) => {
             look(backup, &bucket, &mut others, Some(device)).await?;
             // Its later work waits again.
             others.begin_again();
         }
         (None, true) => {
-            let own = all_held.extract_if(.., |one| one.device == device || one.is_retraction);
-            let copies = own.filter_map(held::Held::into_copy).collect();
-            let adopted = backup.node().adopt(copies).await;
-            adopted.map_err(LibraryError::Submit)?;
-            held::write(root, &all_held)?;
-            updating::update(backup).await?;
+            let is_own =
+                move |_: &_, held: &Held| Ok(held.change.is_adopted && held.author == device);
+            kinfolio_core::writing::held::answer(backup, true, is_own).await?;
         }
         (waiting, false) => {
             let keys = waiting.into_iter().flat_map(Waiting::dismissal);
+            let keys = keys.chain(all_held.iter().map(|held| held.change.id.to_string()));
             let local = backup.link().local();
             local.change(|local| local.dismissed.extend(keys))?;
-            for held in all_held.iter_mut().filter(|one| one.device == device) {
-                held.is_asked = false;
-            }
-            held::write(root, &all_held)?;
         }
     }
-    report(backup, &bucket, &others)?;
+    report(backup, &bucket, &others).await?;
     Ok(true)
-}
-
-/// Notes that a person removes this device, so that its later work in the backup waits for a person too.
-///
-/// # Errors
-/// That cannot be saved.
-pub fn note_removal(backup: &Backup, device: DeviceId) -> Result<()> {
-    backup.link().knowledge.note_removed(device)
 }

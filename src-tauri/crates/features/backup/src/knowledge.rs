@@ -26,7 +26,8 @@ pub(crate) struct Knowledge {
 struct Known {
     /// By the household's name for the backup or its disk.
     backups: BTreeMap<String, OfBackup>,
-    /// The devices that a person has removed here. The ledger does not show that if a restore had removed them already.
+    /// The devices that a person has removed here with version 0.4, until the ledger has these reports.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     removed: BTreeSet<DeviceId>,
 }
 
@@ -88,12 +89,12 @@ impl Knowledge {
         Ok(())
     }
 
-    pub(crate) fn removed(&self) -> BTreeSet<DeviceId> {
+    pub(crate) fn older_removals(&self) -> BTreeSet<DeviceId> {
         self.known.lock().removed.clone()
     }
 
-    pub(crate) fn note_removed(&self, device: DeviceId) -> Result<()> {
-        self.save(|known| _ = known.removed.insert(device))
+    pub(crate) fn forget_older_removals(&self) -> Result<()> {
+        self.save(|known| known.removed.clear())
     }
 
     fn save(&self, change: impl FnOnce(&mut Known)) -> Result<()> {

@@ -58,7 +58,7 @@ use tokio::sync::Mutex;
 
 pub use bundles::take_before_removal;
 pub use disks::{add_disk, replace_disk};
-pub use joining::{note_removal, settle_late_changes};
+pub use joining::settle_late_changes;
 pub use kinfolio_backup_branches::joining::WaitReason;
 pub use kinfolio_backup_branches::segments::SegmentError;
 pub use kinfolio_backup_store::{Remark, RemarkKind};

@@ -14,8 +14,8 @@ use kinfolio_backup_branches::{as_bucket_error, bucket_error};
 use kinfolio_backup_store::{Bucket, BucketError};
 use kinfolio_catalog::{FileHash, Height, Leftovers, LibraryEdit};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::household::pending;
-use kinfolio_core::household::stolen::StolenDevices;
+use kinfolio_core::household::standing;
+use kinfolio_core::pending;
 use kinfolio_core::services::BackupPlace;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::purge_conflict::{self, Fate, add_again, fate};
@@ -145,12 +145,12 @@ impl Worker<Backup> for Purging {
 async fn first(backup: &Backup, address: &str) -> Result<Option<(Leftovers, Height)>> {
     let address = address.to_owned();
     let others = purge_conflict::others(backup);
-    let stolen = StolenDevices::read(backup)?;
+    let standings = standing::read(backup)?;
     let look = backup.read(move |view| {
         let mut from = 0;
         while let Some(lot) = view.snapshot().leftovers(&address, from)? {
             for (id, _) in &lot.originals {
-                if fate(view, &others, &stolen, id)? != Fate::Wait {
+                if fate(view, &others, &standings, id)? != Fate::Wait {
                     return Ok(Some((lot, view.height().unwrap_or(0))));
                 }
             }
@@ -234,10 +234,10 @@ async fn is_needed(
     others: Vec<MemberStatus>,
 ) -> Result<bool> {
     let name = bucket.to_string();
-    let stolen = StolenDevices::read(backup)?;
+    let standings = standing::read(backup)?;
     let look = backup.read(move |view| {
         let is_back = !view.not_stored(&name, &[id])?.is_empty();
-        let fate = fate(view, &others, &stolen, &id)?;
+        let fate = fate(view, &others, &standings, &id)?;
         Ok((
             is_back || fate == Fate::Wait,
             view.added(&id)?.filter(|_| fate == Fate::Restore),

@@ -9,9 +9,10 @@ use std::path::Path;
 
 use bytes::Bytes;
 use futures_util::{StreamExt, TryStreamExt, stream};
-use kinfolio_catalog::{Kind, PhotoFile, TakenSource};
+use kinfolio_catalog::{Kind, PhotoFile, TakenSource, View};
 use kinfolio_common::limits::FREE_BYTES_MIN;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
+use kinfolio_core::gate::sent;
 use kinfolio_core::household::settings;
 use kinfolio_core::services::ByteStream;
 use kinfolio_environment::PerProcess;
@@ -79,7 +80,10 @@ pub async fn make(
     kinfolio_core::reading::photo::expect_content(&exporter.view(), &photo)?;
     photo.name = name(&photo, purpose);
     let mut warning = None;
-    let content = if leaves_as_is(exporter, &photo, purpose).await? {
+    let is_original = leaves_as_is(exporter, &photo, purpose).await?
+        && (purpose != Purpose::LinkOriginals
+            || choose_agreed_version(exporter, &mut photo).await?);
+    let content = if is_original {
         Content::Original
     } else if photo.is_picture() {
         let drawn = drawing::jpeg(exporter, &photo, purpose).await?;
@@ -106,11 +110,6 @@ async fn leaves_as_is(exporter: &Exporter, photo: &PhotoFile, purpose: Purpose) 
     let is_as_released = matches!(purpose, Purpose::Send(chosen) if !chosen.clean_videos);
     Ok(match (keeps.as_is, photo.metadata.kind) {
         (AsIs::All, _) => true,
-        _ if purpose == Purpose::LinkOriginals
-            && has_unapplied_details(exporter, photo).await? =>
-        {
-            false
-        }
         (AsIs::Unedited, _) => !photo.is_picture() || photo.adjustments.is_none(),
         (AsIs::Never, Kind::File)
             if keeps.place && keeps.people || has_ending(&photo.name, &HARMLESS) =>
@@ -132,24 +131,23 @@ async fn leaves_as_is(exporter: &Exporter, photo: &PhotoFile, purpose: Purpose) 
     })
 }
 
-/// Whether another program has written a caption, title or position into the file which the photo does not show. The
-/// library leaves those out while a link shows the photo, so a visitor must not find them in the download.
-async fn has_unapplied_details(exporter: &Exporter, photo: &PhotoFile) -> Result<bool> {
-    let id = photo.id;
-    if photo.versions.first().is_none_or(|first| *first == id) {
-        return Ok(false);
-    }
-    let added = exporter.read(move |view| Ok(view.added(&id)?)).await?;
-    let Some(contents) = added.and_then(|file| file.metadata.contents) else {
-        return Ok(false);
+/// Makes a record that of the version which a link sends. Returns false if that version cannot be sent as it is: it
+/// has been overwritten in its folder, or is on another device.
+async fn choose_agreed_version(exporter: &Exporter, photo: &mut PhotoFile) -> Result<bool> {
+    let shown = photo.clone();
+    let read = move |view: &View| {
+        let id = sent::version(view, &shown)?;
+        let added = id.map(|id| view.added(&id)).transpose()?.flatten();
+        Ok((id, added.map(|file| file.size)))
     };
-    let in_file = contents.values;
-    let is_unapplied = |text: &String, shown: &String| !text.is_empty() && text != shown;
-    Ok(is_unapplied(&in_file.caption, &photo.caption)
-        || is_unapplied(&in_file.title, &photo.title)
-        || in_file
-            .position
-            .is_some_and(|at| Some(at) != photo.position))
+    match exporter.read(read).await? {
+        (Some(id), _) if id == photo.id => Ok(true),
+        (Some(id), Some(size)) if exporter.stores().originals.holds(&id) => {
+            (photo.id, photo.size) = (id, size);
+            Ok(true)
+        }
+        _ => Ok(false),
+    }
 }
 
 async fn video(exporter: &Exporter, photo: &mut PhotoFile, keeps: Keeps) -> Result<TempPath> {

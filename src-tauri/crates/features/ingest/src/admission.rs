@@ -11,9 +11,10 @@ use std::sync::Arc;
 
 use jiff::tz::TimeZone;
 use kinfolio_catalog::{
-    ActionId, EditContext, FileHash, ImportId, LabelKind, LibraryEdit, PhotoAdded, PhotoChange,
+    ActionId, EditContext, FileHash, ImportId, LabelKind, LibraryEdit, PhotoChange,
 };
 use kinfolio_core::error::Result;
+use kinfolio_core::gate::Cause;
 use kinfolio_core::household::settings::{self, settings};
 use kinfolio_core::reading::photo::GUEST_FOLDER;
 use kinfolio_core::stores::in_place::Move;
@@ -25,15 +26,16 @@ use kinfolio_messages::Message;
 use kinfolio_stores::FileInPlace;
 use tokio::time::Instant;
 
+use crate::Ingest;
 use crate::arrangements::Arrangements;
 use crate::batch::Batch;
 use crate::filling_gaps::MetadataMerger;
 use crate::folders::Folders;
 use crate::origin::{Origin, Rights};
 use crate::record::{self, ImportSource};
+use crate::same_picture;
 use crate::sources::Source;
 use crate::takeout_parts::TakeoutParts;
-use crate::{Ingest, link_guard, messages};
 use duplicates::Duplicate;
 
 /// What became of a file.
@@ -52,7 +54,7 @@ pub(crate) struct Written {
     pub(crate) added: Vec<FileHash>,
     /// The number of photos where a file filled in a missing or estimated value.
     pub(crate) completed: u64,
-    /// Files that say something else than their photo, with the differences.
+    /// Files that say something else than their photo, with the differences, and those whose change is held.
     pub(crate) differing: Vec<(String, Vec<Message>)>,
     /// Custom fields that the files have values for, but that the household has not defined.
     pub(crate) undefined: BTreeSet<String>,
@@ -72,6 +74,8 @@ pub(crate) struct Admission {
     pub(crate) tags: Vec<String>,
     /// Albums for the photo of every file, in normal form.
     pub(crate) albums: Vec<String>,
+    /// Whether a change of an existing photo waits for a person if a link would show more.
+    pub(crate) holds: bool,
     batch: Batch,
     /// The files that stay in place, until that is written with the batch.
     in_place: Vec<(FileHash, FileInPlace)>,
@@ -86,6 +90,8 @@ pub(crate) struct Admission {
     /// Whether this device has announced its feature level.
     has_announced: bool,
     merger: MetadataMerger,
+    /// The albums that other programs have written into known files. Nobody has asked for those.
+    followed: MetadataMerger,
     arrangements: Arrangements,
     folders: Folders,
     /// Existing photos whose files this source has brought too, until that is written.
@@ -116,6 +122,7 @@ impl Admission {
                 Origin::Guest(guest) => vec![guest.album.clone()],
                 _ => Vec::new(),
             },
+            holds: false,
             batch: Batch::default(),
             in_place: Vec::new(),
             duplicates_in_place: Vec::new(),
@@ -124,6 +131,7 @@ impl Admission {
             hidden_shots: None,
             has_announced: false,
             merger: MetadataMerger::default(),
+            followed: MetadataMerger::default(),
             arrangements: Arrangements::default(),
             folders: Folders::default(),
             delivered: Vec::new(),
@@ -202,12 +210,13 @@ impl Admission {
         let mut record = record::added(id, prepared.size, prepared.metadata, described, source);
         let is_hidden_by_file = record.hidden;
         let next = match earlier.zip(prepared.source) {
-            Some((earlier, source)) => self.succeed(&mut record, earlier, &source).await?,
+            Some((earlier, source)) => self.succeed(&mut record, &earlier, &source)?,
             None => None,
         };
-        if self.would_return_to_link(&record).await? {
-            record.hidden = true;
-            warnings.push(messages::RETURNS_HIDDEN.into());
+        let mut next = Vec::from_iter(next);
+        if !self.rights.restores_purged && record.change.is_none() {
+            let view = ingest.projection().view();
+            next.extend(same_picture::removal_of(&view, id, &record.metadata)?);
         }
         if record.change.is_some() {
             let hiding = PhotoChange {
@@ -230,7 +239,7 @@ impl Admission {
         let edit = LibraryEdit::PhotoAdded(Box::new(record));
         self.batch
             .push(id, edit.encode_on(self.context()), Instant::now());
-        if let Some(next) = next {
+        for next in next {
             self.batch
                 .attach(next.encode_on(edit_context()), Instant::now());
         }
@@ -239,16 +248,13 @@ impl Admission {
         Ok(Verdict::New(warnings))
     }
 
-    /// Whether a link would show a purged photo that comes back with its former albums and tags. Only an album that
-    /// this import names is meant to get it.
-    async fn would_return_to_link(&self, record: &PhotoAdded) -> Result<bool> {
-        let earlier = self.ingest.projection().view().photo(&record.id)?;
-        let Some(mut photo) = earlier.filter(|photo| photo.purged && !record.hidden) else {
-            return Ok(false);
-        };
-        (photo.purged, photo.trashed) = (false, false);
-        photo.albums.retain(|name| !self.albums.contains(name));
-        link_guard::is_shown(&self.ingest, &photo).await
+    /// What the gate is told about the edits.
+    fn cause(&self) -> Cause {
+        if self.holds {
+            Cause::Unattended(self.albums.clone())
+        } else {
+            Cause::Delivery(self.albums.clone())
+        }
     }
 
     /// The folder of a file that a worker has found in place, as an import of the whole folder would record it.

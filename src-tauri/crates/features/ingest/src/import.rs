@@ -62,6 +62,8 @@ pub struct Request {
     pub unpack: bool,
     /// Whether files stay where they are, as this device's originals.
     pub in_place: bool,
+    /// Whether a change of an existing photo waits for a person if a link would show more.
+    pub holds: bool,
 }
 
 /// The status of an import. Once it is done, `added + duplicate + left_out + rejected = found`.
@@ -262,6 +264,7 @@ pub async fn start(ingest: &Ingest, request: Request) -> Result<Job> {
                 unpack: request.unpack,
                 uploaded_to: None,
                 in_place: request.in_place,
+                holds: request.holds,
                 id,
                 seen: SourceSnapshot::at(&request.paths),
                 paths: request.paths,
@@ -315,6 +318,7 @@ pub(crate) async fn automatically(
         download,
         unpack,
         in_place,
+        ..
     }: Request,
 ) -> Job {
     let plan = Plan {
@@ -326,6 +330,7 @@ pub(crate) async fn automatically(
         unpack,
         uploaded_to: None,
         in_place,
+        holds: true,
         seen: SourceSnapshot::default(),
         origin: Origin::WatchedFolder,
     };

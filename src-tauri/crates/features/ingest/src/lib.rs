@@ -18,7 +18,6 @@ mod folders;
 mod hashing;
 pub mod import;
 mod in_place;
-mod link_guard;
 pub mod messages;
 mod origin;
 mod record;
@@ -32,11 +31,10 @@ pub mod upload;
 mod versions;
 pub mod watched;
 
-use std::sync::{Arc, OnceLock, Weak};
+use std::sync::Arc;
 
 use kinfolio_core::Core;
 use kinfolio_core::event::Listener;
-use kinfolio_core::services::Findings;
 use kinfolio_core::tasks::worker;
 
 pub use error::IngestError;
@@ -64,8 +62,6 @@ struct State {
     watched: watched::State,
     sources: sources::Sources,
     deleted_files: deleted_files::State,
-    /// Weak, because recognition holds on to the imports.
-    findings: OnceLock<Weak<dyn Findings>>,
 }
 
 impl Ingest {
@@ -89,11 +85,6 @@ impl Ingest {
         }
         worker::start(&ingest, reread::Rereading::default());
         ingest
-    }
-
-    /// Lets it find out what the searches of albums would show.
-    pub fn search_with(&self, findings: &Arc<dyn Findings>) {
-        self.state.findings.get_or_init(|| Arc::downgrade(findings));
     }
 
     /// Whether an import is running, and does not wait for its source.

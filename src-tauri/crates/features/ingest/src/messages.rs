@@ -10,8 +10,10 @@ kinfolio_messages::messages! {
     DATE_DIFFERS = "its date stays as it is here; the file says {told}";
     PLACE_DIFFERS = "its place stays as it is here; the file says {told}";
     FIELD_DIFFERS = "its field `{field}` stays as it is here; the file says {told}";
+    // Only version 0.4 says this. Its programs may rely on the list of sentences.
     WITHHELD = "its details stay as they are here, because a link would show the photo with the new ones: set them in Kinfolio if you want that";
-    RETURNS_HIDDEN = "it was deleted for good before, and came back hidden because a link would show it: show it again on the page Hidden if visitors may see it";
+    HELD = "a part of its change is held, because a link would show more: apply or discard it under Held changes";
+    RETURNS_HIDDEN = "it was deleted before, and came back hidden because a link would show it: show it again on the page Hidden if visitors may see it";
     GONE = "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself";
     BACKUP_GONE = "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`";
     UNDEFINED_FIELDS = "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields";

@@ -9,6 +9,7 @@ use std::path::Path;
 use kinfolio_catalog::album::Album;
 use kinfolio_catalog::{FileHash, HistoryEvent, PhotoChange, PhotoFile, TakenSource, View};
 use kinfolio_core::error::Result;
+use kinfolio_core::gate::Cause;
 use kinfolio_core::reading::file_names;
 use kinfolio_core::writing::submit::{edit_context, payloads, write};
 use kinfolio_environment::now_ms;
@@ -82,7 +83,10 @@ async fn trash(
         ..PhotoChange::default()
     };
     let edits = payloads(&found, &change, edit_context()).collect();
-    write(ingest, edits, found.len() as u64).await.map(drop)
+    let cause = Cause::Unattended(Vec::new());
+    write(ingest, &cause, edits, found.len() as u64)
+        .await
+        .map(drop)
 }
 
 /// Whether `whole` has all the details that `part` has got from its import.

@@ -51,6 +51,8 @@ pub struct Upload {
     pub inbox_path: Option<String>,
     /// What the program that it comes from knows about it.
     pub entry: Option<LibraryEntry>,
+    /// Whether a change of an existing photo waits for a person if a link would show more.
+    pub holds: bool,
 }
 
 impl Upload {
@@ -66,6 +68,7 @@ impl Upload {
             origin,
             inbox_path: None,
             entry: None,
+            holds: false,
         }
     }
 }
@@ -197,6 +200,8 @@ pub async fn record(ingest: &Ingest, upload: Upload, received: Received) -> Resu
     let notes = (!notes.is_empty()).then(|| LibraryEdit::Uploads(notes).encode());
     let import = upload.import.unwrap_or_else(|| ImportId(random()));
     let mut admission = Admission::new(ingest, import, &upload.origin);
+    admission.holds = upload.holds;
+    let origin = upload.origin.clone();
     let mut uploaded = Uploaded {
         id,
         new: false,
@@ -236,13 +241,17 @@ pub async fn record(ingest: &Ingest, upload: Upload, received: Received) -> Resu
     }
     admission.finish(notes).await?;
     let written = std::mem::take(&mut admission.written);
-    if !uploaded.new {
+    let said = written.differing.into_iter().flat_map(|one| one.1);
+    if uploaded.new {
+        uploaded.warnings.extend(said);
+        let view = ingest.projection().view();
+        let is_removed = view
+            .photo(&id)?
+            .is_some_and(|photo| photo.trashed || photo.purged);
+        uploaded.trashed = is_removed && origin.may_know(&view, &id)?;
+    } else {
         uploaded.completed = written.completed > 0;
-        uploaded.differing = written
-            .differing
-            .into_iter()
-            .flat_map(|one| one.1)
-            .collect();
+        uploaded.differing = said.collect();
     }
     (uploaded.settled, uploaded.height) = written
         .last

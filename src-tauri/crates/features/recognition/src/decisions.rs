@@ -9,6 +9,7 @@ use kinfolio_catalog::{
     Verdict, View,
 };
 use kinfolio_core::error::Result;
+use kinfolio_core::gate::{Gate, Share};
 use kinfolio_core::reading::labels;
 use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::{Done, undoable_context, write};
@@ -51,11 +52,12 @@ pub struct Faces {
 /// Records a decision. Also returns the group that its faces are in now, if they are in one.
 ///
 /// # Errors
-/// A group or face is unknown, the decision does not fit them, or the ledger cannot write.
+/// A group or face is unknown, the decision does not fit them, a link would show more, or the ledger cannot write.
 pub async fn decide(
     recognizer: &Recognizer,
     mut decision: Decision,
     faces: Faces,
+    share: Share,
 ) -> Result<(Done, Option<GroupId>)> {
     if let Decision::Name(name) = &mut decision {
         let label = LabelKind::People.label(name)?;
@@ -76,14 +78,11 @@ pub async fn decide(
     };
     let (photos, edits, target) = recognizer.read(plan).await?;
     let context = undoable_context();
+    let payloads = Vec::from_iter(edits.iter().map(|edit| edit.encode_on(context)));
+    let cause = Gate::of(recognizer).ask(share, &payloads).await?;
     let mut done = Done::nothing(recognizer);
-    for batch in edits.chunks(EDITS_PER_BATCH) {
-        done = write(
-            recognizer,
-            batch.iter().map(|edit| edit.encode_on(context)).collect(),
-            photos,
-        )
-        .await?;
+    for batch in payloads.chunks(EDITS_PER_BATCH) {
+        done = write(recognizer, &cause, batch.to_vec(), photos).await?;
     }
     Ok((done, target))
 }

@@ -10,8 +10,8 @@ use std::time::Duration;
 
 use kinfolio_catalog::{FileHash, Height, LibraryEdit, PhotoAdded};
 use kinfolio_core::error::{IoContext, Result, preview_error};
-use kinfolio_core::household::pending;
-use kinfolio_core::household::stolen::StolenDevices;
+use kinfolio_core::household::standing;
+use kinfolio_core::pending;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::purge_conflict::{self, Fate, add_again, fate};
 use kinfolio_core::writing::submit::send;
@@ -53,14 +53,14 @@ impl Worker<Replication> for Purging {
         let here = replication.device();
         let mut others = purge_conflict::others(replication);
         let others_before = others.clone();
-        let stolen = StolenDevices::read(replication)?;
+        let standings = standing::read(replication)?;
         let look = replication.read(move |view| {
             let mut due = Vec::new();
             let mut is_awaited = false;
             for id in left {
                 is_awaited |= view.snapshot().unheard_since_purge(&id)?.contains(&here)
                     && view.unheard_since_purge(&id)?.contains(&here);
-                let fate = fate(view, &others_before, &stolen, &id)?;
+                let fate = fate(view, &others_before, &standings, &id)?;
                 due.extend((fate != Fate::Wait).then_some(id));
             }
             Ok((due, is_awaited))
@@ -127,7 +127,7 @@ async fn delete(
         if view.contains_unpurged(&id)? || view.snapshot().contains_unpurged(&id)? {
             return Ok(PurgeDecision::Settled);
         }
-        let fate = fate(&view, &others, &StolenDevices::read(&here)?, &id)?;
+        let fate = fate(&view, &others, &standing::read(&here)?, &id)?;
         if fate == Fate::Wait {
             return Ok(PurgeDecision::Undecided);
         }

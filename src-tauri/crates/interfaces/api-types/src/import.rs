@@ -247,7 +247,8 @@ impl ImportJob {
         }
         body.left_out.clear();
         // Nobody knows yet whether a running import brings hidden photos.
-        if !body.state.is_over() || view.withholds_any().unwrap_or(true) {
+        let may_name_purged = view.has_purged_any().unwrap_or(true);
+        if !body.state.is_over() || view.withholds_any().unwrap_or(true) || may_name_purged {
             (body.differing, body.rejected, body.warned) = Default::default();
             (body.current, body.paths, body.waiting_for, body.notes) = Default::default();
         }

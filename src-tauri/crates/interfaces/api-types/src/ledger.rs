@@ -79,6 +79,10 @@ pub struct LedgerStatus {
     /// How many photos `GET /api/v1/deleted-files` lists.
     #[serde(default)]
     pub deleted_files: u64,
+    /// How many changes wait, because a link would show more or a hidden photo would be shown. See
+    /// `GET /api/v1/held-changes`.
+    #[serde(default)]
+    pub held_changes: u64,
     /// For how many of the folders in `GET /api/v1/in-place` a person has to say where they are now.
     #[serde(default)]
     pub folder_questions: u64,
@@ -274,6 +278,20 @@ pub struct MemberBody {
     pub behind: Option<BehindBody>,
     /// The address that a person has entered for it on the responding device.
     pub address: Option<String>,
+    /// What somebody has reported about it. Its removal waits for a majority then. Absent otherwise.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reported: Option<ReportBody>,
+}
+
+/// Why a device is being removed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+#[serde(rename_all = "lowercase")]
+pub enum ReportBody {
+    /// It is not used any more.
+    Unused,
+    /// It is in other hands.
+    Stolen,
 }
 
 impl LedgerStatus {
@@ -311,6 +329,7 @@ impl LedgerStatus {
             in_place: status.safety.map(|safety| safety.in_place),
             in_place_backed_up: status.safety.map(|safety| safety.in_place_backed_up),
             deleted_files: status.deleted_files,
+            held_changes: status.held_changes,
             folder_questions: status.folders.questions,
             folders_overdue: status.folders.overdue,
             folders_with_trouble: status.folders.with_trouble,
@@ -375,6 +394,13 @@ impl MemberBody {
             shows_hidden: device.shows_hidden,
             behind: device.behind.map(Into::into),
             address: device.address.clone(),
+            reported: device.report.map(|report| {
+                if report.is_stolen {
+                    ReportBody::Stolen
+                } else {
+                    ReportBody::Unused
+                }
+            }),
         }
     }
 }

@@ -37,6 +37,7 @@ pub mod event;
 pub mod export;
 pub mod faces;
 pub mod foreseen;
+pub mod held;
 pub mod history;
 pub mod household;
 pub mod import;

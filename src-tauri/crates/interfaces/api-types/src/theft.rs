@@ -60,6 +60,20 @@ pub struct TheftSteps {
     pub needs_password: bool,
     /// The webhooks whose receivers need the new secret.
     pub webhooks: Vec<RenewedWebhook>,
+    /// The devices that were removed, but not as stolen. They can still be reported.
+    #[serde(default)]
+    #[cfg_attr(feature = "openapi", schema(required))]
+    pub former: Vec<FormerDevice>,
+}
+
+/// A device that was removed.
+#[derive(Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct FormerDevice {
+    /// Its id, hex.
+    pub id: String,
+    /// Its name.
+    pub name: String,
 }
 
 /// A webhook that has a new secret.
@@ -79,7 +93,12 @@ impl TheftSteps {
             name,
             secret: with_secrets.then_some(secret),
         };
+        let former = steps.former.into_iter().map(|(id, name)| FormerDevice {
+            id: id.to_string(),
+            name,
+        });
         Self {
+            former: former.collect(),
             device: steps.device,
             id: steps.id,
             removing: steps.is_removing,

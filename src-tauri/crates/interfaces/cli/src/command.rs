@@ -11,6 +11,7 @@ pub(crate) mod devices;
 pub(crate) mod edit;
 pub(crate) mod export;
 pub(crate) mod fields;
+mod held;
 pub(crate) mod history;
 pub(crate) mod household;
 pub(crate) mod import;
@@ -123,6 +124,8 @@ pub(crate) enum Command {
     InPlace(in_place::InPlaceArgs),
     /// List the links to albums; add or revoke one
     Links(links::LinksArgs),
+    /// List the changes that wait because a link would show more; apply or discard them
+    Held(held::HeldArgs),
     /// Undo this device's last change on every device; run it again to undo the change before that
     Undo(undo::UndoArgs),
     /// Permanently delete the originals of photos in the trash, on all devices and in the bucket
@@ -202,6 +205,7 @@ pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode> {
         Command::Phones(args) => with_api!(phones::run, &args, output),
         Command::InPlace(args) => with_api!(in_place::run, &args, output),
         Command::Links(args) => with_api!(links::run, &args, output),
+        Command::Held(args) => with_api!(held::run, &args, output),
         Command::Undo(args) => with_api!(undo::run, &args, output),
         Command::Purge(args) => with_api!(purge::run, &args, output),
         Command::Status => with_api!(status::run, output),

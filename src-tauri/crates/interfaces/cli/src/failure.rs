@@ -49,6 +49,9 @@ pub(crate) enum Failure {
     /// A link would show more photos, and nobody can be asked.
     #[error("nothing was changed: revoke the link, or repeat the command with --yes")]
     NotShared,
+    /// This many ids are not those of held changes.
+    #[error("no change waits under {0} of these ids: `kinfolio held` lists those that do")]
+    NotHeld(u64),
     /// The library returned an error.
     #[error(transparent)]
     Library(#[from] LibraryError),

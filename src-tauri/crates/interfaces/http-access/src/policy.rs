@@ -131,6 +131,7 @@ pub fn needed(method: &Method, route: Option<&str>, path: &str) -> Option<Scope>
         // These check a link themselves.
         _ if route.starts_with("visits") => return None,
         "session" => Scope::Metrics,
+        "held-changes" => Scope::Edit,
         "uploads" | "uploads/{id}" | "phone" | "phone/known" | "phone/uploads" => Scope::Phone,
         _ if ADMIN_ONLY.iter().any(|start| route.starts_with(start)) => Scope::Admin,
         _ if reads => Scope::Read,

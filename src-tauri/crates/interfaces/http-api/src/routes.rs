@@ -15,6 +15,7 @@ mod exports;
 mod fields;
 mod files;
 mod health;
+mod held;
 mod hidden;
 mod household;
 mod imports;
@@ -152,6 +153,9 @@ api! {
 
         POST "/api/v1/hidden/unlock" => hidden::unlock_hidden,
         POST "/api/v1/hidden/lock" => hidden::lock_hidden,
+
+        GET "/api/v1/held-changes" => held::list_held,
+        POST "/api/v1/held-changes" => held::answer_held,
 
         POST "/api/v1/undo" => undo::undo,
         GET "/api/v1/undo" => undo::foresee,

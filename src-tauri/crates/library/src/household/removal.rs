@@ -1,7 +1,8 @@
 //! Removes a device together with the access that it gave.
 //!
-//! A removal is noted in a file before its first step, and each step can be repeated. So it is finished after a crash,
-//! or once a majority has decided it.
+//! What the household knows of the device is a report in the ledger, see [`reports`]. The file here only lists the
+//! steps that this device still has to do. Each can be repeated, so a removal is finished after a crash, or once a
+//! majority has decided it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,8 +12,8 @@ use kinfolio_catalog::album::AlbumSetting;
 use kinfolio_core::error::Result;
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::folder::layout::Layout;
-use kinfolio_core::household::stolen::StolenDevices;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
+use kinfolio_core::writing::reports;
 use kinfolio_core::writing::submit::{CommitState, record_settings};
 use kinfolio_node::{DeviceId, Role};
 use serde::{Deserialize, Serialize};
@@ -116,8 +117,6 @@ pub async fn remove_device(
         removal.name = names
             .remove(&device)
             .ok_or(HouseholdError::DeviceUnknown { device })?;
-        StolenDevices::report(library.core(), device)?;
-        kinfolio_backup::note_removal(library.backup(), device)?;
         note(library, device, Some(&removal))?;
         return finish(library, device, removal).await;
     }
@@ -133,7 +132,6 @@ pub async fn remove_device(
         Reason::Unused => remove(library, device).await?,
         Reason::Gone | Reason::Stolen => remove_gone(library, device).await?,
     };
-    kinfolio_backup::note_removal(library.backup(), device)?;
     finish(library, device, removal).await
 }
 
@@ -181,7 +179,7 @@ async fn finish(
     Ok((CommitState::Committed, removal.revoked))
 }
 
-/// Revokes what was made on the device, and adds the names to `removal`.
+/// Reports the device to the household, revokes what was made on it, and adds the names to `removal`.
 async fn revoke(library: &Library, device: DeviceId, removal: &mut Removal) -> Result<()> {
     let access = library.access();
     let before = removal.revoked.clone();
@@ -202,6 +200,12 @@ async fn revoke(library: &Library, device: DeviceId, removal: &mut Removal) -> R
     removal.revoked.webhooks.extend(hooks.keys().cloned());
     if removal.revoked != before {
         note(library, device, Some(removal))?;
+    }
+    // A device that cannot write yet, such as one with a forked ledger, can once it has removed the other.
+    if device != library.core().device()
+        && (library.core().may_record() || !is_member(library, device))
+    {
+        reports::report(library.core(), device, removal.is_stolen).await?;
     }
     if !hashes.is_empty() {
         tokens::revoke_all(access, &hashes).await?;

@@ -7,7 +7,7 @@ use kinfolio_access::{password, secrets, webhooks};
 use kinfolio_catalog::FeatureLevel;
 use kinfolio_core::Core;
 use kinfolio_core::error::{Code, FeatureError, Result, node_error};
-use kinfolio_core::household::peers;
+use kinfolio_core::household::{peers, standing};
 use kinfolio_core::writing::submit::CommitState;
 use kinfolio_environment::random;
 use kinfolio_node::{Change, DeviceId, RecoveryKey, Status};
@@ -50,6 +50,8 @@ pub struct Steps {
     pub needs_password: bool,
     /// The new secrets of webhooks, by their names.
     pub webhooks: BTreeMap<String, String>,
+    /// The devices that were removed, but not as stolen, with their names. A burglar may have taken two.
+    pub former: Vec<(DeviceId, String)>,
 }
 
 /// Why a step after a theft is refused.
@@ -142,7 +144,15 @@ pub fn steps(library: &Library) -> Result<Steps> {
     let outdated = peers::others(library.core()).filter(|one| {
         one.first_release || levels.announced_by(one.id) < Some(FeatureLevel::KEY_REPLACEMENT)
     });
+    let standings = standing::read(library.core())?;
+    let members = library.core().node().status().members;
+    let mut former = library.core().projection().view().devices()?;
+    former.retain(|(id, _)| members.iter().all(|member| member.id != *id));
+    let (stolen, former): (Vec<_>, _) = former
+        .into_iter()
+        .partition(|(id, _)| standings.theft_of(*id).is_some());
     let mut steps = Steps {
+        former,
         needs_key: library.core().belongs()
             && library.core().node().has_unrecorded_key()
             && library.core().node().member_without_key().is_none(),
@@ -167,6 +177,19 @@ pub fn steps(library: &Library) -> Result<Steps> {
             .is_some_and(|written| secrets::is_before_theft(access, written));
         (steps.id, steps.device, steps.revoked) =
             (Some(theft.id), Some(theft.device), theft.revoked);
+    } else {
+        // The secrets are not in the backup, so a restored device has only the reports.
+        let mut reports = standings.reports().map(|(_, report)| report);
+        let thief = reports.find_map(|report| {
+            let has_key = report.is_stolen && report.key == Some(key.to_bytes());
+            stolen
+                .iter()
+                .find(|(id, _)| has_key && *id == report.device)
+        });
+        if let Some((id, name)) = thief {
+            (steps.id, steps.device, steps.needs_key) =
+                (Some(id.to_string()), Some(name.clone()), true);
+        }
     }
     Ok(steps)
 }

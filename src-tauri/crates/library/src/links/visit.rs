@@ -11,6 +11,7 @@ use kinfolio_catalog::{
 };
 use kinfolio_common::limits::{GUEST_FILE_BYTES_MAX, GUEST_UPLOADS_MAX, LINK_BYTES_MAX};
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::gate::sent::is_shown;
 use kinfolio_core::reading::photo;
 use kinfolio_core::reading::query::Found;
 use kinfolio_core::reading::selection::Selection;
@@ -26,7 +27,6 @@ use subtle::ConstantTimeEq;
 use tokio::sync::Semaphore;
 
 use super::{LinkError, Listed, hash, list};
-use crate::albums::is_shown;
 use crate::{Library, albums};
 
 /// The first bytes of a file, which show its kind.
@@ -164,6 +164,11 @@ impl Visit {
     /// # Errors
     /// [`LinkError::NotShared`] for every other id, whether the library has it or not.
     pub async fn photo(&self, library: &Library, id: FileHash) -> Result<PhotoFile, LinkError> {
+        // A page that is open still names the version that it has listed.
+        let id = library
+            .core()
+            .read(move |view| Ok(view.current(&id)?))
+            .await?;
         if !albums::shared(library, &self.listed.album)
             .await?
             .contains(&id)

@@ -10,10 +10,11 @@ use kinfolio_catalog::{
 use kinfolio_core::Core;
 use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::Result;
+use kinfolio_core::gate::Cause;
 use kinfolio_core::household::settings;
 use kinfolio_core::reading::{change_feed, labels, photo};
 use kinfolio_core::writing::feature_level;
-use kinfolio_core::writing::submit::{edit_context, payloads, send};
+use kinfolio_core::writing::submit::{edit_context, payloads, send, send_for};
 use kinfolio_ingest::Origin;
 use kinfolio_ingest::upload::FIRST_PHONE_PHOTO_MS;
 
@@ -241,7 +242,13 @@ pub async fn describe(
     if !ids.is_empty() {
         let phone = sender.scope.is_phone().then_some(sender.id);
         let context = named_in(edit_context(), library.core(), phone)?;
-        send(library.core(), payloads(&ids, &change, context).collect()).await?;
+        let cause = Cause::Delivery(change.add_albums.clone());
+        send_for(
+            library.core(),
+            &cause,
+            payloads(&ids, &change, context).collect(),
+        )
+        .await?;
     }
     Ok(ids.into_iter().collect())
 }

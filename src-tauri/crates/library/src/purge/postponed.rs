@@ -10,7 +10,7 @@ use kinfolio_catalog::{DeviceId, FileHash, HistoryEvent, View};
 use kinfolio_core::error::Result;
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::folder::layout::Layout;
-use kinfolio_core::household::pending;
+use kinfolio_core::pending;
 use kinfolio_core::reading::selection::PHOTOS_MAX;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::purge_conflict;

@@ -9,8 +9,8 @@ use kinfolio_core::writing::submit::changes;
 use super::Undone;
 use crate::Library;
 use crate::action;
+use crate::edit::Share;
 use crate::error::EditError;
-use crate::link_exposure::Share;
 
 /// Most undos that can be redone.
 const DEPTH_MAX: usize = 50;
@@ -98,8 +98,8 @@ impl Entry {
 /// since. In the result, `undone` counts the photos on which the action was repeated.
 ///
 /// # Errors
-/// The ledger cannot write.
-pub async fn redo(library: &Library) -> Result<Option<Undone>> {
+/// A link would show more, or the ledger cannot write.
+pub async fn redo(library: &Library, share: Share) -> Result<Option<Undone>> {
     let _alone = library.core().writing().exclusive().await;
     let mut stack = library.inner.redo.lock().await;
     let Some(entry) = stack.0.last().cloned() else {
@@ -110,6 +110,7 @@ pub async fn redo(library: &Library) -> Result<Option<Undone>> {
     let repeated = library.core().read(move |view| {
         if view.to_undo(device)?.1 == entry.before {
             Ok(Some((
+                super::has_purged(view, &entry.edits)?,
                 super::undone_parts(view, &entry.edits, &entry.undo)?,
                 entry.repeated(view)?,
             )))
@@ -117,12 +118,11 @@ pub async fn redo(library: &Library) -> Result<Option<Undone>> {
             Ok(None)
         }
     });
-    let Some((parts, (edits, undone, skipped))) = repeated.await? else {
+    let Some((has_purged, parts, (edits, undone, skipped))) = repeated.await? else {
         stack.0.clear();
         return Ok(None);
     };
-    // The person has answered that question when they first did it.
-    let repetition = action::Action::allowed(library, edits, Share::Yes).await?;
+    let repetition = action::Action::allowed(library, edits, share).await?;
     let done = repetition.write_locked(library, undone).await?;
     stack.0.pop();
     let now = library
@@ -134,6 +134,7 @@ pub async fn redo(library: &Library) -> Result<Option<Undone>> {
     }
     Ok(Some(Undone {
         action,
+        has_purged,
         undone,
         parts,
         skipped,

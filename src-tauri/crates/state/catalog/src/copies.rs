@@ -9,6 +9,7 @@ use kinfolio_chain::{DeviceId, Height};
 use kinfolio_edits::ids::FileHash;
 use kinfolio_metadata::{Kind, WallTime};
 
+use crate::household::read_members;
 use crate::row::PhotoRow;
 use crate::storage::{ReadTable, ReadableTable};
 use crate::tables::{Device, Id};
@@ -193,17 +194,6 @@ where
                 .iter()
                 .any(|(name, _)| Some(name.as_str()) == bucket))
     }
-}
-
-/// The members in a table.
-pub(super) fn read_members(
-    table: &impl ReadableTable<Device, ()>,
-) -> Result<Vec<DeviceId>, CatalogError> {
-    let mut members = Vec::new();
-    for row in table.iter()? {
-        members.push(DeviceId(*row?.0.value()));
-    }
-    Ok(members)
 }
 
 /// The buckets that are known to hold an original, by address, each with the time of its last verification.
@@ -449,6 +439,16 @@ impl Snapshot {
             ids.push(FileHash(*row?.0.value().1));
         }
         Ok(ids)
+    }
+
+    /// Whether any photo is purged.
+    pub fn has_purged_any(&self) -> Result<bool, CatalogError> {
+        Ok(self
+            .transaction
+            .open_table(tables::PURGED)?
+            .iter()?
+            .next()
+            .is_some())
     }
 
     fn copies(&self) -> Result<Read, CatalogError> {

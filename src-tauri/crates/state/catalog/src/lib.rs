@@ -13,6 +13,7 @@ mod checkpoint;
 mod compaction;
 mod copies;
 mod hash;
+mod held_rows;
 mod household;
 mod labels;
 mod listing;
@@ -26,6 +27,7 @@ mod snapshot;
 mod state;
 mod storage;
 mod tables;
+mod trial;
 mod unlisted;
 mod update;
 mod upload_notes;
@@ -49,12 +51,11 @@ use redb::{Database, DatabaseError, ReadableDatabase, StorageError};
 pub use checkpoint::{CHECKPOINT_FORMAT, CheckpointError, CheckpointReceiver};
 pub use copies::{CopyLocations, Leftovers, ListedOriginal, RecordedCopies, Safety};
 pub use kinfolio_edits::*;
+pub use replay::Source;
 pub use snapshot::{BlockMark, Snapshot};
 use storage::Disk;
 pub use update::Update;
-pub use view::{
-    Cursor, Divided, Extent, Marks, Naming, Outline, PlaceConsent, Privacy, Revision, View,
-};
+pub use view::{Cursor, Divided, Held, Marks, Naming, Outline, PlaceConsent, Revision, View};
 
 /// Name of the file in the catalogue's folder.
 const FILE: &str = "catalog.redb";
@@ -112,6 +113,14 @@ pub enum CatalogError {
         /// The reason.
         why: String,
     },
+    /// A version with another feature level has written other rows than this one would. Rebuild it too.
+    #[error("the catalogue {path} must be rebuilt: {why}")]
+    Outdated {
+        /// The file.
+        path: PathBuf,
+        /// The reason.
+        why: String,
+    },
     /// Another process has the file open.
     #[error("the catalogue {path} is in use by another process; close it there first")]
     InUse {
@@ -155,8 +164,10 @@ impl CatalogError {
 
     /// Whether deleting the catalogue's folder and replaying the chain solves the problem.
     pub fn wants_rebuild(&self) -> bool {
-        matches!(self, Self::Rebuild { .. } | Self::Row(_))
-            || matches!(self, Self::Store(error) if matches!(**error, redb::Error::Corrupted(_)))
+        matches!(
+            self,
+            Self::Rebuild { .. } | Self::Outdated { .. } | Self::Row(_)
+        ) || matches!(self, Self::Store(error) if matches!(**error, redb::Error::Corrupted(_)))
     }
 }
 
@@ -285,7 +296,10 @@ impl Catalog {
             return Err(other_format(format, tables::FORMAT));
         }
         match Snapshot::new(transaction)?.outdated_for(supports)? {
-            Some(why) => Err(rebuild(why)),
+            Some(why) => Err(CatalogError::Outdated {
+                path: path.to_owned(),
+                why,
+            }),
             None => Ok(Some(next)),
         }
     }

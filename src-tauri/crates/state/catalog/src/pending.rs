@@ -115,6 +115,8 @@ pub(super) fn reach(edit: &LibraryEdit) -> Option<&[FileHash]> {
         | LibraryEdit::Verified { .. }
         | LibraryEdit::BackupFound(_)
         | LibraryEdit::Supports(_)
+        | LibraryEdit::Held(_)
+        | LibraryEdit::Reported(_)
         | LibraryEdit::Uploads(_) => Some(&[]),
         _ => None,
     }

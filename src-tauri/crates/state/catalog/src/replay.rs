@@ -21,12 +21,14 @@ use kinfolio_edits::payload::{DecodeError, DecodedEdit, EditContext, LibraryEdit
 use kinfolio_edits::upload_note::UploadNote;
 
 use crate::CatalogError;
+use crate::held_rows::HeldRow;
 use crate::pending_rights::Rights;
 use crate::row::{HistoryKind, HistoryRow, PhotoRow, UnseenRow};
 use crate::state::{EditPosition, Verified};
 use crate::working::{WORKING_MAX, Working};
 use crate::writing::Tables;
 pub(super) use blocks::BlockReplay;
+pub use blocks::Source;
 
 /// A state, with the photos that are being changed.
 pub(super) struct Replay<'t> {
@@ -148,6 +150,7 @@ impl<'t> Replay<'t> {
                 if place.context.phone.is_some() {
                     self.state.put_payload(place.at(), payload)?;
                 }
+                self.state.discard_held_of(name)?;
                 self.undo(place, name)
             }
             LibraryEdit::Verified {
@@ -222,6 +225,18 @@ impl<'t> Replay<'t> {
             LibraryEdit::BackupFound(folder) => self
                 .state
                 .put_backup_folder(place.author.stamp.edit().device, folder),
+            LibraryEdit::Held(change) => {
+                let row = HeldRow {
+                    by: place.author.stamp,
+                    action: place.context.action.map(|action| action.0),
+                };
+                self.state.put_payload(place.at(), payload)?;
+                self.state.put_held_change(change.id, &row)
+            }
+            LibraryEdit::Answered(ids) => ids.iter().try_for_each(|id| self.state.take_held(*id)),
+            LibraryEdit::Reported(report) => self
+                .state
+                .put_report(place.author.stamp.edit().device, report),
             LibraryEdit::Supports(level) => {
                 let device = place.author.stamp.edit().device;
                 self.state.put_supported(device, level);

@@ -253,6 +253,12 @@ impl PhotoRow {
         is_picture && self.is_current() && !self.annotations.trashed()
     }
 
+    /// The hash of its picture, unless that has one colour. Different photos can be equally black.
+    pub(super) fn telling_picture(&self) -> Option<[u8; 16]> {
+        let is_blank = self.sketch.likeness.is_none() && !self.sketch.thumbhash.is_empty();
+        Some(self.version.picture.as_ref()?.hash.0).filter(|_| !is_blank)
+    }
+
     pub(super) fn is_video(&self) -> bool {
         self.sketch.kind == Kind::Video
     }

@@ -21,7 +21,7 @@ use redb::ReadTransaction;
 
 use crate::row;
 use crate::state::{EditPosition, Step};
-use crate::storage::{ReadableTable, Reader, StoredValue};
+use crate::storage::{Overlay, ReadableTable, Reader, StoredValue};
 use crate::unlisted::{ALL_DAYS, Apart, visibility};
 use crate::versions::values_in;
 use crate::{Catalog, CatalogError, hash, tables};
@@ -58,6 +58,7 @@ impl Snapshot {
         let transaction = Reader {
             transaction: transaction.into(),
             has_pending: false,
+            overlay: Overlay::default(),
         };
         Ok(Snapshot {
             transaction,

@@ -1,7 +1,8 @@
 //! The files that a timeline may leave out, and their share in the counts.
 //!
 //! If one file of a photo is hidden or archived, all are. So the video of a hidden Live Photo is hidden however late it
-//! arrives. The other tables include these files, and readers leave them out.
+//! arrives. Hiding also applies to each file with the same picture data, such as a copy in the trash, or one that
+//! another PC has imported meanwhile. The other tables include these files, and readers leave them out.
 
 use std::ops::Range;
 
@@ -112,4 +113,15 @@ pub(super) fn visibility(
     Ok(Entry::read(table, id)?
         .map(|entry| entry.visibility)
         .unwrap_or_default())
+}
+
+/// The first `limit` files that have a picture.
+pub(super) fn files_with_picture(
+    pictures: &impl ReadableTable<(&'static [u8; 16], Id), ()>,
+    picture: [u8; 16],
+    limit: usize,
+) -> Result<Vec<FileHash>, CatalogError> {
+    let rows = pictures.range((&picture, &[0; 32])..=(&picture, &[255; 32]))?;
+    let files = rows.take(limit).map(|row| Ok(FileHash(*row?.0.value().1)));
+    files.collect()
 }

@@ -5,6 +5,7 @@
 
 mod adoption;
 mod changes;
+mod held;
 mod month;
 mod outline;
 mod pending;
@@ -30,8 +31,9 @@ use crate::pending::{BatchRow, last_batch};
 use crate::storage::ReadableTable;
 use crate::unlisted::Apart;
 use crate::{Catalog, CatalogError, Snapshot, tables};
-pub use adoption::{Divided, Extent, Privacy};
+pub use adoption::Divided;
 pub use changes::Cursor;
+pub use held::Held;
 pub use outline::{Marks, Outline};
 pub use place_consent::{Naming, PlaceConsent};
 
@@ -42,12 +44,14 @@ pub type Revision = u64;
 #[derive(Clone, derive_more::Deref)]
 pub struct View {
     #[deref]
-    shown: Snapshot,
+    pub(super) shown: Snapshot,
     decided: Snapshot,
     last_batch: Option<BatchRow>,
     revision: Revision,
     /// What its months leave out.
     left_out: &'static [Apart],
+    /// How many trials it includes, see [`View::after`].
+    pub(super) trials: u64,
 }
 
 impl View {
@@ -60,6 +64,7 @@ impl View {
             decided,
             last_batch,
             revision: 1,
+            trials: 0,
             left_out: &[Apart::Hidden, Apart::Archived],
         })
     }
@@ -132,18 +137,26 @@ impl View {
         self.rows()?.in_import_order(photos)
     }
 
-    /// The named tokens, each with whether it is pending. One whose revocation is pending is left out.
+    /// The named tokens, each with whether it is pending. One whose revocation is pending is left out, and so are those
+    /// of a stolen device.
     pub fn tokens(&self) -> Result<BTreeMap<TokenHash, (NamedToken, bool)>, CatalogError> {
         let decided = self.decided.settings()?.tokens;
-        let tokens = self.settings()?.tokens.into_iter();
-        Ok(tokens
-            .map(|(hash, token)| (hash, (token, !decided.contains_key(&hash))))
-            .collect())
+        let mut tokens = self.settings()?.tokens;
+        for (_, report) in self.standings()?.reports().filter(|(_, one)| one.is_stolen) {
+            for (_, hash) in self.tokens_made_on(report.device)? {
+                tokens.remove(&hash);
+            }
+        }
+        let with_state = |(hash, token)| (hash, (token, !decided.contains_key(&hash)));
+        Ok(tokens.into_iter().map(with_state).collect())
     }
 
-    /// The albums that have settings, by name.
+    /// The albums that have settings, by name. The links of a stolen device are left out.
     pub fn albums(&self) -> Result<BTreeMap<String, Album>, CatalogError> {
-        let mut albums = self.album_log()?.albums(&self.renames()?);
+        let standings = self.standings()?;
+        let mut log = self.album_log()?;
+        log.forget_links_of(|device| standings.theft_of(device).is_some());
+        let mut albums = log.albums(&self.renames()?);
         if self.count_other_versions()? > 0 {
             for album in albums.values_mut() {
                 for id in album.cover.iter_mut().chain(&mut album.sequence) {

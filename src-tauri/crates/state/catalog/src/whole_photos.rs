@@ -12,13 +12,13 @@ use kinfolio_metadata::Variant;
 
 use crate::CatalogError;
 use crate::listing::{Counts, Listing};
-use crate::row::{PhotoRow, Standing};
+use crate::row::PhotoRow;
 use crate::storage::ReadableTable;
 use crate::tables::Id;
 use crate::working::Working;
 
 /// Each file belongs to one with an earlier role or variant, or that is not put aside, so no chain is longer.
-pub(super) const CHAIN_MAX: usize = (Role::File as usize + 1) * (Variant::Notes as usize + 1) * 2;
+const CHAIN_MAX: usize = (Role::File as usize + 1) * (Variant::Notes as usize + 1) * 2;
 
 /// Reads which files belong together.
 pub(super) trait ReadWholePhotos {
@@ -67,17 +67,12 @@ pub(super) trait ReadWholePhotos {
         Ok(parts)
     }
 
-    /// The file to which this one belongs by the rules, after `change` is applied to each file that is compared.
-    fn head_by_clues(
-        &self,
-        id: &FileHash,
-        change: impl Fn(&FileHash, &mut Standing<'_>),
-    ) -> Result<Option<FileHash>, CatalogError> {
+    /// The file to which this one belongs by the rules.
+    fn head_by_clues(&self, id: &FileHash) -> Result<Option<FileHash>, CatalogError> {
         let row = self.file(id)?;
-        let Some(mut file) = row.as_ref().and_then(PhotoRow::standing) else {
+        let Some(file) = row.as_ref().and_then(PhotoRow::standing) else {
             return Ok(None);
         };
-        change(id, &mut file);
         let is_never_shown = file.clues.role == Role::Notes;
         let mut others = Vec::new();
         if !file.is_separate {
@@ -90,8 +85,7 @@ pub(super) trait ReadWholePhotos {
             }
         }
         let heads = others.iter().filter_map(|(id, row)| {
-            let mut head = row.standing()?;
-            change(id, &mut head);
+            let head = row.standing()?;
             let fits = !head.is_separate && head.is_trashed == file.is_trashed;
             fits.then_some((*id, head.clues))
         });
@@ -187,7 +181,7 @@ pub(super) trait WriteWholePhotos: ReadWholePhotos {
         for id in all {
             let before = self.head(&id)?;
             let now = if touched.contains(&id) {
-                self.head_by_clues(&id, |_, _| {})?
+                self.head_by_clues(&id)?
             } else {
                 before
             };

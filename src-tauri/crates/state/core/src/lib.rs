@@ -8,10 +8,13 @@ pub mod copies;
 pub mod error;
 pub mod event;
 pub mod folder;
+pub mod gate;
 pub mod household;
 pub mod lifecycle;
 pub mod messages;
 pub mod outgoing;
+mod payload;
+pub mod pending;
 pub mod projection;
 pub mod reading;
 pub mod services;
@@ -21,7 +24,7 @@ pub mod unseen;
 pub mod writing;
 
 use std::path::Path;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock, Weak};
 
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{DeviceId, Node, SubmitError};
@@ -36,7 +39,7 @@ use folder::layout::Layout;
 use lifecycle::opening::Locked;
 use projection::Projection;
 use projection::rebuilding::Reporter;
-use services::NoBackup;
+use services::{Findings, NoBackup};
 use stores::Stores;
 use tasks::Tasks;
 use writing::Writing;
@@ -55,6 +58,8 @@ struct Inner {
     stores: Stores,
     copies: Copies,
     former_folders: household::former_folders::Cache,
+    /// Weak, because recognition holds on to the core.
+    findings: OnceLock<Weak<dyn Findings>>,
     tasks: Tasks,
     listener: Listener<Event>,
     /// It is dropped last, so its lock is held until all files are closed.
@@ -107,6 +112,20 @@ impl Core {
     /// What the tasks that write edits share.
     pub fn writing(&self) -> &Writing {
         &self.inner.writing
+    }
+
+    /// Lets the gate find out what the searches of albums show.
+    pub fn search_with(&self, findings: &Arc<dyn Findings>) {
+        self.inner.findings.get_or_init(|| Arc::downgrade(findings));
+    }
+
+    /// Searches in all photos. `None` while the library opens or closes.
+    fn searcher(&self) -> Option<reading::query::Searcher> {
+        let findings = self.inner.findings.get()?.upgrade()?;
+        Some(reading::query::Searcher::new(
+            self.showing_hidden(true),
+            findings,
+        ))
     }
 
     /// The files of photos on this device.

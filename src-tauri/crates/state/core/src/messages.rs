@@ -1,10 +1,12 @@
-//! Messages about queries, and about the small files of a library.
+//! Messages about queries and links, and about the small files of a library.
 
 kinfolio_messages::messages! {
     NO_FIELD = "the household has no field `{field}`; it has {fields}";
     NO_FIELDS = "the household has defined no field `{field}`, nor any other";
     NUMBERS = "`{field}` holds numbers: write 5, >5 or 3..8";
     DAYS = "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019";
+    LINK_SHOWS_ONE_MORE = "everybody with a link to “{albums}” will see one more photo";
+    LINK_SHOWS_MORE = "everybody with a link to “{albums}” will see {count} more photos";
     SECRETS_LOST = "the file {name} of this PC was lost or damaged, so no password works here and hidden photos stay locked. Turn on another PC of the household, or set or remove the password in the settings";
     SESSIONS_LOST = "the file {name} of this PC was lost or damaged, so all browsers were signed out. Sign in again";
     TOKEN_LOST = "the file {name} of this PC was lost or damaged, so it has a new token, and all browsers were signed out. Give the new token to the programs that used the old one";

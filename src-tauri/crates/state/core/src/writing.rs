@@ -1,8 +1,10 @@
 //! Writes edits to the ledger, and checks what has to hold before that.
 
 pub mod feature_level;
+pub mod held;
 pub mod large_changes;
 pub mod purge_conflict;
+pub mod reports;
 pub mod submit;
 pub mod wrong_clock;
 

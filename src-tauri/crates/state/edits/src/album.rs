@@ -218,6 +218,22 @@ impl AlbumLog {
         }
     }
 
+    /// The links that are not revoked. Those of removed albums are included, because an undo brings them back.
+    pub fn links(&self) -> impl Iterator<Item = (&LinkHash, &Link)> {
+        self.0.iter().filter_map(|entry| match &entry.setting {
+            AlbumSetting::Link(hash, Some(link)) => Some((hash, link)),
+            _ => None,
+        })
+    }
+
+    /// Leaves out the links that some devices have made.
+    pub fn forget_links_of(&mut self, is_meant: impl Fn(DeviceId) -> bool) {
+        self.0.retain(|entry| {
+            !matches!(entry.setting, AlbumSetting::Link(..))
+                || !is_meant(entry.by.stamp.edit().device)
+        });
+    }
+
     /// The links that a device has made, each with the name that its album had then.
     pub fn links_made_on(self, device: DeviceId) -> Vec<(String, LinkHash)> {
         let own = self

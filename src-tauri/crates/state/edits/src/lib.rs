@@ -10,6 +10,7 @@ mod conflict;
 pub mod field;
 pub mod folder_in_place;
 pub mod guess;
+pub mod held;
 pub mod ids;
 pub mod instant;
 pub mod label;
@@ -23,6 +24,7 @@ mod register;
 pub mod settings;
 mod settings_error;
 mod span;
+pub mod standing;
 pub mod upload_note;
 pub mod whole_photo;
 mod writer;
@@ -38,6 +40,7 @@ pub use kinfolio_metadata::{
 pub use field::{FieldError, FieldType};
 pub use folder_in_place::{FolderId, FolderLog, FolderRecord, FolderState, Following};
 pub use guess::{Answer, Guess, GuessSource};
+pub use held::{HeldChange, HeldId};
 pub use ids::{ActionId, FileHash, ImportId};
 pub use label::{LabelError, LabelKind, LabelRename};
 pub use level::{FeatureLevel, Levels};
@@ -55,5 +58,6 @@ pub use photo::{
 pub use settings::{
     Placement, Setting, SettingConflict, Settings, SettingsChange, SettingsError, Span,
 };
+pub use standing::{Report, Standings};
 pub use upload_note::{InboxFile, SenderId, Sha1, UploadNote};
-pub use whole_photo::{Regrouped, Role};
+pub use whole_photo::Role;

@@ -15,12 +15,14 @@ pub use kinfolio_common::limits::CAPTION_CHARS_MAX;
 use kinfolio_metadata::{Contents, Drawing, Metadata};
 
 use crate::folder_in_place::FolderRecord;
+use crate::held::{HeldChange, HeldId};
 pub use crate::ids::ActionName;
 use crate::ids::{ActionId, FileHash, ImportId};
 use crate::label::{LabelKind, LabelRename};
 use crate::level::FeatureLevel;
 use crate::own_place::PlaceChange;
 use crate::settings::SettingsChange;
+use crate::standing::Report;
 use crate::upload_note::{SenderId, UploadNote};
 use version::{FileChange, FileMove};
 
@@ -178,6 +180,12 @@ pub enum LibraryEdit {
     Undo(ActionName),
     /// The highest feature level that the author supports.
     Supports(FeatureLevel),
+    /// An edit waits. Undoing the action in whose context it is written discards it.
+    Held(Box<HeldChange>),
+    /// These changes no longer wait. What is applied of them is written beside this edit.
+    Answered(Vec<HeldId>),
+    /// A person removes a device, or says that it is in other hands.
+    Reported(Report),
 }
 
 /// The backup's folder, as one device sees it.
@@ -210,6 +218,20 @@ impl LibraryEdit {
             bucket: None,
         };
         [lost.encode(), Self::InPlace { originals }.encode()]
+    }
+
+    /// The files whose details, labels or state it changes. Empty for an edit that names none, such as an undo.
+    pub fn changed_files(&self) -> &[FileHash] {
+        match self {
+            Self::PhotoAdded(photo) => std::slice::from_ref(&photo.id),
+            Self::FileChanged(change) => std::slice::from_ref(&change.file),
+            Self::FilesMoved(FileMove { photos, .. })
+            | Self::Change { photos, .. }
+            | Self::Found { photos, .. }
+            | Self::FoundIn { photos, .. }
+            | Self::Delivered { photos } => photos,
+            _ => &[],
+        }
     }
 
     /// Encodes an edit that no user caused for the chain.

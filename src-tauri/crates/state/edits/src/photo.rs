@@ -160,52 +160,36 @@ impl PhotoFile {
         Role::of(&self.name, self.metadata.kind).as_variant(self.metadata.grouping.variant)
     }
 
-    /// Its labels of one kind.
-    pub fn labels_mut(&mut self, list: LabelKind) -> &mut Vec<String> {
-        match list {
-            LabelKind::Tags => &mut self.tags,
-            LabelKind::Albums => &mut self.albums,
-            LabelKind::People => &mut self.people,
+    /// The record of a purged photo for somebody who may only know that it was there.
+    #[must_use]
+    pub fn without_details(self) -> Self {
+        let metadata = Metadata {
+            exif: Default::default(),
+            position: None,
+            altitude_m: None,
+            title: String::new(),
+            typed_place: String::new(),
+            thumbhash: Vec::new(),
+            contents: None,
+            ..self.metadata
+        };
+        Self {
+            name: String::new(),
+            folder: String::new(),
+            other_folders: Vec::new(),
+            metadata,
+            position: None,
+            trip_area: None,
+            own_places: Vec::new(),
+            tags: Vec::new(),
+            albums: Vec::new(),
+            people: Vec::new(),
+            fields: Vec::new(),
+            caption: String::new(),
+            title: String::new(),
+            conflicts: Vec::new(),
+            ..self
         }
-    }
-
-    /// Makes it what it would be after a change, as far as searches look at it.
-    pub fn apply(&mut self, change: &PhotoChange) {
-        for list in LabelKind::ALL {
-            let labels = self.labels_mut(list);
-            labels.retain(|label| !change.removes(list).contains(label));
-            labels.extend_from_slice(change.adds(list));
-        }
-        for (name, value) in &change.fields {
-            self.fields.retain(|(other, _)| other != name);
-            self.fields
-                .extend(value.clone().map(|value| (name.clone(), value)));
-        }
-        if let Some(caption) = &change.caption {
-            self.caption.clone_from(caption);
-        }
-        if let Some(title) = &change.title {
-            self.title.clone_from(title);
-        }
-        self.rating = change.rating.unwrap_or(self.rating);
-        self.favorite = change.favorite.unwrap_or(self.favorite);
-        let guessed = change.guessed_time.map(|guess| guess.value);
-        if let Some(taken_at) = change.taken_at.or(guessed) {
-            self.taken_at = taken_at;
-            self.has_date = true;
-        }
-        let exact = change.guessed_position.filter(|guess| !guess.is_area());
-        let guessed = exact.map(|guess| guess.value);
-        self.position = change.position.unwrap_or(self.position.or(guessed));
-        let area = change
-            .guessed_position
-            .filter(Guess::is_area)
-            .or(self.trip_area);
-        self.trip_area = area.filter(|_| self.position.is_none() && change.position.is_none());
-        self.adjustments = change.adjustments.unwrap_or(self.adjustments);
-        self.trashed = change.trash.unwrap_or(self.trashed);
-        self.hidden = change.hidden.unwrap_or(self.hidden);
-        self.archived = change.archived.unwrap_or(self.archived);
     }
 
     /// Whether it is a picture, which can have adjustments.

@@ -73,17 +73,6 @@ impl Role {
     }
 }
 
-/// What a file would be after some edits.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Regrouped {
-    /// The file that is shown for its photo.
-    Shown,
-    /// The same, but a file of the photo is hidden.
-    Hidden,
-    /// It belongs to another file, or is never shown on its own.
-    Part,
-}
-
 /// What a file's record says about where it belongs.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Clues {

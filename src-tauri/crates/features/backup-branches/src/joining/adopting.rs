@@ -1,17 +1,18 @@
 //! Decides about each batch of another branch: it is adopted, waits for a person, or is refused.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
 
 use bytes::Bytes;
-use kinfolio_catalog::{Divided, Extent, FileHash, Privacy, SettingsChange, View};
+use kinfolio_catalog::{Divided, FileHash, SettingsChange, Source, View};
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::gate::{Gate, Passed};
+use kinfolio_environment::threads::block_in_place;
 use kinfolio_node::{
     Batch, DeviceId, EditId, EditRange, EpochId, Height, Holding, MEMBERS_MAX, Node, Note, Payload,
     Signed, Signers, Summary,
 };
 
-use super::held::{self, Held};
+use super::held;
 use crate::messages::UNKNOWN_DEVICE;
 
 /// The author of the edits with which a restore answers a gap. They are about that restore alone, so no other branch
@@ -84,23 +85,20 @@ pub(super) struct Place {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Known {
     No,
-    /// A copy without the part that waits for a person.
-    Divided(Extent),
+    /// A copy by version 0.4, without the part that waits for a person.
+    Divided,
     Yes,
 }
 
 /// Adopts batches into one ledger.
 pub struct Adopter<'a> {
     pub(super) node: &'a Node,
-    root: &'a Path,
-    view: View,
-    privacy: Privacy,
+    gate: Gate,
     /// The epochs that the newest recovery key has confirmed. `None` if the key was never replaced.
     pub(super) confirmed: Option<BTreeSet<String>>,
     /// The device whose work a person has just accepted.
     pub accepted: Option<DeviceId>,
     copies: Vec<Batch>,
-    held: Vec<Held>,
     /// How many batches were new.
     pub adopted: usize,
 }
@@ -145,32 +143,28 @@ pub async fn has(node: &Node, ranges: Vec<EditRange>) -> Result<Vec<bool>> {
 }
 
 impl<'a> Adopter<'a> {
-    /// Adopts into the ledger of the library in `root`, which shows `view`.
-    pub fn new(node: &'a Node, root: &'a Path, view: View) -> Result<Self> {
-        let held = held::read(root)?.iter().map(|one| one.extent).max();
-        Ok(Self {
-            privacy: view.privacy(kinfolio_environment::now_ms(), held)?,
+    /// Adopts into the ledger of the library with this gate.
+    pub fn new(node: &'a Node, gate: Gate) -> Self {
+        Self {
             node,
-            root,
-            view,
+            gate,
             confirmed: None,
             accepted: None,
             copies: Vec::new(),
-            held: Vec::new(),
             adopted: 0,
-        })
+        }
     }
 
     /// How much of each batch the ledger has. A second copy counts as here if its first one is.
     pub(super) async fn knows(&self, batches: &[&Batch]) -> Result<Vec<Known>> {
         let ranges = batches.iter().flat_map(|batch| {
             let range = Summary::of(batch).range;
-            let mark = |extent| EditRange::of(held::mark(range, extent));
+            let [mark, other_mark] = held::marks(range.first()).map(EditRange::of);
             [
                 range,
-                held::second(range),
-                mark(Extent::Whole),
-                mark(Extent::Parts),
+                EditRange::of(held::counterpart(range.first())),
+                mark,
+                other_mark,
             ]
         });
         let has = has(self.node, ranges.collect()).await?;
@@ -179,16 +173,15 @@ impl<'a> Adopter<'a> {
             let is_original = Summary::of(batch).range.author == batch.author;
             match has {
                 [false, false, ..] => Known::No,
-                [_, false, true, _] if is_original => Known::Divided(Extent::Whole),
-                [_, false, _, true] if is_original => Known::Divided(Extent::Parts),
+                [_, false, true, _] | [_, false, _, true] if is_original => Known::Divided,
                 _ => Known::Yes,
             }
         });
         Ok(known.collect())
     }
 
-    /// Decides about a batch. Returns false if no device of the household signed it. It blocks.
-    pub(super) fn take(
+    /// Decides about a batch. Returns false if no device of the household signed it.
+    pub(super) async fn take(
         &mut self,
         findings: &mut Findings,
         past: &mut Past,
@@ -197,7 +190,7 @@ impl<'a> Adopter<'a> {
     ) -> Result<bool> {
         let summary = Summary::of(batch);
         let signer = batch.author.device;
-        let epoch = match findings.signers.check(batch, Some(place.epoch)) {
+        let epoch = match block_in_place(|| findings.signers.check(batch, Some(place.epoch))) {
             Signed::For(epoch) => epoch,
             Signed::ByStranger if place.trusts_strangers || past.wait.is_some() => place.epoch,
             Signed::ByStranger | Signed::Wrongly => return Ok(false),
@@ -228,10 +221,21 @@ impl<'a> Adopter<'a> {
             }
             return Ok(true);
         }
-        if let Known::Divided(extent) = known {
-            let privacy = &mut Privacy::widest(extent);
-            let parts = divide(&self.view, self.node, batch, Some(privacy))?;
-            self.hold(findings, past, (place, &summary), &parts, extent);
+        let source = Source {
+            first: summary.range.first(),
+            base: summary.base.min(place.shared),
+            seen: past.seen_by(&summary),
+            is_copy: true,
+        };
+        if known == Known::Divided {
+            let parts = block_in_place(|| divide(self.gate.view(), self.node, batch))?;
+            let payloads = parts.into_iter().map(|part| part.now).collect();
+            self.copies.push(second_copy(
+                held::twin(source.first),
+                &source,
+                summary.range,
+                self.gate.hold_all(payloads),
+            ));
         }
         if known != Known::No {
             past.note(place.height, summary.range);
@@ -240,8 +244,7 @@ impl<'a> Adopter<'a> {
         if summary.range.author.device == RESTORE {
             return Ok(true);
         }
-        let privacy = (!place.is_restored && wait.is_none()).then_some(&mut self.privacy);
-        let parts = divide(&self.view, self.node, batch, privacy)?;
+        let parts = block_in_place(|| divide(self.gate.view(), self.node, batch))?;
         // A bundle counts as taken only with all its batches.
         let is_work = parts.iter().any(|part| part.is_work) || place.height == Height::MAX;
         if let Some((device, reason)) = wait {
@@ -257,59 +260,34 @@ impl<'a> Adopter<'a> {
             findings.note_left_out(&parts);
         }
         if is_work {
-            self.copy(findings, past, place, &summary, parts);
+            let payloads = parts.into_iter().map(|part| part.now).collect();
+            self.copy(source, summary.range, place, payloads).await?;
+            past.note(place.height, summary.range);
         }
         Ok(true)
     }
 
-    fn copy(
+    async fn copy(
         &mut self,
-        findings: &mut Findings,
-        past: &mut Past,
+        source: Source,
+        range: EditRange,
         place: &Place,
-        summary: &Summary,
-        parts: Vec<Divided>,
-    ) {
-        let range = summary.range;
-        let extent = self.privacy.extent();
-        if self.hold(findings, past, (place, summary), &parts, extent) {
-            let mark = empty_copy(held::mark(range, extent), vec![range.first()]);
-            self.copies.push(mark);
-        }
-        let base = summary.base.min(place.shared);
-        let seen = past.seen_by(summary);
-        let now = parts.into_iter().map(|part| part.now).collect();
-        self.copies
-            .push(Batch::unsigned_copy(range.first(), base, seen, now));
-        past.note(place.height, range);
-    }
-
-    /// Keeps what waits of a batch. Returns false if nothing does.
-    fn hold(
-        &mut self,
-        findings: &mut Findings,
-        past: &Past,
-        (place, summary): (&Place, &Summary),
-        parts: &[Divided],
-        extent: Extent,
-    ) -> bool {
-        if parts.iter().all(|part| part.held.is_empty()) {
-            return false;
-        }
-        let range = summary.range;
-        let seen = past.seen_by(summary);
-        self.held.push(Held::new(
-            (range, summary.base.min(place.shared), &seen),
-            parts.iter().map(|part| part.held.clone()).collect(),
-            &findings.name(range.author.device),
-            (extent, parts.iter().any(|part| part.shows_more)),
-        ));
-        self.privacy.note_held(extent);
-        let whole = parts.iter().filter(|part| part.now.is_empty());
-        findings
-            .waiting_photos
-            .extend(whole.filter_map(|part| part.added));
-        true
+        payloads: Vec<Bytes>,
+    ) -> Result<()> {
+        // The history that is being restored has passed the gates of its own devices.
+        let Passed { now, more, .. } = if place.is_restored {
+            Passed {
+                now: payloads,
+                ..Passed::default()
+            }
+        } else {
+            self.gate.adopt(&source, payloads).await?
+        };
+        let second = (!more.is_empty())
+            .then(|| second_copy(held::second(source.first), &source, range, more));
+        let first = Batch::unsigned_copy(source.first, source.base, source.seen, now);
+        self.copies.extend([first].into_iter().chain(second));
+        Ok(())
     }
 
     /// Stores the copies so far, if they are many.
@@ -321,9 +299,8 @@ impl<'a> Adopter<'a> {
         }
     }
 
-    /// Stores the copies so far. What waits of them is saved first, because the branch is not read again.
+    /// Stores the copies so far.
     pub(super) async fn store(&mut self) -> Result<()> {
-        held::add(self.root, std::mem::take(&mut self.held))?;
         let mut copies = std::mem::take(&mut self.copies);
         let mut known = BTreeSet::new();
         copies.retain(|copy| known.insert(Summary::of(copy).range));
@@ -335,20 +312,23 @@ impl<'a> Adopter<'a> {
     }
 }
 
-/// Divides each edit of a batch. Without `privacy` nothing waits.
-fn divide(
-    view: &View,
-    node: &Node,
-    batch: &Batch,
-    mut privacy: Option<&mut Privacy>,
-) -> Result<Vec<Divided>> {
+/// The copy with further edits, which comes after the first copy of the edits in `range`.
+fn second_copy(id: EditId, first: &Source, range: EditRange, payloads: Vec<Bytes>) -> Batch {
+    let others = first
+        .seen
+        .iter()
+        .filter(|edit| edit.device != range.author.device);
+    let seen = others.copied().chain([range.last()]).collect();
+    Batch::unsigned_copy(id, first.base, seen, payloads)
+}
+
+/// Divides each edit of a batch.
+fn divide(view: &View, node: &Node, batch: &Batch) -> Result<Vec<Divided>> {
     let range = Summary::of(batch).range;
     let is_own = range.author.device == node.status().device.id;
     let payloads = batch.payloads.iter().take(range.count() as usize);
     let parts = payloads.map(|payload| match payload {
-        Payload::Opaque(bytes) if Note::of(payload).is_none() => {
-            view.divide(bytes, is_own, privacy.as_deref_mut())
-        }
+        Payload::Opaque(bytes) if Note::of(payload).is_none() => view.divide(bytes, is_own),
         _ => Ok(Divided::default()),
     });
     Ok(parts.collect::<Result<_, _>>()?)

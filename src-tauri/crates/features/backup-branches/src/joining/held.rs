@@ -1,137 +1,97 @@
-//! The parts of adopted edits that could unhide a photo or make a link show more. They wait in `held-changes` until a
-//! person accepts them, and are then adopted as a second copy.
+//! Where the parts of an adopted batch go that wait for a person.
 //!
-//! An empty copy marks in the ledger that a batch was divided, and to what extent. So any device, and a restore, finds
-//! what waits again when it reads the original.
+//! A copy has as many edits as its batch, so the records of what waits are a second copy. Its id follows from that of
+//! the first one, so the ledger takes it once, whichever devices adopt the batch.
+//!
+//! Version 0.4 kept these parts in the file `held-changes` until a person accepted them, and only marked in the ledger
+//! that a batch was divided.
 
 use std::path::Path;
 
 use bytes::Bytes;
-use kinfolio_catalog::Extent;
-use kinfolio_core::error::Result;
+use kinfolio_catalog::LibraryEdit;
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::folder::files::StateFile;
+use kinfolio_core::gate::Gate;
 use kinfolio_node::{Batch, DeviceId, EditId, EditRange, Height, Node, Summary};
 use serde::{Deserialize, Serialize};
 
-/// What waits of one batch.
-#[derive(Clone, Serialize, Deserialize)]
-pub struct Held {
-    /// The device that wrote it.
-    pub device: DeviceId,
-    /// That device's name.
-    pub name: String,
-    /// Whether a person is asked about it: it could show more, and nobody has dismissed it.
-    pub is_asked: bool,
-    /// Whether it only takes back what waits before it. It is applied after whatever a person accepts.
-    pub is_retraction: bool,
-    pub(super) extent: Extent,
+/// The low bits of the number of an edit in a second copy are its position there.
+const POSITION_BITS: u32 = 32;
+
+/// The id of the second copy of the edits that begin with `first`. It can have more edits than they are, so its numbers
+/// are far from those of the next one.
+pub(super) fn second(first: EditId) -> EditId {
+    let seq = first.seq.saturating_add(1) << POSITION_BITS;
+    EditId { seq, ..twin(first) }
+}
+
+/// The same edit in an incarnation of its own. Version 0.4 has used this id for a second copy.
+pub(super) fn twin(mut first: EditId) -> EditId {
+    first.incarnation.nonce = !first.incarnation.nonce;
+    first
+}
+
+/// The first copy, if `first` begins a second one of either version. Otherwise the second copy by version 0.4.
+pub(super) fn counterpart(first: EditId) -> EditId {
+    let seq = (first.seq >> POSITION_BITS)
+        .checked_sub(1)
+        .unwrap_or(first.seq);
+    EditId { seq, ..twin(first) }
+}
+
+/// The ids with which version 0.4 has marked that it divided these edits.
+pub(super) fn marks(first: EditId) -> [EditId; 2] {
+    [1, 2].map(|extent| {
+        let mut mark = first;
+        mark.incarnation.nonce ^= extent;
+        mark
+    })
+}
+
+/// Whether a batch is such a mark.
+pub(super) fn is_mark(batch: &Summary) -> bool {
+    let mut seen = batch.seen.iter();
+    seen.any(|edit| marks(*edit).contains(&batch.range.first()))
+}
+
+/// What waits of one batch in `held-changes`. The format is postcard, so all fields have to stay.
+#[derive(Serialize, Deserialize)]
+struct Older {
+    device: DeviceId,
+    name: String,
+    is_asked: bool,
+    /// Whether it only takes back what waits before it.
+    is_retraction: bool,
+    extent: u8,
     range: Vec<u8>,
     base: Height,
     seen: Vec<Vec<u8>>,
     payloads: Vec<Vec<u8>>,
 }
 
-/// The ids of the second copy of these edits. The chain then tells whether any device has accepted it.
-pub(super) fn second(mut range: EditRange) -> EditRange {
-    range.author.incarnation.nonce = !range.author.incarnation.nonce;
-    range
-}
-
-/// The id of the mark which says that these edits were divided to this extent.
-pub(super) fn mark(range: EditRange, extent: Extent) -> EditId {
-    let mut mark = range.first();
-    mark.incarnation.nonce ^= match extent {
-        Extent::Parts => 1,
-        Extent::Whole => 2,
-    };
-    mark
-}
-
-/// Whether a batch is such a mark.
-pub(super) fn is_mark(batch: &Summary) -> bool {
-    let marks =
-        |edit: &EditId| [Extent::Parts, Extent::Whole].map(|one| mark(EditRange::of(*edit), one));
-    batch
-        .seen
-        .iter()
-        .any(|edit| marks(edit).contains(&batch.range.first()))
-}
-
-impl Held {
-    pub(super) fn new(
-        (range, base, seen): (EditRange, Height, &[EditId]),
-        payloads: Vec<Bytes>,
-        name: &str,
-        (extent, shows_more): (Extent, bool),
-    ) -> Self {
-        let device = range.author.device;
-        let others = seen.iter().copied().filter(|edit| edit.device != device);
-        let seen = others.chain([range.last()]);
-        Self {
-            device,
-            name: name.to_owned(),
-            is_asked: shows_more,
-            is_retraction: !shows_more,
-            extent,
-            range: second(range).to_bytes(),
-            base,
-            seen: seen.map(|edit| EditRange::of(edit).to_bytes()).collect(),
-            payloads: payloads.into_iter().map(Vec::from).collect(),
-        }
+/// Moves what waits in `held-changes` into the ledger. Returns whether there was anything.
+pub async fn migrate(root: &Path, node: &Node, gate: &Gate) -> Result<bool> {
+    let file = StateFile::<Vec<Older>>::binary(root.join("held-changes"));
+    let mut copies = Vec::new();
+    for older in file.read_if_intact()?.unwrap_or_default() {
+        let first = |range: &Vec<u8>| Some(EditRange::from_bytes(range)?.first());
+        let payloads = Vec::from_iter(older.payloads.into_iter().map(Bytes::from));
+        // This undo was applied already. Applying it again only discards what waits of its action.
+        let is_undo = |one: &Bytes| matches!(LibraryEdit::decode(one), Ok(LibraryEdit::Undo(_)));
+        let payloads = if older.is_retraction && payloads.iter().any(is_undo) {
+            payloads
+        } else {
+            gate.hold_all(payloads)
+        };
+        let seen = older.seen.iter().filter_map(first).collect();
+        let copy = |id| Batch::unsigned_copy(id, older.base, seen, payloads);
+        copies.extend(first(&older.range).map(copy));
     }
-
-    pub(super) fn range(&self) -> Option<EditRange> {
-        EditRange::from_bytes(&self.range)
+    let has_any = !copies.is_empty();
+    if has_any {
+        node.adopt(copies).await.map_err(LibraryError::Submit)?;
     }
-
-    /// The second copy.
-    pub fn into_copy(self) -> Option<Batch> {
-        let first = self.range()?.first();
-        let seen = self.seen.iter().map(|edit| EditRange::from_bytes(edit));
-        let seen = seen.flatten().map(|edit| edit.first()).collect();
-        let payloads = self.payloads.into_iter().map(Bytes::from).collect();
-        Some(Batch::unsigned_copy(first, self.base, seen, payloads))
-    }
-}
-
-fn file(root: &Path) -> StateFile<Vec<Held>> {
-    StateFile::binary(root.join("held-changes"))
-}
-
-/// What waits in the library in `root`, in the order in which it was written.
-pub fn read(root: &Path) -> Result<Vec<Held>> {
-    Ok(file(root).read_if_intact()?.unwrap_or_default())
-}
-
-/// Saves what still waits.
-pub fn write(root: &Path, held: &Vec<Held>) -> Result<()> {
-    file(root).write(held)
-}
-
-/// Forgets what a person has accepted on another device.
-pub async fn forget_accepted(root: &Path, node: &Node) -> Result<()> {
-    let mut all = read(root)?;
-    if all.is_empty() {
-        return Ok(());
-    }
-    all.retain(|one| one.range().is_some());
-    let accepted = super::has(node, all.iter().filter_map(Held::range).collect()).await?;
-    if accepted.contains(&true) {
-        let mut accepted = accepted.into_iter();
-        all.retain(|_| accepted.next() == Some(false));
-        write(root, &all)?;
-    }
-    Ok(())
-}
-
-/// Adds those that are not there yet.
-pub(super) fn add(root: &Path, mut new: Vec<Held>) -> Result<()> {
-    if new.is_empty() {
-        return Ok(());
-    }
-    let mut all = read(root)?;
-    let known = std::collections::BTreeSet::from_iter(all.iter().map(|one| &one.range));
-    new.retain(|one| !known.contains(&one.range));
-    all.append(&mut new);
-    write(root, &all)
+    file.remove()?;
+    Ok(has_any)
 }

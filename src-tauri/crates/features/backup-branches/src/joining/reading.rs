@@ -213,35 +213,33 @@ impl Others {
         let mut known = adopter.knows(&batches).await?.into_iter();
         let restored = own.restored.unwrap_or_default().iter();
         let restored = restored.copied().find(|one| one.line == line.part.line);
-        block_in_place(|| {
-            for block in blocks {
-                let height = block.height();
-                let header = block.header();
-                let place = Place {
-                    source: line.part.name(),
-                    shared: line.shared,
-                    height,
-                    epoch: line.epoch,
-                    is_restored: restored.is_some_and(|one| one.to.is_none_or(|to| height <= to)),
-                    trusts_strangers: own.parts.is_empty()
-                        || cursor.has_gap && bucket.is_encrypted(),
-                };
-                self.findings.signers.learn_epoch(block);
-                let mut is_signed = true;
-                for batch in block.batches().iter().zip(&mut known) {
-                    is_signed &=
-                        adopter.take(&mut self.findings, &mut cursor.past, &place, batch)?;
-                }
-                if is_signed {
-                    cursor.last = Some((header.timestamp_ms, height, header.proposer.device));
-                } else if !self.gaps.keys().any(|(name, _)| *name == place.source) {
-                    let at = (place.source, cursor.number);
-                    self.gaps.insert(at, Gap::Forged(height));
-                }
-                cursor.next = height + 1;
+        for block in blocks {
+            let height = block.height();
+            let header = block.header();
+            let place = Place {
+                source: line.part.name(),
+                shared: line.shared,
+                height,
+                epoch: line.epoch,
+                is_restored: restored.is_some_and(|one| one.to.is_none_or(|to| height <= to)),
+                trusts_strangers: own.parts.is_empty() || cursor.has_gap && bucket.is_encrypted(),
+            };
+            self.findings.signers.learn_epoch(block);
+            let mut is_signed = true;
+            for batch in block.batches().iter().zip(&mut known) {
+                is_signed &= adopter
+                    .take(&mut self.findings, &mut cursor.past, &place, batch)
+                    .await?;
             }
-            Ok(())
-        })
+            if is_signed {
+                cursor.last = Some((header.timestamp_ms, height, header.proposer.device));
+            } else if !self.gaps.keys().any(|(name, _)| *name == place.source) {
+                let at = (place.source, cursor.number);
+                self.gaps.insert(at, Gap::Forged(height));
+            }
+            cursor.next = height + 1;
+        }
+        Ok(())
     }
 
     /// Adopts the pending edits of other branches. Their blocks must have been read.
@@ -280,7 +278,9 @@ impl Others {
                 // Each device's bundles wait on their own.
                 let cursor = self.cursors.get(&line.part.line);
                 let mut past = cursor.map_or_else(Past::default, |one| one.past.below(Height::MAX));
-                block_in_place(|| adopter.take(&mut self.findings, &mut past, &place, batch))?;
+                adopter
+                    .take(&mut self.findings, &mut past, &place, batch)
+                    .await?;
                 of_line = Some(line.part.line);
             }
             adopter.store().await?;

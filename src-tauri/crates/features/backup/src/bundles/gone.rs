@@ -5,8 +5,10 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use kinfolio_backup_store::{Bucket, BundleFile};
+use kinfolio_catalog::View;
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::household::pending::{self, Finding, Listing};
+use kinfolio_core::gate::Gate;
+use kinfolio_core::pending::{self, Finding, Listing};
 use kinfolio_core::projection::updating;
 use kinfolio_messages::Message;
 use kinfolio_node::{BundleError, DeviceId, EditRange, Holding, Intake, Node};
@@ -68,7 +70,7 @@ pub async fn take_before_removal(backup: &Backup, device: DeviceId) {
         let source = &InBucket(&bucket);
         let listing = &mut list(&bucket).await?;
         pending::take(
-            backup.node(),
+            (backup.node(), Gate::of(backup)),
             source,
             listing,
             Intake::Everything,
@@ -100,14 +102,29 @@ impl Taken {
 }
 
 /// Gives a restored ledger the pending edits of all its members.
-pub(crate) async fn take_for_restore(node: &Node, bucket: &Bucket) -> Result<Taken> {
+pub(crate) async fn take_for_restore(node: &Node, view: &View, bucket: &Bucket) -> Result<Taken> {
     let mut listing = list(bucket).await?;
     let source = &InBucket(bucket);
+    let gate = || Gate::without_index(view.clone(), node.status().device.id);
     let is_new = |_: &EditRange, holding| matches!(holding, Holding::Missing | Holding::Late);
-    pending::take(node, source, &mut listing, Intake::InOrder, is_new).await?;
+    pending::take(
+        (node, gate()),
+        source,
+        &mut listing,
+        Intake::InOrder,
+        is_new,
+    )
+    .await?;
     let in_order = listing.clone();
     let is_members = |_: &EditRange, holding| holding == Holding::Missing;
-    pending::take(node, source, &mut listing, Intake::Everything, is_members).await?;
+    pending::take(
+        (node, gate()),
+        source,
+        &mut listing,
+        Intake::Everything,
+        is_members,
+    )
+    .await?;
     Ok(Taken { listing, in_order })
 }
 

@@ -5,10 +5,12 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use kinfolio_backup_branches::Entries;
-use kinfolio_backup_branches::joining::{Adopter, Others, Own, WaitReason, held};
+use kinfolio_backup_branches::joining::{Adopter, Others, Own, WaitReason};
 use kinfolio_backup_store::{Bucket, OriginalId};
 use kinfolio_catalog::{Catalog, FileHash, HistoryEvent, ImportId, LibraryEdit, PhotoChange, View};
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::gate::Gate;
+use kinfolio_core::writing::held;
 use kinfolio_core::writing::purge_conflict::{taken_out_of_trash, without_details};
 use kinfolio_environment::random;
 use kinfolio_environment::threads::block_in_place;
@@ -54,9 +56,15 @@ impl Source<'_> {
         let bucket = self.bucket;
         let mut others = Others::default();
         others.entries = entries;
-        let mut adopter = Adopter::new(node, root, self.catalog.view()?)?;
+        let restored = self.catalog.view()?;
+        for (_, report) in restored.standings()?.reports() {
+            others.findings.signers.remove(report.device);
+        }
+        let gate = Gate::without_index(restored.clone(), node.status().device.id);
+        let mut adopter = Adopter::new(node, gate);
         others.join_all(&mut adopter, bucket, &self.own).await?;
-        let pending = take_for_restore(node, bucket).await?;
+        let pending = take_for_restore(node, &restored, bucket).await?;
+        drop(restored);
         let strangers = pending.strangers();
         others
             .join_bundles(&mut adopter, bucket, &self.own, &strangers)
@@ -103,11 +111,12 @@ impl Source<'_> {
                 left_out.push(messages::ACCESS_PAUSED.into());
             }
         }
+        let waiting = waiting(&view, &others)?;
         drop(view);
         if !self.own.parts.is_empty() {
             backup_choice::keep(root, node, bucket, has_gap).await?;
         }
-        left_out.extend(waiting(root, &others)?);
+        left_out.extend(waiting);
         let mut update = self.catalog.update()?;
         update.drop_pending()?;
         update.commit()?;
@@ -218,12 +227,15 @@ fn is_after_purge(view: &View, object: OriginalId) -> Result<bool> {
 }
 
 /// A sentence for each device whose work waits for a person. A branch with a replaced key is told among the branches.
-fn waiting(root: &Path, others: &Others) -> Result<Vec<Message>> {
+fn waiting(view: &View, others: &Others) -> Result<Vec<Message>> {
     let removed = others.findings.waiting.values();
     let removed = removed.filter(|one| one.reason == WaitReason::Removed);
     let removed = removed.map(|one| about_device(messages::LEFT_BY_REMOVED, &one.name));
-    let held = held::read(root)?.into_iter().filter(|one| one.is_asked);
-    let held = held.map(|one| about_device(messages::COULD_SHOW_MORE, &one.name));
+    let held = held::list(view)?
+        .into_iter()
+        .filter(|one| one.change.is_adopted);
+    let held =
+        held.map(|one| about_device(messages::COULD_SHOW_MORE, &others.findings.name(one.author)));
     let mut all = Vec::from_iter(removed.chain(held));
     all.sort_by_key(Message::to_string);
     all.dedup();

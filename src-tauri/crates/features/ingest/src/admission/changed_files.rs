@@ -7,8 +7,8 @@
 use std::path::Path;
 
 use kinfolio_catalog::{
-    Contents, FeatureLevel, FileChange, FileHash, FileValues, LibraryEdit, Metadata, PhotoAdded,
-    PhotoChange, PhotoFile, View, version,
+    Contents, FeatureLevel, FileChange, FileHash, FileValues, LibraryEdit, PhotoAdded, PhotoChange,
+    PhotoFile, View, version,
 };
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::earlier_values::Past;
@@ -24,10 +24,11 @@ use kinfolio_messages::Message;
 use tokio::time::Instant;
 
 use super::Admission;
+use crate::filling_gaps::change_of;
 use crate::origin::Origin;
 use crate::sources::{Source, sidecar_mark, values_mark};
 use crate::versions::{self, Arrived, Earlier, Relation};
-use crate::{Ingest, contents, link_guard, messages};
+use crate::{Ingest, contents, messages};
 
 /// A known file that has changed, or whose sidecar has.
 struct Changed {
@@ -105,10 +106,10 @@ impl Admission {
 
     /// Makes the record of a new file that of a version, if it is one and all devices support that. Otherwise it must
     /// still not show what the earlier file hides. Returns the edit that has to follow the record.
-    pub(super) async fn succeed(
+    pub(super) fn succeed(
         &mut self,
         record: &mut PhotoAdded,
-        earlier: Earlier,
+        earlier: &Earlier,
         source: &SourceFile,
     ) -> Result<Option<LibraryEdit>> {
         let photo = &earlier.photo;
@@ -136,10 +137,9 @@ impl Admission {
             }));
         };
         let sidecar = record.sidecar.clone();
-        let change = self.change(&earlier, record.id, values, sidecar, Some(&record.metadata));
-        let change = change.await?;
-        self.report(&earlier, &change, source)?;
-        keep_unchanged(&mut record.metadata, &photo.metadata, &change);
+        let change = self.change(earlier, record.id, values, sidecar);
+        self.report(earlier, &change, source)?;
+        change.keep_unchanged(&mut record.metadata, &photo.metadata);
         record.name.clone_from(&photo.name);
         record.folder.clone_from(&photo.folder);
         record.change = Some(Box::new(change));
@@ -183,14 +183,19 @@ impl Admission {
             let Some(changed) = self.ingest.read(look).await? else {
                 return Ok(());
             };
-            self.write_change(id, changed, &source, values.clone(), described)
-                .await?;
+            self.write_change(id, changed, &source, values.clone(), described)?;
         }
         if let Some(values) = &values {
             leave_out(described, values);
         }
-        let shared = shared_albums(&self.ingest.projection().view())?;
-        described.albums.retain(|name| !shared.contains_key(name));
+        if !described.albums.is_empty() {
+            let albums = Described {
+                albums: std::mem::take(&mut described.albums),
+                ..Described::default()
+            };
+            let change = change_of(&self.ingest, self.allowed(albums)?);
+            self.followed.note(id, String::new(), change, &[]);
+        }
         Ok(())
     }
 
@@ -223,7 +228,7 @@ impl Admission {
             .extend(gone.map(|file| Move::new(id, file.path, Some(path.to_owned()))));
     }
 
-    async fn write_change(
+    fn write_change(
         &mut self,
         id: FileHash,
         changed: Changed,
@@ -240,7 +245,7 @@ impl Admission {
             values = version::checked(values.or(&before.values));
         }
         let sidecar = described.sidecar.as_deref().unwrap_or_default().to_vec();
-        let change = self.change(earlier, id, values, sidecar, None).await?;
+        let change = self.change(earlier, id, values, sidecar);
         let has_difference = change.difference() != PhotoChange::default();
         if !has_difference && changed.replacement.is_none() {
             return Ok(());
@@ -251,7 +256,7 @@ impl Admission {
             self.batch.attach(read.encode(), Instant::now());
         }
         self.report(earlier, &change, source)?;
-        self.written.completed += u64::from(has_difference && !change.is_withheld);
+        self.written.completed += u64::from(has_difference);
         described.sidecar = None;
         let edit = LibraryEdit::FileChanged(Box::new(change));
         self.batch
@@ -260,14 +265,13 @@ impl Admission {
     }
 
     /// The change from an earlier file to one with these values. The earlier contents are recorded if they are not yet.
-    async fn change(
+    fn change(
         &mut self,
         earlier: &Earlier,
         file: FileHash,
         mut after: FileValues,
         sidecar: Vec<u8>,
-        metadata: Option<&Metadata>,
-    ) -> Result<FileChange> {
+    ) -> FileChange {
         let photo = &earlier.photo;
         let contents = earlier.contents.clone().unwrap_or_default();
         let before = contents.values.clone();
@@ -279,20 +283,14 @@ impl Admission {
         if before.has_sidecar && !after.has_sidecar {
             after = version::checked(after.or(&before));
         }
-        if link_guard::is_shown(&self.ingest, photo).await? {
-            keep_texts_and_place(&mut after, &before);
-        }
-        let mut change = FileChange {
+        FileChange {
             earlier: photo.id,
             file,
             before,
             after,
             sidecar,
             is_withheld: false,
-        };
-        change.is_withheld =
-            link_guard::would_show_changed(&self.ingest, photo, &change, metadata).await?;
-        Ok(change)
+        }
     }
 
     /// Tells the receipt which values of the file do not count.
@@ -303,11 +301,7 @@ impl Admission {
         source: &SourceFile,
     ) -> Result<()> {
         let past = Past::of(&self.ingest.projection().view(), &earlier.photo.id)?;
-        let differing = if change.is_withheld {
-            vec![messages::WITHHELD.into()]
-        } else {
-            overruled(&past, earlier, change.difference())
-        };
+        let differing = overruled(&past, earlier, change.difference());
         if !differing.is_empty() {
             let path = escaped_path(&source.path);
             self.written.differing.push((path, differing));
@@ -384,7 +378,8 @@ fn changed(
     }))
 }
 
-/// Whether two photos can become one without a link showing more, and without losing what a person has written.
+/// Whether two photos can become one without losing what a person has written. Joining cannot be held or undone, so
+/// photos that a link may show stay two.
 fn may_join(view: &View, one: &PhotoFile, other: &PhotoFile) -> Result<bool> {
     let is_shared = shared_albums(view)?.iter().any(|(name, album)| {
         album.search.is_some() || one.albums.contains(name) || other.albums.contains(name)
@@ -395,44 +390,6 @@ fn may_join(view: &View, one: &PhotoFile, other: &PhotoFile) -> Result<bool> {
     };
     let are_texts_equal = (&one.caption, &one.title) == (&other.caption, &other.title);
     Ok(!is_shared && (are_texts_equal || !has_own_text(other)?))
-}
-
-/// Visitors of a link see these values, so a file can only remove them.
-fn keep_texts_and_place(after: &mut FileValues, before: &FileValues) {
-    if !after.caption.is_empty() {
-        after.caption.clone_from(&before.caption);
-    }
-    if !after.title.is_empty() {
-        after.title.clone_from(&before.title);
-    }
-    if after.position.is_some() {
-        after.position = before.position;
-    }
-}
-
-/// A version keeps what other sources have told about its photo, such as a date from the name of its folder.
-fn keep_unchanged(now: &mut Metadata, earlier: &Metadata, change: &FileChange) {
-    let mut difference = change.difference();
-    if change.is_withheld {
-        difference = PhotoChange::default();
-        now.camera_make.clone_from(&earlier.camera_make);
-        now.camera_model.clone_from(&earlier.camera_model);
-        now.lens.clone_from(&earlier.lens);
-    }
-    if difference.taken_at.is_none() {
-        now.taken = earlier.taken;
-    }
-    if difference.position.is_none() {
-        now.position = earlier.position;
-        now.altitude_m = earlier.altitude_m;
-    }
-    if difference.title.is_none() {
-        now.title.clone_from(&earlier.title);
-    }
-    if now.typed_place.is_empty() || change.is_withheld {
-        now.typed_place.clone_from(&earlier.typed_place);
-    }
-    now.grouping = earlier.grouping.clone();
 }
 
 /// The new values of a file that do not count, because a person has set others.

@@ -19,6 +19,7 @@ use crate::Ingest;
 use crate::delivered::is_import_undone;
 use crate::filling_gaps::change_of;
 use crate::origin::{Origin, Rights};
+use crate::same_picture;
 use crate::versions::{self, Earlier, Relation};
 
 /// Finds the duplicates for one run of the pipeline.
@@ -108,7 +109,8 @@ impl Finder {
             candidates.extend(view.photos(early.get(&file.name).map_or(&[], Vec::as_slice))?);
         }
         let pixels = |one: &Metadata| u64::from(one.width) * u64::from(one.height);
-        for photo in candidates.into_iter().filter(|photo| photo.purged) {
+        candidates.retain(|photo| photo.purged && same_picture::has_all_of(photo, &file.metadata));
+        for photo in candidates {
             // An earlier release may have drawn its preview differently.
             let is_same_shot = photo.metadata.picture().is_none()
                 && photo.metadata.taken.at == file.metadata.taken.at

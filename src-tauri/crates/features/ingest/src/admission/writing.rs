@@ -1,14 +1,18 @@
 //! When and in which order the edits about admitted files are written.
 
+use std::collections::BTreeMap;
+
 use bytes::Bytes;
 use kinfolio_catalog::{FeatureLevel, LibraryEdit};
 use kinfolio_core::error::Result;
+use kinfolio_core::gate::{Cause, Kind};
 use kinfolio_core::writing::feature_level;
-use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
+use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send_for};
 use tokio::time::Instant;
 
 use super::Admission;
-use crate::filling_gaps::together;
+use crate::filling_gaps::{MetadataMerger, together};
+use crate::messages;
 use crate::shared_labels::missing_labels;
 
 /// Most files in place that wait to be written. Those of new photos go with their batch long before.
@@ -29,7 +33,10 @@ impl Admission {
         if self.batch.is_due(Instant::now(), is_idle) || paths >= IN_PLACE_MAX {
             self.write_records().await?;
         }
-        if self.merger.is_due() || self.delivered.len() >= PHOTOS_PER_PAYLOAD {
+        if self.merger.is_due()
+            || self.followed.is_due()
+            || self.delivered.len() >= PHOTOS_PER_PAYLOAD
+        {
             self.write_merged().await?;
         }
         if self.sources.len() >= SOURCES_MAX {
@@ -135,15 +142,23 @@ impl Admission {
             std::mem::take(&mut self.delivered),
         )
         .await?;
-        while !self.merger.is_empty() {
-            let waiting = self.merger.take();
+        let followed = std::mem::take(&mut self.followed);
+        self.write_details(followed, &Cause::Unattended(self.albums.clone()))
+            .await?;
+        let merger = std::mem::take(&mut self.merger);
+        self.write_details(merger, &self.cause()).await
+    }
+
+    async fn write_details(&mut self, mut merger: MetadataMerger, cause: &Cause) -> Result<()> {
+        while !merger.is_empty() {
+            let waiting = merger.take();
             let context = self.context();
             let merged = self
                 .ingest
                 .read(move |view| waiting.edits(view, context))
                 .await?;
             for edits in together(merged.edits) {
-                self.send(edits).await?;
+                self.send_for(cause, edits).await?;
             }
             self.written.completed += merged.completed;
             self.written.differing.extend(merged.differing);
@@ -152,7 +167,25 @@ impl Admission {
     }
 
     async fn send(&mut self, edits: Vec<Bytes>) -> Result<()> {
-        self.written.last = Some(send(&self.ingest, edits).await?);
+        self.send_for(&self.cause(), edits).await
+    }
+
+    /// The receipt names each photo of which the gate has held a change.
+    async fn send_for(&mut self, cause: &Cause, edits: Vec<Bytes>) -> Result<()> {
+        let (sent, held) = send_for(&self.ingest, cause, edits).await?;
+        self.written.last = Some(sent);
+        let view = self.ingest.projection().view();
+        for (id, kind) in BTreeMap::from_iter(held.iter().map(|one| (one.photo, one.kind))) {
+            let Some(photo) = view.photo(&id)? else {
+                continue;
+            };
+            let said = if kind == Kind::Returns && photo.hidden {
+                messages::RETURNS_HIDDEN
+            } else {
+                messages::HELD
+            };
+            self.written.differing.push((photo.name, vec![said.into()]));
+        }
         Ok(())
     }
 }

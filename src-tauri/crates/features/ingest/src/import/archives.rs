@@ -95,7 +95,7 @@ impl UploadedArchives {
     ///
     /// # Errors
     /// There are none.
-    pub fn start(self, ingest: &Ingest, origin: Origin) -> Result<Job> {
+    pub fn start(self, ingest: &Ingest, origin: Origin, holds: bool) -> Result<Job> {
         if self.paths.is_empty() {
             return Err(IngestError::NothingToImport.into());
         }
@@ -108,6 +108,7 @@ impl UploadedArchives {
             unpack: true,
             uploaded_to: Some(self.folder.clone()),
             in_place: false,
+            holds,
             seen: SourceSnapshot::default(),
             origin,
         };

@@ -44,6 +44,7 @@ impl Download {
             unpack: false,
             uploaded_to: None,
             in_place: false,
+            holds: false,
             seen,
             origin: Origin::Person,
         };

@@ -26,6 +26,7 @@ pub(super) struct Plan {
     /// The temporary folder that has its files, if they were uploaded.
     pub(super) uploaded_to: Option<PathBuf>,
     pub(super) in_place: bool,
+    pub(super) holds: bool,
     /// What was found at the paths at the start.
     pub(super) seen: SourceSnapshot,
     /// Who brings its files. Only a person's import of paths has a journal.
@@ -76,6 +77,8 @@ struct Written {
     #[serde(default)]
     in_place: bool,
     #[serde(default)]
+    holds: bool,
+    #[serde(default)]
     seen: source_snapshot::Written,
 }
 
@@ -93,6 +96,7 @@ pub(super) fn write(folder: &Path, plan: &Plan) -> Result<()> {
         download: plan.download,
         unpack: plan.unpack,
         in_place: plan.in_place,
+        holds: plan.holds,
         seen: plan.seen.written(),
     };
     StateFile::json(file(folder, plan.id)).write(&written)
@@ -150,6 +154,7 @@ fn read(path: &Path) -> Option<Plan> {
         unpack: written.unpack,
         uploaded_to: None,
         in_place: written.in_place,
+        holds: written.holds,
         seen: written.seen.into(),
         origin: Origin::Person,
     })
@@ -181,6 +186,7 @@ mod tests {
             unpack: id == 1,
             uploaded_to: None,
             in_place: id == 2,
+            holds: id == 2,
             seen: seen.clone(),
             origin: Origin::Person,
         };

@@ -52,6 +52,7 @@ pub(super) async fn run(
     let begun = Instant::now();
     let mut admission = Admission::new(&ingest, plan.id, &plan.origin);
     (admission.tags, admission.albums) = (plan.tags.clone(), plan.albums.clone());
+    admission.holds = plan.holds;
     let mut import = Import {
         ingest: &ingest,
         plan: &plan,

@@ -14,7 +14,7 @@ use kinfolio_ingest_pipeline::arriving;
 use super::successors::has_picture_of;
 use crate::filling_gaps::together;
 use crate::sources::Source;
-use crate::{Ingest, folder_records, link_guard};
+use crate::{Ingest, folder_records};
 
 /// Moves that are in memory at a time.
 const STEP: usize = 4096;
@@ -24,7 +24,7 @@ const STEP: usize = 4096;
 struct Moves {
     /// The moves that need no further look.
     done: Vec<Move>,
-    changes: Vec<(PhotoFile, Vec<FolderChange>)>,
+    changes: Vec<(FileHash, Vec<FolderChange>)>,
     /// The paths at which new versions have pushed the earlier files aside.
     displaced: Vec<PathBuf>,
 }
@@ -121,7 +121,7 @@ fn judge(ingest: &Ingest, view: &View, moves: Vec<Move>) -> Result<Moves> {
             in_place.listed_folder(path)
         });
         all.changes
-            .extend((!changes.is_empty()).then_some((photo, changes)));
+            .extend((!changes.is_empty()).then_some((photo.current(), changes)));
         all.done.push(moved);
     }
     ingest.state.sources.note(ingest.layout(), &sources)?;
@@ -228,22 +228,6 @@ fn changes(
 }
 
 impl FolderChange {
-    /// Does to a photo what the edit will.
-    fn apply(&self, photo: &mut PhotoFile) {
-        match self.clone() {
-            Self::Leaves(folder) => photo.other_folders.retain(|one| *one != folder),
-            Self::Moves { from, to, name } if photo.folder == from => {
-                photo.folder = to;
-                photo.name = name.unwrap_or_else(|| photo.name.clone());
-            }
-            Self::Moves { from, to, .. } => {
-                photo.other_folders.retain(|one| *one != from);
-                photo.other_folders.push(to);
-            }
-            Self::Joins(folder) => photo.other_folders.push(folder),
-        }
-    }
-
     fn edit(self, photos: Vec<FileHash>) -> LibraryEdit {
         let (from, to, name) = match self {
             Self::Joins(folder) => return LibraryEdit::FoundIn { photos, folder },
@@ -259,15 +243,11 @@ impl FolderChange {
     }
 }
 
-async fn write(ingest: &Ingest, all: Vec<(PhotoFile, Vec<FolderChange>)>) -> Result<()> {
+async fn write(ingest: &Ingest, all: Vec<(FileHash, Vec<FolderChange>)>) -> Result<()> {
     let mut alike = BTreeMap::<_, Vec<FileHash>>::new();
-    for (photo, changes) in all {
-        let mut after = photo.clone();
-        changes.iter().for_each(|change| change.apply(&mut after));
-        if !link_guard::would_show(ingest, &photo, vec![after]).await? {
-            for change in changes {
-                alike.entry(change).or_default().push(photo.current());
-            }
+    for (id, changes) in all {
+        for change in changes {
+            alike.entry(change).or_default().push(id);
         }
     }
     let mut edits = Vec::new();

@@ -159,9 +159,12 @@ async fn apply(api: &Api, args: &EditArgs, output: &Output) -> Result<EditsDone>
         change,
     };
     let query = body.query.clone().unwrap_or_default();
-    // A script has chosen these photos itself, so it gets only the warning.
     let route = (hyper::Method::POST, "/api/v1/edits");
-    let done = sharing::send(api, route, &body, output, !output.asks(args.yes)).await;
+    let done = if args.yes || output.asks(false) {
+        sharing::send(api, route, &body, output, args.yes).await
+    } else {
+        sharing::send_warned(api, route, &body, output).await
+    };
     done.map_err(|failure| with_query(failure, &query))
 }
 

@@ -3,9 +3,10 @@
 pub(super) mod safety;
 
 use kinfolio_api_types::import::Imports;
-use kinfolio_api_types::ledger::{LedgerStatus, MemberBody};
+use kinfolio_api_types::ledger::{LedgerStatus, MemberBody, ReportBody};
 use kinfolio_api_types::safety::WaitReasonBody;
 use kinfolio_api_types::tasks::BucketBody;
+use kinfolio_api_types::theft::TheftSteps;
 use kinfolio_api_types::transfers::BehindBody;
 
 use crate::api::Api;
@@ -18,7 +19,20 @@ pub(crate) async fn run(api: &Api, output: &Output) -> Result<()> {
     let unfinished = imports
         .map(|imports| unfinished(&imports))
         .unwrap_or_default();
-    output.print(&status?, |status| describe(status) + &unfinished)
+    let theft = api.get::<TheftSteps>("/api/v1/household/theft").await;
+    let key = match theft {
+        Ok(TheftSteps {
+            device: Some(device),
+            removing: false,
+            needs_key: true,
+            ..
+        }) => format!(
+            "theft      {} still has the recovery key: run `kinfolio recovery-key --replace`\n",
+            safe(&device)
+        ),
+        _ => String::new(),
+    };
+    output.print(&status?, |status| describe(status) + &unfinished + &key)
 }
 
 /// Imports that are not finished. Some wait for a card, disk or folder that was removed.
@@ -59,6 +73,10 @@ fn describe(status: &LedgerStatus) -> String {
     );
     text.push_str(&safety::describe(status));
     text.push_str(&safety::describe_folders(status));
+    if status.held_changes > 0 {
+        let count = counted(status.held_changes, "change waits", "changes wait");
+        push_line!(text, "held       {count} for a person: run `kinfolio held`");
+    }
     for overdue in &status.overdue {
         push_line!(text, "not seen   {}", safety::last_seen(&overdue.place));
     }
@@ -286,7 +304,13 @@ pub(super) fn troubles(member: &MemberBody) -> Vec<String> {
     let outdated = member
         .outdated
         .then(|| format!("{name} runs an older version of Kinfolio than this device: update it"));
-    let troubles = [trouble, full, clock, outdated];
+    let reported = member.reported.map(|report| match report {
+        ReportBody::Unused => format!("the removal of {name} waits for a majority: start the other devices"),
+        ReportBody::Stolen => format!(
+            "{name} is reported as stolen, and its removal waits for a majority: start the other devices"
+        ),
+    });
+    let troubles = [reported, trouble, full, clock, outdated];
     troubles.into_iter().flatten().collect()
 }
 
@@ -298,6 +322,7 @@ pub(super) fn remarks(member: &MemberBody) -> impl Iterator<Item = String> {
         .map(|address| format!("the address that was entered for it is {address}"));
     let why = member
         .behind
+        .filter(|_| member.reported.is_none())
         .map(|why| format!("{} {}", member.name, behind(why)));
     troubles(member).into_iter().chain(why).chain(entered)
 }

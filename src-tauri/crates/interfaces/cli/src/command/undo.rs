@@ -31,7 +31,8 @@ async fn undo(api: &Api, args: &UndoArgs, output: &Output) -> Result<UndoDone> {
             output.agreed("Undo it now?").await?;
         }
     }
-    api.with_progress(api.post("/api/v1/undo", &())).await
+    let route = (hyper::Method::POST, "/api/v1/undo");
+    crate::sharing::send_unasked(api, route, &(), output, args.yes).await
 }
 
 /// Warns about originals that nobody can open after the undo.

@@ -76,6 +76,7 @@ fn body(schema: &str) -> Option<Value> {
         "RecoverBody" => json!({ "household": "The Millers" }),
         "DeviceChange" => json!({ "name": "Kitchen", "placement": "recent:90" }),
         "TransfersChange" => json!({ "upload_limit": 1_250_000 }),
+        "HeldAnswer" => json!({ "ids": [&DEVICE[..16]], "apply": true }),
         "ShiftBody" => json!({ "query": "camera:nikon taken:2019-07", "seconds": -3600 }),
         "RotateBody" => json!({ "query": "taken:1965", "degrees": 90 }),
         "AlbumChange" => json!({ "order": "newest", "folder": "Travel" }),

@@ -91,7 +91,7 @@ pub(crate) async fn change_album(
     Segment(name): Segment<String>,
     extract::Json(body): extract::Json<AlbumChange>,
 ) -> Result<Json<Defined>, Problem> {
-    let state = edit::album(&library, &name, body.into(), share.or_yes()).await?;
+    let state = edit::album(&library, &name, body.into(), share.or_unsaid()).await?;
     Ok(Json(state.into()))
 }
 

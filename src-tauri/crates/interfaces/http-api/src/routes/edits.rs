@@ -32,7 +32,7 @@ pub(crate) async fn apply(
 ) -> Result<Json<EditsDone>, Problem> {
     let selection = selected(body.ids, body.query, body.except, body.group)?;
     let change = PhotoChange::try_from(body.change)?;
-    let done = edit::apply(&library, selection, change, share.or_yes()).await?;
+    let done = edit::apply(&library, selection, change, share.or_unsaid()).await?;
     let unchanged =
         done.photos > 0 && kinfolio_library::undo::latest_changed_nothing(library.core()).await?;
     Ok(Json(EditsDone {
@@ -59,7 +59,7 @@ pub(crate) async fn shift(
 ) -> Result<Json<EditsDone>, Problem> {
     let selection = selected(body.ids, body.query, body.except, body.group)?;
     let ms = i64::from(body.seconds) * 1000;
-    let done = kinfolio_library::shift::apply(&library, selection, ms, share.or_yes()).await?;
+    let done = kinfolio_library::shift::apply(&library, selection, ms, share.or_unsaid()).await?;
     Ok(Json(done.into()))
 }
 

@@ -11,6 +11,7 @@ use kinfolio_http_access::Caller;
 use kinfolio_library::export::{
     self, ExportError, ExportId, ListRequest, Request, Separators, TEMPLATE, Template,
 };
+use kinfolio_library::withheld::has_purged;
 use kinfolio_library::{Library, LibraryError};
 
 use super::edits::selected;
@@ -126,8 +127,17 @@ pub(crate) async fn photo_list(
     Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<ListBody>,
 ) -> Result<Response, Problem> {
+    let is_admin = caller.is_admin();
+    let ids = library.core().read(move |view| {
+        let mut ids = body.ids;
+        // Only an admin is told what was recorded about a purged photo.
+        if let Some(ids) = ids.as_mut().filter(|_| !is_admin) {
+            ids.retain(|id| has_purged(view, [*id].into_iter()).is_ok_and(|is_purged| !is_purged));
+        }
+        Ok(ids)
+    });
     let request = ListRequest {
-        photos: selected(body.ids, body.query, body.except, body.group)?,
+        photos: selected(ids.await?, body.query, body.except, body.group)?,
         limit: body.limit.unwrap_or(u64::MAX),
         separators: if body.decimal_comma {
             Separators::Semicolon

@@ -57,6 +57,10 @@ pub(crate) struct UploadParams {
     /// together.
     #[cfg_attr(test, param(value_type = Option<String>))]
     import: Option<ImportId>,
+    /// With `true`, what the file says about a photo that the library has waits in `/api/v1/held-changes` if a link
+    /// would show more.
+    #[serde(default)]
+    hold: bool,
 }
 
 /// Whether the file is new.
@@ -164,6 +168,7 @@ pub(crate) async fn upload(
         modified: params.modified.map(Into::into),
         zone: params.zone,
         import: params.import,
+        holds: params.hold,
         ..Upload::new(origin(&library, &caller)?, &params.name.unwrap_or_default())
     };
     let stored = match boundary {

@@ -13,8 +13,9 @@ use kinfolio_library::catalog::ImportId;
 use kinfolio_library::import::{self, Request, path_text};
 use kinfolio_library::{Library, LibraryEntry};
 
+use super::sharing::HoldParams;
 use crate::App;
-use crate::extract::{self, Segment};
+use crate::extract::{self, Query, Segment};
 
 /// Lists all imports since the node started, and those that wait for a node
 #[cfg_attr(test, utoipa::path(
@@ -42,6 +43,7 @@ pub(crate) async fn list(
 #[cfg_attr(test, utoipa::path(
     post,
     path = "/api/v1/imports",
+    params(HoldParams),
     tag = "import",
     responses(
         (status = 202, description = "Begun", body = ImportJob),
@@ -49,6 +51,7 @@ pub(crate) async fn list(
 ))]
 pub(crate) async fn start(
     State(app): State<App>,
+    Query(HoldParams { hold }): Query<HoldParams>,
     extract::Json(body): extract::Json<ImportBody>,
 ) -> Result<(StatusCode, Json<ImportJob>), Problem> {
     local_only(&app)?;
@@ -79,6 +82,7 @@ pub(crate) async fn start(
             download: body.download,
             unpack: body.unpack,
             in_place: body.in_place,
+            holds: hold,
             tags: body.tags,
             albums: body.albums,
         },

@@ -2,21 +2,22 @@
 
 use std::ops::Range;
 
-use axum::Json;
 use axum::body::Body;
 use axum::extract::State;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
 use axum::response::{IntoResponse, Response};
+use axum::{Extension, Json};
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::change::ChangeBody;
 use kinfolio_api_types::history::{History, HistoryItem, Names};
 use kinfolio_api_types::record::{PhotoEdited, PhotoRecord};
 use kinfolio_api_types::whole_photos::GroupParams;
 use kinfolio_environment::PerProcess;
+use kinfolio_http_access::Caller;
 use kinfolio_http_server::media::DURATION;
-use kinfolio_library::catalog::{FileHash, PhotoChange, PhotoFile};
+use kinfolio_library::catalog::{FileHash, HistoryEvent, PhotoChange, PhotoFile};
 use kinfolio_library::edit::{self, Selection};
-use kinfolio_library::{Library, browse};
+use kinfolio_library::{Library, LibraryError, browse};
 use kinfolio_library::{export, phones, whole_photos};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
@@ -31,7 +32,7 @@ pub(super) const ASK_AGAIN: &str = "private, no-cache";
 
 /// Returns a photo's record
 ///
-/// Its `ETag` is for `If-Match` of a change.
+/// Its `ETag` is for `If-Match` of a change. Only an admin gets the name and the details of a purged photo.
 #[cfg_attr(test, utoipa::path(
     get,
     path = "/api/v1/photos/{id}",
@@ -41,14 +42,24 @@ pub(super) const ASK_AGAIN: &str = "private, no-cache";
 ))]
 pub(crate) async fn record(
     State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
     Segment(id): Segment<FileHash>,
 ) -> Result<Response, Problem> {
-    let record = current(&library, id).await?;
+    let record = current(&library, &caller, id).await?;
     Ok(([(header::ETAG, record_tag(&record))], Json(record)).into_response())
 }
 
-async fn current(library: &Library, id: FileHash) -> Result<PhotoRecord, Problem> {
-    let at = browse::photo(library.core(), id).await?;
+/// Whether a caller must not learn more about a photo than that it was purged.
+async fn is_withheld(library: &Library, caller: &Caller, id: FileHash) -> Result<bool, Problem> {
+    Ok(!caller.is_admin() && browse::photo(library.core(), id).await?.value.what.purged)
+}
+
+async fn current(library: &Library, caller: &Caller, id: FileHash) -> Result<PhotoRecord, Problem> {
+    let mut at = browse::photo(library.core(), id).await?;
+    let is_withheld = at.value.what.purged && !caller.is_admin();
+    if is_withheld {
+        at.value.what = at.value.what.without_details();
+    }
     let replicas = browse::replicas(library, id).await?;
     let in_place_on = browse::left_in_place(library, id).await?;
     let whole_photo = whole_photos::of_file(library.core(), id).await?;
@@ -58,10 +69,19 @@ async fn current(library: &Library, id: FileHash) -> Result<PhotoRecord, Problem
     let recognised =
         kinfolio_library::recognition::people::in_photo(library.recognizer(), &at.value.what)
             .await?;
+    let record = PhotoRecord::new(&at, &replicas, &whole_photo);
+    if is_withheld {
+        let files = Vec::new();
+        return Ok(PhotoRecord {
+            sha1,
+            files,
+            ..record
+        });
+    }
     Ok(PhotoRecord {
         sha1,
         in_place_on: in_place_on.iter().map(ToString::to_string).collect(),
-        ..PhotoRecord::new(&at, &replicas, &whole_photo).with_recognised(recognised)
+        ..record.with_recognised(recognised)
     })
 }
 
@@ -83,6 +103,7 @@ async fn current(library: &Library, id: FileHash) -> Result<PhotoRecord, Problem
 ))]
 pub(crate) async fn change(
     State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
     Segment(id): Segment<FileHash>,
     Query(params): Query<GroupParams>,
     headers: HeaderMap,
@@ -95,7 +116,7 @@ pub(crate) async fn change(
     let mut _turn = None;
     if headers.contains_key(header::IF_MATCH) {
         _turn = Some(CONDITIONAL.lock().await);
-        expect_match(&headers, &current(&library, id).await?)?;
+        expect_match(&headers, &current(&library, &caller, id).await?)?;
     }
     let selection = if params.group {
         Selection::WholePhotos(vec![id])
@@ -103,9 +124,9 @@ pub(crate) async fn change(
         Selection::Ids(vec![id])
     };
     let change = PhotoChange::try_from(body)?;
-    let done = edit::apply(&library, selection, change, share.or_yes()).await?;
+    let done = edit::apply(&library, selection, change, share.or_unsaid()).await?;
     // The change may have hidden it.
-    let photo = current(&library.with_hidden(), id).await?;
+    let photo = current(&library.with_hidden(), &caller, id).await?;
     let tag = [(header::ETAG, record_tag(&photo))];
     let edited = PhotoEdited {
         state: done.settled.into(),
@@ -125,9 +146,15 @@ pub(crate) async fn change(
 ))]
 pub(crate) async fn history(
     State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
     Segment(id): Segment<FileHash>,
 ) -> Result<Json<History>, Problem> {
-    let at = browse::history(library.core(), id).await?;
+    let mut at = browse::history(library.core(), id).await?;
+    if is_withheld(&library, &caller, id).await? {
+        let has_no_details =
+            |what: &HistoryEvent| matches!(what, HistoryEvent::Added | HistoryEvent::Purged);
+        at.value.what.retain(|entry| has_no_details(&entry.what));
+    }
     let names = Names::new(at.value.devices);
     let entries = at.value.what.iter();
     let phone = |entry| phones::name_in_history(&library, &id, entry);
@@ -155,8 +182,12 @@ pub(crate) async fn history(
 ))]
 pub(crate) async fn sidecar(
     State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
     Segment(id): Segment<FileHash>,
 ) -> Result<Response, Problem> {
+    if is_withheld(&library, &caller, id).await? {
+        return Err(LibraryError::Purged { id }.into());
+    }
     let sidecar = export::xmp(library.exporter(), id).await?;
     let kind = [(header::CONTENT_TYPE, "application/rdf+xml")];
     Ok((kind, sidecar).into_response())

@@ -16,6 +16,7 @@ use serde::Deserialize;
 use super::conditions::not_modified;
 use super::edits::selected;
 use super::photos::{ASK_AGAIN, FOR_GOOD};
+use super::sharing::ShareParams;
 use crate::extract::{self, Query, Segment};
 
 const JPEG: &str = "image/jpeg";
@@ -205,16 +206,18 @@ pub(crate) async fn restoration(
 #[cfg_attr(test, utoipa::path(
     post,
     path = "/api/v1/rotate",
+    params(ShareParams),
     tag = "photos",
     responses((status = 200, body = EditsDone))
 ))]
 pub(crate) async fn rotate(
     State(library): State<Library>,
+    Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<RotateBody>,
 ) -> Result<Json<EditsDone>, Problem> {
     let selection = selected(body.ids, body.query, body.except, body.group)?;
     Ok(Json(
-        pictures::rotate(&library, selection, turns(body.degrees)?)
+        pictures::rotate(&library, selection, turns(body.degrees)?, share.or_unsaid())
             .await?
             .into(),
     ))

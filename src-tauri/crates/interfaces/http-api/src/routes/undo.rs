@@ -9,6 +9,8 @@ use kinfolio_api_types::foreseen::UndoForeseen;
 use kinfolio_http_access::Caller;
 use kinfolio_library::{Library, undo};
 
+use super::sharing::ShareParams;
+use crate::extract::Query;
 use crate::hidden::unless_locked;
 
 /// Undoes this device's last action
@@ -19,6 +21,7 @@ use crate::hidden::unless_locked;
 #[cfg_attr(test, utoipa::path(
     post,
     path = "/api/v1/undo",
+    params(ShareParams),
     tag = "photos",
     responses(
         (status = 200, body = UndoDone),
@@ -27,9 +30,21 @@ use crate::hidden::unless_locked;
 pub(crate) async fn undo(
     State(library): State<Library>,
     Extension(caller): Extension<Caller>,
+    Query(share): Query<ShareParams>,
 ) -> Result<Json<UndoDone>, Problem> {
     let library = unless_locked(library, &caller);
-    Ok(Json(undo::undo(&library).await?.into()))
+    Ok(described(
+        undo::undo(&library, share.or_unsaid()).await?,
+        &caller,
+    ))
+}
+
+/// Only an admin is told what was recorded about a purged photo.
+fn described(undone: undo::Undone, caller: &Caller) -> Json<UndoDone> {
+    let is_withheld = undone.has_purged && !caller.is_admin();
+    let mut done = UndoDone::from(undone);
+    done.change.take_if(|_| is_withheld);
+    Json(done)
 }
 
 /// Repeats the action that this device has undone last
@@ -39,17 +54,20 @@ pub(crate) async fn undo(
 #[cfg_attr(test, utoipa::path(
     post,
     path = "/api/v1/redo",
+    params(ShareParams),
     tag = "photos",
     responses((status = 200, body = UndoDone))
 ))]
 pub(crate) async fn redo(
     State(library): State<Library>,
     Extension(caller): Extension<Caller>,
+    Query(share): Query<ShareParams>,
 ) -> Result<Json<UndoDone>, Problem> {
     let library = unless_locked(library, &caller);
     let detail =
         "there is nothing to redo: only undos since this device's last change can be redone";
-    let redone = undo::redo(&library).await?.map(|done| Json(done.into()));
+    let redone = undo::redo(&library, share.or_unsaid()).await?;
+    let redone = redone.map(|done| described(done, &caller));
     redone.ok_or_else(|| Problem::new(StatusCode::CONFLICT, "nothing_to_redo", detail))
 }
 
@@ -70,5 +88,11 @@ pub(crate) async fn foresee(
     Extension(caller): Extension<Caller>,
 ) -> Result<Json<UndoForeseen>, Problem> {
     let library = unless_locked(library, &caller);
-    Ok(Json(undo::consequences(&library).await?.into()))
+    let consequences = undo::consequences(&library).await?;
+    let is_withheld = consequences.has_purged && !caller.is_admin();
+    let mut foreseen = UndoForeseen::from(consequences);
+    if is_withheld {
+        (foreseen.change, foreseen.gone_names) = (None, Vec::new());
+    }
+    Ok(Json(foreseen))
 }

@@ -325,7 +325,10 @@ async fn a_key_needs_the_password_and_works_only_for_its_caller_until_it_is_lock
         .await;
     assert_eq!(phone.api("POST", "undo", &json!({})).await.status, 403);
     assert_eq!(
-        editor.api("POST", "undo", &json!({})).await.json()["undone"],
+        editor
+            .api("POST", "undo?share=yes", &json!({}))
+            .await
+            .json()["undone"],
         1
     );
     home.library.close().await;

@@ -12,6 +12,31 @@ use crate::state::EditPosition;
 use crate::writing::Tables;
 use crate::{CatalogError, tables};
 
+/// Who has written some edits, and what they had seen.
+#[derive(Clone, Debug)]
+pub struct Source {
+    /// The id of the first edit.
+    pub first: EditId,
+    /// The height of the last block that the author had seen.
+    pub base: Height,
+    /// The last pending edits that the author had seen.
+    pub seen: Vec<EditId>,
+    /// Whether the edits are an adopted copy.
+    pub is_copy: bool,
+}
+
+impl Source {
+    /// That of a batch.
+    pub fn of(batch: Summary) -> Self {
+        Self {
+            first: batch.range.first(),
+            base: batch.base,
+            seen: batch.seen,
+            is_copy: batch.is_copy,
+        }
+    }
+}
+
 /// A [`Replay`] of whole blocks or batches, within one transaction.
 pub(crate) struct BlockReplay<'t> {
     replay: Replay<'t>,
@@ -56,18 +81,31 @@ impl<'t> BlockReplay<'t> {
     pub(crate) fn batch(
         &mut self,
         batch: &Batch,
+        at: EditPosition,
+        block_time_ms: Option<i64>,
+        rights: Rights,
+    ) -> Result<(), CatalogError> {
+        let summary = Summary::of(batch);
+        let count = summary.range.count().max(1) as usize;
+        let source = Source {
+            base: self.replay.state.base_of(batch)?,
+            ..Source::of(summary)
+        };
+        let payloads = &batch.payloads[..count.min(batch.payloads.len())];
+        self.edits(&source, payloads, at, block_time_ms, rights)
+    }
+
+    /// The same for edits that need not be in a batch yet.
+    pub(crate) fn edits(
+        &mut self,
+        source: &Source,
+        payloads: &[Payload],
         (height, first_index): EditPosition,
         block_time_ms: Option<i64>,
         rights: Rights,
     ) -> Result<(), CatalogError> {
-        let Summary {
-            range,
-            seen,
-            is_copy,
-            ..
-        } = Summary::of(batch);
+        let Source { first, is_copy, .. } = *source;
         let state = &mut self.replay.state;
-        let first = range.first();
         let was_adopted = state.note_batch(&first, is_copy)?;
         let rights = match (is_copy, was_adopted, rights) {
             (true, true, _) | (false, true, Rights::Carried) => return Ok(()),
@@ -76,19 +114,17 @@ impl<'t> BlockReplay<'t> {
             (false, false, rights) => rights,
         };
         // An author names pending edits only if all voters support that, even if no block says so yet.
-        let needed = if seen.is_empty() {
+        let needed = if source.seen.is_empty() {
             FeatureLevel::FIRST
         } else {
             FeatureLevel::SEEN_PENDING
         };
         let level = state.levels.level().max(needed).min(state.supports);
-        let seen = Seen::new(state.base_of(batch)?, &seen);
-        state.heard.insert(range.author.device.0, seen.height);
-        for ((index, seq), payload) in (first_index..)
-            .zip(range.start..=range.last().seq.max(range.start))
-            .zip(&batch.payloads)
-        {
-            let stamp = Stamp::new(EditId::new(range.author, seq), height).at(index);
+        let seen = Seen::new(source.base, &source.seen);
+        state.heard.insert(first.device.0, seen.height);
+        for ((index, later), payload) in (first_index..).zip(0..).zip(payloads) {
+            let edit = EditId::new(first.author(), first.seq.wrapping_add(later));
+            let stamp = Stamp::new(edit, height).at(index);
             let place = EditOrigin {
                 author: Author {
                     stamp,

@@ -17,7 +17,16 @@ const LAST: EditPosition = (u64::MAX, u32::MAX);
 impl Snapshot {
     /// Every edit of a photo in chain order; empty if the photo is unknown.
     pub fn history(&self, id: &FileHash) -> Result<Vec<HistoryEntry>, CatalogError> {
-        let rows = self.history_rows(id, FIRST, LAST)?.into_iter();
+        self.history_after(id, FIRST)
+    }
+
+    /// The same from a position on.
+    pub(crate) fn history_after(
+        &self,
+        id: &FileHash,
+        first: EditPosition,
+    ) -> Result<Vec<HistoryEntry>, CatalogError> {
+        let rows = self.history_rows(id, first, LAST)?.into_iter();
         rows.map(|(at, row)| entry(row, || self.payload(at)))
             .collect()
     }

@@ -10,9 +10,11 @@ use kinfolio_edits::own_place::OwnPlace;
 use kinfolio_edits::payload::BackupFolder;
 use kinfolio_edits::settings::{SettingConflict, Settings, TokenHash};
 
-use crate::household::{read_albums, read_levels, read_or_default, read_settings, read_writers};
+use crate::household::{
+    read_albums, read_levels, read_members, read_or_default, read_settings, read_writers,
+};
 use crate::storage::ReadableTable;
-use crate::{CatalogError, Snapshot, tables};
+use crate::{CatalogError, Snapshot, Standings, tables};
 
 /// Methods fail only if the file cannot be read.
 impl Snapshot {
@@ -47,6 +49,29 @@ impl Snapshot {
 
     pub(crate) fn album_log(&self) -> Result<AlbumLog, CatalogError> {
         read_albums(&self.transaction.open_table(tables::SETTINGS)?)
+    }
+
+    /// Whether a link is valid at this time, or would be after an undo.
+    pub fn has_links(&self, now_ms: i64) -> Result<bool, CatalogError> {
+        let log = self.album_log()?;
+        Ok(log.links().any(|(_, link)| link.expires_ms > now_ms))
+    }
+
+    /// The hashes of all links that are not revoked, also of those whose albums were removed.
+    pub fn link_hashes(&self) -> Result<Vec<LinkHash>, CatalogError> {
+        Ok(self.album_log()?.links().map(|(hash, _)| *hash).collect())
+    }
+
+    /// The reports about devices that count.
+    pub fn standings(&self) -> Result<Standings, CatalogError> {
+        let table = self.transaction.open_table(tables::SETTINGS)?;
+        let all: Standings = read_or_default(&table, tables::STANDINGS_KEY)?;
+        if all == Standings::default() {
+            return Ok(all);
+        }
+        let members = read_members(&self.transaction.open_table(tables::MEMBERS)?)?;
+        let known = Vec::from_iter(self.devices()?.into_iter().map(|(id, _)| id));
+        Ok(all.counting(&members, &known))
     }
 
     /// The tokens that were made on a device, with their names.
@@ -85,7 +110,10 @@ impl Snapshot {
         let written = written.value();
         let now = u64::from(supports.0);
         let used = u64::from(self.levels()?.level().0);
-        let same = written == now || (used <= written.min(now) && self.newer_edits()? == 0);
+        let same = written == now
+            || used <= written.min(now)
+                && self.newer_edits()? == 0
+                && !self.shows_copy_of_hidden()?;
         Ok((!same).then(|| {
             format!("it was made by a version with feature level {written}; this version has level {now}")
         }))

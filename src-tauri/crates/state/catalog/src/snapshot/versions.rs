@@ -4,6 +4,7 @@ use kinfolio_edits::ids::FileHash;
 use kinfolio_metadata::PictureHash;
 
 use crate::storage::ReadableTable;
+use crate::unlisted::files_with_picture;
 use crate::{CatalogError, Snapshot, tables};
 
 /// Most files that are listed for one picture. Only black frames and the like have more.
@@ -37,10 +38,29 @@ impl Snapshot {
     /// The files that have this picture, including hidden and purged ones.
     pub fn with_picture(&self, picture: PictureHash) -> Result<Vec<FileHash>, CatalogError> {
         let pictures = self.transaction.open_table(tables::PICTURES)?;
-        let rows = pictures.range((&picture.0, &[0; 32])..=(&picture.0, &[255; 32]))?;
-        rows.take(SAME_PICTURE_MAX)
-            .map(|row| Ok(FileHash(*row?.0.value().1)))
-            .collect()
+        files_with_picture(&pictures, picture.0, SAME_PICTURE_MAX)
+    }
+
+    /// The files with the picture of this one, including itself. They are hidden if one of them is. Empty for a picture
+    /// of one colour.
+    pub fn with_picture_of(&self, id: &FileHash) -> Result<Vec<FileHash>, CatalogError> {
+        let Some(picture) = self.row(id)?.and_then(|row| row.telling_picture()) else {
+            return Ok(Vec::new());
+        };
+        let pictures = self.transaction.open_table(tables::PICTURES)?;
+        files_with_picture(&pictures, picture, usize::MAX)
+    }
+
+    /// Whether a hidden file has a copy that is shown. Versions before 0.5 have left those.
+    pub(crate) fn shows_copy_of_hidden(&self) -> Result<bool, CatalogError> {
+        for id in self.hidden()? {
+            for copy in self.with_picture_of(&id)? {
+                if !self.is_hidden(&copy)? {
+                    return Ok(true);
+                }
+            }
+        }
+        Ok(false)
     }
 
     /// Those of the files whose contents are not recorded yet, without purged ones.

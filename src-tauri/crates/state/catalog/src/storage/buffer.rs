@@ -13,7 +13,7 @@ use redb::{
 
 use super::Disk;
 use super::layers::PENDING_PREFIX;
-use super::raw::{Bounds, Bytes, Raw, RawTable, Result, Rows, in_pages, merged};
+use super::raw::{Bounds, Bytes, Raw, RawTable, Result, Rows, in_pages, is_backwards, merged};
 
 /// The memory for the writes to one table. Tests use tiny limits, to show that the result does not depend on them.
 const BUFFER_BYTES: usize = if cfg!(test) { 2_000 } else { 6 << 20 };
@@ -127,16 +127,7 @@ impl RawTable for Buffered<'_> {
     fn range(&self, keys: Bounds<'_>) -> Result<Rows<'_>> {
         let stored = in_pages(&self.table, keys)?;
         let writes = &self.buffer.writes;
-        // A map would panic for such a range.
-        let is_backwards = match keys {
-            (Bound::Included(start), Bound::Included(end)) => start > end,
-            (
-                Bound::Included(start) | Bound::Excluded(start),
-                Bound::Included(end) | Bound::Excluded(end),
-            ) => start >= end,
-            _ => false,
-        };
-        let buffered = (!is_backwards).then(|| writes.range::<[u8], _>(keys));
+        let buffered = (!is_backwards(keys)).then(|| writes.range::<[u8], _>(keys));
         let Some(buffered) = buffered.filter(|rows| rows.clone().next().is_some()) else {
             return Ok(Box::new(stored));
         };

@@ -7,12 +7,12 @@ use std::ops::Bound;
 
 use redb::{ReadTransaction, TableError, Value, WriteTransaction};
 
-use super::buffer::Buffered;
 use super::layers::{LayerNames, Layered};
+use super::overlay::{Overlay, Writable};
 use super::raw::{Raw, Result};
 use super::{Key, TableDefinition, open_to_read, open_to_write};
 
-type RawTable<'t> = Layered<Buffered<'t>>;
+type RawTable<'t> = Layered<Writable<'t>>;
 type Insert = fn(&mut RawTable<'_>, &[u8], &[u8]) -> Result<()>;
 type ReadTyped = fn(&ReadTransaction, &str, &mut PortableWriter<'_>) -> Result<(), TableError>;
 
@@ -69,7 +69,7 @@ impl AnyTable {
         transaction: &ReadTransaction,
         mut visit: impl FnMut(&[u8], &[u8]) -> bool,
     ) -> Result<bool, TableError> {
-        let table = open_to_read(transaction, self.layers, false)?;
+        let table = open_to_read(transaction, &Overlay::default(), self.layers, false)?;
         let mut portable_key = Vec::new();
         for row in table.range((Bound::Unbounded, Bound::Unbounded))? {
             let (key, value) = row?;

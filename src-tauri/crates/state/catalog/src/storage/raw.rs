@@ -52,6 +52,18 @@ pub(super) fn in_pages<'a, T: ReadableTable<Raw, Raw>>(
     Ok(rows.map(|row| row.map(|(key, value)| (Bytes::InPage(key), Bytes::InPage(value)))))
 }
 
+/// Whether a range ends before it begins. A map would panic for it.
+pub(super) fn is_backwards(keys: Bounds<'_>) -> bool {
+    match keys {
+        (Bound::Included(start), Bound::Included(end)) => start > end,
+        (
+            Bound::Included(start) | Bound::Excluded(start),
+            Bound::Included(end) | Bound::Excluded(end),
+        ) => start >= end,
+        _ => false,
+    }
+}
+
 /// Merges rows that have no key in common.
 pub(super) fn merged<'a>(one: Rows<'a>, other: Rows<'a>) -> Rows<'a> {
     Box::new(Merged([one, other].map(|rows| Side {

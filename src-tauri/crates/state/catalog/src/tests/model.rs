@@ -101,6 +101,9 @@ impl Model {
             | LibraryEdit::FilesMoved(_)
             | LibraryEdit::BackupFound(_)
             | LibraryEdit::FolderInPlace { .. }
+            | LibraryEdit::Held(_)
+            | LibraryEdit::Answered(_)
+            | LibraryEdit::Reported(_)
             | LibraryEdit::Supports(_) => return,
             LibraryEdit::Place(_) => (Vec::new(), Vec::new(), None),
             LibraryEdit::PhotoAdded(photo) => {

@@ -4,7 +4,7 @@ use kinfolio_edits::ids::{FileHash, ImportId};
 use kinfolio_edits::label::LabelKind;
 use kinfolio_edits::level::FeatureLevel;
 use kinfolio_edits::payload::{LibraryEdit, PhotoChange};
-use kinfolio_edits::whole_photo::{Regrouped, Role};
+use kinfolio_edits::whole_photo::Role;
 use kinfolio_metadata::Kind;
 use proptest::prelude::{Just, Strategy, any, prop};
 use proptest::{prop_assert_eq, proptest};
@@ -298,7 +298,7 @@ proptest! {
     }
 
     #[test]
-    fn items_are_known_before_an_edit_is_made(
+    fn a_trial_shows_what_the_edit_does_afterwards(
         steps in prop::collection::vec((prop::collection::btree_set(1..6u8, 1..4), any::<[Option<bool>; 3]>()), 10),
     ) {
         let dir = tempfile::tempdir().unwrap();
@@ -316,22 +316,17 @@ proptest! {
             let edits = [change(&files, PhotoChange { trash, hidden, separate, ..PhotoChange::default() })];
             let before = catalog.view().unwrap();
             let next = chain.blocks().len();
-            let of = |view: &View, id| match (view.is_part(&id).unwrap(), view.is_hidden(&id).unwrap()) {
-                (true, _) => Regrouped::Part,
-                (false, true) => Regrouped::Hidden,
-                (false, false) => Regrouped::Shown,
+            let of = |view: &View| {
+                let file = |id| (view.files_of_photo(&id).unwrap(), view.is_hidden(&id).unwrap());
+                Vec::from_iter((1..6).map(id).map(file))
             };
-            let mut expected = before.regrouped_by(&edits).unwrap();
-            for id in (1..6).map(id) {
-                expected.entry(id).or_insert_with(|| of(&before, id));
-            }
+            let unchanged = of(&before);
+            let source = before.own_source(chain.device(1)).unwrap();
+            let (trial, _) = before.after(&source, &[edits[0].encode()]).unwrap();
+            prop_assert_eq!(of(&catalog.view().unwrap()), unchanged);
             chain.block(1, next as u64 - 1, &edits);
             catalog.apply(&chain.blocks()[next..]).unwrap();
-            let after = catalog.view().unwrap();
-            expected.retain(|id, _| !after.photo(id).unwrap().unwrap().trashed);
-            for (id, expected) in expected {
-                prop_assert_eq!(of(&after, id), expected);
-            }
+            prop_assert_eq!(of(&catalog.view().unwrap()), of(&trial));
         }
     }
 }

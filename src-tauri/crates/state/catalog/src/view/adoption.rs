@@ -1,28 +1,20 @@
-//! Divides the edits of another branch of the history into what a copy of them does at once, and what waits for a
-//! person. The copy contains nothing else, so released versions apply the same.
-
-mod privacy;
+//! Divides an edit of another branch of the history into what its copy does, and what is left out. The copy contains
+//! nothing else, so released versions apply the same.
 
 use bytes::Bytes;
 use kinfolio_edits::ids::FileHash;
-use kinfolio_edits::payload::{DecodeError, EditContext, LibraryEdit, PhotoChange};
+use kinfolio_edits::payload::{DecodeError, EditContext, LibraryEdit};
 use kinfolio_edits::settings::SettingsChange;
 
 use super::View;
 use crate::CatalogError;
 use crate::pending_rights::split;
 
-pub use privacy::{Extent, Privacy};
-
 /// What becomes of one edit. An empty payload has no effect.
 #[derive(Debug, Default)]
 pub struct Divided {
-    /// What is adopted at once.
+    /// What is adopted.
     pub now: Bytes,
-    /// What is applied when a person accepts.
-    pub held: Bytes,
-    /// Whether that could unhide a photo or make a link show more. Otherwise it only takes back what waits before it.
-    pub shows_more: bool,
     /// Whether it is more than a device's report about itself.
     pub is_work: bool,
     /// The photo that it adds.
@@ -34,13 +26,8 @@ pub struct Divided {
 }
 
 impl View {
-    /// Divides an edit. Without `privacy` nothing waits. `is_own` says that an earlier state of this device wrote it.
-    pub fn divide(
-        &self,
-        payload: &Bytes,
-        is_own: bool,
-        privacy: Option<&mut Privacy>,
-    ) -> Result<Divided, CatalogError> {
+    /// Divides an edit. `is_own` says that an earlier state of this device wrote it.
+    pub fn divide(&self, payload: &Bytes, is_own: bool) -> Result<Divided, CatalogError> {
         let unchanged = |is_work| Divided {
             now: payload.clone(),
             is_work,
@@ -98,14 +85,6 @@ impl View {
             LibraryEdit::PhotoAdded(photo) => divided.added = Some(photo.id),
             _ => {}
         }
-        if let Some(privacy) = privacy
-            && let Some(parts) = privacy.hold(self, edit, context)?
-        {
-            let now = parts.now.map(|now| encoded(&now, context));
-            divided.now = now.unwrap_or_default();
-            divided.held = encoded(&parts.held, context);
-            divided.shows_more = parts.shows_more;
-        }
         Ok(divided)
     }
 }
@@ -115,9 +94,6 @@ fn encoded(edit: &LibraryEdit, context: EditContext) -> Bytes {
     let is_empty = match edit {
         LibraryEdit::Settings(change) => *change == SettingsChange::default(),
         LibraryEdit::Stored { originals, .. } => originals.is_empty(),
-        LibraryEdit::Change { change, .. } | LibraryEdit::Found { change, .. } => {
-            *change == PhotoChange::default()
-        }
         _ => false,
     };
     if is_empty {

@@ -1,43 +1,19 @@
 //! Lists and counts of whole photos, in which files that belong together are one.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::iter::successors;
+use std::collections::BTreeSet;
 
 use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::label::LabelKind;
-use kinfolio_edits::payload::LibraryEdit;
 use kinfolio_edits::photo::{LabelCount, Part};
-use kinfolio_edits::whole_photo::{ALIKE_MAX, Keys, Regrouped};
+use kinfolio_edits::whole_photo::{ALIKE_MAX, Keys};
 
 use super::View;
-use crate::row::{PhotoRow, Standing};
+use crate::row::PhotoRow;
 use crate::snapshot::Snapshot;
 use crate::storage::ReadableTable;
-use crate::whole_photos::{CHAIN_MAX, ReadWholePhotos, found, parts};
+use crate::unlisted::files_with_picture;
+use crate::whole_photos::{ReadWholePhotos, found, parts};
 use crate::{CatalogError, tables};
-
-/// What some edits set for a file, as far as it matters for its photo.
-#[derive(Clone, Copy, Default)]
-struct Requested {
-    trash: Option<bool>,
-    separate: Option<bool>,
-    hidden: Option<bool>,
-}
-
-fn requested(edits: &[LibraryEdit]) -> BTreeMap<FileHash, Requested> {
-    let mut all = BTreeMap::<_, Requested>::new();
-    for edit in edits {
-        if let LibraryEdit::Change { photos, change } = edit {
-            for id in photos {
-                let requested = all.entry(*id).or_default();
-                requested.trash = change.trash.or(requested.trash);
-                requested.separate = change.separate.or(requested.separate);
-                requested.hidden = change.hidden.or(requested.hidden);
-            }
-        }
-    }
-    all
-}
 
 /// Methods fail only if the file cannot be read.
 impl View {
@@ -72,60 +48,17 @@ impl View {
         Ok(self.shown.head(id)?.is_some() || self.current(id)? != *id)
     }
 
-    /// The files of the photos that these edits may split or join, without those that go to the trash. For example, an
-    /// original is shown once its edited version is in the trash.
-    pub fn regrouped_by(
-        &self,
-        edits: &[LibraryEdit],
-    ) -> Result<BTreeMap<FileHash, Regrouped>, CatalogError> {
-        let mut all = BTreeMap::new();
-        for (id, requested) in requested(edits) {
-            all.insert(self.current(&id)?, requested);
-        }
-        let requested = |id: &FileHash| all.get(id).copied().unwrap_or_default();
-        let change = |id: &FileHash, file: &mut Standing<'_>| {
-            file.is_trashed = requested(id).trash.unwrap_or(file.is_trashed);
-            file.is_separate = requested(id).separate.unwrap_or(file.is_separate);
-        };
-        let mut open = Vec::from_iter(all.keys().copied());
-        open.retain(|id| requested(id).trash.or(requested(id).separate).is_some());
-        open.extend(self.alike_files(&open)?);
-        let mut heads = BTreeMap::new();
-        while let Some(id) = open.pop() {
-            if requested(&id).trash != Some(true) && !heads.contains_key(&id) {
-                let head = self.shown.head_by_clues(&id, change)?;
-                heads.insert(id, head);
-                open.extend(self.files_of_photo(&id)?.into_iter().chain(head));
-            }
-        }
-        let mut files = BTreeMap::new();
-        for (id, head) in &heads {
-            files
-                .entry(*id)
-                .or_insert(head.map_or(Regrouped::Shown, |_| Regrouped::Part));
-            let is_hidden = self
-                .shown
-                .file(id)?
-                .is_some_and(|row| row.annotations.visibility().hidden);
-            if requested(id).hidden.unwrap_or(is_hidden) {
-                let chain = successors(Some(*id), |id| *heads.get(id)?);
-                let shown = chain
-                    .take(CHAIN_MAX)
-                    .find(|id| heads.get(id) == Some(&None));
-                files.extend(shown.map(|id| (id, Regrouped::Hidden)));
-            }
-        }
-        Ok(files)
-    }
-
-    /// The files that may have come to belong elsewhere when these changed.
+    /// The files that may have come to belong elsewhere when these changed, or were hidden or shown with them.
     pub fn alike_files(&self, ids: &[FileHash]) -> Result<BTreeSet<FileHash>, CatalogError> {
         let rows = self.rows()?;
         let mut keys = Vec::new();
+        let mut pictures = BTreeSet::new();
         for id in ids {
-            for Keys { own, near } in rows.get(id)?.iter().flat_map(|row| row.clues().keys()) {
+            let Some(row) = rows.get(id)? else { continue };
+            for Keys { own, near } in row.clues().keys() {
                 keys.extend(near.into_iter().flatten().chain([own]));
             }
+            pictures.extend(row.telling_picture());
         }
         // In the order of the keys, each page of the table is read once.
         keys.sort_unstable();
@@ -136,6 +69,13 @@ impl View {
             let files = found(&clues, key, ALIKE_MAX + 1)?;
             if files.len() <= ALIKE_MAX {
                 alike.extend(files);
+            }
+        }
+        let table = self.transaction.open_table(tables::PICTURES)?;
+        for picture in pictures {
+            let copies = files_with_picture(&table, picture, usize::MAX)?;
+            for copy in copies.iter().filter(|_| copies.len() > 1) {
+                alike.extend(self.files_of_photo(copy)?);
             }
         }
         for id in ids {

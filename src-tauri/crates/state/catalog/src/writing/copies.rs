@@ -5,7 +5,8 @@ use kinfolio_edits::ids::FileHash;
 
 use super::Tables;
 use crate::CatalogError;
-use crate::copies::{read_members, stored_in};
+use crate::copies::stored_in;
+use crate::household::read_members;
 use crate::household::read_settings;
 use crate::row::PhotoRow;
 use crate::state::Verified;

@@ -11,10 +11,10 @@ use kinfolio_edits::payload::BackupFolder;
 use kinfolio_edits::settings::{Settings, SettingsChange};
 
 use super::Tables;
-use crate::copies::read_members;
-use crate::household::{read_albums, read_or_default, read_settings, read_writers};
+use crate::held_rows::{self, HeldRow};
+use crate::household::{read_albums, read_members, read_or_default, read_settings, read_writers};
 use crate::storage::ReadableTable;
-use crate::{CatalogError, row, tables};
+use crate::{ActionName, CatalogError, HeldId, Report, Standings, row, tables};
 
 impl Tables<'_> {
     pub(crate) fn put_founders(&mut self, members: &[Member]) -> Result<(), CatalogError> {
@@ -128,6 +128,34 @@ impl Tables<'_> {
         let mut log: FolderLog = read_or_default(&self.settings, tables::IN_PLACE_KEY)?;
         log.write(device, record, taken_from);
         self.put_row(tables::IN_PLACE_KEY, &log)
+    }
+
+    pub(crate) fn put_report(&mut self, by: DeviceId, report: Report) -> Result<(), CatalogError> {
+        let mut standings: Standings = read_or_default(&self.settings, tables::STANDINGS_KEY)?;
+        standings.add(by, report);
+        self.put_row(tables::STANDINGS_KEY, &standings)
+    }
+
+    pub(crate) fn put_held_change(
+        &mut self,
+        id: HeldId,
+        row: &HeldRow,
+    ) -> Result<(), CatalogError> {
+        self.put_row(&held_rows::key(id), row)
+    }
+
+    pub(crate) fn take_held(&mut self, id: HeldId) -> Result<(), CatalogError> {
+        Ok(self.settings.remove(&held_rows::key(id))?)
+    }
+
+    /// What waits of an action must not be applied after that was undone.
+    pub(crate) fn discard_held_of(&mut self, name: ActionName) -> Result<(), CatalogError> {
+        for (id, row) in held_rows::rows(&self.settings)? {
+            if row.by.edit().device == name.device && row.action == Some(name.action.0) {
+                self.take_held(id)?;
+            }
+        }
+        Ok(())
     }
 
     /// Applies a change of the settings and records its author. If it replaced a value that the author had not seen,

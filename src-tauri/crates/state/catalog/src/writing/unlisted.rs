@@ -7,10 +7,10 @@ use kinfolio_edits::merge::Visibility;
 
 use super::Tables;
 use crate::listing::Day;
-use crate::row;
+use crate::row::{self, PhotoRow};
 use crate::storage::{ReadableTable, Table, Writer};
 use crate::tables::Id;
-use crate::unlisted::{Apart, Entry};
+use crate::unlisted::{Apart, Entry, files_with_picture};
 use crate::whole_photos::ReadWholePhotos;
 use crate::working::Working;
 use crate::{CatalogError, tables};
@@ -79,14 +79,32 @@ impl Tables<'_> {
         changed: &BTreeMap<FileHash, Box<Working>>,
     ) -> Result<(), CatalogError> {
         let mut open = std::mem::take(&mut self.unlisted.regrouped);
+        let has_hidden = self.unlisted.hidden.iter()?.next().is_some();
+        let mut pictures = BTreeSet::new();
         for (id, photo) in changed {
-            if Apart::of(photo.now.annotations.visibility(), &photo.now).is_some()
+            let own = photo.now.annotations.visibility();
+            if Apart::of(own, &photo.now).is_some()
                 || self.unlisted.entries.get(&id.0)?.is_some()
                 || photo.now.version.current.is_some()
             {
                 open.insert(*id);
             }
+            let hiding =
+                |row: &PhotoRow| (row.annotations.visibility().hidden, row.telling_picture());
+            if (has_hidden || own.hidden)
+                && photo.before.as_ref().map(hiding) != Some(hiding(&photo.now))
+            {
+                let rows = photo.before.iter().chain([&photo.now]);
+                pictures.extend(rows.filter_map(PhotoRow::telling_picture));
+            }
         }
+        for picture in pictures {
+            let copies = files_with_picture(&self.pictures, picture, usize::MAX)?;
+            if copies.len() > 1 {
+                open.extend(copies);
+            }
+        }
+        let mut known = BTreeMap::new();
         while let Some(id) = open.pop_first() {
             let mut files = Vec::new();
             let mut visibility = Visibility::default();
@@ -94,6 +112,9 @@ impl Tables<'_> {
                 let row = self.file(&file)?.ok_or(CatalogError::Row("parts"))?;
                 visibility.hidden |= row.annotations.visibility().hidden;
                 visibility.archived |= row.annotations.visibility().archived;
+                if let Some(picture) = row.telling_picture() {
+                    visibility.hidden |= self.is_picture_hidden(picture, &mut known)?;
+                }
                 files.push((file, row));
             }
             for (file, row) in files {
@@ -107,5 +128,26 @@ impl Tables<'_> {
             }
         }
         Ok(())
+    }
+
+    /// Whether somebody has hidden a file with this picture. `known` has the earlier answers.
+    fn is_picture_hidden(
+        &self,
+        picture: [u8; 16],
+        known: &mut BTreeMap<[u8; 16], bool>,
+    ) -> Result<bool, CatalogError> {
+        if let Some(is_hidden) = known.get(&picture) {
+            return Ok(*is_hidden);
+        }
+        let mut is_hidden = false;
+        let copies = files_with_picture(&self.pictures, picture, usize::MAX)?;
+        // The caller has read the only file that most pictures have.
+        for copy in copies.iter().filter(|_| copies.len() > 1) {
+            is_hidden |= self.file(copy)?.is_some_and(|row| {
+                row.annotations.visibility().hidden && row.telling_picture().is_some()
+            });
+        }
+        known.insert(picture, is_hidden);
+        Ok(is_hidden)
     }
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use kinfolio_catalog::FileHash;
 use tokio::sync::watch;
 
-use crate::writing::submit::PHOTOS_PER_PAYLOAD;
+use crate::payload::PHOTOS_PER_PAYLOAD;
 
 /// Reports kept per kind. Further ones return when the file is read again, or with the next scrub.
 pub const DOUBTS_MAX: usize = PHOTOS_PER_PAYLOAD;

@@ -105,8 +105,6 @@ paths! {
     pub held_purges = "purges.json";
     /// Removals of devices that were begun here and are not finished.
     pub removals = "removals.json";
-    /// The devices that were reported as stolen here.
-    pub(crate) stolen_devices = "stolen.json";
     /// What tells a lost small file from one that never existed.
     pub(crate) spare = "spare";
     /// The progress of the latest scrub.

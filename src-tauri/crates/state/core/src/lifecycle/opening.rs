@@ -24,7 +24,7 @@ use crate::folder::files::{lock, small_files};
 use crate::folder::layout::{Layout, folder_marks};
 use crate::folder::reserve;
 use crate::folder::token::Token;
-use crate::household::pending;
+use crate::pending;
 use crate::projection::Projection;
 use crate::projection::checkpoint::{self, CheckpointVerification};
 use crate::projection::followers;
@@ -219,6 +219,7 @@ impl Parts {
             projection,
             writing: Writing::default(),
             former_folders: Default::default(),
+            findings: OnceLock::new(),
             stores: Stores {
                 originals: served.originals,
                 in_place,
@@ -256,6 +257,7 @@ impl Parts {
             worker::start(&core, feature_level::Announcing);
             worker::start(&core, pending::FromDevices);
         }
+        worker::start(&core, crate::writing::reports::Migrating);
         worker::start(&core, copy_counts::Measuring);
         worker::start(&core, copy_counts::Counting);
         worker::start(&core, followers::SettingsFollower);
@@ -310,6 +312,11 @@ fn open_catalog(layout: &Layout, node: &Node, reporter: &Reporter) -> Result<Ope
     match attempt() {
         Err(LibraryError::Catalog(error)) if error.wants_rebuild() => {
             tracing::warn!(%error, "rebuilding the catalogue from the ledger");
+            // Another version may have hidden other photos, so its index goes first.
+            if matches!(error, CatalogError::Outdated { .. }) {
+                files::ignore_missing(files::remove_dir_all(layout.index()))
+                    .doing("remove", &layout.index())?;
+            }
             files::remove_dir_all(&folder).doing("remove", &folder)?;
             attempt()
         }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use kinfolio_catalog::{Adjustments, FieldType, FileHash, Naming, Part, PhotoFile, View};
+use kinfolio_environment::threads::block_in_place;
 use kinfolio_search::{Named, Query, folded};
 
 use crate::copies::safety;
@@ -361,20 +362,29 @@ async fn prepare(
     resolve(searcher, query, text).await
 }
 
-/// Those of a few thousand photos that a query would find if these were their records.
-pub async fn matching(
+/// For each query, those of a few thousand photos that it would find if these were their records in `view`. A query
+/// that is not valid, as after the removal of a field, finds nothing.
+pub(crate) async fn matching(
     searcher: &Searcher,
-    text: &str,
-    photos: Vec<PhotoFile>,
+    view: &View,
+    texts: &[&str],
+    photos: &[PhotoFile],
     naming: Naming,
-) -> Result<Vec<FileHash>> {
+) -> Result<Vec<Vec<FileHash>>> {
     // The places in the index decide what a sentence means.
     searcher.projection().wait_for_initial_index().await?;
-    let query = prepare(searcher, text, true, naming).await?;
-    let index = searcher.projection().index.clone();
-    searcher
-        .read(move |view| Ok(index.matching(view, &query, &photos, naming)?))
-        .await
+    let mut queries = Vec::new();
+    let mut are_valid = Vec::new();
+    for text in texts {
+        let prepared = prepare(searcher, text, true, naming).await;
+        let is_valid = !matches!(prepared, Err(LibraryError::BadQuery(_)));
+        are_valid.push(is_valid);
+        queries.extend(is_valid.then_some(prepared).transpose()?);
+    }
+    let index = &searcher.projection().index;
+    let mut found = block_in_place(|| index.matching(view, &queries, photos, naming))?.into_iter();
+    let next = |is_valid: bool| is_valid.then(|| found.next()).flatten().unwrap_or_default();
+    Ok(are_valid.into_iter().map(next).collect())
 }
 
 /// The number of photos that match a query.

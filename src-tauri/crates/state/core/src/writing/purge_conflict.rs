@@ -2,13 +2,13 @@
 
 use kinfolio_catalog::{
     FeatureLevel, FileHash, HistoryEntry, HistoryEvent, Levels, LibraryEdit, PhotoAdded,
-    PhotoChange, View,
+    PhotoChange, Standings, View,
 };
 use kinfolio_node::{MemberStatus, Role};
 
 use crate::Core;
 use crate::error::Result;
-use crate::household::stolen::StolenDevices;
+use crate::household::standing::{self, has_thief_purged};
 use crate::writing::submit::{edit_context, payloads, send};
 
 /// What becomes of the copies of a purged original.
@@ -47,10 +47,10 @@ pub fn is_older(levels: &Levels, member: &MemberStatus) -> bool {
 pub fn fate(
     view: &View,
     others: &[MemberStatus],
-    stolen: &StolenDevices,
+    standings: &Standings,
     id: &FileHash,
 ) -> Result<Fate> {
-    if stolen.have_purged(view, id)? {
+    if has_thief_purged(standings, view, id)? {
         return Ok(Fate::Restore);
     }
     let unheard = view.snapshot().unheard_since_purge(id)?;
@@ -106,15 +106,29 @@ pub async fn add_again(core: &Core, photo: PhotoAdded) -> Result<()> {
         );
     }
     // The household itself may have trashed what a thief has purged, so it must not reappear in albums with links.
-    let stolen = StolenDevices::read(core)?;
-    if core.read(move |view| stolen.have_purged(view, &id)).await? {
-        let change = PhotoChange {
-            trash: Some(true),
-            ..PhotoChange::default()
-        };
-        edits.extend(payloads(&[id], &change, edit_context()));
+    let standings = standing::read(core)?;
+    let is_by_thief = core
+        .read(move |view| has_thief_purged(&standings, view, &id))
+        .await?;
+    let change = PhotoChange {
+        trash: Some(true),
+        ..PhotoChange::default()
+    };
+    let trash = || payloads(&[id], &change, edit_context()).collect::<Vec<_>>();
+    if is_by_thief {
+        edits.extend(trash());
     }
     send(core, edits).await?;
+    // If two devices add it at the same time, each one's addition outweighs the other's move to the trash.
+    if is_by_thief
+        && core
+            .projection()
+            .view()
+            .photo(&id)?
+            .is_some_and(|photo| !photo.trashed)
+    {
+        send(core, trash()).await?;
+    }
     tracing::warn!(%id, name, "a photo was purged while somebody edited it, or by a stolen device; it was restored from its original");
     Ok(())
 }

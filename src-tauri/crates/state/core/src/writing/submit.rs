@@ -1,19 +1,15 @@
-//! Submits edits to the ledger, and waits until the library shows them.
+//! Submits edits to the ledger, and waits until the library shows them. Each of them passes the gate first.
 
 use bytes::Bytes;
-use kinfolio_catalog::{
-    ActionId, EditContext, EditId, FileHash, LibraryEdit, PhotoChange, SettingsChange,
-};
-use kinfolio_environment::{now_ms, random};
+use kinfolio_catalog::{EditContext, EditId, FileHash, LibraryEdit, PhotoChange, SettingsChange};
 use kinfolio_node::Receipt;
 
 use crate::Core;
 use crate::error::{LibraryError, Result};
+use crate::gate::{Cause, Exposure, Gate, Passed, Share};
+pub use crate::payload::{PHOTOS_PER_PAYLOAD, edit_context, undoable_context};
 use crate::projection::updating;
 use crate::writing::{feature_level, large_changes};
-
-/// Most photos listed in one payload: 32 bytes each, within the ledger's limit of 1 MiB.
-pub const PHOTOS_PER_PAYLOAD: usize = 20_000;
 
 /// Whether an edit is in the ledger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -88,16 +84,38 @@ pub fn payloads(
 }
 
 /// Submits the edits that change this number of photos, if there are any.
-pub async fn write(core: &Core, payloads: Vec<Bytes>, photos: u64) -> Result<Done> {
+pub async fn write(core: &Core, cause: &Cause, payloads: Vec<Bytes>, photos: u64) -> Result<Done> {
     if payloads.is_empty() {
         return Ok(Done::nothing(core));
     }
     let _changing = large_changes::begin(core, photos);
-    Ok(send(core, payloads).await?.done(photos))
+    Ok(send_for(core, cause, payloads).await?.0.done(photos))
 }
 
-/// Submits `payloads` to the ledger together and waits until the library shows them.
+/// Submits edits that no person has asked for. Whatever they would expose is held.
 pub async fn send(core: &Core, payloads: Vec<Bytes>) -> Result<Sent> {
+    let cause = Cause::Unattended(Vec::new());
+    Ok(send_for(core, &cause, payloads).await?.0)
+}
+
+/// Submits together what the gate passes of `payloads`, and waits until the library shows it. Also returns what the
+/// held parts would have exposed.
+pub async fn send_for(
+    core: &Core,
+    cause: &Cause,
+    payloads: Vec<Bytes>,
+) -> Result<(Sent, Vec<Exposure>)> {
+    let Passed {
+        mut now,
+        more,
+        held,
+    } = Box::pin(Gate::of(core).pass(cause, payloads)).await?;
+    now.retain(|payload| !payload.is_empty());
+    now.extend(more);
+    Ok((submit(core, now).await?, held))
+}
+
+async fn submit(core: &Core, payloads: Vec<Bytes>) -> Result<Sent> {
     feature_level::announce_if_needed_first(core).await?;
     let receipt: Receipt = core
         .node()
@@ -133,29 +151,13 @@ pub async fn send(core: &Core, payloads: Vec<Bytes>) -> Result<Sent> {
     })
 }
 
-/// The context of a new action at the current time. Its edits are undone together.
-pub fn undoable_context() -> EditContext {
-    EditContext {
-        action: Some(ActionId(random())),
-        ..edit_context()
-    }
-}
-
-/// The context of a change by the user that cannot be undone.
-pub fn edit_context() -> EditContext {
-    EditContext {
-        written_ms: Some(now_ms()),
-        ..EditContext::default()
-    }
-}
-
 /// Records a change of the household's settings. The caller has checked what depends on other parts of the library.
 ///
 /// # Errors
 /// A value is not valid, or the ledger cannot write.
 pub async fn record_settings(core: &Core, change: SettingsChange) -> Result<CommitState> {
     let edit = LibraryEdit::Settings(change.checked()?);
-    Ok(send(core, vec![edit.encode_on(edit_context())])
-        .await?
-        .settled)
+    let payloads = vec![edit.encode_on(edit_context())];
+    let (sent, _) = send_for(core, &Cause::Person(Share::Unsaid), payloads).await?;
+    Ok(sent.settled)
 }

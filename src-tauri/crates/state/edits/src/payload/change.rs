@@ -177,6 +177,30 @@ impl PhotoChange {
         change
     }
 
+    /// Leaves out the values and labels that a `later` change sets or removes too.
+    pub fn leave_to(&mut self, later: &PhotoChange) {
+        fn leave<T>(own: &mut Option<T>, later: Option<&T>) {
+            own.take_if(|_| later.is_some());
+        }
+        for (list, labels) in self.labels_mut() {
+            let (added, removed) = (later.adds(list), later.removes(list));
+            labels.retain(|label| !added.contains(label) && !removed.contains(label));
+        }
+        self.fields
+            .retain(|name, _| !later.fields.contains_key(name));
+        leave(&mut self.caption, later.caption.as_ref());
+        leave(&mut self.title, later.title.as_ref());
+        leave(&mut self.rating, later.rating.as_ref());
+        leave(&mut self.favorite, later.favorite.as_ref());
+        leave(&mut self.taken_at, later.taken_at.as_ref());
+        leave(&mut self.position, later.position.as_ref());
+        leave(&mut self.trash, later.trash.as_ref());
+        leave(&mut self.hidden, later.hidden.as_ref());
+        leave(&mut self.archived, later.archived.as_ref());
+        leave(&mut self.separate, later.separate.as_ref());
+        leave(&mut self.adjustments, later.adjustments.as_ref());
+    }
+
     /// Only the label changes.
     pub(crate) fn labels_only(&self) -> PhotoChange {
         PhotoChange {

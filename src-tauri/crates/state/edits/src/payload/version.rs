@@ -4,7 +4,7 @@
 //! with its own id. One of them is current: it is shown, and has all that people have recorded about the photo. The
 //! ids of the others stand for it.
 
-use kinfolio_metadata::FileValues;
+use kinfolio_metadata::{FileValues, Metadata};
 
 use crate::ids::FileHash;
 use crate::label::LabelKind;
@@ -48,6 +48,59 @@ impl FileChange {
             position: (!after.has_position_of(before)).then_some(after.position),
             ..PhotoChange::default()
         }
+    }
+
+    /// Gives the metadata of a new version what the `earlier` one had, wherever this change applies nothing. So a
+    /// version keeps what other sources have told about its photo, such as a date from the name of its folder.
+    pub fn keep_unchanged(&self, now: &mut Metadata, earlier: &Metadata) {
+        let mut difference = self.difference();
+        if self.is_withheld {
+            difference = PhotoChange::default();
+            now.camera_make.clone_from(&earlier.camera_make);
+            now.camera_model.clone_from(&earlier.camera_model);
+            now.lens.clone_from(&earlier.lens);
+        }
+        if difference.taken_at.is_none() {
+            now.taken = earlier.taken;
+        }
+        if difference.position.is_none() {
+            now.position = earlier.position;
+            now.altitude_m = earlier.altitude_m;
+        }
+        if difference.title.is_none() {
+            now.title.clone_from(&earlier.title);
+        }
+        if now.typed_place.is_empty() || self.is_withheld {
+            now.typed_place.clone_from(&earlier.typed_place);
+        }
+        now.grouping = earlier.grouping.clone();
+    }
+
+    /// The values from which a change to `latest` applies what is left of this one. A caption that the file has lost
+    /// again meanwhile is not left.
+    pub fn before_rest(&self, latest: &FileValues) -> FileValues {
+        fn pick<T: Clone + PartialEq>(before: &T, after: &T, latest: &T) -> T {
+            if after == latest { before } else { latest }.clone()
+        }
+        let Self { before, after, .. } = self;
+        let labels = |before: &[String], after: &[String], latest: &[String]| {
+            let mut labels = latest.to_vec();
+            labels.retain(|label| before.contains(label) || !after.contains(label));
+            let is_removed = |label: &&String| !after.contains(label) && !latest.contains(label);
+            labels.extend(before.iter().filter(is_removed).cloned());
+            labels
+        };
+        checked(FileValues {
+            tags: labels(&before.tags, &after.tags, &latest.tags),
+            people: labels(&before.people, &after.people, &latest.people),
+            caption: pick(&before.caption, &after.caption, &latest.caption),
+            title: pick(&before.title, &after.title, &latest.title),
+            rating: pick(&before.rating, &after.rating, &latest.rating),
+            favorite: pick(&before.favorite, &after.favorite, &latest.favorite),
+            taken: pick(&before.taken, &after.taken, &latest.taken),
+            position: pick(&before.position, &after.position, &latest.position),
+            has_sidecar: latest.has_sidecar,
+        })
     }
 }
 

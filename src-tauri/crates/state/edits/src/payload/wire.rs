@@ -9,6 +9,7 @@ mod change;
 mod folder_in_place;
 mod grouping;
 mod guess;
+mod held;
 mod place;
 mod reread;
 mod settings;
@@ -59,6 +60,9 @@ pub enum DecodeError {
     /// The id of a folder in place has another length.
     #[error("the id of a folder is not 8 bytes long")]
     FolderId,
+    /// The id of a held change has another length.
+    #[error("the id of a held change is not 8 bytes long")]
+    HeldId,
     /// A device's id has the wrong length.
     #[error("the edit has a device id of {0} bytes; 16 are expected")]
     DeviceId(usize),
@@ -211,6 +215,9 @@ pub(super) fn encode(edit: &LibraryEdit, context: EditContext) -> Bytes {
                 on_own_disk: folder.is_on_own_disk,
             })
         }
+        LibraryEdit::Held(change) => held::to_wire(change),
+        LibraryEdit::Answered(ids) => held::answered_to_wire(ids),
+        LibraryEdit::Reported(report) => held::report_to_wire(report),
         LibraryEdit::Supports(level) => {
             proto::library_edit::Edit::FeaturesSupported(proto::FeaturesSupported {
                 level: level.0,
@@ -274,6 +281,9 @@ pub(super) fn decode(payload: &[u8]) -> Result<DecodedEdit, DecodeError> {
             })
         }
         proto::library_edit::Edit::FolderInPlace(folder) => folder_in_place::from_wire(folder)?,
+        proto::library_edit::Edit::ChangeHeld(change) => held::from_wire(change)?,
+        proto::library_edit::Edit::HeldChangesAnswered(all) => held::answered_from_wire(&all)?,
+        proto::library_edit::Edit::DeviceReported(report) => held::report_from_wire(&report)?,
         proto::library_edit::Edit::PlaceChanged(change) => place::from_wire(change)?,
         proto::library_edit::Edit::LabelMade(made) => change::made_from_wire(&made)?,
         proto::library_edit::Edit::LabelMoved(moved) => change::moved_from_wire(&moved)?,

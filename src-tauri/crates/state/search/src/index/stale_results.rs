@@ -74,7 +74,10 @@ impl Index {
         let mut found = page::find(documents, &filter, Sort::Newest, None, changed.len())?.ids;
         let mut records = view.photos(&found)?;
         records.retain(PhotoFile::is_current);
-        let mut matching = self.matching(view, query, &records, Naming::Current)?;
+        let queries = std::slice::from_ref(query);
+        let mut matching = self
+            .matching(view, queries, &records, Naming::Current)?
+            .concat();
         matching.sort_unstable();
         found.retain(|id| matching.binary_search(id).is_err());
         Ok(found)

@@ -17,19 +17,19 @@ use crate::schema::short_id;
 use crate::words::WordCache;
 
 impl Index {
-    /// Those of the photos that match a query. They are indexed in memory, so pass a few thousand at most.
+    /// For each query, those of the photos that match it. They are indexed in memory, so pass a few thousand at most.
     ///
     /// # Errors
     /// If the index or the catalogue cannot be read.
     pub fn matching(
         &self,
         view: &View,
-        query: &Query,
+        queries: &[Query],
         photos: &[PhotoFile],
         naming: Naming,
-    ) -> Result<Vec<FileHash>, IndexError> {
-        if photos.is_empty() {
-            return Ok(Vec::new());
+    ) -> Result<Vec<Vec<FileHash>>, IndexError> {
+        if photos.is_empty() || queries.is_empty() {
+            return Ok(vec![Vec::new(); queries.len()]);
         }
         let fields = &self.inner.fields;
         let tokenizers = TokenizerManager::default();
@@ -52,7 +52,10 @@ impl Index {
         let indexed = self.documents();
         let documents = Documents::read(reader.searcher(), &marks, Arc::clone(&indexed.numbering))?;
         self.inner.vocabulary.lock().follow(&documents, fields)?;
-        let filter = self.compiled(&indexed, view, query)?;
-        Ok(page::find(&documents, &filter, Sort::Newest, None, photos.len())?.ids)
+        let find = |query| {
+            let filter = self.compiled(&indexed, view, query)?;
+            Ok(page::find(&documents, &filter, Sort::Newest, None, photos.len())?.ids)
+        };
+        queries.iter().map(find).collect()
     }
 }

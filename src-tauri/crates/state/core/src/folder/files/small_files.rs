@@ -56,10 +56,8 @@ pub const ALL: [SmallFile; 16] = [
     file(SECRETS, OnLoss::Close(messages::SECRETS_LOST)),
     file("access.json", OnLoss::Close(messages::SESSIONS_LOST)),
     file("removals.json", OnLoss::PutBack),
-    file("stolen.json", OnLoss::PutBack),
     file("updated-folders.json", OnLoss::PutBack),
     file("purges.json", OnLoss::PutBack),
-    file("held-changes", OnLoss::PutBack),
     file("restored-from", OnLoss::PutBack),
     file("after-gap.json", OnLoss::PutBack),
     file("network.json", OnLoss::PutBack),
@@ -69,6 +67,9 @@ pub const ALL: [SmallFile; 16] = [
     file(TOKEN, OnLoss::Tell(messages::TOKEN_LOST)),
     file("in-place.log", OnLoss::Tell(messages::PLACES_LOST)),
     file("library.toml", OnLoss::Tell(messages::SETTINGS_LOST)),
+    // Only version 0.4 writes these two. They are deleted once the ledger has their contents.
+    file("stolen.json", OnLoss::PutBack),
+    file("held-changes", OnLoss::PutBack),
 ];
 
 const fn file(name: &'static str, on_loss: OnLoss) -> SmallFile {
@@ -216,7 +217,7 @@ impl<'a> Guarded<'a> {
         Some(content)
     }
 
-    fn spare(&self) -> PathBuf {
+    pub(super) fn spare(&self) -> PathBuf {
         Layout::new(self.root)
             .spare()
             .join(self.file.name.replace('/', "-"))

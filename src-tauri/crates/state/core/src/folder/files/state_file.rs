@@ -96,6 +96,22 @@ impl<T> StateFile<T> {
         self.write_with(value, files::replace_durably)
     }
 
+    /// Deletes the file for good, so that it is neither put back nor missed.
+    ///
+    /// # Errors
+    /// It cannot be deleted.
+    pub fn remove(&self) -> Result<()> {
+        let spare = Guarded::at(&self.path).map(|guarded| guarded.spare());
+        for path in spare
+            .iter()
+            .chain([&self.path])
+            .filter(|path| path.exists())
+        {
+            files::remove_file(path).doing("remove", path)?;
+        }
+        Ok(())
+    }
+
     /// Reads a value that only saves work. `None` whatever is wrong.
     pub fn read_cache(&self) -> Option<T> {
         self.read().ok().flatten()

@@ -13,6 +13,7 @@ use kinfolio_node::{
 
 use crate::Core;
 use crate::error::{LibraryError, Result};
+use crate::gate::Gate;
 pub(crate) use devices::FromDevices;
 
 pub use devices::{Offer, has_heard_all};
@@ -46,9 +47,10 @@ pub enum Finding {
     Refused(BundleError),
 }
 
-/// Reads the open bundles that `is_wanted` accepts, and takes their new edits. Returns whether there were any.
+/// Reads the open bundles that `is_wanted` accepts, and takes their new edits if the gate lets them pass. Returns
+/// whether there were any.
 pub async fn take<S: Source>(
-    node: &Node,
+    (node, mut gate): (&Node, Gate),
     source: &S,
     listing: &mut Listing<S::Name>,
     intake: Intake,
@@ -61,6 +63,13 @@ pub async fn take<S: Source>(
             .map_err(LibraryError::Submit)?;
         Ok::<_, LibraryError>(held.first().copied().unwrap_or(Holding::Missing))
     };
+    let mut wanted = Vec::new();
+    for ((range, name), finding) in listing.iter() {
+        if *finding == Finding::Open && is_wanted(range, holding(*range).await?) {
+            wanted.push((*range, name));
+        }
+    }
+    hear_reports(&mut gate, source, wanted).await?;
     let mut taken = 0;
     // Devices build on each other's edits, so each pass can open the way for another one.
     loop {
@@ -77,6 +86,7 @@ pub async fn take<S: Source>(
                 continue;
             };
             let carried = match Bundle::decode(&bytes, *range) {
+                Ok(bundle) if !passes(&mut gate, &bundle).await? => Ok(0),
                 Ok(bundle) => node
                     .carry(bundle, intake)
                     .await
@@ -95,6 +105,38 @@ pub async fn take<S: Source>(
             return Ok(taken > 0);
         }
     }
+}
+
+/// One device may report the theft of another whose bundles come first. A restored PC finds both in the backup.
+async fn hear_reports<S: Source>(
+    gate: &mut Gate,
+    source: &S,
+    bundles: Vec<(EditRange, &S::Name)>,
+) -> Result<()> {
+    let devices = BTreeSet::from_iter(bundles.iter().map(|(range, _)| range.author.device));
+    if devices.len() < 2 {
+        return Ok(());
+    }
+    for (range, name) in bundles {
+        let bytes = source.read(range, name).await?.unwrap_or_default();
+        for batch in Bundle::decode(&bytes, range)
+            .iter()
+            .flat_map(|bundle| &bundle.batches)
+        {
+            gate.hear_reports(batch)?;
+        }
+    }
+    Ok(())
+}
+
+/// A stolen device's bundle that does not pass stays where it is. A person is asked about it after the removal.
+async fn passes(gate: &mut Gate, bundle: &Bundle) -> Result<bool> {
+    for batch in &bundle.batches {
+        if !gate.may_carry(batch).await? {
+            return Ok(false);
+        }
+    }
+    Ok(true)
 }
 
 /// The name of a voter that may run a version which merges without notes. As long as there is one, no pending edits

@@ -14,6 +14,7 @@ use kinfolio_node::{
 use super::{Finding, Source, encode, outdated_voter, take};
 use crate::Core;
 use crate::error::{LibraryError, Result};
+use crate::gate::Gate;
 use crate::household::peers::{FileKind, read_whole, within_reach};
 use crate::projection::updating;
 use crate::tasks::worker::{Errors, Next, Trigger, Worker};
@@ -183,7 +184,7 @@ impl Worker for FromDevices {
                     .collect();
                 let is_new = |_: &EditRange, holding| holding == Holding::Missing;
                 take(
-                    node,
+                    (node, Gate::of(core)),
                     &Device(node, device),
                     &mut listing,
                     Intake::InOrder,

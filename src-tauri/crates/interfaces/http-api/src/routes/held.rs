@@ -1,0 +1,62 @@
+//! The changes that wait for a person.
+
+use axum::Json;
+use axum::extract::State;
+use kinfolio_api_types::Problem;
+use kinfolio_api_types::held::{HeldAnswer, HeldAnswered, HeldChanges};
+use kinfolio_library::{Library, held};
+use serde::Deserialize;
+
+use super::search::bounded;
+use crate::extract::{self, Query};
+
+const LIMIT_DEFAULT: u32 = 50;
+const LIMIT_MAX: u32 = 1_000;
+
+/// How many changes are described.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(utoipa::IntoParams))]
+#[serde(deny_unknown_fields)]
+#[cfg_attr(test, into_params(parameter_in = Query))]
+pub(crate) struct HeldParams {
+    /// From 1 to 1,000. The default is 50.
+    limit: Option<u32>,
+}
+
+/// Lists the changes that wait for a person
+///
+/// A change is held if nobody could be asked, and a link would show more with it or it would show a hidden photo. One
+/// that waits only for links is applied when they end.
+#[cfg_attr(test, utoipa::path(
+    get,
+    path = "/api/v1/held-changes",
+    tag = "share",
+    params(HeldParams),
+    responses((status = 200, body = HeldChanges))
+))]
+pub(crate) async fn list_held(
+    State(library): State<Library>,
+    Query(params): Query<HeldParams>,
+) -> Result<Json<HeldChanges>, Problem> {
+    let limit = bounded(params.limit, LIMIT_DEFAULT, LIMIT_MAX)?;
+    Ok(Json(held::list(&library, limit).await?.into()))
+}
+
+/// Applies or discards changes that wait
+///
+/// Ids of changes that wait no longer are skipped. Undo does not revert an answer.
+#[cfg_attr(test, utoipa::path(
+    post,
+    path = "/api/v1/held-changes",
+    tag = "share",
+    responses((status = 200, body = HeldAnswered))
+))]
+pub(crate) async fn answer_held(
+    State(library): State<Library>,
+    extract::Json(body): extract::Json<HeldAnswer>,
+) -> Result<Json<HeldAnswered>, Problem> {
+    let (changes, state) =
+        held::answer(&library, body.ids.into_iter().collect(), body.apply).await?;
+    let state = state.into();
+    Ok(Json(HeldAnswered { changes, state }))
+}

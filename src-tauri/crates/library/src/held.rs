@@ -1,0 +1,115 @@
+//! The list of the changes that the gate has held, as a caller may see and answer it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kinfolio_catalog::{FileHash, Held, HeldId, LibraryEdit, View};
+use kinfolio_core::error::Result;
+use kinfolio_core::writing::held;
+use kinfolio_core::writing::submit::CommitState;
+
+use crate::Library;
+
+/// Most photos that are named for one change.
+const NAMED_MAX: usize = 3;
+
+/// The changes that wait.
+#[derive(Debug, Default)]
+pub struct List {
+    /// The ids of all that the caller may see, the oldest first.
+    pub ids: Vec<HeldId>,
+    /// The first of them.
+    pub first: Vec<Described>,
+    /// How many further ones are about hidden photos.
+    pub hidden: u64,
+}
+
+/// A change that waits, with what people need to recognise it.
+#[derive(Debug)]
+pub struct Described {
+    /// The change.
+    pub held: Held,
+    /// The name of the device that has made it.
+    pub device: Option<String>,
+    /// The number of files that it names.
+    pub files: u64,
+    /// The first of them, each with its name.
+    pub named: Vec<(FileHash, String)>,
+}
+
+/// Up to this many records, the status leaves out those of which nothing is left. That takes a look at each photo.
+const EXACT_MAX: u64 = 100;
+
+/// How many changes wait, including those about hidden photos.
+pub(crate) async fn count(library: &Library) -> Result<u64> {
+    let read = |view: &View| match view.count_held()? {
+        1..=EXACT_MAX => Ok(held::list(view)?.len() as u64),
+        count => Ok(count),
+    };
+    library.with_hidden().core().read(read).await
+}
+
+/// Lists the changes that wait, and describes the first `limit`.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn list(library: &Library, limit: usize) -> Result<List> {
+    // A link may have expired while no worker was running.
+    if !library.inner.is_node {
+        held::release(library.core()).await;
+    }
+    let shows_hidden = library.shows_hidden;
+    let read = move |view: &View| {
+        let devices = BTreeMap::from_iter(view.devices()?);
+        let mut list = List::default();
+        for held in held::list(view)? {
+            if !shows_hidden && held::is_about_hidden(view, &held)? {
+                list.hidden += 1;
+                continue;
+            }
+            list.ids.push(held.change.id);
+            if list.first.len() < limit {
+                let device = devices.get(&held.author).cloned();
+                list.first.push(describe(view, held, device)?);
+            }
+        }
+        Ok(list)
+    };
+    library.with_hidden().core().read(read).await
+}
+
+fn describe(view: &View, held: Held, device: Option<String>) -> Result<Described> {
+    let mut files = BTreeSet::new();
+    for edit in &held.edits {
+        match edit {
+            LibraryEdit::FileChanged(change) => files.extend([change.earlier]),
+            edit => files.extend(edit.changed_files()),
+        }
+    }
+    let first = Vec::from_iter(files.iter().copied().take(NAMED_MAX));
+    let named = view
+        .photos(&first)?
+        .into_iter()
+        .filter(|photo| !photo.purged);
+    Ok(Described {
+        device,
+        files: files.len() as u64,
+        named: named.map(|photo| (photo.id, photo.name)).collect(),
+        held,
+    })
+}
+
+/// Applies or discards changes. Returns how many of them still waited, and may be seen by the caller.
+///
+/// # Errors
+/// The ledger cannot write.
+pub async fn answer(
+    library: &Library,
+    ids: BTreeSet<HeldId>,
+    applies: bool,
+) -> Result<(u64, CommitState)> {
+    let shows_hidden = library.shows_hidden;
+    let is_chosen = move |view: &View, held: &Held| {
+        Ok(ids.contains(&held.change.id) && (shows_hidden || !held::is_about_hidden(view, held)?))
+    };
+    held::answer(library.core(), applies, is_chosen).await
+}

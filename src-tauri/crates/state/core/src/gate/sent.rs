@@ -1,0 +1,177 @@
+//! What a link sends: which photos, and which version of a file.
+
+use std::collections::{BTreeMap, BTreeSet, HashSet};
+
+use kinfolio_catalog::album::Album;
+use kinfolio_catalog::{FileHash, FileValues, Kind, Naming, PhotoFile, View};
+use kinfolio_environment::threads::block_in_place;
+
+use crate::error::Result;
+use crate::reading::query::{self, Searcher};
+
+/// Records that are in memory at a time.
+pub(super) const PHOTOS_PER_STEP: usize = 2_000;
+
+/// Whether the links of an album show a photo that is in it. Documents and other files are not shared.
+pub fn is_shown(photo: &PhotoFile) -> bool {
+    !photo.trashed && photo.is_current() && !photo.hidden && photo.metadata.kind != Kind::File
+}
+
+/// For each album, those of the photos that its links show in a view. If the index cannot tell, a search is taken to
+/// find the `doubtful` ones.
+pub(super) async fn among(
+    searcher: Option<&Searcher>,
+    view: &View,
+    albums: &[(String, Album)],
+    photos: &[PhotoFile],
+    doubtful: &BTreeSet<FileHash>,
+) -> Result<Vec<HashSet<FileHash>>> {
+    let mut shown = Vec::new();
+    let mut all = vec![HashSet::new(); albums.len()];
+    block_in_place(|| {
+        for photo in photos.iter().filter(|photo| is_shown(photo)) {
+            if view.is_part(&photo.id)? {
+                continue;
+            }
+            let parts = view.photos(&view.files_of_photo(&photo.id)?[1..])?;
+            for ((name, _), members) in albums.iter().zip(&mut all) {
+                let is_added = parts
+                    .iter()
+                    .chain([photo])
+                    .any(|one| one.albums.contains(name));
+                members.extend(is_added.then_some(photo.id));
+            }
+            shown.push(photo.clone());
+        }
+        Result::<()>::Ok(())
+    })?;
+    let smart = albums.iter().zip(&mut all);
+    let smart = smart.filter_map(|((name, album), all)| Some((name, album.search.as_ref()?, all)));
+    let smart = Vec::from_iter(smart);
+    if smart.is_empty() || shown.is_empty() {
+        return Ok(all);
+    }
+    let searches = Vec::from_iter(smart.iter().map(|(_, search, _)| search.as_str()));
+    let found = match searcher {
+        Some(searcher) => query::matching(searcher, view, &searches, &shown, Naming::Current)
+            .await
+            .ok(),
+        None => None,
+    };
+    for (at, (name, search, members)) in smart.into_iter().enumerate() {
+        let Some((searcher, found)) = searcher.zip(found.as_ref()) else {
+            members.extend(
+                shown
+                    .iter()
+                    .map(|photo| photo.id)
+                    .filter(|id| doubtful.contains(id)),
+            );
+            continue;
+        };
+        let waiting = Box::pin(waiting(searcher, view, (name, search), &found[at])).await?;
+        members.extend(found[at].iter().filter(|id| !waiting.contains(id)));
+    }
+    Ok(all)
+}
+
+/// Those of a smart album's photos that its links do not show yet, because only a later change of place names brought
+/// them in.
+///
+/// "Later" is the order of the ledger, so a photo that a PC imported while it was away counts from when the devices
+/// meet. What a version before 0.3 showed is computed from its towns in today's data. A few of them are gone, so a link
+/// can hold back a photo that it showed, or show one from the next village. About 1,200 small towns have corrected
+/// positions since 0.3, and a link that names one of them or its neighbour follows these without asking.
+///
+/// # Errors
+/// The search is not valid, or the catalogue or the index cannot be read.
+pub async fn waiting(
+    searcher: &Searcher,
+    view: &View,
+    (album, search): (&String, &str),
+    found: &[FileHash],
+) -> Result<HashSet<FileHash>> {
+    let mut waiting = HashSet::new();
+    if found.is_empty() {
+        return Ok(waiting);
+    }
+    let parsed = query::parse(searcher, search)?;
+    let depends_on_names = parsed.has_words() || parsed.names_place();
+    let consent = view.place_consent(album)?;
+    let Some(consent) = consent.filter(|consent| depends_on_names && !consent.is_complete()) else {
+        return Ok(waiting);
+    };
+    for some in found.chunks(PHOTOS_PER_STEP) {
+        let mut doubtful = BTreeMap::<_, Vec<_>>::new();
+        block_in_place(|| {
+            for photo in view.photos(some)? {
+                if !photo.albums.contains(album)
+                    && let Some((naming, photo)) =
+                        consent.as_agreed(view, photo, parsed.excludes_by_name())?
+                {
+                    doubtful.entry(naming).or_default().push(photo);
+                }
+            }
+            Result::<()>::Ok(())
+        })?;
+        for (naming, photos) in doubtful {
+            waiting.extend(photos.iter().map(|photo| photo.id));
+            for id in query::matching(searcher, view, &[search], &photos, naming)
+                .await?
+                .concat()
+            {
+                waiting.remove(&id);
+            }
+        }
+    }
+    Ok(waiting)
+}
+
+/// The version of a photo that a link sends as its original: the latest one into which no other program has written a
+/// caption, title, position or name that the photo lacks. So the link sends what it sent before while a change is
+/// held, and also after that was discarded.
+///
+/// `None` if that is an earlier version with such a value. For example, the family has removed the position from a file
+/// before it shared the photo, and a later caption must not make the link send the first version.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub fn version(view: &View, photo: &PhotoFile) -> Result<Option<FileHash>> {
+    let values = |id| {
+        let contents = view.added(id)?.and_then(|file| file.metadata.contents);
+        Result::<_>::Ok(contents.map(|all| all.values).unwrap_or_default())
+    };
+    let shown = photo
+        .versions
+        .iter()
+        .position(|id| *id == photo.id)
+        .unwrap_or(0);
+    let [first, later @ ..] = &photo.versions[..photo.versions.len().min(shown + 1)] else {
+        return Ok(Some(photo.id));
+    };
+    if later.is_empty() {
+        return Ok(Some(photo.id));
+    }
+    let mut agreed = (*first, values(first)?);
+    // A value that the photo lacks is harmless only if each version since the agreed one has had it.
+    let mut earlier = agreed.1.clone();
+    for id in later {
+        let file = values(id)?;
+        if has_only_values_of(&file, photo, &earlier) {
+            (earlier, agreed) = (file.clone(), (*id, file));
+        } else {
+            earlier = FileValues::default();
+        }
+    }
+    let (id, file) = agreed;
+    Ok((id == photo.id || has_only_values_of(&file, photo, &FileValues::default())).then_some(id))
+}
+
+/// Whether each caption, title, position and name in a file is that of the photo, or was in an `earlier` file.
+fn has_only_values_of(file: &FileValues, photo: &PhotoFile, earlier: &FileValues) -> bool {
+    let is_known = |text: &String, known: [&String; 2]| text.is_empty() || known.contains(&text);
+    let is_named = |name| photo.people.contains(name) || earlier.people.contains(name);
+    is_known(&file.caption, [&photo.caption, &earlier.caption])
+        && is_known(&file.title, [&photo.title, &earlier.title])
+        && [None, photo.position, earlier.position].contains(&file.position)
+        && file.people.iter().all(is_named)
+}

@@ -1,0 +1,56 @@
+//! Records that a person removes a device or reports it as stolen. [`crate::household::standing`] reads the reports.
+
+use kinfolio_catalog::{LibraryEdit, Report};
+use kinfolio_node::DeviceId;
+
+use super::submit::{edit_context, send};
+use crate::Core;
+use crate::error::Result;
+use crate::household::standing::{older_file, older_reports};
+use crate::tasks::worker::{Errors, Next, Trigger, Worker};
+
+/// Records a report, unless this device has made it before. That needs no majority.
+///
+/// # Errors
+/// The ledger cannot write.
+pub async fn report(core: &Core, device: DeviceId, is_stolen: bool) -> Result<()> {
+    let report = Report {
+        device,
+        is_stolen,
+        height: core.projection().height(),
+        key: Some(core.node().public_recovery_key().to_bytes()),
+    };
+    record(core, report).await
+}
+
+async fn record(core: &Core, report: Report) -> Result<()> {
+    let known = core.projection().view().standings()?;
+    if !known.has(core.device(), report.device, report.is_stolen) {
+        send(
+            core,
+            vec![LibraryEdit::Reported(report).encode_on(edit_context())],
+        )
+        .await?;
+    }
+    Ok(())
+}
+
+/// Moves the thefts that version 0.4 has noted into the ledger.
+pub(crate) struct Migrating;
+
+impl Worker for Migrating {
+    const ERRORS: Errors =
+        Errors::Log("cannot record the thefts that an earlier version has noted");
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Household];
+
+    async fn round(&mut self, core: &Core) -> Result<Next> {
+        for report in older_reports(core)? {
+            if !core.may_record() {
+                return Ok(Next::Change);
+            }
+            record(core, report).await?;
+        }
+        older_file(core).remove()?;
+        Ok(Next::Done)
+    }
+}

@@ -1,0 +1,311 @@
+//! A family that shares albums, hides and purges photos, and has a laptop stolen.
+//!
+//! After every step two promises are checked:
+//! - A visitor or token never gets a picture, caption, name or position that no person agreed to.
+//! - After a theft is reported, nothing that the stolen device does destroys a photo or gains access.
+//!
+//! The check knows nothing of the gate. It notes what the family was asked and has answered, downloads what each caller
+//! can get, and looks inside the files.
+
+mod checks;
+mod outsiders;
+mod people;
+mod theft;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::PathBuf;
+
+use harness::house::{self, seconds};
+use harness::http::{Answer, Client};
+use harness::library::{Household, Node, ran};
+use harness::pictures::{put, small, with_xmp};
+use harness::prng::Prng;
+use serde_json::{Value, json};
+
+use crate::folders::one_of;
+use crate::history::Scene;
+use crate::step::{Deed, Kind, PlannedStep};
+use crate::world::{sha256, text};
+use theft::Others;
+
+/// An album that people put photos into, and one that finds the photos with five stars.
+const ALBUMS: [&str; 2] = ["Lake", "Best"];
+
+/// The family's PC, and what it has agreed to.
+pub struct SharingFamily {
+    /// It is dropped before the folders that it uses.
+    node: Option<Node>,
+    others: Option<Others>,
+    home: Household,
+    backup: PathBuf,
+    pictures: Vec<Picture>,
+    links: Vec<Link>,
+    /// Tokens by their scope.
+    tokens: BTreeMap<&'static str, String>,
+    /// How many files and texts were named so far.
+    named: usize,
+}
+
+/// One shot, with all files that the family has ever had of it.
+struct Picture {
+    pixels: Vec<u8>,
+    /// The ids of the files that have been at its path in the folder `Photos`, in their order.
+    versions: Vec<String>,
+    /// The ids of the copies that phones, guests and the watched folder have brought.
+    copies: Vec<String>,
+    /// Whether the family has purged it, and has not imported it since.
+    is_purged: bool,
+    /// Where the last thing that a person did has left it.
+    place: Place,
+    /// Whether an undo has taken its import back. Its next copy then counts as new.
+    is_import_undone: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Place {
+    Shown,
+    Hidden,
+    Trashed,
+    Purged,
+}
+
+/// A link, and what its visitors may get.
+struct Link {
+    id: String,
+    album: &'static str,
+    secret: String,
+    /// The numbers of the pictures that a person has agreed to.
+    agreed: BTreeSet<usize>,
+    /// The texts that another program has written into the files of these pictures while the link showed them.
+    private: BTreeMap<usize, Vec<String>>,
+}
+
+impl Scene for SharingFamily {
+    fn found(seed: u64) -> Self {
+        let home = Household::found();
+        let node = Some(home.serve());
+        for folder in ["backup", "Watched"] {
+            fs::create_dir(home.folder(folder)).unwrap();
+        }
+        ran(home
+            .command(["household", "--bucket"])
+            .arg(home.folder("backup")))
+        .succeeded();
+        ran(home
+            .command(["import", "--watch"])
+            .arg(home.folder("Watched")))
+        .succeeded();
+        home.json([
+            "household",
+            "--public-address",
+            "https://photos.example.org",
+        ]);
+        let _ = home
+            .at_socket()
+            .send("PATCH", "/api/v1/phones", &json!({ "allowed": true }))
+            .is(200);
+        let token = |scope| (scope, add_token(&home, scope, scope).unwrap());
+        let mut family = Self {
+            node,
+            tokens: ["read", "add", "phone"].map(token).into(),
+            others: seed.is_multiple_of(2).then(|| Others::join(&home)),
+            backup: home.folder("backup"),
+            home,
+            pictures: Vec::new(),
+            links: Vec::new(),
+            named: 0,
+        };
+        for album in ["Lake", "Lake", "Home", "Home"] {
+            family.import(album);
+        }
+        family.make_smart_album();
+        for album in ALBUMS {
+            family.link(album);
+        }
+        family.check();
+        family
+    }
+
+    fn perform(&mut self, step: &PlannedStep) -> Option<String> {
+        let Kind::Sharing(deed) = step.kind else {
+            return None;
+        };
+        let prng = &mut Prng::new(step.roll);
+        let picture = usize::try_from(step.photo % self.pictures.len() as u64).unwrap();
+        match deed {
+            Deed::Import => Some(self.import(one_of(prng, ["Lake", "Home"])?)),
+            Deed::Edit => self.edit(picture, prng),
+            Deed::EditAsReleased => self.edit_as_released(picture, prng),
+            Deed::Undo => self.undo_or_redo("undo", prng),
+            Deed::Redo => self.undo_or_redo("redo", prng),
+            Deed::MergeAlbums => self.merge_albums(prng),
+            Deed::Purge => self.purge(picture),
+            Deed::ImportAgain => self.import_again(picture),
+            Deed::ChangeFile => self.change_file(picture, prng),
+            Deed::SendCopy => self.send_copy(picture, prng),
+            Deed::Link => self.link(one_of(prng, ALBUMS)?),
+            Deed::Revoke => self.revoke(prng),
+            Deed::AnswerHeld => self.answer_held(prng),
+            Deed::Restart => {
+                self.node.take()?.kill();
+                self.node = Some(self.home.serve());
+                Some("the PC loses its power, and starts again".to_owned())
+            }
+            Deed::Theft => self.report_theft(prng),
+            Deed::ThiefWorks => self.let_thief_work(picture, prng),
+            Deed::FinishRemoval => self.finish_removal(),
+        }
+    }
+
+    fn check(&mut self) {
+        house::settle();
+        self.renew_tokens();
+        self.check_links();
+        self.check_tokens();
+        self.check_originals();
+        self.check_thief();
+    }
+
+    fn settle(&mut self) {
+        self.restore_after_theft();
+    }
+
+    fn statuses(&self) -> String {
+        let get = |path| self.home.ask_node(path).to_string();
+        [get("/api/v1/held-changes"), get("/api/v1/ledger")].join("\n")
+    }
+}
+
+impl SharingFamily {
+    fn node(&self) -> &Node {
+        self.node.as_ref().unwrap()
+    }
+
+    /// A request of the person at the PC, who sees hidden photos.
+    fn send(&self, method: &str, path: &str, body: &Value) -> Answer {
+        let answer = self
+            .home
+            .at_socket()
+            .send(method, &format!("/api/v1/{path}"), body);
+        assert!(answer.status < 500, "{method} {path}: {}", answer.json());
+        answer
+    }
+
+    /// A thief can revoke tokens. The family must always be able to make new ones.
+    fn renew_tokens(&mut self) {
+        for scope in Vec::from_iter(self.tokens.keys().copied()) {
+            let works =
+                |family: &Self| family.with_token(scope).get("/api/v1/session").status != 401;
+            if !works(self) {
+                let name = format!("{scope} {}", self.number());
+                self.tokens
+                    .extend(add_token(&self.home, &name, scope).map(|token| (scope, token)));
+                assert!(
+                    works(self),
+                    "the family is locked out: a new token does not work"
+                );
+            }
+        }
+    }
+
+    fn with_token(&self, scope: &str) -> Client {
+        Client::new(self.node().api(), Some(&self.tokens[scope]))
+    }
+
+    /// The record of a file, if the library has one.
+    fn record(&self, id: &str) -> Option<Value> {
+        let answer = self.home.at_socket().get(&format!("/api/v1/photos/{id}"));
+        (answer.status != 404).then(|| answer.is(200).json())
+    }
+
+    fn number(&mut self) -> usize {
+        self.named += 1;
+        self.named
+    }
+
+    /// Each picture has a folder of its own, so that an import brings no other.
+    fn path_of(&self, picture: usize) -> PathBuf {
+        self.home
+            .folder(&format!("Photos/{picture}/{}.png", name_of(picture)))
+    }
+
+    /// Writes the file of a picture with these XMP properties.
+    fn write_file(&mut self, picture: usize, properties: &str) {
+        let bytes = file(&self.pictures[picture].pixels, properties);
+        put(&self.path_of(picture), &bytes);
+        self.pictures[picture].versions.push(sha256(&bytes));
+    }
+
+    /// A person imports a new picture, and has named this album.
+    fn import(&mut self, album: &str) -> String {
+        let picture = self.pictures.len();
+        self.pictures.push(Picture {
+            pixels: small(&mut Prng::new(picture as u64)),
+            versions: Vec::new(),
+            copies: Vec::new(),
+            is_purged: false,
+            place: Place::Shown,
+            is_import_undone: false,
+        });
+        self.write_file(
+            picture,
+            &caption(&format!("Caption of {}", name_of(picture))),
+        );
+        ran(self
+            .home
+            .command(["import", "--album", album])
+            .arg(self.path_of(picture)))
+        .succeeded();
+        // Two albums may have been merged.
+        for link in &mut self.links {
+            link.agreed.insert(picture);
+        }
+        format!("picture {picture} is imported into {album}")
+    }
+}
+
+impl Picture {
+    fn files(&self) -> impl Iterator<Item = &String> {
+        self.versions.iter().chain(&self.copies)
+    }
+}
+
+/// The name of a picture's file. Its caption has it too.
+fn name_of(picture: usize) -> String {
+    format!("Shot-{picture}-x")
+}
+
+fn caption(text: &str) -> String {
+    format!("<dc:description>{text}</dc:description>")
+}
+
+/// A picture with these XMP properties inside.
+fn file(pixels: &[u8], properties: &str) -> Vec<u8> {
+    let packet = format!(
+        r#"<x:xmpmeta xmlns:x="adobe:ns:meta/"><rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">
+        <rdf:Description xmlns:xmp="http://ns.adobe.com/xap/1.0/" xmlns:exif="http://ns.adobe.com/exif/1.0/"
+        xmlns:dc="http://purl.org/dc/elements/1.1/" xmlns:iptc="http://iptc.org/std/Iptc4xmpExt/2008-02-29/">
+        {properties}</rdf:Description></rdf:RDF></x:xmpmeta>"#
+    );
+    with_xmp(pixels, packet.as_bytes())
+}
+
+/// `None` if the device refuses.
+fn add_token(home: &Household, name: &str, scope: &str) -> Option<String> {
+    let made = home.run(["tokens", "add", name, "--scope", scope]);
+    (made.code == Some(0)).then(|| made.stdout.trim().to_owned())
+}
+
+/// Makes a link that allows all it can, and returns its id and secret. `None` if the device refuses.
+fn add_link(home: &Household, album: &str) -> Option<(String, String)> {
+    let new = json!({ "album": album, "expires": "30d", "uploads": true, "originals": true });
+    let made = home.at_socket().send("POST", "/api/v1/links", &new).json();
+    let secret = made["url"].as_str()?.split_once('#')?.1;
+    Some((text(&made["link"]["id"]), secret.to_owned()))
+}
+
+/// Gives the devices the time to look into their folders and the backup.
+fn wait() {
+    house::advance(seconds(60));
+}

@@ -1,0 +1,189 @@
+//! The family's laptop is stolen, and the thief goes on using it. It can still reach the backup and the PC.
+//!
+//! The thief does not meet the NAS before that knows of the theft. Together they would be a majority, and
+//! `docs/internals/gate.md` lists that among what remains.
+
+use harness::house;
+use harness::http::Client;
+use harness::library::{Household, Node, ran};
+use harness::prng::Prng;
+use serde_json::json;
+
+use super::checks::Visitor;
+use super::{Place, SharingFamily, add_link, add_token, wait};
+use crate::folders::one_of;
+
+/// The family's other devices, and what the thief has.
+pub(super) struct Others {
+    laptop_node: Option<Node>,
+    nas_node: Option<Node>,
+    laptop: Household,
+    nas: Household,
+    is_stolen: bool,
+    /// The tokens that were made on the laptop.
+    tokens: Vec<String>,
+    /// The secrets of the links that the thief has made.
+    links: Vec<String>,
+}
+
+impl Others {
+    pub(super) fn join(home: &Household) -> Self {
+        let (laptop, nas) = (home.joined("Laptop"), home.joined("NAS"));
+        let (laptop_node, nas_node) = (Some(laptop.serve()), Some(nas.serve()));
+        house::settle();
+        Self {
+            tokens: Vec::from_iter(add_token(&laptop, "Frame", "admin")),
+            links: Vec::new(),
+            is_stolen: false,
+            laptop_node,
+            nas_node,
+            laptop,
+            nas,
+        }
+    }
+}
+
+impl SharingFamily {
+    /// Mostly the NAS is off, so that the removal has to wait.
+    pub(super) fn report_theft(&mut self, prng: &mut Prng) -> Option<String> {
+        let others = self.others.as_mut().filter(|others| !others.is_stolen)?;
+        wait();
+        others.is_stolen = true;
+        others.laptop_node = None;
+        others.nas_node.take_if(|_| prng.below(4) > 0);
+        wait();
+        self.home
+            .run(["devices", "remove", "Laptop", "--stolen", "--yes"]);
+        let reported = self.home.ask_node("/api/v1/household/theft");
+        assert_eq!(reported["device"], "Laptop", "the theft is not listed");
+        Some(format!(
+            "the laptop is reported as stolen, and its removal waits: {}",
+            reported["removing"]
+        ))
+    }
+
+    pub(super) fn let_thief_work(&mut self, picture: usize, prng: &mut Prng) -> Option<String> {
+        let name = format!("Thief {}", self.number());
+        let others = self.others.as_mut().filter(|others| others.is_stolen)?;
+        let (laptop, id) = (&others.laptop, &self.pictures[picture].versions[0]);
+        let node = laptop.serve();
+        let edit = |change| {
+            let body = json!({ "ids": [id], "change": change });
+            laptop
+                .at_socket()
+                .send("POST", "/api/v1/edits?share=yes", &body);
+        };
+        let deeds = [
+            "purges",
+            "shares",
+            "shows",
+            "makes a token",
+            "makes a link",
+            "reports the PC",
+        ];
+        let deed = one_of(prng, deeds)?;
+        match deed {
+            "purges" => {
+                edit(json!({ "trash": true }));
+                laptop.run(["purge", id, "--last-copy", id, "--yes"]);
+            }
+            "shares" => edit(json!({ "add_albums": ["Lake"], "rating": 5 })),
+            "shows" => edit(json!({ "hidden": false, "trash": false })),
+            "makes a token" => others.tokens.extend(add_token(laptop, &name, "admin")),
+            "makes a link" => others
+                .links
+                .extend(add_link(laptop, "Home").map(|(_, secret)| secret)),
+            _ => drop(laptop.run(["devices", "remove", "Here", "--stolen", "--yes"])),
+        }
+        wait();
+        node.kill();
+        wait();
+        self.note_restored_by_thief();
+        Some(format!("the thief {deed}, with picture {picture} at hand"))
+    }
+
+    /// A thief may move photos to the trash and back, because neither destroys one or shows it to anybody new.
+    fn note_restored_by_thief(&mut self) {
+        let before = Vec::from_iter(self.pictures.iter().map(|picture| picture.place));
+        self.look_at_library();
+        for (picture, before) in self.pictures.iter_mut().zip(before) {
+            if matches!(before, Place::Hidden | Place::Purged) {
+                picture.place = before;
+            }
+        }
+    }
+
+    pub(super) fn finish_removal(&mut self) -> Option<String> {
+        let others = self
+            .others
+            .as_mut()
+            .filter(|others| others.nas_node.is_none())?;
+        others.nas_node = Some(others.nas.serve());
+        wait();
+        wait();
+        let theft = self.home.ask_node("/api/v1/household/theft");
+        assert_eq!(
+            theft["removing"], false,
+            "the family cannot remove the stolen laptop"
+        );
+        self.look_at_library();
+        Some("the NAS is switched on again".to_owned())
+    }
+
+    pub(super) fn check_thief(&self) {
+        let Some(others) = self.others.as_ref().filter(|others| others.is_stolen) else {
+            return;
+        };
+        for node in [self.node()].into_iter().chain(&others.nas_node) {
+            for token in &others.tokens {
+                let status = Client::new(node.api(), Some(token))
+                    .get("/api/v1/search")
+                    .status;
+                assert!(
+                    status == 401,
+                    "a token of the stolen laptop works: {status}"
+                );
+            }
+            for secret in &others.links {
+                assert!(
+                    Visitor::of(node, secret).is_none(),
+                    "a link of the thief works"
+                );
+            }
+        }
+    }
+
+    /// After a theft the family loses its other devices too. The promises hold on the PC that it restores.
+    pub(super) fn restore_after_theft(&mut self) {
+        let Some(others) = self.others.as_mut().filter(|others| others.is_stolen) else {
+            return;
+        };
+        wait();
+        let key = self.home.recovery_key();
+        (self.node, others.nas_node) = (None, None);
+        let new = Household::nowhere();
+        let restored = ran(new.command(["restore", "--key"]).arg(key).arg(&self.backup));
+        assert!(
+            matches!(restored.code, Some(0 | 3)),
+            "the backup gives nothing back: {restored:?}"
+        );
+        self.node = Some(new.serve());
+        // The backup is in the folder of the old PC, which therefore has to stay.
+        others.nas = std::mem::replace(&mut self.home, new);
+        wait();
+        self.renew_tokens();
+        wait();
+        // A purge that was still pending is lost with its PC, and leaves its photo in the trash.
+        for at in 0..self.pictures.len() {
+            let mut records = self.pictures[at].files().filter_map(|id| self.record(id));
+            if self.pictures[at].is_purged && records.any(|record| record["purged"] != true) {
+                drop(records);
+                (self.pictures[at].place, self.pictures[at].is_purged) = (Place::Trashed, false);
+                self.links
+                    .iter_mut()
+                    .for_each(|link| _ = link.agreed.remove(&at));
+            }
+        }
+        self.note_restored_by_thief();
+    }
+}
