@@ -192,7 +192,7 @@ fn a_caption_from_another_program_waits_until_a_parent_applies_it(
 ) -> Result<(), Failure> {
     let home = Household::found();
     let folder = home.sample("Lake", 3);
-    let path = folder.to_str().unwrap();
+    let path = &*folder.to_string_lossy();
     home.json(["import", "--album", "Lake", path]);
     home.json([
         "household",

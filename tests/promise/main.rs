@@ -191,6 +191,14 @@ fn visitors_and_tokens_get_only_what_a_person_has_agreed_to() {
     }
 }
 
+/// The hiding and the thief's unhiding are both only in the backup when the family restores it.
+#[test]
+fn a_restored_pc_judges_a_thief_on_top_of_the_familys_last_changes() {
+    let mut history = History::of(10_789_581_872, STEPS);
+    history.keep(&[2, 22, 35, 40]);
+    history.play().unwrap_or_else(|failed| panic!("{failed}"));
+}
+
 #[test]
 fn a_thief_destroys_nothing_and_gains_no_access() {
     use Deed::{FinishRemoval, Theft, ThiefWorks};

@@ -135,8 +135,6 @@ impl SharingFamily {
                     .json(),
             )
         };
-        // A purge deletes the files when a majority has decided it.
-        let is_decided = self.home.ask_node("/api/v1/ledger")["pending"] == 0;
         let (shown, trashed) = (found(""), found("is:trashed"));
         for (number, picture) in self.pictures.iter().enumerate() {
             let place = picture.place;
@@ -150,6 +148,10 @@ impl SharingFamily {
                 if place == Place::Trashed {
                     continue;
                 }
+                // A purge deletes the files when a majority has decided it.
+                let is_decided = self
+                    .record(id)
+                    .is_some_and(|record| record["state"] == "committed");
                 for part in ["", "/history", "/sidecar", "/original", "/thumbnail"] {
                     let answer = client.get(&format!("/api/v1/photos/{id}{part}"));
                     let is_picture = answer.status == 200

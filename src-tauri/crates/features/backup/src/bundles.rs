@@ -121,7 +121,7 @@ impl Bundles {
         };
         let source = &InBucket(bucket);
         let mut is_new = pending::take(
-            (node, Gate::of(backup)),
+            (node, &mut Gate::of(backup)),
             source,
             &mut self.listing,
             Intake::InOrder,
@@ -133,7 +133,7 @@ impl Bundles {
             && new_blocks::fetch(backup).await.is_ok_and(|is_new| is_new)
         {
             is_new |= pending::take(
-                (node, Gate::of(backup)),
+                (node, &mut Gate::of(backup)),
                 source,
                 &mut self.listing,
                 Intake::InOrder,

@@ -122,6 +122,8 @@ pub struct Gate {
     here: DeviceId,
     /// The files of the adopted changes that are held, once [`Gate::adopt`] has needed them.
     held_files: Option<BTreeSet<FileHash>>,
+    /// Whether the batches of a stolen device will be judged, which may build on those of trusted ones.
+    expects_thief: bool,
 }
 
 impl Gate {
@@ -132,6 +134,7 @@ impl Gate {
             searcher: core.searcher(),
             here: core.device(),
             held_files: None,
+            expects_thief: false,
         }
     }
 
@@ -142,6 +145,7 @@ impl Gate {
             searcher: None,
             here,
             held_files: None,
+            expects_thief: false,
         }
     }
 

@@ -50,7 +50,7 @@ pub enum Finding {
 /// Reads the open bundles that `is_wanted` accepts, and takes their new edits if the gate lets them pass. Returns
 /// whether there were any.
 pub async fn take<S: Source>(
-    (node, mut gate): (&Node, Gate),
+    (node, gate): (&Node, &mut Gate),
     source: &S,
     listing: &mut Listing<S::Name>,
     intake: Intake,
@@ -69,7 +69,7 @@ pub async fn take<S: Source>(
             wanted.push((*range, name));
         }
     }
-    hear_reports(&mut gate, source, wanted).await?;
+    hear_reports(gate, source, wanted).await?;
     let mut taken = 0;
     // Devices build on each other's edits, so each pass can open the way for another one.
     loop {
@@ -86,7 +86,7 @@ pub async fn take<S: Source>(
                 continue;
             };
             let carried = match Bundle::decode(&bytes, *range) {
-                Ok(bundle) if !passes(&mut gate, &bundle).await? => Ok(0),
+                Ok(bundle) if !passes(gate, &bundle).await? => Ok(0),
                 Ok(bundle) => node
                     .carry(bundle, intake)
                     .await
@@ -126,7 +126,7 @@ async fn hear_reports<S: Source>(
             gate.hear_reports(batch)?;
         }
     }
-    Ok(())
+    gate.expect(&devices)
 }
 
 /// A stolen device's bundle that does not pass stays where it is. A person is asked about it after the removal.

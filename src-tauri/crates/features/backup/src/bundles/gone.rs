@@ -70,7 +70,7 @@ pub async fn take_before_removal(backup: &Backup, device: DeviceId) {
         let source = &InBucket(&bucket);
         let listing = &mut list(&bucket).await?;
         pending::take(
-            (backup.node(), Gate::of(backup)),
+            (backup.node(), &mut Gate::of(backup)),
             source,
             listing,
             Intake::Everything,
@@ -105,10 +105,11 @@ impl Taken {
 pub(crate) async fn take_for_restore(node: &Node, view: &View, bucket: &Bucket) -> Result<Taken> {
     let mut listing = list(bucket).await?;
     let source = &InBucket(bucket);
-    let gate = || Gate::without_index(view.clone(), node.status().device.id);
+    // The second pass has to know the thefts that the first one has found.
+    let mut gate = Gate::without_index(view.clone(), node.status().device.id);
     let is_new = |_: &EditRange, holding| matches!(holding, Holding::Missing | Holding::Late);
     pending::take(
-        (node, gate()),
+        (node, &mut gate),
         source,
         &mut listing,
         Intake::InOrder,
@@ -118,7 +119,7 @@ pub(crate) async fn take_for_restore(node: &Node, view: &View, bucket: &Bucket) 
     let in_order = listing.clone();
     let is_members = |_: &EditRange, holding| holding == Holding::Missing;
     pending::take(
-        (node, gate()),
+        (node, &mut gate),
         source,
         &mut listing,
         Intake::Everything,

@@ -1,7 +1,9 @@
 //! The gate for the work of other devices: batches from another branch, and pending ones from a stolen device.
 
+use std::collections::BTreeSet;
+
 use bytes::Bytes;
-use kinfolio_catalog::{LibraryEdit, Source, View};
+use kinfolio_catalog::{DeviceId, LibraryEdit, Source, View};
 use kinfolio_node::{Batch, Payload, Summary};
 
 use super::{Cause, Gate, Passed, holding};
@@ -80,6 +82,12 @@ impl Gate {
         let signer = batch.author.device;
         let standings = self.view.standings()?;
         if signer == self.here || standings.theft_of(signer).is_none() {
+            if self.expects_thief {
+                self.view = self
+                    .view
+                    .after(&Source::of(Summary::of(batch)), &payloads_of(batch))?
+                    .0;
+            }
             return Ok(true);
         }
         let payloads = payloads_of(batch);
@@ -98,6 +106,16 @@ impl Gate {
             self.view = after;
         }
         Ok(exposed.is_empty())
+    }
+
+    /// Notes whose batches will come. For example, a restored PC gets both the family's hiding of a photo and the
+    /// thief's unhiding, and has to judge the second on top of the first.
+    pub(crate) fn expect(&mut self, devices: &BTreeSet<DeviceId>) -> Result<()> {
+        let standings = self.view.standings()?;
+        self.expects_thief = devices
+            .iter()
+            .any(|device| standings.theft_of(*device).is_some());
+        Ok(())
     }
 
     /// Judges further batches as if the reports in this one were in the ledger already.

@@ -184,7 +184,7 @@ impl Worker for FromDevices {
                     .collect();
                 let is_new = |_: &EditRange, holding| holding == Holding::Missing;
                 take(
-                    (node, Gate::of(core)),
+                    (node, &mut Gate::of(core)),
                     &Device(node, device),
                     &mut listing,
                     Intake::InOrder,
