@@ -118,8 +118,14 @@ async fn gained(gate: &Gate, after: &View, shared: &Shared) -> Result<BTreeSet<F
             to: None,
         })?;
     }
+    // Setting the same search again agrees to the photos that have waited because a place got another name.
+    let is_agreed = |view: &View| {
+        let consent = view.place_consent(name)?;
+        Result::<_>::Ok(consent.is_none_or(|consent| consent.is_complete()))
+    };
     if let Some(search) = &album.search
-        && before.is_none_or(|(_, before)| before.search != album.search)
+        && (before.is_none_or(|(_, before)| before.search != album.search)
+            || !is_agreed(&gate.view)? && is_agreed(after)?)
     {
         let found = match &gate.searcher {
             Some(searcher) => query::all(searcher, search, true).await.ok(),
