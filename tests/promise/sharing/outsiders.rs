@@ -85,7 +85,7 @@ impl SharingFamily {
                     .open(self.node())?
                     .ask("POST", &format!("files?name={name}"), &bytes)
                     .is(204);
-                // Whoever allows uploads agrees to what guests bring, but not to what the family has put away.
+                // Allowing uploads agrees to what guests bring, but not to what the family has put away.
                 if self.pictures[picture].place == Place::Shown || is_new {
                     for link in self.links.iter_mut().filter(|link| link.album == album) {
                         link.agreed.insert(picture);

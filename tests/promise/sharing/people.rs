@@ -165,7 +165,7 @@ impl SharingFamily {
             .is(200);
     }
 
-    /// Whoever makes a link agrees to the album as it is.
+    /// A person who makes a link agrees to the album as it is.
     pub(super) fn link(&mut self, album: &'static str) -> Option<String> {
         if self.links.len() >= 3 {
             return None;

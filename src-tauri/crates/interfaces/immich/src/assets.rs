@@ -30,7 +30,7 @@ const PAGE_MAX: usize = 1000;
 
 /// The fields of all schemas that describe an asset. `duration` is left to the caller, because its type differs.
 pub(crate) fn about(owner: SenderId, (photo, sha1): &Hashed) -> Value {
-    // Whoever has the bytes of a purged photo does not learn what the household has recorded about it.
+    // An app that has the bytes of a purged photo does not learn what the household has recorded about it.
     let without_details = photo.purged.then(|| photo.clone().without_details());
     let photo = without_details.as_ref().unwrap_or(photo);
     let taken = photo.taken_at;

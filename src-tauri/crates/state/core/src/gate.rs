@@ -215,7 +215,7 @@ impl Gate {
         Ok((holding.finish(self.here, *cause == Cause::Outsider), after))
     }
 
-    /// What these edits of this device would expose now, whoever has caused them.
+    /// What these edits of this device would expose now, without regard to their cause.
     pub(crate) async fn exposed_by(&self, payloads: &[Bytes]) -> Result<Vec<Exposure>> {
         let source = self.view.own_source(self.here)?;
         Ok(self
