@@ -532,6 +532,22 @@ impl Node {
         kibibytes.expect("a peak") * 1024
     }
 
+    /// Whether the program has ended, although the system may still be releasing its threads and files.
+    ///
+    /// # Panics
+    /// This is not Linux.
+    #[must_use]
+    pub fn is_exiting(&self) -> bool {
+        const PF_EXITING: u64 = 4;
+        let stat =
+            fs::read_to_string(format!("/proc/{}/stat", self.process_id())).expect("a status");
+        let flags = stat
+            .rsplit(") ")
+            .next()
+            .and_then(|fields| fields.split(' ').nth(6)?.parse::<u64>().ok());
+        flags.expect("flags") & PF_EXITING != 0
+    }
+
     /// Ends it as a service manager does.
     pub fn terminate(mut self) -> ExitStatus {
         if let Some(Process::Real(_, stop_signal)) = &self.process {

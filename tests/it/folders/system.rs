@@ -163,5 +163,9 @@ fn a_share_that_hangs_is_away_and_the_app_keeps_answering() {
     // The app ends although threads of it wait for the share.
     share.signal("-STOP");
     state_becomes("away");
+    node.signal("TERM");
+    eventually("the app ends", || node.is_exiting().then_some(()));
+    // If the server was stopped in the middle of a request, Linux keeps that thread until the answer comes.
+    share.signal("-CONT");
     assert!(node.terminate().success());
 }

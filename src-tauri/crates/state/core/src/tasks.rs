@@ -25,6 +25,9 @@ const FIRST_SIGHT: Duration = Duration::from_secs(1);
 /// How long closing waits for work that cannot be stopped, such as hashing a large file.
 const WORK_TIME: Duration = Duration::from_secs(10);
 
+/// How long it waits for tasks. An import that reads from a share whose server is off may never end.
+const TASKS_TIME: Duration = Duration::from_secs(30);
+
 /// The tasks and the blocking work of an open library.
 pub struct Tasks {
     running: TaskTracker,
@@ -136,10 +139,12 @@ impl Tasks {
         *self.worker_pauses.lock().entry(worker).or_default() += 1;
     }
 
-    /// Waits for all tasks. They end once [`Tasks::closing`] is cancelled.
+    /// Waits for all tasks, but not for ever. They end once [`Tasks::closing`] is cancelled.
     pub(crate) async fn wait(&self) {
         self.running.close();
-        self.running.wait().await;
+        if timeout(TASKS_TIME, self.running.wait()).await.is_err() {
+            tracing::warn!("the library is closing while a task still waits for a disk");
+        }
     }
 
     /// Waits for blocking work, but not for ever.
