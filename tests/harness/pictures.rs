@@ -8,12 +8,19 @@ const EDGE: u16 = 24;
 /// A sound PNG of less than 1 KB, different for each state of the generator.
 #[must_use]
 pub fn small(prng: &mut Prng) -> Vec<u8> {
-    let mut rows = Vec::new();
-    for _ in 0..EDGE {
-        // Each row begins with its filter: none.
-        rows.push(0);
-        rows.extend((0..EDGE).map(|_| u8::try_from(prng.below(256)).expect("a byte")));
-    }
+    let grey = |_| u8::try_from(prng.below(256)).expect("a byte");
+    grey_png(EDGE, &Vec::from_iter((0..EDGE * EDGE).map(grey)))
+}
+
+/// A PNG with one byte for each pixel, and at most 64 KB.
+fn grey_png(width: u16, pixels: &[u8]) -> Vec<u8> {
+    // Each row begins with its filter: none.
+    let rows = Vec::from_iter(
+        pixels
+            .chunks(width.into())
+            .flat_map(|row| [&[0], row].concat()),
+    );
+    let height = u32::try_from(pixels.len()).expect("a small picture") / u32::from(width);
     let length = u16::try_from(rows.len()).expect("a small picture");
     // A zlib stream with one block that is not compressed.
     let mut data = vec![0x78, 0x01, 1];
@@ -22,8 +29,8 @@ pub fn small(prng: &mut Prng) -> Vec<u8> {
     data.extend(&rows);
     data.extend(adler32(&rows).to_be_bytes());
     let mut header = Vec::new();
-    header.extend(u32::from(EDGE).to_be_bytes());
-    header.extend(u32::from(EDGE).to_be_bytes());
+    header.extend(u32::from(width).to_be_bytes());
+    header.extend(height.to_be_bytes());
     // Eight bits of grey.
     header.extend([8, 0, 0, 0, 0]);
     let mut png = b"\x89PNG\r\n\x1a\n".to_vec();
@@ -31,6 +38,109 @@ pub fn small(prng: &mut Prng) -> Vec<u8> {
     chunk(&mut png, *b"IDAT", &data);
     chunk(&mut png, *b"IEND", &[]);
     png
+}
+
+/// A picture that another program can turn, crop and brighten.
+#[derive(Clone)]
+pub struct Shot {
+    width: u16,
+    pixels: Vec<u8>,
+    /// The second of its capture time, if its file has one.
+    second: Option<u8>,
+}
+
+impl Shot {
+    /// 120 × 90 pixels with shapes of several sizes, different for each seed. Its file has a camera and a capture time.
+    #[must_use]
+    pub fn new(seed: u64) -> Self {
+        let level = |x: u64, y: u64, size: u64| {
+            let square = (seed << 24 | size << 16 | (y / size) << 8 | (x / size))
+                .wrapping_mul(0xd134_2543_de82_ef95);
+            Prng::new(square).below(64)
+        };
+        let pixel = |at: u64| {
+            [5, 11, 23]
+                .map(|size| level(at % 120, at / 120, size))
+                .iter()
+                .sum::<u64>()
+        };
+        Self {
+            width: 120,
+            pixels: (0..120 * 90)
+                .map(|at| u8::try_from(pixel(at)).expect("a byte"))
+                .collect(),
+            second: Some(u8::try_from(seed % 60).expect("a byte")),
+        }
+    }
+
+    /// The same after a quarter turn clockwise.
+    #[must_use]
+    pub fn turned(&self) -> Self {
+        let rows = Vec::from_iter(self.pixels.chunks(self.width.into()));
+        let column = |x: usize| rows.iter().rev().map(move |row| row[x]);
+        Self {
+            width: u16::try_from(rows.len()).expect("a small picture"),
+            pixels: (0..self.width.into()).flat_map(column).collect(),
+            second: self.second,
+        }
+    }
+
+    /// Some of its columns.
+    #[must_use]
+    pub fn cropped(&self, columns: std::ops::Range<u16>) -> Self {
+        let rows = self.pixels.chunks(self.width.into());
+        Self {
+            width: columns.end - columns.start,
+            pixels: rows
+                .flat_map(|row| &row[columns.start.into()..columns.end.into()])
+                .copied()
+                .collect(),
+            second: self.second,
+        }
+    }
+
+    /// The same, brighter by some levels.
+    #[must_use]
+    pub fn brightened(&self, levels: u8) -> Self {
+        let pixels = self.pixels.iter().map(|pixel| pixel.saturating_add(levels));
+        Self {
+            pixels: pixels.collect(),
+            ..*self
+        }
+    }
+
+    /// The same with another second in its capture time, or without any metadata.
+    #[must_use]
+    pub fn taken_at(self, second: Option<u8>) -> Self {
+        Self { second, ..self }
+    }
+
+    /// Its file.
+    #[must_use]
+    pub fn png(&self) -> Vec<u8> {
+        let mut png = grey_png(self.width, &self.pixels);
+        if let Some(second) = self.second {
+            let mut exif = tiff(false);
+            exif[117..119].copy_from_slice(format!("{second:02}").as_bytes());
+            let rest = png.split_off(33);
+            chunk(&mut png, *b"eXIf", &exif);
+            png.extend(rest);
+        }
+        png
+    }
+}
+
+/// What ransomware makes of a file.
+#[must_use]
+pub fn encrypted(file: &[u8]) -> Vec<u8> {
+    let mut key = Prng::new(file.len() as u64);
+    let mut bytes = Vec::from_iter(
+        file.iter()
+            .map(|byte| byte ^ key.below(256).to_le_bytes()[0]),
+    );
+    // No format begins like this, and it is no text.
+    bytes[..4].copy_from_slice(b"\xfa\xfb\xfc\xfd");
+    bytes
 }
 
 /// Adler-32 as zlib wants it (RFC 1950).

@@ -1,5 +1,9 @@
 //! A photo stays one photo when another program writes into its file.
 
+mod damage;
+mod edited;
+mod two_sidecars;
+
 use std::fs;
 use std::path::{Path, PathBuf};
 

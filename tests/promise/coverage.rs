@@ -6,7 +6,9 @@ use std::process::Command;
 use harness::library::ran;
 use harness::tools::project;
 
-use crate::step::{Deed, Event, Fate, Kind, Way, Work, all_kinds, folder_kinds, sharing_kinds};
+use crate::step::{
+    Deed, Event, Fate, Kind, Saver, Way, Work, all_kinds, folder_kinds, sharing_kinds,
+};
 
 /// The step for each field of the ledger's edits, each origin, and each source file that brings files in.
 const COVERED: &[(Kind, &str)] = &[
@@ -30,6 +32,7 @@ const COVERED: &[(Kind, &str)] = &[
     (Kind::InPlace(Fate::Moved), "files_moved"),
     (Kind::Folders(Event::NewFolder), "folder_in_place"),
     (Kind::ChangedElsewhere, "file_changed contents_read"),
+    (Kind::SavedOver(Saver::Editor), "version"),
     (Kind::Sharing(Deed::ChangeFile), "change_held"),
     (Kind::Sharing(Deed::AnswerHeld), "held_changes_answered"),
     (Kind::Sharing(Deed::Theft), "device_reported"),

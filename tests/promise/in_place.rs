@@ -83,7 +83,8 @@ impl World {
         ))
     }
 
-    fn back_up(&mut self, photo: usize) {
+    /// Waits until the backup has a photo.
+    pub fn back_up(&mut self, photo: usize) {
         self.plug();
         until("the backup has the file in place", || {
             let photo = &self.photos[photo];

@@ -28,6 +28,7 @@ mod photos;
 mod promises;
 mod removals;
 mod safety;
+mod saved_over;
 mod searches;
 mod sharing;
 mod step;
@@ -210,6 +211,12 @@ fn a_thief_destroys_nothing_and_gains_no_access() {
 fn files_that_two_devices_change_apart_stay_one_photo() {
     use Kind::{Backup, Burn, ChangedElsewhere, Settle};
     plays(1, [ChangedElsewhere, Backup, Settle, Burn]);
+}
+
+#[test]
+fn pictures_that_were_backed_up_outlast_edits_rot_and_ransomware() {
+    let savers = step::Saver::ALL.iter().map(|&saver| Kind::SavedOver(saver));
+    plays(1, savers.chain([Kind::Settle, Kind::Burn]));
 }
 
 #[test]

@@ -59,6 +59,7 @@ impl World {
             Kind::Race(work) => self.race(step, work),
             Kind::TidyUp => self.tidy_up(step, at),
             Kind::ChangedElsewhere => self.change_elsewhere(step),
+            Kind::SavedOver(saver) => self.save_over(step, saver),
             Kind::InPlace(fate) => self.leave_in_place(step, at, fate),
             Kind::KeepBest => self.keep_best(step, at),
             Kind::Rename => self.rename(step, at),

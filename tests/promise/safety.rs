@@ -135,6 +135,13 @@ impl World {
                 && promised.iter().any(|(id, _)| *id == photo.id);
             let has = is_good(&restored.blob(&photo.id), &photo.id);
             assert!(has || !is_due, "{who} lacks {}", photo.name());
+            let original = format!("/api/v1/photos/{}/original", photo.id);
+            let gives = || node.client().with_hidden().get(&original).body == photo.bytes;
+            assert!(
+                !is_due || gives(),
+                "{who} does not give {} out",
+                photo.name()
+            );
         }
     }
 

@@ -88,6 +88,8 @@ pub enum Kind {
     InPlace(Fate),
     /// Another program writes into the file of a photo, on two devices that are apart.
     ChangedElsewhere,
+    /// Something saves over the file of a photo that is backed up, on two devices that are apart.
+    SavedOver(Saver),
     /// A tag is made and renamed, and a place is named.
     Rename,
     /// A device repeats what it has taken back.
@@ -163,6 +165,11 @@ listed! {
 }
 
 listed! {
+    /// What changes the picture in a file.
+    Saver: Editor, Rot, Ransomware
+}
+
+listed! {
     /// What happens to a family with folders in place.
     Event: NewFolder, NewPhotos, DeleteFile, MoveFolder, MovePart, Unplug, Plug, Swap, Clone, LoseDisk, MoveBackup,
         ReplacePc, Answer, Off, Kill, On, Months
@@ -235,6 +242,7 @@ pub fn all_kinds() -> Vec<(Kind, u64)> {
         .chain(ways)
         .chain(work)
         .chain(Fate::ALL.iter().map(|&fate| (Kind::InPlace(fate), 1)))
+        .chain(Saver::ALL.iter().map(|&saver| (Kind::SavedOver(saver), 1)))
         .chain(others.map(|kind| (kind, 2)))
         .chain([(Kind::Restart, 6)])
         .collect()

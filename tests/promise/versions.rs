@@ -22,14 +22,20 @@ impl World {
         }
         self.edit(0, photo, &json!({ "add_albums": ["Versions"] }));
         self.agree_on(photo);
-        let mut versions = vec![photo];
         for &at in &pcs {
             self.leave_alone(at);
             let version = self.with_stars(step, photo, at + 1);
             self.import_own_file(step, at, version)?;
-            versions.push(version);
         }
         self.agree_on(photo);
+        self.expect_one_photo(photo);
+        let name = self.photos[photo].name();
+        Some(format!("{} PCs change the file of {name}", pcs.len()))
+    }
+
+    /// Waits until each device shows only one of a photo's versions, and that one in the album.
+    pub fn expect_one_photo(&self, photo: usize) {
+        let versions = self.versions_of(photo);
         until("all show one photo with its album", || {
             (0..self.devices.len()).find_map(|at| {
                 let records = versions.iter().map(|&version| self.record(at, version));
@@ -38,8 +44,6 @@ impl World {
                 (albums != [json!(["Versions"])]).then(|| format!("{albums:?}"))
             })
         });
-        let name = self.photos[photo].name();
-        Some(format!("{} PCs change the file of {name}", pcs.len()))
     }
 
     /// The file of a hidden photo gets stars on the first PC. Returns the new version.

@@ -205,7 +205,9 @@ fn photos_without_a_backup_are_lost_with_their_folder_until_its_disk_turns_up() 
     let mut disk = Drive::blank();
     let folder = disk.plug(&pc, 'F').join("Photos");
     fill(&folder);
-    let _node = pc.serve();
+    let node = pc.serve();
+    wait();
+    node.hold("KeepingCopies");
     ran(pc.command(["import", "--in-place"]).arg(&folder)).succeeded();
     disk.unplug();
     let refused = ran(pc
@@ -246,6 +248,7 @@ fn only_the_pc_itself_can_name_a_path_and_only_an_admin_sees_the_folders() {
 fn a_disk_that_turns_up_after_its_photos_were_written_again_brings_what_the_backup_lacked() {
     let mut family = Family::with_photo_disk();
     family.backup.unplug();
+    family.node().hold("KeepingCopies");
     assert!(family.adds_new_photos_in(&family.folder, 100));
     family.disk.unplug();
     family.backup.plug(&family.pc, 'E');

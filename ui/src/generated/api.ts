@@ -413,6 +413,67 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/damaged-files": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists the folders with damaged files
+         * @description These files were photos when Kinfolio imported them. They are not imported again, so their photos keep the good
+         *     originals. A file leaves the list when it is repaired or deleted.
+         */
+        get: operations["damaged_files"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/damaged-files/dismiss": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Ends the report about a folder
+         * @description Kinfolio follows the folder again if it has stopped. The damaged files stay out of the library.
+         */
+        post: operations["dismiss_damage"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/damaged-files/get-back": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Writes the good originals of a folder's damaged files to another folder
+         * @description This begins an export. The files get the folders and names that they had. Only for the app's window and `api.sock`.
+         */
+        post: operations["get_good_files_back"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/deleted-files": {
         parameters: {
             query?: never;
@@ -1899,6 +1960,31 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/photos/{id}/versions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists the versions of a photo
+         * @description A photo gets a version each time that another program changes its file.
+         */
+        get: operations["list_versions"];
+        put?: never;
+        /**
+         * Shows a version for its photo, or makes it another photo
+         * @description No file is changed or deleted, and undo takes it back. A link that shows the photo would show another picture then,
+         *     so `share` is `ask` by default.
+         */
+        post: operations["choose_version"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/photos/{id}/video": {
         parameters: {
             query?: never;
@@ -3299,7 +3385,7 @@ export interface components {
          * @description A kind of proposal.
          * @enum {string}
          */
-        CardName: "copies" | "clutter" | "clocks" | "dates" | "places" | "folders" | "trips" | "captions";
+        CardName: "copies" | "clutter" | "clocks" | "dates" | "places" | "folders" | "trips" | "captions" | "twins";
         /** @description The cards and cameras that are plugged in. */
         Cards: {
             /** @description The paths of their `DCIM` folders. */
@@ -3351,6 +3437,8 @@ export interface components {
             title?: string | null;
             /** @description `true` moves it to the trash, `false` restores it. */
             trash?: boolean | null;
+            /** @description Only in answers: what has happened to the photo's versions. */
+            version?: components["schemas"]["VersionEvent"];
         };
         /** @description The photos that have changed after a height. */
         ChangesBody: {
@@ -3460,6 +3548,54 @@ export interface components {
             count: number;
             /** @description The name. */
             name: string;
+        };
+        /** @description The report that a person has dealt with. */
+        DamageDismissed: {
+            /** @description The path of its folder. */
+            folder: string;
+        };
+        /** @description What the status says about the damaged files on this device. */
+        DamageSummary: {
+            /**
+             * Format: int64
+             * @description Their number in all folders.
+             */
+            files: number;
+            /** @description The name of the folder that has the most. */
+            folder: string;
+            /** @description Whether one folder has so many that this can be ransomware or a failing disk. */
+            many: boolean;
+        };
+        /** @description A folder with damaged files. They were not imported. */
+        DamagedFolder: {
+            /**
+             * Format: int64
+             * @description The number of the damaged files.
+             */
+            files: number;
+            /**
+             * Format: int64
+             * @description For how many of them the good file can be written to a folder.
+             */
+            good: number;
+            /**
+             * Format: int64
+             * @description For how many no good file is left. The photos of the remaining ones are hidden or in the trash.
+             */
+            lost: number;
+            /** @description Whether they are so many that this can be ransomware or a failing disk. */
+            many: boolean;
+            /** @description The paths of the first 20 in that folder. Those of hidden and trashed photos are left out. */
+            names: string[];
+            /** @description Its path. */
+            path: string;
+            /** @description Whether Kinfolio has stopped following the folder. */
+            stopped: boolean;
+        };
+        /** @description The folders of this device that have damaged files. */
+        DamagedFolders: {
+            /** @description The one with the most is first. */
+            folders: components["schemas"]["DamagedFolder"][];
         };
         /** @description The main place of a day. */
         DayPlace: {
@@ -4143,6 +4279,13 @@ export interface components {
             /** @description Its folder. */
             path: string;
         };
+        /** @description Where the good files of a folder are written. */
+        GoodFilesWanted: {
+            /** @description The path of the folder with the damaged files. */
+            folder: string;
+            /** @description The absolute path of the folder to write to. No file in it is replaced. */
+            to: string;
+        };
         /** @description Photos that look alike. */
         GroupBody: {
             /** @description At least two photos, best first: most pixels, largest file, highest rating, earliest capture time. */
@@ -4729,6 +4872,8 @@ export interface components {
              *     count, and if this device does not keep all originals.
              */
             coming?: number | null;
+            /** @description The files that have gone bad in this device's folders, if there are any. See `GET /api/v1/damaged-files`. */
+            damage?: components["schemas"]["DamageSummary"];
             /**
              * Format: int64
              * @description How many photos `GET /api/v1/deleted-files` lists.
@@ -5807,7 +5952,7 @@ export interface components {
          * @description Why something is proposed.
          * @enum {string}
          */
-        ProposalReason: "copy" | "screenshot" | "document" | "tiny" | "forwarded" | "clock_reset" | "clock_off" | "folder_name" | "neighbours" | "track" | "undated" | "new_album" | "existing_album" | "before_camera" | "out_of_order" | "other_year" | "scanned" | "zone" | "busy_day" | "trip_area" | "camera_text";
+        ProposalReason: "copy" | "screenshot" | "document" | "tiny" | "forwarded" | "clock_reset" | "clock_off" | "folder_name" | "neighbours" | "track" | "undated" | "new_album" | "existing_album" | "before_camera" | "out_of_order" | "other_year" | "scanned" | "zone" | "busy_day" | "trip_area" | "camera_text" | "saved_over";
         /** @description What would happen to one photo. */
         ProposedPhoto: {
             /** @description The photo. */
@@ -6102,7 +6247,7 @@ export interface components {
              * @description The English text, with `{names}` as placeholders for values.
              * @enum {string}
              */
-            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "`match:` takes `forms` or `words`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`like:` needs the id of a photo" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "the end of this archive is missing, so not all of its photos were imported: download it again" | "this archive is damaged ({error}), so nothing in it was imported: download it again" | "this archive unpacks to more than {max} times its size, so nothing in it was imported. If you trust it, unpack it and import the folder" | "this archive has more than {max} files, so nothing in it was imported. If you trust it, unpack it and import the folder" | "this archive has more than {max} levels of folders, so nothing in it was imported. If you trust it, unpack it and import the folder" | "a name or header in this archive is too long, so nothing in it was imported. If you trust it, unpack it and import the folder" | "reading this database takes too much time or memory, so albums, tags and people from it are missing: export the photos from its program with sidecars" | "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then" | "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars" | "not all details in this file of an export could be used ({error}): download the export again, and import it unchanged" | "this file of an export has too many details for the memory, so some albums, captions, favourites and dates are missing. If the export has several parts, import fewer at a time" | "it was hidden, because iCloud's lists leave open whether it is one of the hidden photos. Open the page Hidden, and decide whether others may see it" | "it was hidden, because a browser cannot tell which photos of Apple Photos are hidden. Open the page Hidden, and decide whether others may see it. To get albums and names, import the library in the app on a PC" | "the columns of this list are not those that Apple writes, such as imgName and hidden. Download the export again, and import it unchanged" | "rows of this list have no file among those imported ({count}): {names}. If the export has further parts, import all together" | "names in this list fit several photos ({count}): {names}. Look whether the album has the right ones" | "this list of iCloud says which photos are hidden, but it came without them, so they may be shown: import its whole folder" | "iCloud's lists do not have its name, so it has no date or favourite from there" | "it may be one that was deleted in iCloud, because several photos have its name. Look whether you want it" | "this track has more than {max} MB, so it is kept but gives no photo a place: split it into shorter ones, and import these" | "the track {name} covers {first} to {last} (UTC). Tidy up proposes places for the photos of that time" | "this track covers {first} to {last}, but does not name its time zone. It counts as UTC unless local time fits your photos better: check the places that Tidy up proposes" | "this track has no points with times, so it is kept but gives no photo a place: export the recorded activity, not the planned route" | "this folder of digiKam was not found: connect its disk and import the database again" | "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again" | "a system or another program keeps {name} for itself. If you want it, import it by itself" | "it only accompanies a photo or video, and is not kept as a file" | "it is in the trash of the program that it comes from" | "its photo was deleted for good. Import the file by hand to bring it back" | "Kinfolio keeps its own copies here: do not delete it" | "it belongs to a library of Kinfolio, of which only the originals are imported" | "it belongs to an encrypted backup of Kinfolio, which cannot be imported. To get its photos, restore the backup with its recovery key" | "this folder holds snapshots of the disk, and was not opened" | "another path leads to the same folder, which is read only once" | "this is a library of Apple Photos: import it by hand, so that its albums come along and its trash does not" | "the database lists it, but it is outside of what you chose: import its folder too" | "the database lists it, but it is not there: connect its disk, and import its folder" | "it is only in a shared album: add it to the library in Photos, then import again" | "its name is that of a hidden or unfinished file" | "it is neither a photo nor a video. If you want it, import it by hand" | "not all of this archive was read, because names repeat in it or other data comes before it: unpack it with another program" | "the download of this archive is not finished: wait for it, or download it again" | "this archive is kept as one file. To see its photos, unpack it and import the folder" | "this archive holds {count} photos or videos, and is kept as one file. To see them, drop it on the app, or import it with --unpack" | "this archive is inside another archive, and is kept as one file. To see its photos, unpack the outer one and import the folder" | "this archive has a password, so its photos cannot be shown: unpack it with another program, and import the folder" | "this archive is compressed in a way that Kinfolio cannot read: unpack it with another program, and import the folder" | "this archive holds the library of another program, and is kept as one file. Unpack it and import the folder, so that its albums come along and its trash does not" | "its name may be wrong, because the archive does not say which character set (code page) its names have. The file itself is complete" | "this database cannot be read, so albums, tags and people from it are missing. It may be from a version of its program that Kinfolio does not know: update Kinfolio, or export the photos from there with sidecars" | "the photo that it describes has not arrived. If the Takeout has another part, import that too" | "it only stands for a file in iCloud: download that file, then try again" | "it only stands for a file on the server of a sync program, such as Nextcloud: download that file, then try again" | "it is only in OneDrive or iCloud, and was not downloaded" | "another program has it open: close that program, then try again" | "its end is missing. It is imported when it is complete, or after a day as it is" | "it is neither a photo nor a video, whatever its name says: it may be damaged. If you want it, import it by hand" | "files were added to this folder or taken out while it was being read: try again" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the position in {name} was not used, because its coordinates are not numbers: set the position on the map" | "the Takeout file {name} was not used: {error}" | "it was hidden, because the file that says whether it is hidden is too large or cannot be read. Open the page Hidden, and decide whether others may see it" | "Picasa's file in this folder has too many details for the memory, so its albums, people and captions are missing" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "only ffmpeg could read it, so it may be damaged: look at the photo" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "everybody with a link to “{albums}” will see one more photo" | "everybody with a link to “{albums}” will see {count} more photos" | "the file {name} of this PC was lost or damaged, so no password works here and hidden photos stay locked. Turn on another PC of the household, or set or remove the password in the settings" | "the file {name} of this PC was lost or damaged, so all browsers were signed out. Sign in again" | "the file {name} of this PC was lost or damaged, so it has a new token, and all browsers were signed out. Give the new token to the programs that used the old one" | "the file {name} of this PC was lost or damaged, so it may not find photos that were left in place. Import their folders again" | "the file {name} of this PC is empty, so its limits and addresses are the usual ones. If you had changed them, enter them again" | "the file {name} of this PC was lost or damaged, and was put back from its copy. If that happens again, have the disk checked" | "the file {name} of this PC was lost or damaged, and so was its copy. Look whether your devices, watched and updated folders and backup are as you left them" | "cannot use {path}: {error}" | "its original was being purged: import it again" | "it has no preview yet, because its file could not be read again: connect its disk, or import it again" | "its caption stays as it is here; the file says: {told}" | "its title was not changed; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "its details stay as they are here, because a link would show the photo with the new ones: set them in Kinfolio if you want that" | "a part of its change is held, because a link would show more: apply or discard it under Held changes" | "it was deleted before, and came back hidden because a link would show it: show it again on the page Hidden if visitors may see it" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "it could not be downloaded ({error}): import again, which skips what is here" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost" | "it has a second copy" | "its second copy is on {device}, which was last seen on {day}" | "its second copy is in the backup, which was last seen on {day}" | "a copy is on {device}, which was not seen since {day}: start Kinfolio there, and check again" | "a copy is in the backup, which was not seen since {day}: connect it, and check again" | "the backup is not on the disk or in the cloud that is in its place: connect the right disk, or start a new backup there" | "its copy in the backup is missing or damaged: leave Kinfolio running until it is stored again, and check again" | "its copy in the backup may be on the same disk as the other one: put the backup on another disk" | "it is empty (0 bytes): if it should be a photo, get it again from its camera or cloud and import it. Otherwise delete it, and check again" | "your account may not read it: change its access rights, and check again" | "it cannot be read ({error}): connect its disk again or try another card reader, and check again" | "the household has only one copy: connect the backup or start another PC" | "it was left in its folder, and the household has no copy: set up a backup, or import it as a copy" | "it was left in its folder, and the household has only one copy besides: import it as a copy before you delete it" | "its copy in the library is missing or damaged: import it again" | "it is not in the library: import it" | "this folder has no files: connect its disk, or check without it" | "its photo is in the trash" | "it was tidied up as a copy, and the better photo is safe" | "it belongs to another account: import it with the key of that account" | "some details are missing, because the key lacks the permission {permission}: add it, and import again" | "the server did not say how many photos it has: compare the numbers yourself, or give the key the permission asset.statistics" | "photos in the trash and in the locked folder of Immich are not copied" | "{path}: {reason}" | "this device was removed, so it no longer uses the household's backup" | "a restore from this backup would leave out this device's photos and changes, because another PC has replaced the recovery key or removed this device. So the backup is no copy of them. Join that PC again, or choose another backup here" | "{count} originals that the household had stored are missing in the backup {bucket}, for example {first}. Make sure that no person and no lifecycle rule deletes anything there. If you have another copy of them, import it" | "the earlier backup {earlier} has the only copy of {count} of your originals, and they cannot be read there: connect it, so that they are copied to {bucket}" | "{loss}. If you replaced the backup with an older copy, its originals are checked as well and stored again if they are missing. Leave the disk connected until nothing is waiting any more" | "a file with changes from {name} in the backup {bucket} is not used, because {why}" | "a file with changes from {name} in the backup was left out, because {why}" | "it is damaged" | "a later version of Kinfolio wrote it" | "no device of this household signed it" | "it builds on changes of the household that this device does not have" | "{why}: update Kinfolio on this device" | "{why}: that device is removed, so import its last photos again from where they came" | "{why}: switch that device on with the backup connected, so that it stores them again" | "earlier changes are missing there: switch that device on with the backup connected" | "{name} runs an older version of Kinfolio: update it there" | "some changes from {name} build on earlier ones that the backup lacks, so photos or edits may be missing" | "the file {file} of the backup, which lists a branch of the ledger, is missing or damaged" | "the backup has a part of the ledger to which no other file leads" | "links and tokens are off, because what is missing may have hidden a photo or revoked one of them: hide again what must be hidden, then switch them on in the app or with `kinfolio resume-access`" | "the original {id} has no record, and is damaged in the backup" | "1 original has no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden" | "{count} originals have no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden" | "{what}: start Kinfolio, and accept or dismiss them" | "the removed device {name} has left photos or changes in the backup" | "changes from {name} could unhide photos or make a link show more" | "the backup {bucket} is full: free some space there, or raise its quota" | "the backup {bucket} does not permit this ({detail}): allow these credentials to read, write and list there" | "the backup {bucket} failed ({detail}): try again later" | "the system denies access" | "no error code" | "no reason was given" | "segment {number} of the ledger in the backup {bucket} is damaged: a device that has its blocks writes it again while Kinfolio runs there" | "the ledger in the backup {bucket} needs a newer version of Kinfolio (segment {number}: {reason}): update Kinfolio on this device; nothing was changed" | "a part of the household's ledger is missing in the backup {bucket}: it was reset to an older state, or something in it was deleted. This device writes the missing part again. Make sure that no person and no lifecycle rule deletes anything there" | "the backup {bucket} holds the ledger of another household (segment {number}): use another address, or an empty folder in this one" | "segment {number} of the ledger in the backup {bucket} was rejected: {reason}; either it was modified or there are two histories: keep the backup and this device's folder as they are, and compare with the household's other devices (`kinfolio verify`, `kinfolio devices`)" | "a part of the ledger in the backup {bucket} is missing or was replaced (segment {number} begins at block {found}, not {expected}): if the backup keeps older versions of its files, restore them" | "segment {number} of the ledger in the backup" | "segment {number} of branch {branch} of the ledger in the backup" | "{segment} is missing or damaged, so the changes in block {first} are left out" | "{segment} is missing or damaged, so the changes in blocks {first} to {last} are left out" | "{segment} is missing or damaged, so its changes from block {first} on are left out" | "{segment} has changes from block {first} on that no known device of this household signed, so they are left out" | "an unknown device" | "{path} is not there, or is not the folder that was chosen: connect its disk, or choose it again" | "{path} was left as it is, because it is not kept up to date: check the path" | "{path} was left as it is, because it is a link: replace it with a folder" | "{path} was left as it is, because the library's copy is damaged: import this one" | "{path} was left as it is, because somebody else wrote or changed it, so it lacks the photo's details: delete it to get a new one" | "it refuses this device: {why}" | "the other device runs an older version of Kinfolio (protocol {there} there, {here} here): update Kinfolio there" | "the other device runs a newer version of Kinfolio (protocol {there} there, {here} here): update Kinfolio on this device" | "it belongs to household {id}" | "its library is a copy of this one. Stop one of the two, and invite that PC as a new device" | "a copy of its library runs elsewhere. Stop one of the two, and invite that PC as a new device" | "its library is older than before: it was restored from a backup, or is a copy. It catches up before it votes again. If the original library is still in use, stop one of the two" | "its block {height} is {hash}, which differs from the block of this device" | "it did not join the recovery after block {fork}, and continues with the devices that were considered lost. To make it join, run this command on it: kinfolio devices follow {device}" | "it was recovered after block {fork} and continues without the devices that still use the earlier ledger. To join it, run: kinfolio devices follow {device}" | "it was recovered after block {fork}, and so was this device, so there are two ledgers. Choose one, and run this command on the other device: kinfolio devices follow {device}" | "a smart album cannot ask for trips or home, because Kinfolio learns from your photos where you live, and that can change: name a place or a time instead" | "{variable} is not valid: write it like {example}" | "cannot listen on {address} ({error}): close the program that uses it, or set {variable}";
+            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "`match:` takes `forms` or `words`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`like:` needs the id of a photo" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "the end of this archive is missing, so not all of its photos were imported: download it again" | "this archive is damaged ({error}), so nothing in it was imported: download it again" | "this archive unpacks to more than {max} times its size, so nothing in it was imported. If you trust it, unpack it and import the folder" | "this archive has more than {max} files, so nothing in it was imported. If you trust it, unpack it and import the folder" | "this archive has more than {max} levels of folders, so nothing in it was imported. If you trust it, unpack it and import the folder" | "a name or header in this archive is too long, so nothing in it was imported. If you trust it, unpack it and import the folder" | "reading this database takes too much time or memory, so albums, tags and people from it are missing: export the photos from its program with sidecars" | "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then" | "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars" | "not all details in this file of an export could be used ({error}): download the export again, and import it unchanged" | "this file of an export has too many details for the memory, so some albums, captions, favourites and dates are missing. If the export has several parts, import fewer at a time" | "it was hidden, because iCloud's lists leave open whether it is one of the hidden photos. Open the page Hidden, and decide whether others may see it" | "it was hidden, because a browser cannot tell which photos of Apple Photos are hidden. Open the page Hidden, and decide whether others may see it. To get albums and names, import the library in the app on a PC" | "the columns of this list are not those that Apple writes, such as imgName and hidden. Download the export again, and import it unchanged" | "rows of this list have no file among those imported ({count}): {names}. If the export has further parts, import all together" | "names in this list fit several photos ({count}): {names}. Look whether the album has the right ones" | "this list of iCloud says which photos are hidden, but it came without them, so they may be shown: import its whole folder" | "iCloud's lists do not have its name, so it has no date or favourite from there" | "it may be one that was deleted in iCloud, because several photos have its name. Look whether you want it" | "this track has more than {max} MB, so it is kept but gives no photo a place: split it into shorter ones, and import these" | "the track {name} covers {first} to {last} (UTC). Tidy up proposes places for the photos of that time" | "this track covers {first} to {last}, but does not name its time zone. It counts as UTC unless local time fits your photos better: check the places that Tidy up proposes" | "this track has no points with times, so it is kept but gives no photo a place: export the recorded activity, not the planned route" | "this folder of digiKam was not found: connect its disk and import the database again" | "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again" | "a system or another program keeps {name} for itself. If you want it, import it by itself" | "it only accompanies a photo or video, and is not kept as a file" | "it is in the trash of the program that it comes from" | "its photo was deleted for good. Import the file by hand to bring it back" | "it is damaged, and Kinfolio has imported the good file from this place before: the page Household or `kinfolio damaged` gets that back" | "Kinfolio keeps its own copies here: do not delete it" | "it belongs to a library of Kinfolio, of which only the originals are imported" | "it belongs to an encrypted backup of Kinfolio, which cannot be imported. To get its photos, restore the backup with its recovery key" | "this folder holds snapshots of the disk, and was not opened" | "another path leads to the same folder, which is read only once" | "this is a library of Apple Photos: import it by hand, so that its albums come along and its trash does not" | "the database lists it, but it is outside of what you chose: import its folder too" | "the database lists it, but it is not there: connect its disk, and import its folder" | "it is only in a shared album: add it to the library in Photos, then import again" | "its name is that of a hidden or unfinished file" | "it is neither a photo nor a video. If you want it, import it by hand" | "not all of this archive was read, because names repeat in it or other data comes before it: unpack it with another program" | "the download of this archive is not finished: wait for it, or download it again" | "this archive is kept as one file. To see its photos, unpack it and import the folder" | "this archive holds {count} photos or videos, and is kept as one file. To see them, drop it on the app, or import it with --unpack" | "this archive is inside another archive, and is kept as one file. To see its photos, unpack the outer one and import the folder" | "this archive has a password, so its photos cannot be shown: unpack it with another program, and import the folder" | "this archive is compressed in a way that Kinfolio cannot read: unpack it with another program, and import the folder" | "this archive holds the library of another program, and is kept as one file. Unpack it and import the folder, so that its albums come along and its trash does not" | "its name may be wrong, because the archive does not say which character set (code page) its names have. The file itself is complete" | "this database cannot be read, so albums, tags and people from it are missing. It may be from a version of its program that Kinfolio does not know: update Kinfolio, or export the photos from there with sidecars" | "the photo that it describes has not arrived. If the Takeout has another part, import that too" | "it only stands for a file in iCloud: download that file, then try again" | "it only stands for a file on the server of a sync program, such as Nextcloud: download that file, then try again" | "it is only in OneDrive or iCloud, and was not downloaded" | "another program has it open: close that program, then try again" | "its end is missing. It is imported when it is complete, or after a day as it is" | "it is neither a photo nor a video, whatever its name says: it may be damaged. If you want it, import it by hand" | "files were added to this folder or taken out while it was being read: try again" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the position in {name} was not used, because its coordinates are not numbers: set the position on the map" | "the Takeout file {name} was not used: {error}" | "it was hidden, because the file that says whether it is hidden is too large or cannot be read. Open the page Hidden, and decide whether others may see it" | "Picasa's file in this folder has too many details for the memory, so its albums, people and captions are missing" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "only ffmpeg could read it, so it may be damaged: look at the photo" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "everybody with a link to “{albums}” will see one more photo" | "everybody with a link to “{albums}” will see {count} more photos" | "the file {name} of this PC was lost or damaged, so no password works here and hidden photos stay locked. Turn on another PC of the household, or set or remove the password in the settings" | "the file {name} of this PC was lost or damaged, so all browsers were signed out. Sign in again" | "the file {name} of this PC was lost or damaged, so it has a new token, and all browsers were signed out. Give the new token to the programs that used the old one" | "the file {name} of this PC was lost or damaged, so it may not find photos that were left in place. Import their folders again" | "the file {name} of this PC is empty, so its limits and addresses are the usual ones. If you had changed them, enter them again" | "the file {name} of this PC was lost or damaged, and was put back from its copy. If that happens again, have the disk checked" | "the file {name} of this PC was lost or damaged, and so was its copy. Look whether your devices, watched and updated folders and backup are as you left them" | "cannot use {path}: {error}" | "its original was being purged: import it again" | "it has no preview yet, because its file could not be read again: connect its disk, or import it again" | "its caption stays as it is here; the file says: {told}" | "its title was not changed; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "its details stay as they are here, because a link would show the photo with the new ones: set them in Kinfolio if you want that" | "a part of its change is held, because a link would show more: apply or discard it under Held changes" | "it was deleted before, and came back hidden because a link would show it: show it again on the page Hidden if visitors may see it" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "it could not be downloaded ({error}): import again, which skips what is here" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost" | "it has a second copy" | "its second copy is on {device}, which was last seen on {day}" | "its second copy is in the backup, which was last seen on {day}" | "a copy is on {device}, which was not seen since {day}: start Kinfolio there, and check again" | "a copy is in the backup, which was not seen since {day}: connect it, and check again" | "the backup is not on the disk or in the cloud that is in its place: connect the right disk, or start a new backup there" | "its copy in the backup is missing or damaged: leave Kinfolio running until it is stored again, and check again" | "its copy in the backup may be on the same disk as the other one: put the backup on another disk" | "it is empty (0 bytes): if it should be a photo, get it again from its camera or cloud and import it. Otherwise delete it, and check again" | "your account may not read it: change its access rights, and check again" | "it cannot be read ({error}): connect its disk again or try another card reader, and check again" | "the household has only one copy: connect the backup or start another PC" | "it was left in its folder, and the household has no copy: set up a backup, or import it as a copy" | "it was left in its folder, and the household has only one copy besides: import it as a copy before you delete it" | "its copy in the library is missing or damaged: import it again" | "it is not in the library: import it" | "this folder has no files: connect its disk, or check without it" | "its photo is in the trash" | "it was tidied up as a copy, and the better photo is safe" | "it belongs to another account: import it with the key of that account" | "some details are missing, because the key lacks the permission {permission}: add it, and import again" | "the server did not say how many photos it has: compare the numbers yourself, or give the key the permission asset.statistics" | "photos in the trash and in the locked folder of Immich are not copied" | "{path}: {reason}" | "this device was removed, so it no longer uses the household's backup" | "a restore from this backup would leave out this device's photos and changes, because another PC has replaced the recovery key or removed this device. So the backup is no copy of them. Join that PC again, or choose another backup here" | "{count} originals that the household had stored are missing in the backup {bucket}, for example {first}. Make sure that no person and no lifecycle rule deletes anything there. If you have another copy of them, import it" | "the earlier backup {earlier} has the only copy of {count} of your originals, and they cannot be read there: connect it, so that they are copied to {bucket}" | "{loss}. If you replaced the backup with an older copy, its originals are checked as well and stored again if they are missing. Leave the disk connected until nothing is waiting any more" | "a file with changes from {name} in the backup {bucket} is not used, because {why}" | "a file with changes from {name} in the backup was left out, because {why}" | "it is damaged" | "a later version of Kinfolio wrote it" | "no device of this household signed it" | "it builds on changes of the household that this device does not have" | "{why}: update Kinfolio on this device" | "{why}: that device is removed, so import its last photos again from where they came" | "{why}: switch that device on with the backup connected, so that it stores them again" | "earlier changes are missing there: switch that device on with the backup connected" | "{name} runs an older version of Kinfolio: update it there" | "some changes from {name} build on earlier ones that the backup lacks, so photos or edits may be missing" | "the file {file} of the backup, which lists a branch of the ledger, is missing or damaged" | "the backup has a part of the ledger to which no other file leads" | "links and tokens are off, because what is missing may have hidden a photo or revoked one of them: hide again what must be hidden, then switch them on in the app or with `kinfolio resume-access`" | "the original {id} has no record, and is damaged in the backup" | "1 original has no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden" | "{count} originals have no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden" | "{what}: start Kinfolio, and accept or dismiss them" | "the removed device {name} has left photos or changes in the backup" | "changes from {name} could unhide photos or make a link show more" | "the backup {bucket} is full: free some space there, or raise its quota" | "the backup {bucket} does not permit this ({detail}): allow these credentials to read, write and list there" | "the backup {bucket} failed ({detail}): try again later" | "the system denies access" | "no error code" | "no reason was given" | "segment {number} of the ledger in the backup {bucket} is damaged: a device that has its blocks writes it again while Kinfolio runs there" | "the ledger in the backup {bucket} needs a newer version of Kinfolio (segment {number}: {reason}): update Kinfolio on this device; nothing was changed" | "a part of the household's ledger is missing in the backup {bucket}: it was reset to an older state, or something in it was deleted. This device writes the missing part again. Make sure that no person and no lifecycle rule deletes anything there" | "the backup {bucket} holds the ledger of another household (segment {number}): use another address, or an empty folder in this one" | "segment {number} of the ledger in the backup {bucket} was rejected: {reason}; either it was modified or there are two histories: keep the backup and this device's folder as they are, and compare with the household's other devices (`kinfolio verify`, `kinfolio devices`)" | "a part of the ledger in the backup {bucket} is missing or was replaced (segment {number} begins at block {found}, not {expected}): if the backup keeps older versions of its files, restore them" | "segment {number} of the ledger in the backup" | "segment {number} of branch {branch} of the ledger in the backup" | "{segment} is missing or damaged, so the changes in block {first} are left out" | "{segment} is missing or damaged, so the changes in blocks {first} to {last} are left out" | "{segment} is missing or damaged, so its changes from block {first} on are left out" | "{segment} has changes from block {first} on that no known device of this household signed, so they are left out" | "an unknown device" | "{path} is not there, or is not the folder that was chosen: connect its disk, or choose it again" | "{path} was left as it is, because it is not kept up to date: check the path" | "{path} was left as it is, because it is a link: replace it with a folder" | "{path} was left as it is, because the library's copy is damaged: import this one" | "{path} was left as it is, because somebody else wrote or changed it, so it lacks the photo's details: delete it to get a new one" | "it refuses this device: {why}" | "the other device runs an older version of Kinfolio (protocol {there} there, {here} here): update Kinfolio there" | "the other device runs a newer version of Kinfolio (protocol {there} there, {here} here): update Kinfolio on this device" | "it belongs to household {id}" | "its library is a copy of this one. Stop one of the two, and invite that PC as a new device" | "a copy of its library runs elsewhere. Stop one of the two, and invite that PC as a new device" | "its library is older than before: it was restored from a backup, or is a copy. It catches up before it votes again. If the original library is still in use, stop one of the two" | "its block {height} is {hash}, which differs from the block of this device" | "it did not join the recovery after block {fork}, and continues with the devices that were considered lost. To make it join, run this command on it: kinfolio devices follow {device}" | "it was recovered after block {fork} and continues without the devices that still use the earlier ledger. To join it, run: kinfolio devices follow {device}" | "it was recovered after block {fork}, and so was this device, so there are two ledgers. Choose one, and run this command on the other device: kinfolio devices follow {device}" | "a smart album cannot ask for trips or home, because Kinfolio learns from your photos where you live, and that can change: name a place or a time instead" | "{variable} is not valid: write it like {example}" | "cannot listen on {address} ({error}): close the program that uses it, or set {variable}";
             /** @description The values by placeholder. */
             values: {
                 [key: string]: string;
@@ -6790,6 +6935,56 @@ export interface components {
             /** @description The same as separate messages, for translation. */
             warning_said: components["schemas"]["SaidBody"][];
         };
+        /** @description One version. The routes for a photo's previews and its original take its id too. */
+        VersionBody: {
+            /** @description When Kinfolio got it; `null` while that is pending. */
+            added_at?: string | null;
+            /** @description Whether a device or a backup has its file. If not, only its previews may be left. */
+            available: boolean;
+            /** @description Whether it has another picture than the version before it. Otherwise only its details differ. */
+            edited: boolean;
+            /**
+             * Format: int32
+             * @description Its height.
+             */
+            height: number;
+            /** @description The SHA-256 of its file. */
+            id: string;
+            /** @description Whether it can be made another photo. That needs a version with another picture. */
+            separable: boolean;
+            /** @description Whether it is the one that is shown for the photo. */
+            shown: boolean;
+            /**
+             * Format: int64
+             * @description The length of its file in bytes.
+             */
+            size: number;
+            /**
+             * Format: int32
+             * @description Its width in pixels without adjustments; 0 if unknown.
+             */
+            width: number;
+        };
+        /**
+         * @description What becomes of a version.
+         * @enum {string}
+         */
+        VersionChoice: "use" | "separate";
+        /** @description A person's choice about one version. */
+        VersionChosen: {
+            /** @description What becomes of it. */
+            choice: components["schemas"]["VersionChoice"];
+        };
+        /**
+         * @description What has happened to the versions of a photo.
+         * @enum {string}
+         */
+        VersionEvent: "edited" | "used" | "separated" | "joined";
+        /** @description The versions of a photo. */
+        Versions: {
+            /** @description The latest one is last. A photo whose file has never changed has one. */
+            versions: components["schemas"]["VersionBody"][];
+        };
         /** @description The sound of a video. */
         VideoSound: {
             /** @description Whether browsers play it. */
@@ -6989,6 +7184,10 @@ export type CloudCredentials = components['schemas']['CloudCredentials'];
 export type ClusterBody = components['schemas']['ClusterBody'];
 export type ConflictBody = components['schemas']['ConflictBody'];
 export type Counted = components['schemas']['Counted'];
+export type DamageDismissed = components['schemas']['DamageDismissed'];
+export type DamageSummary = components['schemas']['DamageSummary'];
+export type DamagedFolder = components['schemas']['DamagedFolder'];
+export type DamagedFolders = components['schemas']['DamagedFolders'];
 export type DayPlace = components['schemas']['DayPlace'];
 export type Decided = components['schemas']['Decided'];
 export type Defined = components['schemas']['Defined'];
@@ -7041,6 +7240,7 @@ export type FormatBody = components['schemas']['FormatBody'];
 export type FormatName = components['schemas']['FormatName'];
 export type FormerDevice = components['schemas']['FormerDevice'];
 export type FoundBackup = components['schemas']['FoundBackup'];
+export type GoodFilesWanted = components['schemas']['GoodFilesWanted'];
 export type GroupBody = components['schemas']['GroupBody'];
 export type GroupFaces = components['schemas']['GroupFaces'];
 export type GuessedFrom = components['schemas']['GuessedFrom'];
@@ -7225,6 +7425,11 @@ export type UploadPlan = components['schemas']['UploadPlan'];
 export type UploadProgress = components['schemas']['UploadProgress'];
 export type UploadStatus = components['schemas']['UploadStatus'];
 export type Uploaded = components['schemas']['Uploaded'];
+export type VersionBody = components['schemas']['VersionBody'];
+export type VersionChoice = components['schemas']['VersionChoice'];
+export type VersionChosen = components['schemas']['VersionChosen'];
+export type VersionEvent = components['schemas']['VersionEvent'];
+export type Versions = components['schemas']['Versions'];
 export type VideoSound = components['schemas']['VideoSound'];
 export type VideoState = components['schemas']['VideoState'];
 export type VisitBody = components['schemas']['VisitBody'];
@@ -8131,6 +8336,113 @@ export interface operations {
             403: components["responses"]["Problem"];
             404: components["responses"]["Problem"];
             409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    damaged_files: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DamagedFolders"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    dismiss_damage: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "folder": "/home/parent/Pictures"
+                 *     }
+                 */
+                "application/json": components["schemas"]["DamageDismissed"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DamagedFolders"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    get_good_files_back: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "folder": "/home/parent/Pictures",
+                 *       "to": "/home/parent/Good files"
+                 *     }
+                 */
+                "application/json": components["schemas"]["GoodFilesWanted"];
+            };
+        };
+        responses: {
+            /** @description Begun */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ExportJob"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
             507: components["responses"]["Problem"];
@@ -11843,6 +12155,93 @@ export interface operations {
             403: components["responses"]["Problem"];
             404: components["responses"]["Problem"];
             409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    list_versions: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description SHA-256 of any of its versions, hex
+                 * @example 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+                 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Versions"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    choose_version: {
+        parameters: {
+            query?: {
+                /**
+                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
+                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
+                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
+                 */
+                share?: "ask" | "yes";
+            };
+            header?: never;
+            path: {
+                /**
+                 * @description SHA-256 of the version, hex
+                 * @example 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+                 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "choice": "use"
+                 *     }
+                 */
+                "application/json": components["schemas"]["VersionChosen"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EditsDone"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
             507: components["responses"]["Problem"];

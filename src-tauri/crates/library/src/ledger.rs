@@ -67,6 +67,8 @@ pub struct Status {
     pub lost: Option<u64>,
     /// Photos whose files in place were deleted, and that people have to be asked about.
     pub deleted_files: u64,
+    /// The damaged files in this device's folders, the folder with the most first.
+    pub damage: Vec<crate::damage::Report>,
     /// Changes that wait for a person, or for the end of a link.
     pub held_changes: u64,
     /// What needs attention among the folders in place.
@@ -104,6 +106,7 @@ pub async fn status(library: &Library) -> Result<Status> {
         is_access_paused: kinfolio_backup::restore::is_access_paused(library.backup()),
         lost_files: lost_files(library).await?,
         deleted_files: deleted_files(library).await?,
+        damage: crate::damage::reports(library),
         held_changes: crate::held::count(library).await?,
         folders,
         photos,

@@ -15,6 +15,7 @@ mod action;
 pub mod albums;
 pub mod alike;
 pub mod browse;
+pub mod damage;
 mod days;
 pub mod edit;
 mod error;
@@ -41,6 +42,7 @@ pub mod suggest;
 pub mod tidy;
 pub mod undo;
 pub mod verify;
+pub mod versions;
 pub mod videos;
 pub mod withheld;
 

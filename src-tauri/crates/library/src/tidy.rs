@@ -154,6 +154,13 @@ impl Plan {
                     copies.entry(kept).or_default().push(id);
                     continue;
                 }
+                Step::JoinTo(earlier, edit) => {
+                    change.version = Some(crate::versions::joining(view, earlier, edit)?);
+                    self.photos.insert(id);
+                    let photos = vec![id];
+                    self.edits.push(LibraryEdit::Change { photos, change });
+                    continue;
+                }
                 Step::PutAway if decision.verdict == Verdict::Trash => change.trash = Some(true),
                 Step::PutAway => change.archived = Some(true),
                 Step::Date(guess) => change.guessed_time = Some(guess),

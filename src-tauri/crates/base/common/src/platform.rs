@@ -40,6 +40,11 @@ pub use native::{
 pub use priority::{lower_thread_priority, spawn_at_usual_priority};
 pub use system::{System, bundled_folders};
 
+/// Whether [`changed_ns`] changes with each write. On Windows a program can write without leaving a trace.
+pub fn records_each_write() -> bool {
+    !cfg!(windows) && !windows_rules::are_on()
+}
+
 /// Whether reading a file would download it, from OneDrive or iCloud for example.
 pub fn is_online_only(path: &std::path::Path) -> bool {
     path.metadata()

@@ -27,7 +27,8 @@ pub(crate) fn need_answer(backup: &Backup, view: &View) -> Result<bool> {
     Ok(versions > allowed + unasked)
 }
 
-/// Whether the backup with this name has another version of a file, with its picture and all its parts.
+/// Whether the backup with this name has another version of a file, with its picture and all its parts, and turned the
+/// same way.
 pub(crate) fn has_picture(view: &View, name: &str, id: &FileHash) -> Result<bool> {
     let versions = view.versions(id)?;
     if versions.len() < 2 {
@@ -42,7 +43,7 @@ pub(crate) fn has_picture(view: &View, name: &str, id: &FileHash) -> Result<bool
         if file
             .metadata
             .picture()
-            .is_some_and(|one| one.has_all_of(own))
+            .is_some_and(|one| one.has_all_of(own) && one.orientation == own.orientation)
             && view.stored(&file.id)?.iter().any(|(one, _)| one == name)
         {
             return Ok(true);

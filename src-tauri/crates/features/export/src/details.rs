@@ -56,7 +56,7 @@ pub(crate) struct NewSidecar {
 /// # Errors
 /// The photo is unknown, or the catalogue cannot be read.
 pub async fn xmp(exporter: &Exporter, id: FileHash) -> Result<String> {
-    let photo = exporter.record(id).await?;
+    let photo = exporter.record(id, crate::Purpose::Originals).await?;
     Ok(Details::read(exporter, &photo).await?.sidecar().text)
 }
 

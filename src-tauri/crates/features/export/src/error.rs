@@ -93,6 +93,11 @@ pub enum ExportError {
     /// A warning: a copy for other people is of a hidden photo.
     #[error("this photo is hidden: delete its copy if other people must not see it")]
     Hidden,
+    /// The version that is shown is lost or out of reach.
+    #[error(
+        "another version of it was exported, because the one that is shown cannot be read: connect its disk or start its PC, and export again"
+    )]
+    OtherVersion,
     /// A warning: a sidecar was not written.
     #[error(
         "its XMP file was changed or is from another program, and stays: delete it to get a new one"
@@ -146,6 +151,7 @@ impl FeatureError for ExportError {
             Self::FirstFrame => Code::Conflict("copy_first_frame"),
             Self::Uncropped => Code::Conflict("copy_uncropped"),
             Self::Hidden => Code::Conflict("copy_hidden"),
+            Self::OtherVersion => Code::Conflict("other_version"),
             Self::SidecarLeft => Code::Conflict("sidecar_left"),
             Self::TimeNotSet => Code::Conflict("time_not_set"),
             Self::ExifNotUpdated => Code::Conflict("exif_not_updated"),

@@ -29,7 +29,7 @@ use std::sync::Arc;
 
 use kinfolio_catalog::{FileHash, PhotoFile};
 use kinfolio_common::hex_id;
-use kinfolio_core::copies::substitutes::available_version;
+use kinfolio_core::copies::substitutes;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::event::Listener;
 use kinfolio_core::reading::query::{self, Searcher};
@@ -233,16 +233,19 @@ impl Exporter {
         }
     }
 
-    async fn record(&self, id: FileHash) -> Result<PhotoFile> {
-        let found = self.available(id).await?;
+    async fn record(&self, id: FileHash, purpose: Purpose) -> Result<PhotoFile> {
+        let found = self.available(id, purpose).await?;
         found.ok_or(LibraryError::PhotoUnknown { id })
     }
 
-    /// The record of a file, or of the version that takes its place.
-    async fn available(&self, id: FileHash) -> Result<Option<PhotoFile>> {
+    /// The record of a file, or of the version that takes its place. Other people get only the picture that is shown.
+    async fn available(&self, id: FileHash, purpose: Purpose) -> Result<Option<PhotoFile>> {
         let here = self.clone();
-        self.read(move |view| Ok(view.photo(&available_version(&here, view, id)?)?))
-            .await
+        self.read(move |view| match purpose {
+            Purpose::Originals | Purpose::Export => substitutes::for_family(&here, view, id),
+            _ => Ok(view.photo(&substitutes::with_same_picture(&here, view, id)?)?),
+        })
+        .await
     }
 }
 

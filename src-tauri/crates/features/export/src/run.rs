@@ -166,13 +166,19 @@ impl Export<'_> {
     }
 
     async fn copy(&mut self, id: FileHash, name: &mut String) -> Result<PhotoCopy> {
-        let photo = self.unless_stopped(self.exporter.record(id)).await?;
+        let photo = self
+            .unless_stopped(self.exporter.record(id, self.request.purpose))
+            .await?;
+        let is_earlier = photo.id != id && photo.current_version == Some(id);
         name.clone_from(&photo.name);
         self.progress
             .change(|job| job.current = Some(photo.name.clone()));
         let mut copy = self
             .unless_stopped(copy::make(self.exporter, photo, self.request.purpose))
             .await?;
+        if is_earlier {
+            self.progress.warn(id, name, ExportError::OtherVersion);
+        }
         if let Some(warning) = copy.warning.take() {
             self.progress.warn(id, name, warning);
         }

@@ -27,6 +27,8 @@ pub struct Template {
     text: String,
     /// The folders and the file name, each split into pieces.
     parts: Vec<Vec<Piece>>,
+    /// Whether the path begins with the folders in which the photo was found.
+    has_folders: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -63,7 +65,11 @@ impl FromStr for Template {
         });
         let parts = parts.collect::<Result<_, _>>()?;
         let text = text.to_owned();
-        Ok(Template { text, parts })
+        Ok(Template {
+            text,
+            parts,
+            has_folders: false,
+        })
     }
 }
 
@@ -88,11 +94,20 @@ impl Default for Template {
         Self {
             text: TEMPLATE.to_owned(),
             parts: vec![pieces(TEMPLATE).unwrap_or_default()],
+            has_folders: false,
         }
     }
 }
 
 impl Template {
+    /// Each photo has its own name, in the folders in which it was found.
+    pub fn as_found() -> Self {
+        Self {
+            has_folders: true,
+            ..Self::default()
+        }
+    }
+
     /// Whether it has the placeholder `{album}`.
     pub fn has_album(&self) -> bool {
         self.text.contains("{album}")
@@ -101,7 +116,11 @@ impl Template {
     /// The path of a photo relative to the export folder. From the second photo with the same path
     /// on, `number` is part of the name.
     pub(crate) fn path(&self, photo: &PhotoFile, album: &str, number: u32) -> PathBuf {
-        let mut path = PathBuf::new();
+        let folders = photo
+            .folder
+            .split('/')
+            .filter(|name| self.has_folders && !name.is_empty());
+        let mut path = PathBuf::from_iter(folders.map(|name| name_of(name, 1, "_")));
         for (at, part) in (1..).zip(&self.parts) {
             let mut name = String::new();
             for piece in part {

@@ -128,7 +128,7 @@ impl<P: Permit> Zip<P> {
     }
 
     async fn copy(&mut self, id: FileHash) -> Result<Option<PhotoCopy>> {
-        let photo = self.exporter.available(id).await?;
+        let photo = self.exporter.available(id, self.purpose).await?;
         let (Some(photo), true) = (photo, self.permit.includes(id).await?) else {
             return Ok(None);
         };

@@ -17,6 +17,6 @@ mod sidecar_finder;
 
 pub use pipeline::{
     Candidate, Duplicates, ImportError, KnownFile, Outcome, Pipeline, PipelineOptions, Prepared,
-    Presence, Progress, SourceFile, Summary,
+    Presence, Progress, Refusal, SourceFile, SourceSidecar, Summary,
 };
 pub use sidecar_finder::xmp_sidecars;

@@ -41,6 +41,7 @@ kinfolio_messages::messages! {
     DESCRIBES = "it only accompanies a photo or video, and is not kept as a file";
     DELETED_THERE = "it is in the trash of the program that it comes from";
     DELETED_HERE = "its photo was deleted for good. Import the file by hand to bring it back";
+    GONE_BAD = "it is damaged, and Kinfolio has imported the good file from this place before: the page Household or `kinfolio damaged` gets that back";
     OWN_COPY = "Kinfolio keeps its own copies here: do not delete it";
     OF_LIBRARY = "it belongs to a library of Kinfolio, of which only the originals are imported";
     OF_BACKUP = "it belongs to an encrypted backup of Kinfolio, which cannot be imported. To get its photos, restore the backup with its recovery key";

@@ -47,9 +47,11 @@ use kinfolio_stores::preview_store::{PreviewError, PreviewStore};
 use thiserror::Error;
 use tokio::sync::mpsc;
 
-pub use duplicates::{Duplicates, Presence};
+pub use duplicates::{Duplicates, Presence, Refusal};
 pub use earlier::{EarlierJson, EarlierParts};
-pub use outcome::{Candidate, KnownFile, Outcome, Prepared, Progress, SourceFile, Summary};
+pub use outcome::{
+    Candidate, KnownFile, Outcome, Prepared, Progress, SourceFile, SourceSidecar, Summary,
+};
 pub use walk::reason;
 
 /// Options of an import.

@@ -34,6 +34,9 @@ const ALBUMS_MAX: usize = 16;
 pub(crate) struct DescribingFiles {
     /// Its XMP sidecar.
     pub(crate) xmp: Option<PathBuf>,
+    /// A further one, which another program has named differently. Its values count where the first has none. It is
+    /// also imported as a file, because a photo keeps only one whole sidecar.
+    pub(crate) second_xmp: Option<PathBuf>,
     /// Its JSON file.
     pub(crate) json: Option<PathBuf>,
     /// The file in which a camcorder keeps the time of a video.
@@ -60,6 +63,10 @@ impl DescribingFiles {
         if let Some(path) = &self.xmp {
             let name = path.file_name().map(escaped).unwrap_or_default();
             read.add_xmp(&name, read_bounded(path, SIDECAR_BYTES_MAX as u64));
+        }
+        if let Some(path) = &self.second_xmp {
+            let name = path.file_name().map(escaped).unwrap_or_default();
+            read.add_second_xmp(&name, read_bounded(path, SIDECAR_BYTES_MAX as u64));
         }
         if let Some(path) = &self.json {
             let name = path.file_name().map(escaped).unwrap_or_default();
@@ -96,8 +103,8 @@ pub(crate) fn read_bounded(path: &Path, limit: u64) -> Result<Vec<u8>, String> {
     }
 }
 
-/// The photos and videos in a folder that have an XMP sidecar, each with that.
-pub fn xmp_sidecars(dir: &Path) -> Vec<(PathBuf, PathBuf)> {
+/// The photos and videos in a folder that have XMP sidecars, each with those.
+pub fn xmp_sidecars(dir: &Path) -> Vec<(PathBuf, Vec<PathBuf>)> {
     let is_xmp = |entry: fs::DirEntry| {
         let ending = Path::new(&entry.file_name())
             .extension()
@@ -114,8 +121,14 @@ pub fn xmp_sidecars(dir: &Path) -> Vec<(PathBuf, PathBuf)> {
         return Vec::new();
     }
     let files = Files::in_folder(dir);
-    let pair = |photo: &Photo| Some((photo.path.clone(), files.sidecar_of(photo)?));
-    files.photos.iter().filter_map(pair).collect()
+    let all = files.sidecars().into_iter();
+    all.filter_map(|(photo, first, second)| {
+        Some((
+            photo.path.clone(),
+            [first?].into_iter().chain(second).collect(),
+        ))
+    })
+    .collect()
 }
 
 /// The files of one folder that describe photos.
@@ -144,6 +157,7 @@ pub(crate) struct Listing {
 #[derive(Debug, Default, Clone)]
 struct Sidecars {
     xmp: Option<PathBuf>,
+    second_xmp: Option<PathBuf>,
     json: Option<PathBuf>,
 }
 
@@ -155,9 +169,10 @@ impl Listing {
             dir: dir.to_owned(),
             ..Self::default()
         };
-        for photo in &files.photos {
+        for (photo, xmp, second_xmp) in files.sidecars() {
             let sidecars = Sidecars {
-                xmp: files.sidecar_of(photo),
+                xmp,
+                second_xmp,
                 json: files.json_of(photo),
             };
             listing.add(photo.name(), sidecars);
@@ -166,7 +181,7 @@ impl Listing {
             let name = other.file_name().unwrap_or_default();
             let sidecars = Sidecars {
                 xmp: files.sidecar_of_other(name),
-                json: None,
+                ..Sidecars::default()
             };
             listing.add(name, sidecars);
         }
@@ -240,6 +255,7 @@ impl Listing {
             advice: (self.is_picasa_too_large && is_photo)
                 .then(|| messages::PICASA_TOO_LARGE.into()),
             xmp: sidecars.xmp,
+            second_xmp: sidecars.second_xmp,
             json: sidecars.json,
             moi: self.mois.get(&self.path(name)).cloned(),
             album: self.album.clone().filter(|_| is_photo),
@@ -286,7 +302,7 @@ impl Listing {
         let helpers = helpers.filter(|(_, owner)| given.contains(*owner));
         let mut assigned: HashSet<_> = helpers.map(|(path, _)| path.clone()).collect();
         for photo in photos {
-            if let Some(Sidecars { xmp, json }) = self.sidecars.get(*photo) {
+            if let Some(Sidecars { xmp, json, .. }) = self.sidecars.get(*photo) {
                 assigned.extend([xmp, json].into_iter().flatten().cloned());
             }
         }

@@ -3,6 +3,7 @@
 
 mod changed_files;
 mod duplicates;
+mod paths;
 mod writing;
 
 use std::collections::{BTreeSet, HashSet};
@@ -17,7 +18,7 @@ use kinfolio_core::error::Result;
 use kinfolio_core::gate::Cause;
 use kinfolio_core::household::settings::{self, settings};
 use kinfolio_core::reading::photo::GUEST_FOLDER;
-use kinfolio_core::stores::in_place::Move;
+use kinfolio_core::stores::in_place::{Move, PathKey};
 use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::{Sent, edit_context};
 use kinfolio_formats::Described;
@@ -34,6 +35,7 @@ use crate::folders::Folders;
 use crate::origin::{Origin, Rights};
 use crate::record::{self, ImportSource};
 use crate::same_picture;
+use crate::sidecars::Said;
 use crate::sources::Source;
 use crate::takeout_parts::TakeoutParts;
 use duplicates::Duplicate;
@@ -85,6 +87,10 @@ pub(crate) struct Admission {
     moved: Vec<Move>,
     /// What is at the paths of the files, until that is written after their edits.
     sources: Vec<(PathBuf, Source)>,
+    /// The same for what the sidecars say of those that have two.
+    sidecars: Vec<(PathKey, Said)>,
+    /// Where a phone has put the file in its inbox.
+    pub(crate) inbox_path: Option<String>,
     /// [`crate::versions::hidden_shots`], once they were needed.
     hidden_shots: Option<HashSet<(String, i64)>>,
     /// Whether this device has announced its feature level.
@@ -128,6 +134,8 @@ impl Admission {
             duplicates_in_place: Vec::new(),
             moved: Vec::new(),
             sources: Vec::new(),
+            sidecars: Vec::new(),
+            inbox_path: None,
             hidden_shots: None,
             has_announced: false,
             merger: MetadataMerger::default(),
@@ -181,7 +189,7 @@ impl Admission {
             let _ = ingest.stores().previews.remove(&id);
             return Ok(Verdict::Vanished);
         }
-        let (earlier, is_copy_of_hidden) = self.find_earlier(&prepared).await?;
+        let (earlier, is_copy_of_hidden) = self.find_earlier(&mut prepared).await?;
         prepared.described.hidden |= is_copy_of_hidden;
         let mut described = if self.rights.has_labels {
             self.allowed(prepared.described)?
@@ -209,8 +217,8 @@ impl Admission {
         warnings.extend(prepared.advice);
         let mut record = record::added(id, prepared.size, prepared.metadata, described, source);
         let is_hidden_by_file = record.hidden;
-        let next = match earlier.zip(prepared.source) {
-            Some((earlier, source)) => self.succeed(&mut record, &earlier, &source)?,
+        let next = match earlier {
+            Some(earlier) => self.succeed(&mut record, &earlier, prepared.source.as_ref())?,
             None => None,
         };
         let mut next = Vec::from_iter(next);

@@ -45,6 +45,9 @@ const SETTLE_TIME: Duration = Duration::from_secs(3);
 /// The same for a file whose end is missing.
 const WRITING_TIME_MAX: Duration = Duration::from_secs(60);
 
+/// A file whose end has been missing for this long is damaged.
+const ABANDONED_TIME: Duration = Duration::from_mins(15);
+
 /// If this many files go from a folder, it must stay as it is for this long before they count as deleted. A file
 /// manager may be moving the whole folder, and be busy with a large video.
 const MANY: (usize, Duration) = (5, Duration::from_secs(15));
@@ -197,12 +200,21 @@ impl FollowingFiles {
         let here = ingest.clone();
         let absences = absences.to_vec();
         let mut untraced = std::mem::take(&mut self.untraced);
+        let old = self
+            .absent
+            .iter()
+            .filter(|(_, (_, since))| since.elapsed() >= ABANDONED_TIME);
+        let abandoned = HashSet::<_>::from_iter(old.map(|((_, path), _)| path.clone()));
         let find = ingest.read(move |view| {
+            successors::note_encrypted(&here, &absences);
             let mut paths = successors::with_changed_sidecars(&here, view)?;
             for absence in absences {
                 let id = absence.file.id;
                 if successors::is_wanted(&here, view, &absence)? {
-                    paths.insert(absence.file.path);
+                    let path = absence.file.path;
+                    if abandoned.contains(&path) || !successors::is_incomplete(&path) {
+                        paths.insert(path);
+                    }
                 } else if absence.instead == Instead::Nothing && untraced.insert(id) {
                     paths.extend(successors::moved_and_changed(&here, view, id)?);
                 }

@@ -7,6 +7,8 @@ mod arrangements;
 mod batch;
 pub mod check;
 mod contents;
+mod damaged_files;
+pub mod damaged_folders;
 pub mod deleted_files;
 pub mod delivered;
 pub mod drawing;
@@ -24,8 +26,10 @@ mod record;
 mod reread;
 mod same_picture;
 mod shared_labels;
+mod sidecars;
 mod sources;
 mod takeout_parts;
+mod temporary_copies;
 pub mod unfinished;
 pub mod upload;
 mod versions;
@@ -61,7 +65,9 @@ struct State {
     reservations: upload::space::Reservations,
     watched: watched::State,
     sources: sources::Sources,
+    sidecars: sidecars::Sidecars,
     deleted_files: deleted_files::State,
+    damaged_files: damaged_files::State,
 }
 
 impl Ingest {
@@ -79,6 +85,8 @@ impl Ingest {
             worker::start(&ingest, upload::resumable::Expiring);
             worker::start(&ingest, in_place::folders::LocatingFolders::default());
             worker::start(&ingest, in_place::FollowingFiles::default());
+            worker::start(&ingest, temporary_copies::KeepingCopies::default());
+            worker::start(&ingest, damaged_folders::WatchingDamage);
             worker::start(&ingest, hashing::Hashing::default());
             worker::start(&ingest, contents::ReadingContents::default());
             worker::start(&ingest, drawing::DrawingLeftovers::default());

@@ -17,12 +17,13 @@ pub fn copies_of(view: &View, files: &[FileHash]) -> Result<Vec<FileHash>> {
     let given = HashSet::<_>::from_iter(files);
     let mut copies = BTreeSet::new();
     for id in files {
-        let Some(photo) = view.photo(id)? else {
-            continue;
-        };
-        for other in view.photos(&versions::with_picture_of(view, *id, &photo.metadata)?)? {
-            if versions::is_copy(&photo, &other.metadata) {
-                copies.extend(view.files_of_photo(&other.id)?);
+        for photo in view.photos(&view.versions(id)?)? {
+            for other in
+                view.photos(&versions::with_picture_of(view, photo.id, &photo.metadata)?)?
+            {
+                if versions::is_copy(&photo, &other.metadata) {
+                    copies.extend(view.files_of_photo(&other.id)?);
+                }
             }
         }
     }

@@ -139,9 +139,10 @@ fn decode(record: &[u8]) -> Option<Entry> {
     Some((*key, source, str::from_utf8(path).ok()?.into()))
 }
 
-/// A number that changes when a sidecar is written; 0 without one.
-pub(crate) fn sidecar_mark(state: Option<FileState>) -> u64 {
-    state.map_or(0, |state| mark(&format!("{state:?}")))
+/// A number that changes when one of a file's sidecars is written; 0 without any.
+pub(crate) fn sidecar_mark(states: impl IntoIterator<Item = FileState>) -> u64 {
+    let marks = states.into_iter().map(|state| mark(&format!("{state:?}")));
+    marks.fold(0, u64::wrapping_add)
 }
 
 /// A number that changes with what a file says together with its sidecar; 0 without one. The capture time counts as

@@ -1,50 +1,52 @@
 //! Finds the photo whose file has become an imported one.
 //!
-//! A file is a new version if it has the photo's picture and has taken the place of its file. That is so if
-//! - this device has imported the photo from the same path,
+//! A file has taken the place of a photo's file if
+//! - this device has imported the photo from the same path, or the same phone has sent it under the same name,
 //! - it knows no path of the photo, name and folder are the same, and the file was changed since the photo came, or
 //! - the photo's file has been moved or renamed: it is gone from its place, or from the folder that is imported.
 //!
+//! In the first case `core/replacement.rs` says what the new file is. In the others it must have the same picture data.
 //! An equal picture from anywhere else is another photo. Everything here blocks.
 //!
 //! A file also takes the place of a file in place whose disk is not connected, if it has the same name and folder.
-//! Uploads have no path, so they never become versions. Neither does a file in place that is overwritten before its
-//! picture hash is recorded, unless this device has a copy of the earlier file.
 //!
 //! Some files that are no versions still take over the state of a photo:
 //!
 //! - An equal picture from elsewhere is hidden if that photo is. In a watched folder it also follows that photo into
 //!   the trash, and is left out if that was purged.
 //! - In a watched or followed folder, a file with the name and capture time of a hidden photo is hidden.
-//! - Below feature level 4, a changed file is a new photo that is hidden, archived or trashed if the earlier one is. A
-//!   device with an older release and without a vote shows each version as a photo.
+//! - Below the feature level of its kind of version, a changed file is a new photo that is hidden, archived or trashed
+//!   if the earlier one is. A device with an older release and without a vote shows each version as a photo.
 //!
-//! A picture that another program has compressed again is a new photo, even if the earlier one was trashed or purged. A
-//! picture of one colour must also have the same capture time to be a version, unless it has stayed at its path and is
-//! not in a `DCIM` folder.
+//! A picture of one colour must also have the same capture time to be a version, unless it has stayed at its path and
+//! is not in a `DCIM` folder.
 
 use std::collections::HashSet;
+use std::path::Path;
 use std::time::UNIX_EPOCH;
 
 use kinfolio_catalog::{Contents, FileHash, HistoryEvent, Metadata, PhotoFile, View};
 use kinfolio_common::platform;
 use kinfolio_core::error::Result;
-use kinfolio_core::stores::in_place::{PathKey, Presence, is_on_card};
-use kinfolio_ingest_pipeline::SourceFile;
+use kinfolio_core::reading::file_names;
+use kinfolio_core::replacement::{Content, Relation, relation};
+use kinfolio_core::stores::in_place::{PathKey, Presence, Trace, is_on_card};
+use kinfolio_ingest_pipeline::{Prepared, SourceFile};
+use kinfolio_stores::Alignment;
 
+use crate::origin::Origin;
 use crate::sources::values_mark;
 use crate::{Ingest, contents};
 
-/// Pictures whose perceptual hashes differ in no more bits are the same scene.
-const ALIKE_BITS_MAX: u32 = 10;
+/// Most photos with which a file from a phone is compared.
+const SENT_BEFORE_MAX: usize = 8;
 
 /// A file that an import has read.
 pub(crate) struct Arrived<'a> {
-    pub(crate) id: FileHash,
+    pub(crate) file: NewFile<'a>,
     pub(crate) source: &'a SourceFile,
     pub(crate) key: PathKey,
     pub(crate) folder: &'a str,
-    pub(crate) metadata: &'a Metadata,
     /// Whether a worker has found it, and not a person.
     pub(crate) is_automatic: bool,
 }
@@ -55,74 +57,102 @@ pub(crate) struct Earlier {
     /// `None` if they are not recorded, and its original is not here.
     pub(crate) contents: Option<Contents>,
     pub(crate) relation: Relation,
+    /// Whether the new file may become a version of it. Otherwise it only takes over its state.
+    pub(crate) may_join: bool,
 }
 
-/// What an imported file is to the earlier one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Relation {
-    /// It is another photo, as on a card that was used again.
-    Other,
-    /// It is the same scene with other picture data, for example after a retouch.
-    Alike,
-    /// It looks exactly the same, but the earlier picture data is unknown.
-    Likely,
-    /// It has the same picture.
-    Version,
+/// What is compared with an earlier file.
+#[derive(Clone, Copy)]
+pub(crate) struct NewFile<'a> {
+    pub(crate) id: FileHash,
+    pub(crate) content: Content<'a>,
+}
+
+impl<'a> NewFile<'a> {
+    pub(crate) fn of(file: &'a Prepared) -> Self {
+        Self {
+            id: file.id,
+            content: Content::new(file.size, &file.metadata),
+        }
+    }
 }
 
 impl Earlier {
+    /// `path` is where both files were, if that is known.
     pub(crate) fn of(
         ingest: &Ingest,
         view: &View,
         photo: PhotoFile,
-        now: &Metadata,
+        now: NewFile<'_>,
+        path: Option<&Path>,
+    ) -> Result<Self> {
+        let earlier = photo.id;
+        let align = || ingest.stores().previews.align(&earlier, &now.id);
+        Self::judged(ingest, view, photo, (now, path), align)
+    }
+
+    /// The same without comparing the pictures, which is enough to tell damage and equal picture data.
+    pub(crate) fn at_a_glance(
+        ingest: &Ingest,
+        view: &View,
+        photo: PhotoFile,
+        now: NewFile<'_>,
+        path: Option<&Path>,
+    ) -> Result<Self> {
+        Self::judged(ingest, view, photo, (now, path), || None)
+    }
+
+    fn judged(
+        ingest: &Ingest,
+        view: &View,
+        photo: PhotoFile,
+        (now, path): (NewFile<'_>, Option<&Path>),
+        align: impl FnOnce() -> Option<Alignment>,
     ) -> Result<Self> {
         let contents = contents::of(ingest, view, &photo)?;
+        let was = Content {
+            contents: contents.as_ref(),
+            ..Content::new(photo.size, &photo.metadata)
+        };
+        let trace = path.map_or(Trace::Written, |path| {
+            ingest.stores().in_place.trace(&photo.id, path)
+        });
+        let relation = match relation(was, now.content, trace, align) {
+            // At its own path even a blank picture may get another date. Only cameras use a name again.
+            Relation::Other
+                if was.has_picture_data_of(now.content) == Some(true)
+                    && path.is_some_and(|path| !is_on_card(path)) =>
+            {
+                Relation::Version
+            }
+            relation => relation,
+        };
         Ok(Self {
-            relation: relation(&photo.metadata, contents.as_ref(), now),
             photo,
             contents,
+            relation,
+            may_join: true,
         })
     }
 
-    fn has_picture_of(&self, now: &Metadata) -> bool {
-        let own = self.contents.as_ref().and_then(|all| all.picture.as_ref());
-        own.zip(now.picture())
-            .is_some_and(|(own, now)| own.hash == now.hash)
+    /// Whether its format tells the picture data from the metadata. For other formats, a file that only has new tags
+    /// counts as edited too.
+    pub(crate) fn has_picture_data(&self) -> bool {
+        self.contents
+            .as_ref()
+            .is_some_and(|all| all.picture.is_some())
     }
-}
 
-fn relation(was: &Metadata, contents: Option<&Contents>, now: &Metadata) -> Relation {
-    let times = contents.zip(now.contents.as_ref());
-    let has_same_time = times.map_or(was.taken.at == now.taken.at, |(was, now)| {
-        was.values.has_time_of(&now.values)
-    });
-    let picture = contents.and_then(|contents| contents.picture.as_ref());
-    let looks = |one: &Metadata| (one.width, one.height, one.thumbhash.clone(), one.likeness);
-    let distance = was.likeness.zip(now.likeness);
-    let is_alike = distance.is_some_and(|(was, now)| (was ^ now).count_ones() <= ALIKE_BITS_MAX);
-    let has_time = now
-        .contents
-        .as_ref()
-        .is_some_and(|all| all.values.taken.is_some());
-    match picture.zip(now.picture()) {
-        _ if is_blank(was) && !has_same_time => Relation::Other,
-        Some((was, now)) if was.hash == now.hash => Relation::Version,
-        None if !was.thumbhash.is_empty() && looks(was) == looks(now) => Relation::Likely,
-        _ if is_alike || has_time && has_same_time => Relation::Alike,
-        _ => Relation::Other,
+    /// Whether the new file is certain to be the same shot.
+    pub(crate) fn is_same_shot(&self) -> bool {
+        matches!(self.relation, Relation::Version | Relation::Edited(_))
     }
-}
-
-/// Whether a picture has one colour. Different photos can be equally black.
-fn is_blank(metadata: &Metadata) -> bool {
-    metadata.likeness.is_none() && !metadata.thumbhash.is_empty()
 }
 
 /// Whether a file with the picture of a photo is certain to be the same shot. A blank one needs its recorded time too.
 pub(crate) fn is_copy(photo: &PhotoFile, file: &Metadata) -> bool {
     let time = recorded_ms(file);
-    !is_blank(&photo.metadata) || time.is_some() && time == recorded_ms(&photo.metadata)
+    !photo.metadata.is_blank() || time.is_some() && time == recorded_ms(&photo.metadata)
 }
 
 /// The capture time in a file, as the camera's clock showed it.
@@ -163,27 +193,27 @@ pub(crate) fn with_picture_of(view: &View, id: FileHash, file: &Metadata) -> Res
 
 /// The photo of which a new file is a version, or else the one that was at its path.
 pub(crate) fn earlier(ingest: &Ingest, view: &View, file: &Arrived<'_>) -> Result<Option<Earlier>> {
+    let (new, metadata) = (file.file, file.file.content.metadata);
     let mut replaced = None;
     for photo in view.photos(&at_path(ingest, &file.key)?)? {
-        if photo.id != file.id {
-            let mut earlier = Earlier::of(ingest, view, photo, file.metadata)?;
-            // Here even a blank picture may get another date. Only cameras use a name again.
-            if earlier.has_picture_of(file.metadata) && !is_on_card(&file.source.path) {
-                earlier.relation = Relation::Version;
-            }
+        if photo.id != new.id {
+            let earlier = Earlier::of(ingest, view, photo, new, Some(&file.source.path))?;
             if earlier.relation == Relation::Version {
                 return Ok(Some(earlier));
             }
             replaced.get_or_insert(earlier);
         }
     }
+    if replaced.as_ref().is_some_and(Earlier::is_same_shot) {
+        return Ok(replaced);
+    }
     let changed_ns = file.source.modified.and_then(|time| {
         let since = time.duration_since(UNIX_EPOCH).ok()?;
         Some(since.as_nanos())
     });
-    let mut same_picture = view.photos(&with_picture_of(view, file.id, file.metadata)?)?;
+    let mut same_picture = view.photos(&with_picture_of(view, new.id, metadata)?)?;
     same_picture.retain(|photo| {
-        is_latest(photo) && (photo.name == file.source.name || is_copy(photo, file.metadata))
+        is_latest(photo) && (photo.name == file.source.name || is_copy(photo, metadata))
     });
     // The file of a copy in the trash may be gone too.
     same_picture.sort_by_key(|photo| (photo.purged, photo.trashed, photo.name != file.source.name));
@@ -193,7 +223,7 @@ pub(crate) fn earlier(ingest: &Ingest, view: &View, file: &Arrived<'_>) -> Resul
             || has_left(ingest, photo, file)?
             || has_changed_disk(ingest, photo, file)?
         {
-            let earlier = Earlier::of(ingest, view, photo.clone(), file.metadata)?;
+            let earlier = Earlier::at_a_glance(ingest, view, photo.clone(), new, None)?;
             if earlier.relation == Relation::Version {
                 return Ok(Some(earlier));
             }
@@ -201,14 +231,62 @@ pub(crate) fn earlier(ingest: &Ingest, view: &View, file: &Arrived<'_>) -> Resul
     }
     // What nobody wants does not come back by itself, wherever its file is now.
     let unwanted = same_picture.into_iter().next().filter(|photo| {
-        file.is_automatic && photo.trashed && !photo.purged && is_copy(photo, file.metadata)
+        file.is_automatic && photo.trashed && !photo.purged && is_copy(photo, metadata)
     });
     let unwanted = unwanted.map(|photo| Earlier {
         photo,
         contents: None,
-        relation: Relation::Likely,
+        relation: Relation::Version,
+        may_join: false,
     });
     Ok(unwanted.or(replaced))
+}
+
+/// The photo that a phone has sent before under the name of a new file, if that is or may be the same shot.
+/// `inbox_path` is where the phone has put the new one.
+pub(crate) fn sent_before(
+    ingest: &Ingest,
+    view: &View,
+    origin: &Origin,
+    file: &Prepared,
+    inbox_path: Option<&str>,
+) -> Result<Option<Earlier>> {
+    let Some(sender) = origin.sender() else {
+        return Ok(None);
+    };
+    let in_inbox = inbox_path
+        .map(|path| view.inbox_file(sender, path))
+        .transpose()?;
+    let mut candidates = view.photos(in_inbox.flatten().map(|one| one.photo).as_slice())?;
+    if candidates.is_empty() {
+        candidates = view.photos(&with_picture_of(view, file.id, &file.metadata)?)?;
+        candidates.retain(|photo| photo.name == file.name && is_latest(photo));
+        if let Some(taken) = file
+            .metadata
+            .contents
+            .as_ref()
+            .and_then(|all| all.values.taken)
+        {
+            let mut named = file_names::named_on(ingest, view, &file.name, taken)?;
+            named.retain(|photo| photo.metadata.taken.at.wall_ms.abs_diff(taken.wall_ms) < 1000);
+            candidates.extend(named);
+        }
+    }
+    let mut unclear = None;
+    for photo in candidates.into_iter().take(SENT_BEFORE_MAX) {
+        if photo.id == file.id || !view.is_from(sender, &photo.id)? {
+            continue;
+        }
+        let mut earlier = Earlier::of(ingest, view, photo, NewFile::of(file), None)?;
+        // Anybody who can see a photo can send its file again, so having sent it is not enough.
+        let uploader = origin.uploader();
+        earlier.may_join = uploader.is_none() || view.uploader(&earlier.photo.id)? == uploader;
+        if earlier.is_same_shot() {
+            return Ok(Some(earlier));
+        }
+        unclear = unclear.or(Some(earlier).filter(|one| one.relation == Relation::Unclear));
+    }
+    Ok(unclear)
 }
 
 /// Whether no later version has taken the place of this one.

@@ -32,7 +32,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::file_list::FileList;
 use crate::import::{self, JobState, Request};
-use crate::{Ingest, messages, unfinished};
+use crate::{Ingest, damaged_files, messages, unfinished};
 use scanner::Scanner;
 use seen::Seen;
 
@@ -343,6 +343,7 @@ async fn watch(ingest: &Ingest, folder: &Folder) -> Option<()> {
         let has_albums = !folder.albums.is_empty() && !folder.in_place;
         let in_place = ingest.stores().in_place.clone();
         let followed = folder.in_place.then(|| folder.path.clone());
+        let here = ingest.clone();
         let look = tokio::task::spawn_blocking(move || {
             // A camera's card may have got the letter of the folder's disk, before the look or during it.
             let is_here = || {
@@ -355,6 +356,11 @@ async fn watch(ingest: &Ingest, folder: &Folder) -> Option<()> {
             let ready = ready.filter(|ready| ready.is_empty() || is_here());
             if ready.is_none() {
                 scanner.note_missing();
+            }
+            for path in std::mem::take(&mut scanner.unlike_their_names) {
+                if let Err(error) = damaged_files::note_if_was_photo(&here, &path) {
+                    tracing::warn!(%error, "a damaged file may not be reported");
+                }
             }
             (ready.unwrap_or_default(), scanner)
         });

@@ -17,7 +17,7 @@ use kinfolio_core::writing::purge_conflict::{self, Fate, add_again, fate};
 use kinfolio_core::writing::submit::send;
 use kinfolio_node::MemberStatus;
 use kinfolio_stores::file_check::OriginalFault;
-use kinfolio_stores::original_check;
+use kinfolio_stores::{OriginalStore, original_check};
 
 use crate::Replication;
 
@@ -151,8 +151,14 @@ async fn delete(
         }
         // A file in place is not Kinfolio's to delete.
         here.stores().in_place.release(id)?;
-        let removed = here.stores().originals.remove(&id);
-        removed.map_err(|error| here.original_error(error))?;
+        for store in [
+            &here.stores().originals,
+            &OriginalStore::at(&here.layout().temporary_copies()),
+        ] {
+            store
+                .remove(&id)
+                .map_err(|error| here.original_error(error))?;
+        }
         let removed = here.stores().previews.remove(&id);
         removed.map_err(|error| preview_error(here.layout().root(), error))?;
         let video = here.stores().converted_videos.remove(&id);

@@ -8,9 +8,11 @@ use bytes::Bytes;
 use futures_util::stream::BoxStream;
 use futures_util::{StreamExt, TryStreamExt};
 use kinfolio_catalog::{FileHash, PhotoFile, View};
-use kinfolio_core::copies::substitutes::available_version;
+use kinfolio_core::Core;
+use kinfolio_core::copies::substitutes;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::household::former_folders;
+use kinfolio_core::reading::labels::may_be_shared;
 use kinfolio_core::services::{ByteStream, PhotoFiles};
 use kinfolio_node::Priority;
 use kinfolio_stores::{OriginalError, PreviewSize};
@@ -92,8 +94,9 @@ pub async fn preview(replication: &Replication, id: FileHash, size: PreviewSize)
         return Err(missing);
     }
     let core = replication.core.clone();
-    let available = replication.read(move |view| available_version(&core, view, id));
-    let id = available.await?;
+    let (id, turns) = replication
+        .read(move |view| drawn_from(&core, view, id))
+        .await?;
     let photo = replication.find_photo(id).await?;
     let shows = |photo: &PhotoFile| !photo.purged && photo.metadata.has_picture();
     let Some(photo) = photo.filter(shows) else {
@@ -106,7 +109,25 @@ pub async fn preview(replication: &Replication, id: FileHash, size: PreviewSize)
     if is_held_back {
         discard_download(replication, id).await?;
     }
-    preview
+    let preview = preview?;
+    if turns == 0 {
+        return Ok(preview);
+    }
+    let turn = move || Ok(size.turned(&preview, turns).unwrap_or(preview));
+    replication.tasks().blocking(turn).await
+}
+
+/// The version from which a missing preview is drawn, and the quarter turns that make it look like the one that was
+/// asked for. Visitors get previews too, so a photo that a link may show keeps its picture. It blocks.
+fn drawn_from(core: &Core, view: &View, id: FileHash) -> Result<(FileHash, u8)> {
+    let other = match view.photo(&id)? {
+        Some(photo) if photo.is_current() && !may_be_shared(view, &photo)? => {
+            substitutes::for_family(core, view, id)?.map_or(id, |other| other.id)
+        }
+        _ => substitutes::with_same_picture(core, view, id)?,
+    };
+    let turns = view.turns_as_shown(&other)? + 4 - view.turns_as_shown(&id)?;
+    Ok((other, turns % 4))
 }
 
 /// Deletes an original that was downloaded only to draw its previews. Otherwise a look at the timeline of a restored PC

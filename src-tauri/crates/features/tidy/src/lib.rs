@@ -27,6 +27,7 @@ mod proposal;
 mod shot;
 mod tracks;
 mod trips;
+mod twins;
 mod whereabouts;
 
 use std::collections::BTreeMap;
@@ -34,7 +35,7 @@ use std::panic::resume_unwind;
 use std::sync::Arc;
 
 use jiff::civil::Date;
-use kinfolio_catalog::{FeatureLevel, FileHash, View};
+use kinfolio_catalog::{FeatureLevel, FileHash, PictureEdit, View};
 use kinfolio_core::Core;
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::cache_invalidation::Position;
@@ -74,7 +75,11 @@ struct State {
     birthdays: Vec<(String, Date)>,
     /// Whether all devices know the areas that trips give to photos.
     knows_areas: bool,
+    /// Whether they can join a photo with an edited version of it.
+    knows_edits: bool,
     looks: BTreeMap<FileHash, Look>,
+    /// The verdicts about twins. They take as long as the next ones.
+    judged: HashMap<(FileHash, FileHash), Option<PictureEdit>>,
     /// Whether a smaller photo matches a larger one. Comparing takes long, and the result never changes.
     compared: HashMap<(FileHash, FileHash), bool>,
     /// `None` after any of the above has changed.
@@ -106,6 +111,20 @@ impl Tidy {
                     .extend(result.map(|is_copy| ((copy, original), is_copy)));
                 result == Some(true)
             };
+            let view = core.view();
+            let mut judge = |earlier, later| {
+                state
+                    .judged
+                    .get(&(earlier, later))
+                    .copied()
+                    .unwrap_or_else(|| {
+                        let (edit, is_final) = twins::judge(&core, &view, earlier, later);
+                        state
+                            .judged
+                            .extend(is_final.then_some(((earlier, later), edit)));
+                        edit
+                    })
+            };
             let compute = || {
                 let tracks = Vec::from_iter(state.tracks.values().flatten().flatten());
                 let context = Context {
@@ -113,7 +132,13 @@ impl Tidy {
                     birthdays: &state.birthdays,
                     knows_areas: state.knows_areas,
                 };
-                Arc::new(propose(state.shots.iter().collect(), context, &mut compare))
+                let mut all = propose(state.shots.iter().collect(), context, &mut compare);
+                if state.knows_edits {
+                    let copies = all.partition_point(|one| one.card == Card::Copies);
+                    let twins = twins::propose(&state.shots, &all[..copies], &mut judge);
+                    all.splice(copies..copies, twins);
+                }
+                Arc::new(all)
             };
             state.proposals.get_or_insert_with(compute).clone()
         })
@@ -164,6 +189,7 @@ impl State {
         if changed.is_all {
             *self = Self {
                 compared: std::mem::take(&mut self.compared),
+                judged: std::mem::take(&mut self.judged),
                 ..Self::default()
             };
         }
@@ -188,9 +214,13 @@ impl State {
         if birthdays != self.birthdays {
             (self.birthdays, self.proposals) = (birthdays, None);
         }
-        let knows_areas = view.snapshot().levels()?.level() >= FeatureLevel::TRIP_AREAS;
-        if knows_areas != self.knows_areas {
-            (self.knows_areas, self.proposals) = (knows_areas, None);
+        let level = view.snapshot().levels()?.level();
+        let knows = (
+            level >= FeatureLevel::TRIP_AREAS,
+            level >= FeatureLevel::EDITED_VERSIONS,
+        );
+        if knows != (self.knows_areas, self.knows_edits) {
+            ((self.knows_areas, self.knows_edits), self.proposals) = (knows, None);
         }
         Ok(())
     }

@@ -1,6 +1,6 @@
 //! A proposal: what would happen to which photos, and why.
 
-use kinfolio_catalog::{FileHash, Guess, Position, Precision, WallTime};
+use kinfolio_catalog::{FileHash, Guess, PictureEdit, Position, Precision, WallTime};
 use sha2::{Digest, Sha256};
 
 use crate::shot::Shot;
@@ -24,11 +24,13 @@ pub enum Card {
     Trips = 6,
     /// Texts that a camera has written are removed from the captions.
     Captions = 7,
+    /// A photo that was saved over another one becomes a version of that.
+    Twins = 8,
 }
 
 impl Card {
     /// The number under which photos remember an answer. A photo can be asked about each `subject` once.
-    pub(crate) fn topic(self, subject: &str) -> u64 {
+    pub fn topic(self, subject: &str) -> u64 {
         short(Sha256::new_with_prefix([self as u8]).chain_update(subject))
     }
 }
@@ -78,6 +80,8 @@ pub enum Reason {
     TripArea,
     /// Their camera has written their caption.
     CameraText,
+    /// It has the name and folder of an earlier photo, and may be the same shot.
+    SavedOver,
 }
 
 /// What accepting does to one photo.
@@ -85,6 +89,8 @@ pub enum Reason {
 pub enum Step {
     /// It is merged into this photo, and goes to the trash.
     MergeInto(FileHash),
+    /// It becomes a later version of this photo, and is shown for it.
+    JoinTo(FileHash, PictureEdit),
     /// It goes to the archive or the trash.
     PutAway,
     /// It gets this time.
@@ -135,7 +141,7 @@ impl Proposal {
         let steps = steps.into_iter().map(|(shot, step)| {
             hash.update(shot.id.0);
             match step {
-                Step::MergeInto(kept) => hash.update(kept.0),
+                Step::MergeInto(kept) | Step::JoinTo(kept, _) => hash.update(kept.0),
                 Step::Date(guess) => hash.update(guess.value.wall_ms.to_be_bytes()),
                 Step::Place(Guess { value, .. }) | Step::Album(Some(Guess { value, .. })) => {
                     hash.update([value.lat, value.lon].map(f64::to_be_bytes).as_flattened());

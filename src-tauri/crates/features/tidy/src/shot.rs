@@ -39,6 +39,8 @@ pub(crate) enum Dating {
 #[expect(clippy::struct_excessive_bools, reason = "they are independent facts")]
 pub(crate) struct Shot {
     pub(crate) id: FileHash,
+    /// The height of the block that added it; `None` while that is pending.
+    pub(crate) block: Option<u64>,
     /// In lower case.
     pub(crate) name: String,
     pub(crate) folders: Vec<String>,
@@ -103,6 +105,7 @@ impl Shot {
         };
         Self {
             id: photo.id,
+            block: photo.block,
             name: photo.name.to_lowercase(),
             folders: photo.folders().cloned().collect(),
             kind: metadata.kind,

@@ -37,6 +37,7 @@ fn noon(day: &str) -> i64 {
 fn shot(path: &str, camera: &str, ms: i64, position: Option<Position>) -> Shot {
     let (folder, name) = path.rsplit_once('/').unwrap();
     Shot {
+        block: None,
         id: FileHash(Sha256::digest(format!("{path}{camera}{ms}")).into()),
         name: name.to_lowercase(),
         folders: vec![folder.to_owned()],

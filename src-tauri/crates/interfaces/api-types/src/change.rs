@@ -89,6 +89,25 @@ pub struct ChangeBody {
     /// Only in answers: whether the change accepted or dismissed a proposal. An accepted date or place is a guess.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub accepted: Option<bool>,
+    /// Only in answers: what has happened to the photo's versions.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub version: Option<VersionEvent>,
+}
+
+/// What has happened to the versions of a photo.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+#[serde(rename_all = "snake_case")]
+pub enum VersionEvent {
+    /// Another program has edited the picture.
+    Edited,
+    /// A person has chosen the version that is shown.
+    Used,
+    /// A person has made a version another photo.
+    Separated,
+    /// A person has made two photos one.
+    Joined,
 }
 
 /// Distinguishes `null` (remove) from an absent field (keep).

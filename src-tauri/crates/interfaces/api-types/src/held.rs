@@ -122,11 +122,9 @@ impl From<Described> for HeldBody {
             Some(LibraryEdit::Change { change, .. } | LibraryEdit::Found { change, .. }) => {
                 (HeldWhat::Changed, Some(change.into()), None)
             }
-            Some(LibraryEdit::FileChanged(change)) => (
-                HeldWhat::FileChanged,
-                Some((&change.difference()).into()),
-                None,
-            ),
+            Some(LibraryEdit::FileChanged(change)) => {
+                (HeldWhat::FileChanged, Some((&**change).into()), None)
+            }
             Some(LibraryEdit::FilesMoved(_) | LibraryEdit::FoundIn { .. }) => {
                 (HeldWhat::Moved, None, None)
             }

@@ -5,10 +5,11 @@ use std::collections::BTreeMap;
 use kinfolio_library::catalog::{
     Conflict, DeviceId, EditId, Field, FieldValue, HistoryEntry, HistoryEvent, PhotoChange, Written,
 };
+use kinfolio_library::catalog::{FileChange, VersionStep};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use super::change::{ChangeBody, MovedBody};
+use super::change::{ChangeBody, MovedBody, VersionEvent};
 use super::{State, moment};
 
 /// The edits of one photo.
@@ -149,7 +150,7 @@ impl HistoryItem {
             }
             HistoryEvent::Purged => "purged",
             HistoryEvent::FileChanged(changed) => {
-                change = Some(ChangeBody::from(&changed.difference()));
+                change = Some(ChangeBody::from(&**changed));
                 "file_changed"
             }
         };
@@ -214,8 +215,22 @@ impl From<&PhotoChange> for ChangeBody {
                 .map(|place| place.map(|at| [at.lat, at.lon])),
             trash: change.trash,
             separate: change.separate,
+            version: change.version.map(|step| match step {
+                VersionStep::Show { .. } => VersionEvent::Used,
+                VersionStep::Separate { .. } => VersionEvent::Separated,
+                VersionStep::Join { .. } => VersionEvent::Joined,
+            }),
             faces: change.faces.iter().map(Into::into).collect(),
             adjustments: change.adjustments.map(Into::into),
+        }
+    }
+}
+
+impl From<&FileChange> for ChangeBody {
+    fn from(change: &FileChange) -> Self {
+        Self {
+            version: change.edit.map(|_| VersionEvent::Edited),
+            ..Self::from(&change.difference())
         }
     }
 }

@@ -79,6 +79,10 @@ pub struct LedgerStatus {
     /// How many photos `GET /api/v1/deleted-files` lists.
     #[serde(default)]
     pub deleted_files: u64,
+    /// The files that have gone bad in this device's folders, if there are any. See `GET /api/v1/damaged-files`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub damage: Option<super::damage::DamageSummary>,
     /// How many changes wait, because a link would show more or a hidden photo would be shown. See
     /// `GET /api/v1/held-changes`.
     #[serde(default)]
@@ -329,6 +333,7 @@ impl LedgerStatus {
             in_place: status.safety.map(|safety| safety.in_place),
             in_place_backed_up: status.safety.map(|safety| safety.in_place_backed_up),
             deleted_files: status.deleted_files,
+            damage: super::damage::DamageSummary::of(&status.damage),
             held_changes: status.held_changes,
             folder_questions: status.folders.questions,
             folders_overdue: status.folders.overdue,

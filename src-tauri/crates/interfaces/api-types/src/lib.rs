@@ -33,6 +33,7 @@ pub mod backup;
 pub mod blocks;
 pub mod change;
 pub mod check;
+pub mod damage;
 pub mod event;
 pub mod export;
 pub mod faces;
@@ -64,6 +65,7 @@ pub mod tidy;
 pub mod timeline;
 pub mod transfers;
 pub mod updated;
+pub mod versions;
 pub mod watched;
 pub mod whole_photos;
 

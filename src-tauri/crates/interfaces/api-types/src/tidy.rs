@@ -30,14 +30,14 @@ macro_rules! same_values {
 
 same_values! {
     /// A kind of proposal.
-    CardName = Card: Copies, Clutter, Clocks, Dates, Places, Folders, Trips, Captions
+    CardName = Card: Copies, Clutter, Clocks, Dates, Places, Folders, Trips, Captions, Twins
 }
 
 same_values! {
     /// Why something is proposed.
     ProposalReason = Reason: Copy, Screenshot, Document, Tiny, Forwarded, ClockReset, ClockOff, FolderName, Neighbours,
         Track, Undated, NewAlbum, ExistingAlbum, BeforeCamera, OutOfOrder, OtherYear, Scanned, Zone, BusyDay, TripArea,
-        CameraText
+        CameraText, SavedOver
 }
 
 same_values! {
@@ -172,7 +172,9 @@ impl ProposalBody {
                 ..ProposedPhoto::default()
             };
             match step {
-                Step::MergeInto(kept) => photo.keep = Some(kept.to_string()),
+                Step::MergeInto(kept) | Step::JoinTo(kept, _) => {
+                    photo.keep = Some(kept.to_string())
+                }
                 Step::Date(guess) => photo.taken_at = Some(guess.value.known_part()),
                 Step::Place(guess) => photo.position = Some([guess.value.lat, guess.value.lon]),
                 Step::PutAway | Step::Album(_) | Step::RemoveCaption | Step::Ask => {}

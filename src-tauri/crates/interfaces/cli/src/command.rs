@@ -7,6 +7,7 @@ pub(crate) mod blocks;
 mod check;
 pub(crate) mod chosen;
 mod copies;
+mod damaged;
 pub(crate) mod devices;
 pub(crate) mod edit;
 pub(crate) mod export;
@@ -126,6 +127,8 @@ pub(crate) enum Command {
     Links(links::LinksArgs),
     /// List the changes that wait because a link would show more; apply or discard them
     Held(held::HeldArgs),
+    /// List the files that have gone bad in this device's folders; get the good ones back
+    Damaged(damaged::DamagedArgs),
     /// Undo this device's last change on every device; run it again to undo the change before that
     Undo(undo::UndoArgs),
     /// Permanently delete the originals of photos in the trash, on all devices and in the bucket
@@ -206,6 +209,7 @@ pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode> {
         Command::InPlace(args) => with_api!(in_place::run, &args, output),
         Command::Links(args) => with_api!(links::run, &args, output),
         Command::Held(args) => with_api!(held::run, &args, output),
+        Command::Damaged(args) => damaged::run(&root()?, &args, output).await,
         Command::Undo(args) => with_api!(undo::run, &args, output),
         Command::Purge(args) => with_api!(purge::run, &args, output),
         Command::Status => with_api!(status::run, output),

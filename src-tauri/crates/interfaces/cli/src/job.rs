@@ -116,7 +116,11 @@ pub(crate) async fn watched<J: Job>(
     body: &impl Serialize,
     output: &Output,
 ) -> Result<J> {
-    let mut job: J = api.post(J::PATH, body).await?;
+    follow(api, api.post(J::PATH, body).await?, output).await
+}
+
+/// The same for a job that has begun.
+pub(crate) async fn follow<J: Job>(api: &Api, mut job: J, output: &Output) -> Result<J> {
     let path = format!("{}/{}", J::PATH, job.id());
     let bar = output.bar(J::BAR);
     let interrupted = kinfolio_environment::interrupted();

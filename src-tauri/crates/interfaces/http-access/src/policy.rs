@@ -8,7 +8,8 @@ use crate::Caller;
 const PREFIX: &str = "/api/v1/";
 
 /// Routes that only an admin may even read, by their beginning.
-const ADMIN_ONLY: [&str; 13] = [
+const ADMIN_ONLY: [&str; 14] = [
+    "damaged-files",
     "household/theft",
     "checks",
     "backup/disks",
@@ -43,6 +44,7 @@ const WRITES: [(Scope, &[&str]); 3] = [
         Scope::Edit,
         &[
             "photos/{id}",
+            "photos/{id}/versions",
             "edits",
             "archives",
             "shift",
@@ -88,6 +90,7 @@ fn is_local_only(method: &Method, route: &str) -> bool {
         "household/recovery-key",
         "in-place/{id}/choose",
         "in-place/{id}/get-back",
+        "damaged-files/get-back",
     ]) || starts(&["watched", "import"]) && method != Method::GET
 }
 

@@ -8,6 +8,7 @@ pub mod backup;
 mod changes;
 mod checks;
 mod conditions;
+mod damage;
 pub(crate) mod downloads;
 mod edits;
 mod events;
@@ -43,6 +44,7 @@ mod undo;
 mod updated;
 mod upload_plan;
 pub mod uploads;
+mod versions;
 mod videos;
 mod visits;
 mod watched;
@@ -130,6 +132,8 @@ api! {
         GET "/api/v1/photos/{id}/motion" => photos::motion,
         GET "/api/v1/photos/{id}/sidecar" => photos::sidecar,
         GET "/api/v1/photos/{id}/history" => photos::history,
+        GET "/api/v1/photos/{id}/versions" => versions::list_versions,
+        POST "/api/v1/photos/{id}/versions" => versions::choose_version,
 
         GET "/api/v1/photos/{id}/thumbnail" => pictures::thumbnail,
         GET "/api/v1/photos/{id}/picture" => pictures::picture,
@@ -300,6 +304,9 @@ api! {
         GET "/api/v1/cards" => watched::cards,
         GET "/api/v1/deleted-files" => watched::list_deleted_files,
         POST "/api/v1/deleted-files" => watched::answer_deleted_files,
+        GET "/api/v1/damaged-files" => damage::damaged_files,
+        POST "/api/v1/damaged-files/get-back" => damage::get_good_files_back,
+        POST "/api/v1/damaged-files/dismiss" => damage::dismiss_damage,
 
         GET "/api/v1/phones" => phones::list_phones,
         PATCH "/api/v1/phones" => phones::allow_phones,

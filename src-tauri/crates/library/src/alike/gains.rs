@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use kinfolio_catalog::payload::CAPTION_CHARS_MAX;
 use kinfolio_catalog::{
     Adjustments, FaceMark, FeatureLevel, FileHash, LibraryEdit, PhotoChange, PhotoFile, Position,
-    Rotation, TakenSource, View, WallTime,
+    Reframing, TakenSource, View, WallTime,
 };
 use kinfolio_core::error::{LibraryError, Result};
 
@@ -44,7 +44,9 @@ pub(crate) fn edits(
             .marks
             .into_iter()
             .map(|(mark, _)| FaceMark {
-                area: rotation(&photo, other).map_or(mark.area, |by| by.of_area(mark.area)),
+                area: rotation(&photo, other)
+                    .and_then(|by| by.of_area(mark.area))
+                    .unwrap_or(mark.area),
                 ..mark
             });
         picture
@@ -179,8 +181,8 @@ fn better_date(photo: &PhotoFile, others: &[PhotoFile]) -> Option<WallTime> {
 }
 
 /// How a photo is turned against a copy with the same picture data.
-fn rotation(photo: &PhotoFile, copy: &PhotoFile) -> Option<Rotation> {
-    Rotation::between(copy.metadata.picture(), photo.metadata.picture())
+fn rotation(photo: &PhotoFile, copy: &PhotoFile) -> Option<Reframing> {
+    Reframing::between_copies(copy.metadata.picture(), photo.metadata.picture())
 }
 
 /// Photos look alike as they are stored, so the edits of one fit the other.

@@ -39,16 +39,15 @@ kinfolio_messages::messages! {
 
 /// Whether a warning says that a part of the picture or video is missing or damaged.
 pub fn is_damage(warning: &kinfolio_messages::Message) -> bool {
-    [
-        JPEG_CUT,
-        JPEG_DAMAGED,
-        PICTURE_DAMAGED,
-        GAVE_UP,
-        FILE_CUT,
-        MOTION_CUT,
-        RAW_CUT,
-        FFMPEG_DAMAGED,
-    ]
-    .iter()
-    .any(|damage| warning.sentence() == damage.0)
+    let undecoded = [JPEG_DAMAGED, PICTURE_DAMAGED, GAVE_UP, FFMPEG_DAMAGED];
+    is_cut(warning)
+        || undecoded
+            .iter()
+            .any(|damage| warning.sentence() == damage.0)
+}
+
+/// Whether it says that the data breaks off. A decoder that only lacks a feature never says that.
+pub fn is_cut(warning: &kinfolio_messages::Message) -> bool {
+    let cut = [JPEG_CUT, FILE_CUT, MOTION_CUT, RAW_CUT];
+    cut.iter().any(|damage| warning.sentence() == damage.0)
 }

@@ -5,7 +5,7 @@
 //! SHA-256 would slow imports down by a tenth on processors without instructions for it.
 //!
 //! CR3, RAF, GIF, HEIF with the compact `mini` header, and videos that are cut off have no such hash. If one of them
-//! changes, it is a new photo. Changes of its sidecar are still followed.
+//! changes, only its preview and its capture time tell whether it is the same photo.
 
 mod digest;
 mod heif;

@@ -87,6 +87,17 @@ impl SidecarDetails {
         }
     }
 
+    /// Adds a further XMP sidecar, whose values count where the first has none.
+    pub fn add_second_xmp(&mut self, name: &str, bytes: Result<Vec<u8>, String>) {
+        let mut second = SidecarDetails::default();
+        second.add_xmp(name, bytes);
+        self.warnings.extend(second.warnings);
+        self.details.sidecar = std::mem::take(&mut self.details.sidecar).or(second.details.sidecar);
+        if second.xmp.is_some() {
+            self.xmp = Some(self.details.sidecar.clone());
+        }
+    }
+
     /// Adds the album of the photo's folder and Picasa's notes. Call it after [`Self::add_json`], which replaces them.
     pub fn add_folder(&mut self, album: Option<&str>, picasa: Option<&Account>) {
         self.details.takeout.albums.extend(album.map(str::to_owned));

@@ -51,7 +51,7 @@ impl Picture {
 }
 
 /// The values that follow a file. Texts are empty where it has none.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct FileValues {
     /// Its tags.
     pub tags: Vec<String>,
@@ -92,6 +92,54 @@ impl FileValues {
             (Some(one), Some(other)) => one.is_near(other),
             (one, other) => one == other,
         }
+    }
+
+    /// These values without those that a `later` file lacks.
+    #[must_use]
+    pub fn kept_in(mut self, later: &FileValues) -> FileValues {
+        self.tags.retain(|tag| later.tags.contains(tag));
+        self.people.retain(|name| later.people.contains(name));
+        for (text, other) in [
+            (&mut self.caption, &later.caption),
+            (&mut self.title, &later.title),
+        ] {
+            if other.is_empty() {
+                text.clear();
+            }
+        }
+        if later.rating == 0 {
+            self.rating = 0;
+        }
+        self.favorite &= later.favorite;
+        self.position = later.position.and(self.position);
+        self
+    }
+
+    /// Changes these values as those of one source have changed from `before` to `after`.
+    pub fn follow(&mut self, before: &FileValues, after: &FileValues) {
+        fn follow<T: Clone + PartialEq>(own: &mut T, before: &T, after: &T) {
+            if before != after {
+                own.clone_from(after);
+            }
+        }
+        for (labels, before, after) in [
+            (&mut self.tags, &before.tags, &after.tags),
+            (&mut self.people, &before.people, &after.people),
+        ] {
+            labels.retain(|label| after.contains(label) || !before.contains(label));
+            labels.extend(
+                after
+                    .iter()
+                    .filter(|label| !before.contains(label))
+                    .cloned(),
+            );
+        }
+        follow(&mut self.caption, &before.caption, &after.caption);
+        follow(&mut self.title, &before.title, &after.title);
+        follow(&mut self.rating, &before.rating, &after.rating);
+        follow(&mut self.favorite, &before.favorite, &after.favorite);
+        follow(&mut self.taken, &before.taken, &after.taken);
+        follow(&mut self.position, &before.position, &after.position);
     }
 
     /// These values, with the earlier ones in their gaps.

@@ -6,8 +6,9 @@ mod area;
 mod contents;
 mod face_mark;
 mod file_hash;
+mod framing;
 mod grouping;
-mod rotation;
+mod reframing;
 mod wall_time;
 
 use kinfolio_messages::Message;
@@ -18,8 +19,9 @@ pub use area::{Area, AreaError};
 pub use contents::{Contents, FileValues, Picture, PictureHash};
 pub use face_mark::{FaceMark, PeopleInPhoto, Verdict};
 pub use file_hash::FileHash;
+pub use framing::Framing;
 pub use grouping::{Grouping, Variant};
-pub use rotation::Rotation;
+pub use reframing::{Frame, PictureEdit, Reframing};
 pub use wall_time::{ParseMonthError, ParseTimeError, Precision, WallTime, YearMonth};
 
 /// The revision of the rules by which this version reads dates, places and sizes from files. Increase it if they give
@@ -133,6 +135,28 @@ impl Metadata {
     /// The picture in the file, if it is known.
     pub fn picture(&self) -> Option<&Picture> {
         self.contents.as_ref()?.picture.as_ref()
+    }
+
+    /// Whether another file has the same picture, however that is turned. For formats without a hash of their picture
+    /// data, the previews have to be alike.
+    pub fn has_picture_of(&self, other: &Self) -> bool {
+        match self.picture().zip(other.picture()) {
+            Some((own, other)) => own.hash == other.hash,
+            None => self.looks_exactly_like(other),
+        }
+    }
+
+    /// Whether both have previews, and nothing that is recorded about them differs.
+    pub fn looks_exactly_like(&self, other: &Self) -> bool {
+        let looks = |one: &Self| (one.width, one.height, one.likeness);
+        !self.thumbhash.is_empty()
+            && self.thumbhash == other.thumbhash
+            && looks(self) == looks(other)
+    }
+
+    /// Whether its picture has one colour. Different photos can be equally black.
+    pub fn is_blank(&self) -> bool {
+        self.likeness.is_none() && !self.thumbhash.is_empty()
     }
 
     /// Whether it has previews, or is expected to get them.

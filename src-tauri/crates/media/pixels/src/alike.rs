@@ -76,7 +76,7 @@ fn reduced(rgb: &[u8], width: usize, height: usize) -> Vec<f32> {
 }
 
 /// Brightness as in JPEG (ITU-R BT.601).
-fn luma(pixel: &[u8]) -> f32 {
+pub(crate) fn luma(pixel: &[u8]) -> f32 {
     0.299 * f32::from(pixel[0]) + 0.587 * f32::from(pixel[1]) + 0.114 * f32::from(pixel[2])
 }
 

@@ -2,6 +2,7 @@
 //!
 //! This crate does not know where files are stored.
 
+pub mod alignment;
 pub mod alike;
 mod budget;
 pub mod clean_video;

@@ -24,6 +24,7 @@ use std::fmt::Display;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 pub use clarity::is_clear;
+pub(crate) use comparison::decode_rgb;
 pub use comparison::is_scaled_copy;
 pub use heif::hevc_size;
 pub use jpeg::scalable_size as jpeg_size;

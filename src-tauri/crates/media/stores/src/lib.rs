@@ -17,6 +17,7 @@ mod reread;
 pub use cancel::Cancel;
 pub use converted_videos::ConvertedVideos;
 pub use file_check::OriginalFault;
+pub use kinfolio_pixels::alignment::{Agreement, Alignment};
 pub use original_check::Expected;
 pub use original_store::{
     FileInPlace, FileState, OriginalError, OriginalRange, OriginalStore, Stored,

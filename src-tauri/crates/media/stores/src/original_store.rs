@@ -169,10 +169,25 @@ impl OriginalStore {
         }
         sync_dir(&dir)?;
         sync_dir(root)?;
-        Ok(Self {
-            dir,
+        Ok(Self::at(root))
+    }
+
+    /// The store in `root`, which need not exist. It can only be read and emptied until somebody has opened it.
+    pub fn at(root: &Path) -> Self {
+        Self {
+            dir: root.join(ORIGINALS),
             in_place: None,
-        })
+        }
+    }
+
+    /// The ids of all its files. This lists all its folders.
+    pub fn ids(&self) -> Vec<FileHash> {
+        let inside = |folder: PathBuf| fs::read_dir(folder).into_iter().flatten().flatten();
+        let folders = inside(self.dir.clone()).flat_map(|outer| inside(outer.path()));
+        let files = folders.flat_map(|inner| inside(inner.path()));
+        files
+            .filter_map(|file| file.file_name().to_str()?.parse().ok())
+            .collect()
     }
 
     /// The same store, which also reads these files.
@@ -244,6 +259,19 @@ impl OriginalStore {
     pub fn put_file(&self, path: &Path, cancel: &Cancel) -> Result<Stored, OriginalError> {
         let staged = self.stage_file(path, 0, cancel)?;
         Ok(self.publish(vec![staged])?[0])
+    }
+
+    /// Moves an original here from another store on the same disk. Durable on return. Returns false if it is damaged.
+    pub fn take_from(&self, other: &Self, id: &FileHash) -> Result<bool, OriginalError> {
+        let (from, to) = (other.stored_path(id), self.stored_path(id));
+        if Hashed::read(&from, 0, &Cancel::new())?.id != *id {
+            return Ok(false);
+        }
+        let mut dirs = BTreeSet::new();
+        self.make_parents(id, &mut dirs)?;
+        files::rename(&from, &to).map_err(|source| OriginalError::store(&to, source))?;
+        dirs.iter().rev().try_for_each(|dir| sync_dir(dir))?;
+        Ok(true)
     }
 
     /// Stores the content of the stream. Durable on return; if the stream fails, nothing is stored.

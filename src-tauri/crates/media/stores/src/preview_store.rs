@@ -5,6 +5,7 @@
 //! is missing or damaged, and [`PreviewStore::renew`] if an earlier version drew it differently.
 
 mod drawing;
+mod versions;
 mod whole;
 
 use std::fs;

@@ -39,7 +39,8 @@ pub struct RecordedCopies {
     /// The devices that read it from a person's own folder. Those files are no copies.
     pub in_place: Vec<DeviceId>,
     /// Another version that has its picture and all its parts, is kept somewhere, and is preferred to this one. That is
-    /// the current version if possible, and otherwise the latest.
+    /// the current version if possible, and otherwise the latest. If this one is nowhere and there is no such version,
+    /// it is one with an edited or an earlier picture.
     pub substitute: Option<FileHash>,
 }
 
@@ -281,16 +282,21 @@ impl Snapshot {
             return Ok(found);
         }
         let latest_first = self.versions(id)?.into_iter().rev();
+        let mut with_other_picture = None;
         for other in [self.current(id)?].into_iter().chain(latest_first) {
             let row = self.row(&other)?.ok_or(CatalogError::Row("versions"))?;
-            if row.purged.is_none()
-                && row.version.has_all_of(&photo.version)
-                && copies.of(&other, &row, devices)?.is_anywhere()
-            {
+            if row.purged.is_some() || !copies.of(&other, &row, devices)?.is_anywhere() {
+                continue;
+            }
+            if row.version.has_all_of(&photo.version) {
                 found.substitute = Some(other).filter(|other| other != id);
-                break;
+                return Ok(found);
+            }
+            if !row.version.has_picture_of(&photo.version) {
+                with_other_picture.get_or_insert(other);
             }
         }
+        found.substitute = with_other_picture.filter(|_| !found.is_anywhere());
         Ok(found)
     }
 

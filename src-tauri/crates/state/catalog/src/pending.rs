@@ -100,6 +100,7 @@ pub(super) fn reach(edit: &LibraryEdit) -> Option<&[FileHash]> {
         LibraryEdit::Drawn(id, _) | LibraryEdit::ContentsRead(id, _) => {
             Some(std::slice::from_ref(id))
         }
+        LibraryEdit::Change { change, .. } if change.version.is_some() => None,
         // It depends on the work on the other files of its photos.
         LibraryEdit::Change { change, .. }
             if change.trash == Some(true) || change.separate == Some(true) =>

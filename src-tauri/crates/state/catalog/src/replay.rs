@@ -10,6 +10,7 @@ mod originals;
 mod removal;
 mod reread;
 mod undo;
+mod version_steps;
 mod versions;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -276,6 +277,9 @@ impl<'t> Replay<'t> {
         change: &PhotoChange,
         raw: &[u8],
     ) -> Result<(), CatalogError> {
+        if let (Some(step), [file]) = (change.version, photos) {
+            self.take_step(place, file, step)?;
+        }
         let photos = if change.trash == Some(true) {
             &self.removable(place, photos)?
         } else {
@@ -348,8 +352,8 @@ impl<'t> Replay<'t> {
                 orphaned = true;
                 continue;
             };
-            let rotated = current[id].map(|rotation| change.rotated(rotation));
-            let change = rotated.as_ref().unwrap_or(&change);
+            let reframed = current[id].map(|by| change.reframed(by));
+            let change = reframed.as_ref().unwrap_or(&change);
             let what = into(&place.author, &mut working.now, change, &names);
             working.now.changed = place.author.stamp.height;
             self.remember(place, id, what)?;

@@ -11,15 +11,15 @@ use kinfolio_edits::payload::PhotoAdded;
 use kinfolio_edits::photo::{Field, FieldValue, PhotoFile, TimelineRow, Written};
 use kinfolio_edits::whole_photo::Clues;
 use kinfolio_metadata::{
-    Adjustments, Drawing, Kind, Metadata, Precision, READING_REVISION, Rotation, TakenSource,
-    WallTime,
+    Adjustments, Drawing, Frame, Kind, Metadata, Precision, READING_REVISION, Reframing,
+    TakenSource, WallTime,
 };
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::CatalogError;
 use crate::state::EditPosition;
-use crate::versions::{Arrival, Lineage, Version};
+use crate::versions::{Arrival, Lineage, Version, unless_left_out};
 
 /// Most rows fit into this, so their buffer never has to grow.
 const ROW_BYTES_USUAL: usize = 1_024;
@@ -54,6 +54,14 @@ pub(super) struct PhotoRow {
     pub(super) annotations: Annotations,
     pub(super) version: Version,
     pub(super) lineage: Lineage,
+    /// How its picture lies in that of the first version, unless it has the same data. It stays the last field and is
+    /// left out if it is `None`, so that all other rows are those of version 0.4.
+    #[serde(
+        default,
+        skip_serializing_if = "Option::is_none",
+        deserialize_with = "unless_left_out"
+    )]
+    pub(super) frame: Option<Frame>,
 }
 
 /// What decides whether a file may go, besides its annotations.
@@ -155,6 +163,7 @@ impl PhotoRow {
             annotations: Annotations::default(),
             version: Version::default(),
             lineage: Lineage::default(),
+            frame: None,
         }
     }
 
@@ -163,9 +172,9 @@ impl PhotoRow {
         let first = from.arrival();
         self.lineage = std::mem::take(&mut from.lineage);
         self.lineage.first = Some(first);
-        self.annotations = std::mem::take(&mut from.annotations);
-        if let Some(rotation) = self.rotation_from(from) {
-            self.annotations.rotate(rotation);
+        let left = std::mem::replace(&mut self.annotations, std::mem::take(&mut from.annotations));
+        if let Some(by) = self.reframing_from(from) {
+            from.annotations = self.annotations.reframe(by, left);
         }
         self.folders = std::mem::take(&mut from.folders);
         self.clues = from.clues.clone();
@@ -174,12 +183,21 @@ impl PhotoRow {
         self.removal.work_in_trash = from.removal.work_in_trash;
     }
 
-    /// How its picture is turned against that of another version.
-    pub(super) fn rotation_from(&self, other: &PhotoRow) -> Option<Rotation> {
-        Rotation::between(
-            other.version.picture.as_ref(),
-            self.version.picture.as_ref(),
-        )
+    /// Makes it a photo of its own again, after it was a version of another one.
+    pub(super) fn start_alone(&mut self, photo: &PhotoAdded) {
+        self.clues = Clues::of(photo);
+        self.lineage.first = None;
+    }
+
+    /// How its picture lies in that of the first version.
+    pub(super) fn frame(&self) -> Frame {
+        self.frame
+            .unwrap_or_else(|| Frame::of(self.version.picture.as_ref()))
+    }
+
+    /// How its picture is turned or cropped against that of another version.
+    pub(super) fn reframing_from(&self, other: &PhotoRow) -> Option<Reframing> {
+        Reframing::between(other.frame(), self.frame())
     }
 
     /// How the first version of its photo came into the library.

@@ -1,14 +1,15 @@
 //! What rows record about the [versions](kinfolio_edits::version) of a photo.
 //!
 //! The row of the current version has all that belongs to the photo rather than to one file. When another version
-//! becomes current, that moves to its row. The other rows are in no list, and only say where to look.
+//! becomes current, that moves to its row. The other rows are in no list, and only say where to look. They keep
+//! the adjustments and faces that do not fit the current version.
 
 use kinfolio_edits::ids::{FileHash, ImportId};
 use kinfolio_edits::merge::Stamp;
 use kinfolio_edits::payload::{LibraryEdit, PhotoChange};
 use kinfolio_edits::version::FileChange;
 use kinfolio_metadata::{FileValues, Metadata, Picture, Position, Taken, TakenSource, WallTime};
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize};
 
 use crate::CatalogError;
 
@@ -78,6 +79,14 @@ impl Lineage {
         }
         metadata.position = self.position.unwrap_or(metadata.position);
     }
+}
+
+/// Decodes an optional value at the end of a row, which may also have ended before it.
+#[expect(clippy::unnecessary_wraps, reason = "serde calls it")]
+pub(super) fn unless_left_out<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
+    row: D,
+) -> Result<Option<T>, D::Error> {
+    Ok(Option::deserialize(row).unwrap_or(None))
 }
 
 /// The change of a file in the payload of an edit, if it has one.

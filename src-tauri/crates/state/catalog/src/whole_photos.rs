@@ -34,6 +34,15 @@ pub(super) trait ReadWholePhotos {
     /// The files that belong directly to this one.
     fn parts(&self, id: &FileHash) -> Result<Vec<FileHash>, CatalogError>;
 
+    /// The [telling pictures](PhotoRow::telling_picture) of a file, and of its other versions if it is the current one.
+    fn pictures_of(&self, row: &PhotoRow) -> Result<BTreeSet<[u8; 16]>, CatalogError> {
+        let mut pictures = BTreeSet::from_iter(row.telling_picture());
+        for id in &row.lineage.versions {
+            pictures.extend(self.file(id)?.and_then(|version| version.telling_picture()));
+        }
+        Ok(pictures)
+    }
+
     /// All files of the photo that contains this one. The first is the one that is shown.
     fn files_of_photo(&self, id: &FileHash) -> Result<Vec<FileHash>, CatalogError> {
         let mut shown = *id;

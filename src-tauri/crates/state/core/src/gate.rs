@@ -282,7 +282,8 @@ impl Gate {
     fn may_show(&self, cause: &Cause, edit: &LibraryEdit, has_search: bool) -> Result<bool> {
         Ok(match edit {
             LibraryEdit::Change { change, .. } if matches!(cause, Cause::Person(_)) => {
-                let may_return = change.trash.or(change.hidden).or(change.separate).is_some();
+                let may_return = change.trash.or(change.hidden).or(change.separate).is_some()
+                    || change.version.is_some();
                 let has_albums = !change.add_albums.is_empty() || !change.remove_albums.is_empty();
                 may_return || *cause == Cause::Person(Share::Ask) && (has_search || has_albums)
             }

@@ -17,6 +17,7 @@ mod payload;
 pub mod pending;
 pub mod projection;
 pub mod reading;
+pub mod replacement;
 pub mod services;
 pub mod stores;
 pub mod tasks;

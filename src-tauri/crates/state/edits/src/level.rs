@@ -86,6 +86,9 @@ impl FeatureLevel {
     pub const FOLDERS_IN_PLACE: Self = Self(5);
     /// A restored device does not lower the level before it has announced its own.
     pub const RESTORE_KEEPS_LEVEL: Self = Self(5);
+    /// A version can have an edited picture or come from a phone, and
+    /// [`PhotoChange::version`](crate::PhotoChange::version) is supported.
+    pub const EDITED_VERSIONS: Self = Self(5);
 
     /// The highest level that this version supports.
     pub const NEWEST: Self = Self(5);

@@ -32,9 +32,9 @@ mod writer;
 pub use kinfolio_chain::{DeviceId, Edit, EditId, Height};
 pub use kinfolio_metadata::{
     Adjustments, AdjustmentsError, Area, Colours, Contents, Crop, Drawing, EmbeddedVideo, Exposure,
-    FaceMark, FileValues, Grouping, Kind, Metadata, PeopleInPhoto, Picture, PictureHash, Position,
-    Precision, READING_REVISION, Rotation, Taken, TakenSource, Tone, Variant, Verdict, WallTime,
-    YearMonth,
+    FaceMark, FileValues, Frame, Framing, Grouping, Kind, Metadata, PeopleInPhoto, Picture,
+    PictureEdit, PictureHash, Position, Precision, READING_REVISION, Reframing, Taken, TakenSource,
+    Tone, Variant, Verdict, WallTime, YearMonth,
 };
 
 pub use field::{FieldError, FieldType};
@@ -46,7 +46,7 @@ pub use label::{LabelError, LabelKind, LabelRename};
 pub use level::{FeatureLevel, Levels};
 pub use own_place::{OwnPlace, PlaceChange};
 pub use payload::version;
-pub use payload::version::{FileChange, FileMove};
+pub use payload::version::{FileChange, FileMove, VersionStep};
 pub use payload::{
     ActionName, BackupFolder, ChangeError, DecodedEdit, EditContext, LibraryEdit, PhotoAdded,
     PhotoChange, edits_by_device, labels, library_edits, photos_added,

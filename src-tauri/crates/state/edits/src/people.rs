@@ -9,7 +9,7 @@ use std::str::FromStr;
 
 use jiff::civil::Date;
 use kinfolio_chain::Height;
-use kinfolio_metadata::{FaceMark, Precision, Rotation, WallTime};
+use kinfolio_metadata::{FaceMark, Precision, Reframing, WallTime};
 use serde::{Deserialize, Serialize};
 
 use crate::author::{Author, Renames, Stamp};
@@ -196,11 +196,14 @@ impl MarkLog {
         self.0.len() < before
     }
 
-    /// Moves the marks to where their faces are in a version that is turned differently.
-    pub(crate) fn rotate(&mut self, rotation: Rotation) {
-        for entry in &mut self.0 {
-            entry.value.area = rotation.of_area(entry.value.area);
-        }
+    /// Moves the marks to where their faces are in another version. Returns the marks that have no place there.
+    pub(crate) fn reframe(&mut self, by: Reframing) -> MarkLog {
+        let is_outside = |entry: &mut Entry<FaceMark>| {
+            let area = by.of_area(entry.value.area);
+            entry.value.area = area.unwrap_or(entry.value.area);
+            area.is_none()
+        };
+        MarkLog(self.0.extract_if(.., is_outside).collect())
     }
 
     /// Adds the decisions about the same picture in another photo.

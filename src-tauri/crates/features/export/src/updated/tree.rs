@@ -319,7 +319,7 @@ fn can_do_without(exporter: &Exporter, view: &View, id: FileHash, copy: &Path) -
     let Some(photo) = view.photo(&id)? else {
         return Ok(false);
     };
-    let available = crate::available_version(exporter, view, id)?;
+    let available = crate::substitutes::with_same_picture(exporter, view, id)?;
     if available != id {
         return can_do_without(exporter, view, available, copy);
     }

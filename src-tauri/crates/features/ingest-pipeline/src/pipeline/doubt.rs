@@ -26,7 +26,7 @@ pub(super) fn set_entry(beside: &mut DescribingFiles, mut entry: LibraryEntry) {
 
 /// Leaves out the sidecars that were damaged in their archive. They may have hidden the photo.
 pub(super) fn without_damaged(beside: &mut DescribingFiles, is_damaged: impl Fn(&Path) -> bool) {
-    let sidecars = [&mut beside.xmp, &mut beside.json];
+    let sidecars = [&mut beside.xmp, &mut beside.second_xmp, &mut beside.json];
     let damaged = sidecars.map(|path| path.take_if(|path| is_damaged(path)));
     if damaged.iter().any(Option::is_some) {
         hide(beside);

@@ -20,16 +20,28 @@ pub trait Duplicates: Send + Sync {
         None
     }
 
-    /// Whether a new file is a version of a photo that this import may not bring back. Its original is
-    /// [`Presence::Refused`] from then on.
-    fn refuses_version(&self, _file: &Prepared) -> bool {
-        false
+    /// Why a new file is not imported, after all that is known about the file that was at its path.
+    fn refusal(&self, _file: &Prepared) -> Option<Refusal> {
+        None
     }
 
     /// Whether a file stays in place although the import copies others. Without its `id`: whether it may.
     fn stays_in_place(&self, _path: &Path, _id: Option<&FileHash>) -> bool {
         false
     }
+}
+
+/// Why a file that has taken the place of a known one is not imported.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Refusal {
+    /// It is a version of a photo that this import may not bring back. Its original is [`Presence::Refused`] from then
+    /// on.
+    Purged,
+    /// It is the known file with damage.
+    Damaged {
+        /// Whether a person has asked for it, and so has to be told that the import is incomplete.
+        is_asked_for: bool,
+    },
 }
 
 /// Whether an original is there already.

@@ -83,9 +83,22 @@ pub struct SourceFile {
     pub name: String,
     /// When it was last changed.
     pub modified: Option<SystemTime>,
-    /// The state of its XMP sidecar before that was read.
-    pub sidecar: Option<FileState>,
-    /// What it says together with that sidecar. `None` without one that can be read.
+    /// Its XMP sidecars. It can have two: `IMG_1.JPG.xmp` and `IMG_1.xmp`.
+    pub sidecars: Vec<SourceSidecar>,
+    /// What it says together with them. `None` without one that can be read.
+    pub values: Option<FileValues>,
+    /// What it says without them, if it has two.
+    pub own_values: Option<FileValues>,
+}
+
+/// An XMP sidecar of a [`SourceFile`].
+#[derive(Debug, Clone, PartialEq)]
+pub struct SourceSidecar {
+    /// Its path.
+    pub path: PathBuf,
+    /// Its state before it was read.
+    pub state: FileState,
+    /// What the file says together with this one alone. `None` if it cannot be read.
     pub values: Option<FileValues>,
 }
 

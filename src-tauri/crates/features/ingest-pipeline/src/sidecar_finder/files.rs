@@ -152,6 +152,20 @@ impl Files {
         whole.or_else(|| self.xmps.find(names::split(&photo.folded).0, photo.name()))
     }
 
+    /// Each photo with its sidecar, and with `IMG_1.xmp` as a second one if the first is `IMG_1.JPG.xmp`. That does not
+    /// apply if it is the only sidecar of another file, as Lightroom's is of `IMG_1.NEF`.
+    pub(super) fn sidecars(&self) -> Vec<(&Photo, Option<PathBuf>, Option<PathBuf>)> {
+        let first = Vec::from_iter(self.photos.iter().map(|photo| self.sidecar_of(photo)));
+        let taken = std::collections::HashSet::<_>::from_iter(first.iter().flatten());
+        let second = |photo: &Photo| {
+            let short = self.xmps.find(names::split(&photo.folded).0, photo.name());
+            short.filter(|path| !taken.contains(path))
+        };
+        let all = self.photos.iter().zip(&first);
+        all.map(|(photo, first)| (photo, first.clone(), second(photo)))
+            .collect()
+    }
+
     pub(super) fn json_of(&self, photo: &Photo) -> Option<PathBuf> {
         if self.jsons.0.is_empty() {
             return None;

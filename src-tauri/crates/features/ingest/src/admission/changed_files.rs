@@ -8,12 +8,13 @@ use std::path::Path;
 
 use kinfolio_catalog::{
     Contents, FeatureLevel, FileChange, FileHash, FileValues, LibraryEdit, PhotoAdded, PhotoChange,
-    PhotoFile, View, version,
+    PhotoFile, PictureEdit, View, version,
 };
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::earlier_values::Past;
-use kinfolio_core::reading::labels::shared_albums;
-use kinfolio_core::stores::in_place::{Move, PathKey, key_of};
+use kinfolio_core::reading::labels::may_be_shared;
+use kinfolio_core::replacement::{Content, Relation};
+use kinfolio_core::stores::in_place::Move;
 use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::edit_context;
 use kinfolio_formats::Described;
@@ -26,8 +27,8 @@ use tokio::time::Instant;
 use super::Admission;
 use crate::filling_gaps::change_of;
 use crate::origin::Origin;
-use crate::sources::{Source, sidecar_mark, values_mark};
-use crate::versions::{self, Arrived, Earlier, Relation};
+use crate::sources::{Source, values_mark};
+use crate::versions::{self, Arrived, Earlier, NewFile};
 use crate::{Ingest, contents, messages};
 
 /// A known file that has changed, or whose sidecar has.
@@ -44,7 +45,7 @@ impl Admission {
     /// a copy of a hidden photo.
     pub(super) async fn find_earlier(
         &mut self,
-        file: &Prepared,
+        file: &mut Prepared,
     ) -> Result<(Option<Earlier>, bool)> {
         let view = self.ingest.projection().view();
         let same_picture = versions::with_picture_of(&view, file.id, &file.metadata)?;
@@ -71,19 +72,28 @@ impl Admission {
         // A version is hidden if its own photo is.
         let is_version = earlier
             .as_ref()
-            .is_some_and(|one| one.relation == Relation::Version);
+            .is_some_and(|one| one.relation == Relation::Version && one.may_join);
         Ok((earlier, is_copy_of_hidden && !is_version))
     }
 
     async fn look_for_earlier(
         &mut self,
-        file: &Prepared,
+        file: &mut Prepared,
         same_picture: &[FileHash],
     ) -> Result<Option<Earlier>> {
-        let Some(source) = file.source.clone().filter(|_| self.origin.sees_hidden()) else {
+        if self.origin.sender().is_some() {
+            let (here, origin, file) = (self.ingest.clone(), self.origin.clone(), file.clone());
+            let path = self.inbox_path.clone();
+            let find = move |view: &View| {
+                versions::sent_before(&here, view, &origin, &file, path.as_deref())
+            };
+            return self.ingest.read(find).await;
+        }
+        let Some(source) = file.source.as_mut().filter(|_| self.origin.sees_hidden()) else {
             return Ok(None);
         };
-        let (key, _) = self.note_source(file.id, &source)?;
+        let (key, _) = self.note_source(file.id, source)?;
+        let source = source.clone();
         if same_picture.is_empty() && versions::at_path(&self.ingest, &key)?.is_empty() {
             return Ok(None);
         }
@@ -92,11 +102,10 @@ impl Admission {
         let is_automatic = self.origin == Origin::WatchedFolder;
         let find = move |view: &View| {
             let arrived = Arrived {
-                id: file.id,
+                file: NewFile::of(&file),
                 source: &source,
                 key,
                 folder: &file.folder,
-                metadata: &file.metadata,
                 is_automatic,
             };
             versions::earlier(&here, view, &arrived)
@@ -110,7 +119,7 @@ impl Admission {
         &mut self,
         record: &mut PhotoAdded,
         earlier: &Earlier,
-        source: &SourceFile,
+        source: Option<&SourceFile>,
     ) -> Result<Option<LibraryEdit>> {
         let photo = &earlier.photo;
         let was_in_place = self.ingest.stores().in_place.contains(&photo.id);
@@ -120,14 +129,22 @@ impl Admission {
         record.hidden |= photo.hidden;
         record.archived |= photo.archived;
         let values = record.metadata.contents.as_ref().map(|all| &all.values);
-        let is_version = earlier.relation == Relation::Version && !photo.purged;
+        let values = source
+            .and_then(|file| file.values.as_ref())
+            .filter(|_| values.is_some())
+            .or(values);
+        let is_supported = earlier.relation == Relation::Version && source.is_some()
+            || feature_level::level(&self.ingest)? >= FeatureLevel::EDITED_VERSIONS;
+        let is_version =
+            earlier.is_same_shot() && earlier.may_join && is_supported && !photo.purged;
         let Some(values) = values.filter(|_| is_version).cloned() else {
             // The first folder of a duplicate is that of another file.
             if was_in_place && !photo.other_folders.contains(&record.folder) {
                 record.folder.clone_from(&photo.folder);
             }
-            let is_unwanted =
-                earlier.relation >= Relation::Likely && photo.trashed && !photo.purged;
+            let is_unwanted = earlier.is_same_shot()
+                && photo.trashed
+                && !(photo.purged && self.rights.restores_purged);
             return Ok(is_unwanted.then(|| LibraryEdit::Change {
                 photos: vec![record.id],
                 change: PhotoChange {
@@ -137,14 +154,19 @@ impl Admission {
             }));
         };
         let sidecar = record.sidecar.clone();
-        let change = self.change(earlier, record.id, values, sidecar);
-        self.report(earlier, &change, source)?;
+        let mut change = self.change(earlier, record.id, version::checked(values), sidecar);
+        if let Some(source) = source {
+            self.report(earlier, &change, source)?;
+            // Its folder and name follow as for any file in place that has moved.
+            self.note_moved(&photo.id, record.id, &source.path);
+        } else if change.after.position.is_none() {
+            // Phones remove the place from a file when an app may not know it.
+            change.before.position = None;
+        }
         change.keep_unchanged(&mut record.metadata, &photo.metadata);
         record.name.clone_from(&photo.name);
         record.folder.clone_from(&photo.folder);
         record.change = Some(Box::new(change));
-        // Its folder and name follow as for any file in place that has moved.
-        self.note_moved(&photo.id, record.id, &source.path);
         Ok(None)
     }
 
@@ -153,11 +175,11 @@ impl Admission {
     pub(super) async fn follow_known(
         &mut self,
         id: FileHash,
-        source: SourceFile,
+        mut source: SourceFile,
         folder: &str,
         described: &mut Described,
     ) -> Result<()> {
-        let (key, last) = self.note_source(id, &source)?;
+        let (key, last) = self.note_source(id, &mut source)?;
         // Kinfolio's own sidecars say nothing that the ledger does not know.
         let is_own = described.sidecar.as_deref().is_some_and(packed::is_own);
         let values = source
@@ -186,7 +208,10 @@ impl Admission {
             self.write_change(id, changed, &source, values.clone(), described)?;
         }
         if let Some(values) = &values {
-            leave_out(described, values);
+            let of_sidecars = source.sidecars.iter().filter_map(|one| one.values.as_ref());
+            of_sidecars
+                .chain([values])
+                .for_each(|values| leave_out(described, values));
         }
         if !described.albums.is_empty() {
             let albums = Described {
@@ -274,8 +299,8 @@ impl Admission {
     ) -> FileChange {
         let photo = &earlier.photo;
         let contents = earlier.contents.clone().unwrap_or_default();
-        let before = contents.values.clone();
-        if photo.metadata.contents.is_none() {
+        let mut before = contents.values.clone();
+        if photo.metadata.contents.is_none() && earlier.contents.is_some() {
             let read = LibraryEdit::ContentsRead(photo.id, Box::new(contents));
             self.batch.attach(read.encode(), Instant::now());
         }
@@ -283,7 +308,19 @@ impl Admission {
         if before.has_sidecar && !after.has_sidecar {
             after = version::checked(after.or(&before));
         }
+        let edit = match earlier.relation {
+            Relation::Edited(edit) => Some(edit),
+            _ => None,
+        };
+        // Many programs drop metadata when they save an edited picture. Nobody has removed those values.
+        let has_lost_time = before.taken.is_some() && after.taken.is_none();
+        if edit.is_some_and(|edit| {
+            edit != PictureEdit::INVISIBLE || has_lost_time || earlier.has_picture_data()
+        }) {
+            before = before.kept_in(&after);
+        }
         FileChange {
+            edit,
             earlier: photo.id,
             file,
             before,
@@ -308,26 +345,6 @@ impl Admission {
         }
         Ok(())
     }
-
-    /// Returns the key of the file's path, and what was there before.
-    fn note_source(
-        &mut self,
-        id: FileHash,
-        file: &SourceFile,
-    ) -> Result<(PathKey, Option<Source>)> {
-        let key = key_of(&file.path);
-        let last = self.ingest.state.sources.at(self.ingest.layout(), &key)?;
-        let values = file.values.clone().map(version::checked);
-        let now = Source {
-            id,
-            sidecar: sidecar_mark(file.sidecar),
-            values: values.as_ref().map_or(0, values_mark),
-        };
-        if last != Some(now) {
-            self.sources.push((file.path.clone(), now));
-        }
-        Ok((key, last))
-    }
 }
 
 /// What a known file has changed from. `was_here` is the original that was at its path, and `last` what is noted of it.
@@ -343,7 +360,11 @@ fn changed(
     else {
         return Ok(None);
     };
-    let changed_ns = source.sidecar.map(|state| state.modified_ns);
+    let changed_ns = source
+        .sidecars
+        .iter()
+        .map(|one| one.state.modified_ns)
+        .max();
     if was_here.is_none() && !versions::is_at_home(ingest, &file, source, folder, changed_ns)? {
         return Ok(None);
     }
@@ -363,8 +384,19 @@ fn changed(
         }
         file.metadata.contents = contents::of(ingest, view, &file)?;
     }
-    let earlier = Earlier::of(ingest, view, was, &file.metadata)?;
-    if earlier.contents.is_none() || is_replacement && earlier.relation != Relation::Version {
+    let content = Content::new(file.size, &file.metadata);
+    let mut earlier = Earlier::at_a_glance(ingest, view, was, NewFile { id, content }, None)?;
+    if !is_replacement {
+        earlier.relation = Relation::Version;
+    } else if earlier.relation != Relation::Version {
+        // A program has taken an edit back, or has made it again.
+        let edit = view.edit_between(&earlier.photo.id, &id)?;
+        let Some(edit) = edit.filter(|_| earlier.photo.current() == file.current()) else {
+            return Ok(None);
+        };
+        earlier.relation = Relation::Edited(edit);
+    }
+    if earlier.contents.is_none() {
         return Ok(None);
     }
     let is_second_copy = match last {
@@ -381,9 +413,7 @@ fn changed(
 /// Whether two photos can become one without losing what a person has written. Joining cannot be held or undone, so
 /// photos that a link may show stay two.
 fn may_join(view: &View, one: &PhotoFile, other: &PhotoFile) -> Result<bool> {
-    let is_shared = shared_albums(view)?.iter().any(|(name, album)| {
-        album.search.is_some() || one.albums.contains(name) || other.albums.contains(name)
-    });
+    let is_shared = may_be_shared(view, one)? || may_be_shared(view, other)?;
     let has_own_text = |photo: &PhotoFile| -> Result<bool> {
         Ok(Past::of(view, &photo.id)?
             .was_set_by_hand(|by| by.caption.is_some() || by.title.is_some()))

@@ -9,8 +9,9 @@ use std::sync::OnceLock;
 
 use kinfolio_catalog::{Drawing, FileHash, Metadata, PhotoFile, Picture, View};
 use kinfolio_core::error::Result;
+use kinfolio_core::replacement::Relation;
 use kinfolio_core::stores::in_place::key_of;
-use kinfolio_ingest_pipeline::{Duplicates, KnownFile, Prepared, Presence};
+use kinfolio_ingest_pipeline::{Duplicates, KnownFile, Prepared, Presence, Refusal};
 use kinfolio_stores::FileInPlace;
 use parking_lot::Mutex;
 
@@ -19,8 +20,8 @@ use crate::Ingest;
 use crate::delivered::is_import_undone;
 use crate::filling_gaps::change_of;
 use crate::origin::{Origin, Rights};
-use crate::same_picture;
-use crate::versions::{self, Earlier, Relation};
+use crate::versions::{self, Earlier, NewFile};
+use crate::{damaged_files, same_picture};
 
 /// Finds the duplicates for one run of the pipeline.
 pub(super) struct Finder {
@@ -34,6 +35,8 @@ pub(super) struct Finder {
     purged_early: OnceLock<HashMap<String, Vec<FileHash>>>,
     /// Whether a worker has found the files, so that nobody has asked for copies of those in place.
     is_automatic: bool,
+    /// Whether its files can take the place of known ones.
+    follows_files: bool,
 }
 
 impl Duplicates for Finder {
@@ -74,13 +77,16 @@ impl Duplicates for Finder {
         Some((photo.id, drawing))
     }
 
-    fn refuses_version(&self, file: &Prepared) -> bool {
-        // If the catalogue fails here, the error is reported when the record is written.
-        let is_refused = self.is_automatic && self.is_of_purged(file).unwrap_or(false);
-        if is_refused {
-            self.refused.lock().insert(file.id);
+    // If the catalogue fails here, the error is reported when the record is written.
+    fn refusal(&self, file: &Prepared) -> Option<Refusal> {
+        if self.follows_files && self.note_damage(file).unwrap_or(false) {
+            let is_asked_for = !self.is_automatic;
+            return Some(Refusal::Damaged { is_asked_for });
         }
-        is_refused
+        (self.is_automatic && self.is_of_purged(file).unwrap_or(false)).then(|| {
+            self.refused.lock().insert(file.id);
+            Refusal::Purged
+        })
     }
 
     fn stays_in_place(&self, path: &Path, id: Option<&FileHash>) -> bool {
@@ -92,6 +98,29 @@ impl Duplicates for Finder {
 }
 
 impl Finder {
+    /// Reports a new file if it is the one that was at its path, with damage. Returns whether it is.
+    fn note_damage(&self, file: &Prepared) -> Result<bool> {
+        let Some(path) = file.source.as_ref().map(|source| source.path.as_path()) else {
+            return Ok(false);
+        };
+        let ingest = &self.ingest;
+        let Some(&id) = versions::at_path(ingest, &key_of(path))?.first() else {
+            return Ok(false);
+        };
+        let view = ingest.projection().view();
+        let Some(photo) = view
+            .photo(&id)?
+            .filter(|photo| !photo.purged && photo.id != file.id)
+        else {
+            return Ok(false);
+        };
+        let earlier = Earlier::at_a_glance(ingest, &view, photo, NewFile::of(file), Some(path))?;
+        if earlier.relation == Relation::Damage {
+            damaged_files::note(ingest, path, id);
+        }
+        Ok(earlier.relation == Relation::Damage)
+    }
+
     /// Whether a new file has the picture of a photo that was deleted for good.
     fn is_of_purged(&self, file: &Prepared) -> Result<bool> {
         let ingest = &self.ingest;
@@ -111,16 +140,15 @@ impl Finder {
         let pixels = |one: &Metadata| u64::from(one.width) * u64::from(one.height);
         candidates.retain(|photo| photo.purged && same_picture::has_all_of(photo, &file.metadata));
         for photo in candidates {
-            // An earlier release may have drawn its preview differently.
-            let is_same_shot = photo.metadata.picture().is_none()
+            let looks_the_same = photo.metadata.looks_exactly_like(&file.metadata);
+            // An earlier release has recorded no picture data, and may have drawn its preview differently.
+            let is_old_record = photo.metadata.picture().is_none()
                 && photo.metadata.taken.at == file.metadata.taken.at
                 && pixels(&photo.metadata) == pixels(&file.metadata);
-            let enough = if is_same_shot {
-                Relation::Alike
-            } else {
-                Relation::Likely
-            };
-            if Earlier::of(ingest, &view, photo, &file.metadata)?.relation >= enough {
+            let earlier = Earlier::at_a_glance(ingest, &view, photo, NewFile::of(file), None)?;
+            if earlier.is_same_shot()
+                || earlier.relation == Relation::Unclear && (looks_the_same || is_old_record)
+            {
                 return Ok(true);
             }
         }
@@ -178,6 +206,7 @@ impl Admission {
             refused: Mutex::default(),
             purged_early: OnceLock::new(),
             is_automatic: self.origin == Origin::WatchedFolder,
+            follows_files: self.origin.sees_hidden(),
         }
     }
 

@@ -51,6 +51,7 @@ impl Admission {
         if let Some(note) = note.take_if(|_| !self.batch.ids().is_empty()) {
             self.batch.attach(note, Instant::now());
         }
+        crate::damaged_files::save(&self.ingest).await;
         self.write_sources().await?;
         self.write_merged().await?;
         let added = self.written.added.clone();
@@ -123,13 +124,17 @@ impl Admission {
 
     /// Notes what is at the paths of the files. That follows their edits, so that no change is taken for recorded.
     async fn write_sources(&mut self) -> Result<()> {
-        if self.sources.is_empty() {
+        if self.sources.is_empty() && self.sidecars.is_empty() {
             return Ok(());
         }
         self.write_records().await?;
         let here = self.ingest.clone();
         let sources = std::mem::take(&mut self.sources);
-        let note = move || here.state.sources.note(here.layout(), &sources);
+        let sidecars = std::mem::take(&mut self.sidecars);
+        let note = move || {
+            here.state.sidecars.note(here.layout(), sidecars)?;
+            here.state.sources.note(here.layout(), &sources)
+        };
         self.ingest.tasks().blocking(note).await
     }
 

@@ -13,7 +13,7 @@ use kinfolio_core::stores::in_place::{
 };
 
 use super::successors;
-use crate::{Ingest, deleted_files};
+use crate::{Ingest, damaged_files, deleted_files};
 
 /// What becomes of the absent files of one folder.
 #[derive(Default)]
@@ -100,9 +100,12 @@ fn plan(
     let in_place = &ingest.stores().in_place;
     let mut plan = Plan::default();
     let mut losses = Vec::new();
+    let damaged: HashSet<_> = damaged_files::read(ingest, |list| {
+        list.files.values().map(|file| file.original).collect()
+    });
     let lacking = absences
         .iter()
-        .filter(|one| !matches!(one.instead, Instead::File(_)));
+        .filter(|one| !matches!(one.instead, Instead::File(_)) && !damaged.contains(&one.file.id));
     let lacking = Vec::from_iter(lacking.map(|one| one.file.inside()));
     let gone = gone_directories(
         &ingest.stores().in_place.files_in(status.folder.id),
@@ -131,7 +134,9 @@ fn plan(
                 plan.second_copies.push(absence.file);
             }
             _ if is_held && status.folder.following.is_none() => plan.unneeded.push(absence.file),
-            (Instead::File(_), _) => plan.deleted.push(absence.file),
+            (instead, _) if matches!(instead, Instead::File(_)) || damaged.contains(&id) => {
+                plan.deleted.push(absence.file);
+            }
             _ if has_other_version && !is_replaced && absence.file.mark() == Mark::Listed => {
                 plan.other_versions.push(absence.file);
             }

@@ -1,8 +1,9 @@
 //! Follows up on the files in place that were deleted, overwritten or given up.
 //!
-//! The ledger learns that they are gone, and their originals are downloaded if the household has a copy. An overwritten
-//! file is no loss if a later version has all its parts. If the other program has dropped a part, such as the video of
-//! a motion photo, the earlier version is downloaded, and it is lost if there is no copy.
+//! The ledger learns that they are gone, and their originals are downloaded if the household has a copy. A temporary
+//! copy becomes the library's own. An overwritten file is no loss if a later version has all its parts, or is an edit
+//! of it. If the other program has only dropped a part, such as the video of a motion photo, the earlier version is
+//! lost unless there is a copy.
 
 use std::collections::HashSet;
 
@@ -12,7 +13,7 @@ use kinfolio_core::stores::in_place::{ListedFile, Mark};
 use kinfolio_core::writing::submit::send;
 
 use super::STEP;
-use crate::{Ingest, deleted_files};
+use crate::{Ingest, deleted_files, temporary_copies};
 
 /// What to do about some deleted files.
 #[derive(Default)]
@@ -83,8 +84,15 @@ fn judge(ingest: &Ingest, view: &View, awaited: &HashSet<FileHash>) -> Result<Fi
                 .extend(((has_other_file || copies.held) && !is_needed).then_some(file));
             continue;
         }
-        findings.gone.extend(copies.in_place.then_some(id));
         let recorded = view.copies_in_household(&id)?;
+        if !is_replaced_without_loss(view, &id, recorded.substitute)?
+            && temporary_copies::keep(ingest, &id)?
+        {
+            // The check records that this device has a copy.
+            findings.wanted.push(id);
+            continue;
+        }
+        findings.gone.extend(copies.in_place.then_some(id));
         if let Some(substitute) = recorded.substitute {
             if view.current(&id)? != id {
                 findings.done.push(file);
@@ -99,4 +107,15 @@ fn judge(ingest: &Ingest, view: &View, awaited: &HashSet<FileHash>) -> Result<Fi
         findings.wanted.extend(has_copy.then_some(id));
     }
     Ok(findings)
+}
+
+/// Whether the version that takes the place of an original has all its picture data.
+fn is_replaced_without_loss(
+    view: &View,
+    id: &FileHash,
+    substitute: Option<FileHash>,
+) -> Result<bool> {
+    let files = view.photos(&Vec::from_iter(substitute.into_iter().chain([*id])))?;
+    let pictures = Vec::from_iter(files.iter().filter_map(|file| file.metadata.picture()));
+    Ok(matches!(pictures[..], [later, own] if later.has_all_of(own)))
 }

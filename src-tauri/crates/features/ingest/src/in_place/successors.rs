@@ -5,15 +5,14 @@ use std::path::{Path, PathBuf};
 
 use kinfolio_catalog::{FeatureLevel, FileHash, PhotoFile, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::stores::in_place::{Absence, Instead, Location, Mark, key_of};
+use kinfolio_core::stores::in_place::{Absence, Instead, Location, Mark, Trace, key_of};
 use kinfolio_core::writing::feature_level;
 use kinfolio_ingest_pipeline::arriving::{self, Arrival};
 use kinfolio_ingest_pipeline::xmp_sidecars;
-use kinfolio_stores::FileState;
 use kinfolio_stores::metadata::picture_at;
 
-use crate::Ingest;
 use crate::sources::sidecar_mark;
+use crate::{Ingest, damaged_files};
 
 /// Whether the file that has taken the place of an absent one has to be imported. A new version always has. Another
 /// picture does not if the library knows it or nobody wants the earlier photo.
@@ -28,6 +27,8 @@ pub(super) fn is_wanted(ingest: &Ingest, view: &View, absence: &Absence) -> Resu
     if absence.file.mark() == Mark::Listed
         && !is_followed
         && ingest.stores().originals.holds(&earlier)
+        && ingest.stores().in_place.trace(&earlier, path) == Trace::Written
+        || damaged_files::is_noted(ingest, path)
     {
         return Ok(false);
     }
@@ -37,12 +38,47 @@ pub(super) fn is_wanted(ingest: &Ingest, view: &View, absence: &Absence) -> Resu
     let Some(photo) = view.photo(&earlier)?.filter(|_| !is_done) else {
         return Ok(false);
     };
-    if is_known && !view.contains_unpurged(&now)?
-        || arriving::look_at(path, path).is_ok_and(|file| file == Arrival::Incomplete)
-    {
+    if is_known && !view.contains_unpurged(&now)? {
         return Ok(false);
     }
-    Ok(!is_known && !photo.trashed || has_picture_of(&photo, path))
+    Ok(
+        !is_known && !photo.trashed
+            || photo.versions.contains(&now)
+            || has_picture_of(&photo, path),
+    )
+}
+
+/// Whether the end of a file is missing, as while a program writes it.
+pub(super) fn is_incomplete(path: &Path) -> bool {
+    arriving::look_at(path, path).is_ok_and(|file| file == Arrival::Incomplete)
+}
+
+/// Reports the absent files that are still there under other endings, but are no photos any more.
+pub(super) fn note_encrypted(ingest: &Ingest, absences: &[Absence]) {
+    let mut by_directory = HashMap::<_, Vec<_>>::new();
+    for absence in absences
+        .iter()
+        .filter(|one| one.instead == Instead::Nothing)
+    {
+        if absence.file.mark() != Mark::Deleted {
+            by_directory
+                .entry(absence.file.path.parent())
+                .or_default()
+                .push(&absence.file);
+        }
+    }
+    for files in by_directory.into_values() {
+        let gone = Vec::from_iter(
+            files
+                .iter()
+                .map(|file| (file.path.clone(), file.state().size)),
+        );
+        let find = move || damaged_files::encrypted_forms(&gone);
+        let found = ingest.stores().in_place.unless_hanging(files[0], find);
+        for (file, path) in files.iter().zip(found.unwrap_or_default()) {
+            path.inspect(|path| damaged_files::note(ingest, path, file.id));
+        }
+    }
 }
 
 /// Whether the file at a path has the picture of a photo.
@@ -92,22 +128,28 @@ pub(super) fn with_changed_sidecars(ingest: &Ingest, view: &View) -> Result<BTre
     for (directory, files) in by_directory {
         let list = move || {
             let sidecars = xmp_sidecars(&directory).into_iter();
-            HashMap::<_, _>::from_iter(
-                sidecars.filter_map(|(photo, sidecar)| Some((photo, sidecar.metadata().ok()?))),
-            )
+            let states = |paths: Vec<PathBuf>| {
+                Vec::from_iter(
+                    paths
+                        .iter()
+                        .filter_map(|path| damaged_files::state_at(path)),
+                )
+            };
+            HashMap::<_, _>::from_iter(sidecars.map(|(photo, sidecars)| (photo, states(sidecars))))
         };
         let sidecars = in_place.unless_hanging(&files[0], list).unwrap_or_default();
         for file in files {
-            let Some(sidecar) = sidecars.get(&file.path) else {
+            let Some(states) = sidecars.get(&file.path).filter(|states| !states.is_empty()) else {
                 continue;
             };
             let (id, key) = (&file.id, file.key());
-            let state = FileState::of(sidecar);
             let has_changed = match ingest.state.sources.at(ingest.layout(), &key)? {
-                Some(source) => source.sidecar != sidecar_mark(Some(state)),
+                Some(source) => source.sidecar != sidecar_mark(states.iter().copied()),
                 // The file has moved, or an earlier version of Kinfolio has imported it.
                 None => view.photo(id)?.is_some_and(|photo| {
-                    i64::try_from(state.modified_ns / 1_000_000).ok() > photo.added_ms
+                    states.iter().any(|state| {
+                        i64::try_from(state.modified_ns / 1_000_000).ok() > photo.added_ms
+                    })
                 }),
             };
             if has_changed

@@ -76,6 +76,8 @@ pub(super) struct Scanner {
     real: HashMap<PathBuf, PathBuf>,
     unreadable: BTreeMap<PathBuf, Message>,
     pub(super) left_out: LeftOut,
+    /// The new files that are no photos although their names say so, until the caller takes them.
+    pub(super) unlike_their_names: Vec<PathBuf>,
     waiting: BTreeMap<PathBuf, Waiting>,
     next_full_look: Option<Instant>,
     is_missing: bool,
@@ -92,6 +94,7 @@ impl Scanner {
             real: HashMap::new(),
             unreadable: BTreeMap::new(),
             left_out: LeftOut::default(),
+            unlike_their_names: Vec::new(),
             waiting: BTreeMap::new(),
             next_full_look: None,
             is_missing: false,
@@ -290,6 +293,10 @@ impl Scanner {
                                 arrived_lists.push(path);
                             } else if is_sidecar(&path) {
                                 sidecars.insert(path);
+                            } else if has_media_name(&path)
+                                || has_media_name(&path.with_extension(""))
+                            {
+                                self.unlike_their_names.push(path);
                             }
                             continue;
                         }
@@ -314,7 +321,7 @@ impl Scanner {
         }
         for folder in BTreeSet::from_iter(sidecars.iter().filter_map(|path| path.parent())) {
             let pairs = xmp_sidecars(folder).into_iter();
-            let changed = pairs.filter(|(_, sidecar)| sidecars.contains(sidecar));
+            let changed = pairs.filter(|(_, own)| own.iter().any(|one| sidecars.contains(one)));
             self.import_again(changed.map(|(photo, _)| photo), now);
         }
         self.seen().add(&others);

@@ -14,10 +14,11 @@ use kinfolio_messages::{Message, MessageText};
 pub(super) type Fingerprint = [u8; 16];
 
 /// Why a file is not imported, if its name does not tell. The order is stored.
-const REASONS: [MessageText; 3] = [
+const REASONS: [MessageText; 4] = [
     messages::NO_PHOTO,
     messages::DELETED_HERE,
     messages::DESCRIBES,
+    messages::GONE_BAD,
 ];
 
 /// What is stored for a file that was left out: its fingerprint, changed by the number of the reason.

@@ -120,6 +120,7 @@ pub(crate) async fn run(api: &Api, args: &EditArgs, output: &Output) -> Result<(
 async fn apply(api: &Api, args: &EditArgs, output: &Output) -> Result<EditsDone> {
     let change = ChangeBody {
         accepted: None,
+        version: None,
         add_tags: args.add_tags.clone(),
         remove_tags: args.remove_tags.clone(),
         add_albums: args.add_albums.clone(),

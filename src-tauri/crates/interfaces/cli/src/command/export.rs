@@ -120,7 +120,11 @@ pub(crate) async fn run(root: &Path, args: &ExportArgs, output: &Output) -> Resu
     }
     let job = exporting(&api, args, output).await;
     api.close().await;
-    let job = job?;
+    report(job?, output)
+}
+
+/// Prints the result of an export.
+pub(super) fn report(job: ExportJob, output: &Output) -> Result<ExitCode> {
     let state = job.state;
     let error = job.error.clone();
     let done = exported(job);

@@ -2,6 +2,7 @@
 
 use std::fmt::Write;
 
+use kinfolio_api_types::change::VersionEvent;
 use kinfolio_api_types::change::{ChangeBody, MovedBody};
 use kinfolio_api_types::faces::{FaceMarkBody, FaceVerdict};
 use kinfolio_api_types::history::{ConflictBody, History, HistoryItem, WrittenBody};
@@ -111,6 +112,7 @@ pub(super) fn changed(change: &ChangeBody) -> Vec<String> {
         adjustments,
         faces,
         accepted,
+        version,
     } = change;
     let mut parts: Vec<String> = faces.iter().map(face).collect();
     parts.extend(accepted.map(|accepted| {
@@ -170,7 +172,17 @@ pub(super) fn changed(change: &ChangeBody) -> Vec<String> {
         .to_owned()
     }));
     parts.extend(adjustments.map(adjusted));
+    parts.extend(version.map(|event| version_event(event).to_owned()));
     parts
+}
+
+fn version_event(event: VersionEvent) -> &'static str {
+    match event {
+        VersionEvent::Edited => "an edited picture",
+        VersionEvent::Used => "another version is shown",
+        VersionEvent::Separated => "a version became another photo",
+        VersionEvent::Joined => "joined with an earlier photo",
+    }
 }
 
 fn adjusted(how: kinfolio_api_types::adjustments::AdjustmentsBody) -> String {

@@ -73,6 +73,19 @@ fn describe(status: &LedgerStatus) -> String {
     );
     text.push_str(&safety::describe(status));
     text.push_str(&safety::describe_folders(status));
+    if let Some(damage) = &status.damage {
+        let count = counted(damage.files, "file", "files");
+        let cause = if damage.many {
+            ", which can be ransomware or a failing disk"
+        } else {
+            ""
+        };
+        push_line!(
+            text,
+            "damaged    {count} in “{}”{cause}: run `kinfolio damaged`",
+            safe(&damage.folder)
+        );
+    }
     if status.held_changes > 0 {
         let count = counted(status.held_changes, "change waits", "changes wait");
         push_line!(text, "held       {count} for a person: run `kinfolio held`");

@@ -15,7 +15,7 @@ use crate::output::{Output, bytes, counted, grouped, push_line, safe};
     reason = "they are the flags of a command"
 )]
 pub(crate) struct TidyArgs {
-    /// List all proposals of one card: copies, clutter, clocks, dates, places, folders, trips or captions
+    /// List all proposals of one card: copies, twins, clutter, clocks, dates, places, folders, trips or captions
     #[arg(value_name = "CARD", value_parser = card_named)]
     card: Option<CardName>,
     /// The proposals to accept or dismiss [default: all of the card]
@@ -190,6 +190,9 @@ fn effect(card: CardName, proposal: &ProposalBody) -> String {
         }
         ProposalReason::TripArea => {
             format!("in the album “{title}”: give them the trip's region or country")
+        }
+        ProposalReason::SavedOver => {
+            "join with the earlier photo that has its name and folder".to_owned()
         }
         ProposalReason::CameraText => {
             format!("remove the caption “{title}”, which the camera has written")

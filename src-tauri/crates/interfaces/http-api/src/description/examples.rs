@@ -76,6 +76,11 @@ fn body(schema: &str) -> Option<Value> {
         "RecoverBody" => json!({ "household": "The Millers" }),
         "DeviceChange" => json!({ "name": "Kitchen", "placement": "recent:90" }),
         "TransfersChange" => json!({ "upload_limit": 1_250_000 }),
+        "VersionChosen" => json!({ "choice": "use" }),
+        "GoodFilesWanted" => {
+            json!({ "folder": "/home/parent/Pictures", "to": "/home/parent/Good files" })
+        }
+        "DamageDismissed" => json!({ "folder": "/home/parent/Pictures" }),
         "HeldAnswer" => json!({ "ids": [&DEVICE[..16]], "apply": true }),
         "ShiftBody" => json!({ "query": "camera:nikon taken:2019-07", "seconds": -3600 }),
         "RotateBody" => json!({ "query": "taken:1965", "degrees": 90 }),

@@ -215,9 +215,17 @@ pub(crate) async fn original(
     Segment(id): Segment<FileHash>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let id = browse::available_version(library.core(), id).await?;
-    let photo = browse::photo(library.core(), id).await?.value.what;
-    whole_file(&library, &photo, &headers).await
+    let available = browse::available_version(library.core(), id).await?;
+    let photo = browse::photo(library.core(), available).await?.value.what;
+    let mut response = whole_file(&library, &photo, &headers).await?;
+    if available != id {
+        // The version that was asked for may come back.
+        let ask_again = HeaderValue::from_static(ASK_AGAIN);
+        response
+            .headers_mut()
+            .insert(header::CACHE_CONTROL, ask_again);
+    }
+    Ok(response)
 }
 
 pub(super) async fn whole_file(

@@ -45,7 +45,7 @@ pub fn find(bytes: &[u8]) -> Result<Option<EmbeddedVideo>, Cut> {
     let mut found = Ok(None);
     // A HEIC file itself begins with such a box.
     for start in starts.filter(|start| *start > 0).take(STARTS_MAX) {
-        match video_length(&bytes[start..]) {
+        match video_length(&bytes[start..end_of_box_around(bytes, start)]) {
             Ok(Some(length)) => {
                 let start = start as u64;
                 let length = length as u64;
@@ -56,6 +56,21 @@ pub fn find(bytes: &[u8]) -> Result<Option<EmbeddedVideo>, Cut> {
         }
     }
     found
+}
+
+/// Where the box of a HEIC file ends that has this position. exiftool writes the picture's `mdat` behind the box with
+/// the video, and that must not count as a part of the video.
+fn end_of_box_around(bytes: &[u8], position: usize) -> usize {
+    let mut at = 0;
+    while bytes.get(4..8) == Some(b"ftyp")
+        && at < position
+        && let Some((_, size)) = header(&bytes[at..])
+        && size <= bytes.len() - at
+    {
+        at += size;
+    }
+    // Some phones append the video to the file without a box around it.
+    if at > position { at } else { bytes.len() }
 }
 
 /// The length of the video that begins here; `None` if none does.
@@ -133,6 +148,12 @@ mod tests {
             Some(4),
         );
         check("HEIC", &[&heic, &packed], Some(heic.len() + 8));
+        let picture = boxed(b"mdat", &[9; 30]);
+        check(
+            "HEIC after exiftool",
+            &[&heic, &packed, &picture],
+            Some(heic.len() + 8),
+        );
         check("a photo from which the video was removed", &[google], None);
         assert_eq!(find(&[google, cut].concat()), Err(Cut));
         check(

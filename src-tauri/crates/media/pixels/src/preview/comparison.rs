@@ -57,6 +57,19 @@ pub fn is_scaled_copy(copy: &[u8], original: &[u8]) -> Option<bool> {
     }))
 }
 
+/// The pixels of a preview in RGB, with its width and height.
+pub(crate) fn decode_rgb(preview: &[u8]) -> Option<(Vec<u8>, (usize, usize))> {
+    let (width, height) = super::jpeg_dimensions(preview)?;
+    if width.min(height) == 0 || width.max(height) > super::LARGE_PX {
+        return None;
+    }
+    let pixels = decode_tile(preview)
+        .ok()
+        .filter(|pixels| pixels.channels == 3)?;
+    let size = (pixels.width as usize, pixels.height as usize);
+    Some((pixels.data, size))
+}
+
 impl Tolerance {
     fn allows(&self, mut differences: Vec<f32>) -> bool {
         let worst = differences.iter().copied().fold(0.0, f32::max);

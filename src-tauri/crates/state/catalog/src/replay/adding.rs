@@ -20,9 +20,7 @@ impl Replay<'_> {
     ) -> Result<(), CatalogError> {
         let has_versions = place.author.level >= FeatureLevel::VERSIONS;
         let change = match &photo.change {
-            Some(change) if has_versions && self.is_version(photo, &change.earlier)? => {
-                Some(change)
-            }
+            Some(change) if has_versions && self.is_version(place, photo, change)? => Some(change),
             _ => None,
         };
         let purged = self.working(&photo.id)?.map(|one| one.now.purged);
@@ -63,21 +61,7 @@ impl Replay<'_> {
         raw: &[u8],
     ) -> Result<(), CatalogError> {
         let stamp = place.author.stamp;
-        let fields = photo.fields.iter();
-        let mut brought = PhotoChange {
-            add_tags: photo.tags.clone(),
-            add_albums: photo.albums.clone(),
-            add_people: photo.people.clone(),
-            caption: Some(photo.caption.clone()).filter(|caption| !caption.is_empty()),
-            rating: (photo.rating > 0).then_some(photo.rating),
-            favorite: photo.favorite.then_some(true),
-            hidden: photo.hidden.then_some(true),
-            archived: photo.archived.then_some(true),
-            fields: fields
-                .map(|(name, value)| (name.clone(), Some(value.clone())))
-                .collect(),
-            ..PhotoChange::default()
-        };
+        let mut brought = brought_by(photo);
         let names = self.with_current_names(place, &mut brought)?;
         if !is_known {
             let row = self.new_row(place, photo, raw)?;
@@ -151,5 +135,24 @@ impl Replay<'_> {
         }
         row.changed = place.author.stamp.height;
         self.show_restored(place, &photo.id)
+    }
+}
+
+/// The details that a file brings to its photo.
+pub(super) fn brought_by(photo: &PhotoAdded) -> PhotoChange {
+    let fields = photo.fields.iter();
+    PhotoChange {
+        add_tags: photo.tags.clone(),
+        add_albums: photo.albums.clone(),
+        add_people: photo.people.clone(),
+        caption: Some(photo.caption.clone()).filter(|caption| !caption.is_empty()),
+        rating: (photo.rating > 0).then_some(photo.rating),
+        favorite: photo.favorite.then_some(true),
+        hidden: photo.hidden.then_some(true),
+        archived: photo.archived.then_some(true),
+        fields: fields
+            .map(|(name, value)| (name.clone(), Some(value.clone())))
+            .collect(),
+        ..PhotoChange::default()
     }
 }

@@ -9,6 +9,7 @@ use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::merge::Stamp;
 use kinfolio_edits::payload::{ActionName, LibraryEdit};
 use kinfolio_edits::photo::Undone;
+use kinfolio_edits::version::VersionStep;
 
 use super::{EditOrigin, Replay};
 use crate::CatalogError;
@@ -26,8 +27,8 @@ impl Replay<'_> {
         let steps = self.state.take_steps(name)?;
         self.prepare_removal(place, steps.iter().filter_map(|(_, added)| *added))?;
         for (at, added) in steps.into_iter().rev() {
-            let photos = match added {
-                Some(id) => BTreeSet::from([id]),
+            let (photos, step) = match added {
+                Some(id) => (BTreeSet::from([id]), None),
                 None => self.photos_of(at, place.author.stamp)?,
             };
             let photos = self.in_import_order(photos)?;
@@ -36,9 +37,12 @@ impl Replay<'_> {
                 self.prepare_removal(place, rescued)?;
             }
             for id in photos {
-                let Some((edit, is_effective)) = self.take_back(place, at, id)? else {
+                let Some((edit, mut is_effective)) = self.take_back(place, at, id)? else {
                     continue;
                 };
+                if let Some(step) = step {
+                    is_effective |= self.undo_step(place, &id, step)?;
+                }
                 *reverted.entry(id).or_default() |= is_effective;
                 if is_effective {
                     // Replaces the row of a later edit, so the history names the first one.
@@ -121,25 +125,27 @@ impl Replay<'_> {
         Ok(Some((row.by, effective || is_rescued)))
     }
 
-    /// The photos that the edit at `at` affected, each once. What it did besides is taken back by the edit `undo`.
+    /// The photos that the edit at `at` affected, each once, and its step for their versions. What it did besides is
+    /// taken back by the edit `undo`.
     fn photos_of(
         &mut self,
         at: EditPosition,
         undo: Stamp,
-    ) -> Result<BTreeSet<FileHash>, CatalogError> {
+    ) -> Result<(BTreeSet<FileHash>, Option<VersionStep>), CatalogError> {
         let words = self.state.payload(at)?.ok_or(CatalogError::Row("edits"))?;
         match LibraryEdit::decode(&words) {
-            Ok(
-                LibraryEdit::Change { photos, .. }
-                | LibraryEdit::Found { photos, .. }
-                | LibraryEdit::Reread { photos, .. },
-            ) => Ok(photos.into_iter().collect()),
+            Ok(LibraryEdit::Change { photos, change }) => {
+                Ok((photos.into_iter().collect(), change.version))
+            }
+            Ok(LibraryEdit::Found { photos, .. } | LibraryEdit::Reread { photos, .. }) => {
+                Ok((photos.into_iter().collect(), None))
+            }
             Ok(LibraryEdit::LabelMade { .. } | LibraryEdit::LabelMoved(_)) => {
-                Ok(self.unmake(at)?.into_iter().collect())
+                Ok((self.unmake(at)?.into_iter().collect(), None))
             }
             Ok(LibraryEdit::Place(_)) => {
                 self.state.change_places(|log| log.undo(at, undo))?;
-                Ok(BTreeSet::new())
+                Ok((BTreeSet::new(), None))
             }
             _ => Err(CatalogError::Row("edits")),
         }

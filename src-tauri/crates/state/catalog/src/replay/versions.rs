@@ -6,10 +6,10 @@ use std::collections::BTreeMap;
 
 use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::level::FeatureLevel;
-use kinfolio_edits::merge::Stamp;
+use kinfolio_edits::merge::{Annotations, Stamp};
 use kinfolio_edits::payload::{LibraryEdit, PhotoAdded};
 use kinfolio_edits::version::{FileChange, FileMove};
-use kinfolio_metadata::{Contents, Rotation};
+use kinfolio_metadata::{Contents, Frame, PictureEdit, Reframing};
 
 use super::{EditOrigin, Replay};
 use crate::CatalogError;
@@ -44,16 +44,22 @@ impl Replay<'_> {
         self.state.put_payload(place.at(), raw)
     }
 
-    /// Whether an added file can be a version of another one. An uploader must not change the household's photos.
+    /// Whether an added file can be a version of another one. An uploader changes only the photos that it has added.
     pub(super) fn is_version(
         &mut self,
+        place: &EditOrigin,
         photo: &PhotoAdded,
-        earlier: &FileHash,
+        change: &FileChange,
     ) -> Result<bool, CatalogError> {
-        let earlier = self.working(earlier)?;
-        let known = earlier.and_then(|one| Some(one.now.version.picture.as_ref()?.hash));
+        let Some(earlier) = self.working(&change.earlier)?.map(|one| &one.now) else {
+            return Ok(false);
+        };
+        let known = earlier.version.picture.as_ref().map(|picture| picture.hash);
         let own = photo.metadata.picture().map(|picture| picture.hash);
-        Ok(photo.uploader.is_none() && own.is_some() && own == known)
+        let is_own_upload = place.author.level >= FeatureLevel::EDITED_VERSIONS
+            && photo.uploader == earlier.clues().uploader;
+        Ok((photo.uploader.is_none() || is_own_upload)
+            && (own.is_some() && own == known || edit_of(place, change).is_some()))
     }
 
     pub(super) fn is_purged(&mut self, id: &FileHash) -> Result<bool, CatalogError> {
@@ -72,6 +78,7 @@ impl Replay<'_> {
         if let Some(purge) = purge {
             self.purge_file(place, &change.file, purge)?;
         }
+        self.frame_after(&change.earlier, &change.file, edit_of(place, change))?;
         self.follow(place, change, raw)
     }
 
@@ -88,16 +95,17 @@ impl Replay<'_> {
             self.unknown += 1;
             return Ok(());
         };
+        let edit = edit_of(place, change);
+        let named = &self.row_mut(&change.earlier)?.version;
         let is_same =
-            change.earlier == change.file || file.version.has_picture_of(&earlier.version);
+            change.earlier == change.file || edit.is_some() || file.version.has_picture_of(named);
         let is_purged = earlier.purged.is_some() || file.purged.is_some();
         if !is_same || is_purged || self.is_repeated(place, &file, change)? {
             return Ok(());
         }
-        let current = self.state.current(&change.earlier)?;
-        let other = self.state.current(&change.file)?;
-        if other != current {
-            self.join(place, &current, &other)?;
+        if self.state.current(&change.earlier)? != self.state.current(&change.file)? {
+            self.frame_after(&change.earlier, &change.file, edit)?;
+            self.join(place, &change.earlier, &change.file)?;
         }
         self.follow(place, change, raw)
     }
@@ -120,16 +128,42 @@ impl Replay<'_> {
         }))
     }
 
-    /// Moves all that people have recorded about another photo to this one, and makes its files versions of it.
-    fn join(
+    /// Records how a file and its other versions lie in the picture of an `earlier` one. Without an `edit`, both have
+    /// the same picture data.
+    pub(super) fn frame_after(
+        &mut self,
+        earlier: &FileHash,
+        file: &FileHash,
+        edit: Option<PictureEdit>,
+    ) -> Result<(), CatalogError> {
+        let from = self.row_mut(earlier)?.clone();
+        let own = self.row_mut(file)?.clone();
+        if edit.is_none() && from.frame.is_none() && own.frame.is_none() {
+            return Ok(());
+        }
+        let stored = |row: &PhotoRow| Frame::of(row.version.picture.as_ref());
+        let edit = edit.unwrap_or_else(|| stored(&from).edit_to(stored(&own)));
+        let frame = from.frame().edited(edit, file);
+        for id in self.versions(file)? {
+            let row = self.row_mut(&id)?;
+            row.frame = Some(frame.edited(own.frame().edit_to(row.frame()), &id));
+        }
+        Ok(())
+    }
+
+    /// Moves all that people have recorded about the photo of `other` to that of `file`, and makes its files versions
+    /// of that. The caller has to [`show`](Self::show) one of them.
+    pub(super) fn join(
         &mut self,
         place: &EditOrigin,
-        current: &FileHash,
+        file: &FileHash,
         other: &FileHash,
     ) -> Result<(), CatalogError> {
+        let (current, other) = (&self.state.current(file)?, &self.state.current(other)?);
         let mut versions = self.versions(current)?;
         versions.extend(self.versions(other)?);
         let mut absorbed = self.row_mut(current)?.clone();
+        absorbed.annotations = Annotations::default();
         absorbed.take_photo(self.row_mut(other)?);
         let row = self.row_mut(current)?;
         row.annotations.absorb(&place.author, absorbed.annotations);
@@ -159,13 +193,20 @@ impl Replay<'_> {
             versions.retain(|id| *id != change.file);
             versions.push(change.file);
             self.row_mut(&current)?.lineage.versions = versions;
-            // A search can ask for the shape of a picture, so a link must not get a turned one either.
             let shown = self.row_mut(&current)?.clone();
-            let is_turned = self.row_mut(&change.file)?.rotation_from(&shown).is_some();
-            let wanted = if change.is_withheld && is_turned {
-                current
-            } else {
+            let file = self.row_mut(&change.file)?;
+            let is_shown = match edit_of(place, change) {
+                Some(_) => !change.is_withheld,
+                // A search can ask for the shape of a picture, so a link must not get a turned one either.
+                None if change.is_withheld && file.reframing_from(&shown).is_some() => false,
+                // It may lack a part, such as a motion photo's video.
+                None => file.version.has_all_of(&shown.version),
+            };
+            let is_back = shown.purged.is_some() && file.purged.is_none();
+            let wanted = if is_shown || is_back {
                 change.file
+            } else {
+                current
             };
             current = self.show(place, &current, &wanted)?;
         }
@@ -182,9 +223,8 @@ impl Replay<'_> {
         self.remember(place, &current, HistoryKind::FileChanged)
     }
 
-    /// Shows another version of a photo, unless that lacks a part, such as a motion photo's video. Returns the version
-    /// that is current afterwards.
-    fn show(
+    /// Shows a version of a photo, unless both are purged. Returns the version that is current afterwards.
+    pub(super) fn show(
         &mut self,
         place: &EditOrigin,
         former: &FileHash,
@@ -193,12 +233,7 @@ impl Replay<'_> {
         let versions = self.versions(former)?;
         let mut from = self.row_mut(former)?.clone();
         let to = self.row_mut(wanted)?;
-        let is_better = if from.purged.is_some() {
-            to.purged.is_none()
-        } else {
-            to.version.has_all_of(&from.version)
-        };
-        let current = if is_better && former != wanted {
+        let current = if former != wanted && (from.purged.is_none() || to.purged.is_none()) {
             to.take_photo(&mut from);
             *self.row_mut(former)? = from;
             *wanted
@@ -226,7 +261,11 @@ impl Replay<'_> {
         let current = self.state.current(id)?;
         let versions = self.versions(&current)?;
         let index = |id: &FileHash| versions.iter().position(|one| one == id);
-        if self.is_purged(&current)? || index(id) > index(&current) {
+        let shown = self.row_mut(&current)?.clone();
+        let own = &self.row_mut(id)?.version;
+        let is_later = index(id) > index(&current)
+            && (own.has_all_of(&shown.version) || !own.has_picture_of(&shown.version));
+        if shown.purged.is_some() || is_later {
             self.show(place, &current, id)?;
         }
         Ok(())
@@ -240,11 +279,11 @@ impl Replay<'_> {
             .unwrap_or_else(|| vec![*id]))
     }
 
-    /// The current versions of some files, each with how it is turned against the file.
+    /// The current versions of some files, each with how it is turned or cropped against the file.
     pub(super) fn current_versions(
         &mut self,
         files: &[FileHash],
-    ) -> Result<BTreeMap<FileHash, Option<Rotation>>, CatalogError> {
+    ) -> Result<BTreeMap<FileHash, Option<Reframing>>, CatalogError> {
         let mut all = BTreeMap::new();
         for id in files {
             let current = self.state.current(id)?;
@@ -252,8 +291,8 @@ impl Replay<'_> {
                 all.insert(current, None);
             } else {
                 let named = self.row_mut(id)?.clone();
-                let rotation = self.row_mut(&current)?.rotation_from(&named);
-                all.entry(current).or_insert(rotation);
+                let reframing = self.row_mut(&current)?.reframing_from(&named);
+                all.entry(current).or_insert(reframing);
             }
         }
         Ok(all)
@@ -335,20 +374,29 @@ impl Replay<'_> {
     }
 
     fn first_folder(&mut self, id: &FileHash) -> Result<Option<String>, CatalogError> {
-        let Some(row) = self.working(id)?.map(|one| &one.now) else {
-            return Ok(None);
-        };
-        if row.lineage.folder.is_some() {
-            return Ok(row.lineage.folder.clone());
+        match self.working(id)?.map(|one| one.now.lineage.folder.clone()) {
+            Some(None) => Ok(Some(self.added(id)?.folder)),
+            known => Ok(known.flatten()),
         }
-        let facts = row.facts;
+    }
+
+    /// The record with which a file was added.
+    pub(super) fn added(&mut self, id: &FileHash) -> Result<PhotoAdded, CatalogError> {
+        let facts = self.row_mut(id)?.facts;
         match self
             .state
             .payload(facts)?
             .map(|raw| LibraryEdit::decode(&raw))
         {
-            Some(Ok(LibraryEdit::PhotoAdded(photo))) => Ok(Some(photo.folder)),
+            Some(Ok(LibraryEdit::PhotoAdded(photo))) => Ok(*photo),
             _ => Err(CatalogError::Row("edits")),
         }
     }
+}
+
+/// What has happened to the picture. Devices with older versions do not know that.
+fn edit_of(place: &EditOrigin, change: &FileChange) -> Option<PictureEdit> {
+    change
+        .edit
+        .filter(|_| place.author.level >= FeatureLevel::EDITED_VERSIONS)
 }

@@ -1,7 +1,7 @@
 //! Reads the versions of photos, and which files have the same picture.
 
 use kinfolio_edits::ids::FileHash;
-use kinfolio_metadata::PictureHash;
+use kinfolio_metadata::{PictureEdit, PictureHash};
 
 use crate::storage::ReadableTable;
 use crate::unlisted::files_with_picture;
@@ -26,6 +26,32 @@ impl Snapshot {
             .map(|row| row.lineage.versions)
             .filter(|versions| !versions.is_empty())
             .unwrap_or_else(|| vec![*id]))
+    }
+
+    /// The quarter turns with which a version looks like its photo as that is shown.
+    pub fn turns_as_shown(&self, id: &FileHash) -> Result<u8, CatalogError> {
+        let Some((own, shown)) = self.row(id)?.zip(self.row(&self.current(id)?)?) else {
+            return Ok(0);
+        };
+        let turns = shown.annotations.adjustments().turns;
+        Ok(own
+            .reframing_from(&shown)
+            .map_or(turns, |by| by.of_turns(turns)))
+    }
+
+    /// What has happened to the picture from one version of a photo to another. `None` if one of them is unknown.
+    pub fn edit_between(
+        &self,
+        from: &FileHash,
+        to: &FileHash,
+    ) -> Result<Option<PictureEdit>, CatalogError> {
+        let rows = self.row(from)?.zip(self.row(to)?);
+        Ok(rows.map(|(from, to)| from.frame().edit_to(to.frame())))
+    }
+
+    /// When one version of a photo was added, in Unix milliseconds. That is unknown while it is pending.
+    pub fn version_added_ms(&self, id: &FileHash) -> Result<Option<i64>, CatalogError> {
+        Ok(self.row(id)?.and_then(|row| row.added_ms))
     }
 
     /// Number of versions that are neither shown nor purged.

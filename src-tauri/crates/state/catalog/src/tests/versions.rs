@@ -30,6 +30,7 @@ fn file_change(earlier: u8, file: u8) -> FileChange {
         after: values(file),
         sidecar: Vec::new(),
         is_withheld: false,
+        edit: None,
     }
 }
 

@@ -67,7 +67,7 @@ impl View {
                 Vec::from_iter(rest.map(|(photos, change)| LibraryEdit::Found { photos, change }))
             }
             Ok(LibraryEdit::FileChanged(change)) => {
-                Vec::from_iter(self.rest_of_file_change(&change)?)
+                Vec::from_iter(self.rest_of_file_change(&change, held)?)
             }
             // The gate holds no other kinds. A thief's record must not have the family write its tokens or purges.
             Ok(LibraryEdit::Settings(change)) => {
@@ -111,23 +111,46 @@ impl View {
         Ok(by_rest.into_values())
     }
 
-    fn rest_of_file_change(&self, held: &FileChange) -> Result<Option<LibraryEdit>, CatalogError> {
+    fn rest_of_file_change(
+        &self,
+        held: &FileChange,
+        by: Stamp,
+    ) -> Result<Option<LibraryEdit>, CatalogError> {
         let file = self.versions(&held.file)?.pop().unwrap_or(held.file);
         let photo = self.photo(&file)?.filter(|photo| !photo.purged);
         let Some(latest) = photo.and_then(|photo| photo.metadata.contents) else {
             return Ok(None);
         };
+        let current = self.current(&file)?;
         let rest = FileChange {
-            earlier: self.current(&file)?,
+            earlier: current,
             file,
             before: held.before_rest(&latest.values),
             after: latest.values,
             sidecar: Vec::new(),
             is_withheld: false,
+            edit: held.edit.filter(|_| file != current),
         };
-        // A turned version is not shown while its change is held.
-        let is_turned = held.earlier != held.file && held.earlier == rest.earlier;
-        let is_left = rest.difference() != PhotoChange::default() || is_turned;
+        // A turned or edited version is not shown while its change is held.
+        let is_waiting = match rest.edit {
+            Some(_) => !self.has_later_choice(&held.file, by)?,
+            None => held.earlier != held.file && held.earlier == current,
+        };
+        let rest = FileChange {
+            edit: rest.edit.filter(|_| is_waiting),
+            ..rest
+        };
+        let is_left = rest.difference() != PhotoChange::default() || is_waiting;
         Ok(is_left.then(|| LibraryEdit::FileChanged(Box::new(rest))))
+    }
+
+    /// Whether a person has chosen a version of a photo after an edit, or a program has edited its picture again.
+    fn has_later_choice(&self, file: &FileHash, edit: Stamp) -> Result<bool, CatalogError> {
+        let mut later = self.history_after(file, edit.position())?.into_iter();
+        Ok(later.any(|entry| match entry.what {
+            HistoryEvent::Changed { change, .. } => change.version.is_some(),
+            HistoryEvent::FileChanged(change) => change.edit.is_some(),
+            _ => false,
+        }))
     }
 }

@@ -58,7 +58,7 @@ impl View {
             for Keys { own, near } in row.clues().keys() {
                 keys.extend(near.into_iter().flatten().chain([own]));
             }
-            pictures.extend(row.telling_picture());
+            pictures.extend(self.shown.pictures_of(&row)?);
         }
         // In the order of the keys, each page of the table is read once.
         keys.sort_unstable();

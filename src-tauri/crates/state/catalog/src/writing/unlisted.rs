@@ -89,13 +89,21 @@ impl Tables<'_> {
             {
                 open.insert(*id);
             }
-            let hiding =
-                |row: &PhotoRow| (row.annotations.visibility().hidden, row.telling_picture());
+            let hiding = |row: &PhotoRow| {
+                let versions = row.lineage.versions.len();
+                (
+                    row.annotations.visibility().hidden,
+                    row.telling_picture(),
+                    versions,
+                )
+            };
             if (has_hidden || own.hidden)
                 && photo.before.as_ref().map(hiding) != Some(hiding(&photo.now))
             {
-                let rows = photo.before.iter().chain([&photo.now]);
-                pictures.extend(rows.filter_map(PhotoRow::telling_picture));
+                for row in photo.before.iter().chain([&photo.now]) {
+                    pictures.extend(self.pictures_of(row)?);
+                }
+                open.extend(photo.now.lineage.versions.first());
             }
         }
         for picture in pictures {
@@ -112,7 +120,7 @@ impl Tables<'_> {
                 let row = self.file(&file)?.ok_or(CatalogError::Row("parts"))?;
                 visibility.hidden |= row.annotations.visibility().hidden;
                 visibility.archived |= row.annotations.visibility().archived;
-                if let Some(picture) = row.telling_picture() {
+                for picture in self.pictures_of(&row)? {
                     visibility.hidden |= self.is_picture_hidden(picture, &mut known)?;
                 }
                 files.push((file, row));
@@ -130,7 +138,7 @@ impl Tables<'_> {
         Ok(())
     }
 
-    /// Whether somebody has hidden a file with this picture. `known` has the earlier answers.
+    /// Whether somebody has hidden a photo of which any version has this picture. `known` has the earlier answers.
     fn is_picture_hidden(
         &self,
         picture: [u8; 16],
@@ -143,9 +151,11 @@ impl Tables<'_> {
         let copies = files_with_picture(&self.pictures, picture, usize::MAX)?;
         // The caller has read the only file that most pictures have.
         for copy in copies.iter().filter(|_| copies.len() > 1) {
-            is_hidden |= self.file(copy)?.is_some_and(|row| {
-                row.annotations.visibility().hidden && row.telling_picture().is_some()
-            });
+            let is_telling = self
+                .file(copy)?
+                .is_some_and(|row| row.telling_picture().is_some());
+            let shown = self.file(&self.current(copy)?)?;
+            is_hidden |= is_telling && shown.is_some_and(|row| row.annotations.visibility().hidden);
         }
         known.insert(picture, is_hidden);
         Ok(is_hidden)

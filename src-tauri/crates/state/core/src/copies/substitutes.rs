@@ -1,9 +1,10 @@
-//! Which version of a photo is read when no device and no backup has the one that was asked for.
+//! Which version of a photo is read when the one that was asked for cannot be had.
 
-use kinfolio_catalog::{FileHash, RecordedCopies, View};
+use kinfolio_catalog::{FileHash, PhotoFile, RecordedCopies, View};
 
 use crate::Core;
 use crate::error::Result;
+use crate::stores::in_place::Presence;
 
 /// The file itself, or the version that takes its place. It blocks.
 ///
@@ -18,6 +19,62 @@ pub fn available_version(core: &Core, view: &View, id: FileHash) -> Result<FileH
         .substitute
         .filter(|_| !copies.is_anywhere())
         .unwrap_or(id))
+}
+
+/// The same, unless the other version has another picture. That can show what a crop has taken away.
+pub fn with_same_picture(core: &Core, view: &View, id: FileHash) -> Result<FileHash> {
+    let available = available_version(core, view, id)?;
+    if available == id {
+        return Ok(id);
+    }
+    let both = view.photos(&[id, available])?;
+    let is_same = matches!(&both[..], [own, other] if own.metadata.has_picture_of(&other.metadata));
+    Ok(if is_same { available } else { id })
+}
+
+/// The version that is exported for a photo, turned as the family last saw it. It blocks.
+///
+/// The family needs its photo more than one version of it. So another version also stands in for a file in place whose
+/// disk or PC is away, because that may be dead.
+pub fn for_family(core: &Core, view: &View, id: FileHash) -> Result<Option<PhotoFile>> {
+    let mut chosen = available_version(core, view, id)?;
+    let versions = view.versions(&id)?;
+    if versions.len() > 1 && view.current(&id)? == id && !is_within_reach(core, view, &chosen)? {
+        let mut others = view.photos(&versions)?;
+        let own = view
+            .photo(&id)?
+            .map(|photo| photo.metadata)
+            .unwrap_or_default();
+        others.sort_by_key(|other| other.metadata.has_picture_of(&own));
+        for other in others.iter().rev().filter(|other| !other.purged) {
+            if is_within_reach(core, view, &other.id)? {
+                chosen = other.id;
+                break;
+            }
+        }
+    }
+    let Some(mut photo) = view.photo(&chosen)? else {
+        return Ok(None);
+    };
+    if chosen != id && photo.is_picture() {
+        let missing = view.turns_as_shown(&chosen)? + 4 - photo.adjustments.turns;
+        photo.adjustments = photo.adjustments.turned(missing);
+    }
+    Ok(Some(photo))
+}
+
+/// Whether a version has a copy, or a file in place that can be read now. It blocks.
+pub fn is_within_reach(core: &Core, view: &View, id: &FileHash) -> Result<bool> {
+    let copies = recorded(core, view, id)?;
+    let members = core.node().status().members;
+    let is_other_in_reach = |device: &_| {
+        *device != core.device() && members.iter().any(|one| one.id == *device && one.reachable)
+    };
+    Ok(!copies.devices.is_empty()
+        || !copies.buckets.is_empty()
+        || copies.in_place.iter().any(is_other_in_reach)
+        || core.stores().originals.holds(id)
+        || core.stores().in_place.find(*id)? == Some(Presence::Here))
 }
 
 /// Whether a device that keeps all originals can do without this one. A restore takes all that the backup has.

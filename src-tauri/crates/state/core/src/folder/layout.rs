@@ -77,6 +77,12 @@ paths! {
     pub sources = "sources.log";
     /// The files in place that somebody has deleted, and whether people were asked about them.
     pub deleted_files = "deleted-files.json";
+    /// What each sidecar said when it was last read, for the photos that have two.
+    pub sidecars = "sidecars.log";
+    /// The files that have gone bad in people's folders.
+    pub damaged_files = "damaged-files";
+    /// Copies of the files in place that no backup and no other device has yet.
+    pub temporary_copies = "temporary-copies";
     /// For how many new versions people have allowed the backup.
     pub versions_allowed = "versions-allowed.json";
     /// The journals of unfinished imports.

@@ -29,7 +29,7 @@ pub struct Exposure {
 pub enum Kind {
     /// A link shows a photo that is new to the library.
     NewPhoto,
-    /// A link shows a photo that the library had.
+    /// A link shows a photo that the library had, or another picture for one that it showed.
     Joins,
     /// A link shows a photo that was hidden, in the trash or purged.
     Returns,
@@ -150,16 +150,7 @@ async fn compare(
         let now = after.photos(ids)?;
         let mut earlier = BTreeMap::new();
         for photo in &now {
-            for id in photo.versions.iter().chain([&photo.id]) {
-                earlier.extend(
-                    before
-                        .photo(&before.current(id)?)?
-                        .map(|one| (photo.id, one)),
-                );
-                if earlier.contains_key(&photo.id) {
-                    break;
-                }
-            }
+            earlier.extend(as_it_was(before, after, photo)?.map(|was| (photo.id, was)));
         }
         Result::<_>::Ok((now, earlier))
     })?;
@@ -183,7 +174,9 @@ async fn compare(
                 None if is_of_removed_picture(&photo.id, (before, after))? => Kind::Returns,
                 None => Kind::NewPhoto,
                 Some(was) if was.hidden || was.trashed || was.purged => Kind::Returns,
-                Some(was) if !shown_before.contains(&was.id) => Kind::Joins,
+                Some(was) if !shown_before.contains(&was.id) || has_new_picture(was, photo) => {
+                    Kind::Joins
+                }
                 Some(was) if has_new_details((before, was), (after, photo), album)? => {
                     Kind::Details
                 }
@@ -193,6 +186,23 @@ async fn compare(
         }
     }
     Ok(exposed)
+}
+
+/// The record that was shown for a photo before. A new file may have joined a known one, as a JPEG joins its RAW file.
+fn as_it_was(before: &View, after: &View, photo: &PhotoFile) -> Result<Option<PhotoFile>> {
+    let files = after.files_of_photo(&photo.id)?;
+    for id in photo.versions.iter().chain(&files) {
+        if let Some(was) = before.photo(&before.current(id)?)? {
+            return Ok(Some(was));
+        }
+    }
+    Ok(None)
+}
+
+/// An edit can show anything: a crop may be gone, or somebody may have written into the picture.
+fn has_new_picture(was: &PhotoFile, now: &PhotoFile) -> bool {
+    let are_versions = now.versions.contains(&was.id) || was.versions.contains(&now.id);
+    was.id != now.id && are_versions && !now.metadata.has_picture_of(&was.metadata)
 }
 
 /// Whether the library had the picture of a new file only in the trash, or has purged it.
@@ -220,9 +230,11 @@ fn exposure(kind: Kind, album: &str, photo: FileHash, views: (&View, &View)) -> 
     let mut files = BTreeSet::new();
     for view in [views.0, views.1] {
         for file in view.files_of_photo(&photo)? {
-            files.extend(view.versions(&file)?);
-            if matches!(kind, Kind::Returns | Kind::Unhides) {
-                files.extend(view.with_picture_of(&file)?);
+            for version in view.versions(&file)? {
+                files.insert(version);
+                if matches!(kind, Kind::Returns | Kind::Unhides) {
+                    files.extend(view.with_picture_of(&version)?);
+                }
             }
         }
     }

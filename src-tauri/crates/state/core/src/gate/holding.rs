@@ -312,6 +312,7 @@ fn divide_change(
         add_albums: take_shared(&mut change.add_albums, albums),
         hidden: change.hidden.take_if(|hidden| !*hidden),
         separate: change.separate.take(),
+        version: change.version.take(),
         caption: change.caption.take_if(|text| !text.is_empty()),
         title: change.title.take_if(|text| !text.is_empty()),
         position: change.position.take_if(|position| position.is_some()),
@@ -359,6 +360,8 @@ fn divide_file_change(change: &mut FileChange, step: Step) -> Option<LibraryEdit
         let was_withheld = std::mem::replace(&mut change.is_withheld, true);
         return (!was_withheld).then(|| LibraryEdit::FileChanged(Box::new(held)));
     }
+    // Only the whole change can hold a picture.
+    held.edit = None;
     let FileChange { before, after, .. } = change;
     held.before = after.clone();
     if !after.caption.is_empty() {

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use kinfolio_catalog::album::Album;
-use kinfolio_catalog::{FileHash, FileValues, Kind, Naming, PhotoFile, View};
+use kinfolio_catalog::{FileHash, FileValues, Kind, Naming, PhotoAdded, PhotoFile, View};
 use kinfolio_environment::threads::block_in_place;
 
 use crate::error::Result;
@@ -131,39 +131,36 @@ pub async fn waiting(
 /// held, and also after that was discarded.
 ///
 /// `None` if that is an earlier version with such a value. For example, the family has removed the position from a file
-/// before it shared the photo, and a later caption must not make the link send the first version.
+/// before it shared the photo, and a later caption must not make the link send the first version. For the same reason
+/// a link never sends a version from before a crop.
 ///
 /// # Errors
 /// The catalogue cannot be read.
 pub fn version(view: &View, photo: &PhotoFile) -> Result<Option<FileHash>> {
-    let values = |id| {
-        let contents = view.added(id)?.and_then(|file| file.metadata.contents);
-        Result::<_>::Ok(contents.map(|all| all.values).unwrap_or_default())
-    };
-    let shown = photo
-        .versions
-        .iter()
-        .position(|id| *id == photo.id)
-        .unwrap_or(0);
-    let [first, later @ ..] = &photo.versions[..photo.versions.len().min(shown + 1)] else {
-        return Ok(Some(photo.id));
-    };
-    if later.is_empty() {
-        return Ok(Some(photo.id));
+    let mut files = Vec::new();
+    for id in photo.versions.iter().take_while(|id| **id != photo.id) {
+        files.extend(view.added(id)?);
     }
-    let mut agreed = (*first, values(first)?);
+    let Some(shown) = view.added(&photo.id)?.filter(|_| !files.is_empty()) else {
+        return Ok(Some(photo.id));
+    };
+    files.push(shown);
+    let values = |file: &PhotoAdded| file.metadata.contents.clone().unwrap_or_default().values;
+    let mut agreed = &files[0];
     // A value that the photo lacks is harmless only if each version since the agreed one has had it.
-    let mut earlier = agreed.1.clone();
-    for id in later {
-        let file = values(id)?;
-        if has_only_values_of(&file, photo, &earlier) {
-            (earlier, agreed) = (file.clone(), (*id, file));
+    let mut earlier = values(agreed);
+    for file in &files[1..] {
+        let own = values(file);
+        // The values are from the sidecar then, and the file itself can have others.
+        if !own.has_sidecar && has_only_values_of(&own, photo, &earlier) {
+            (earlier, agreed) = (own, file);
         } else {
             earlier = FileValues::default();
         }
     }
-    let (id, file) = agreed;
-    Ok((id == photo.id || has_only_values_of(&file, photo, &FileValues::default())).then_some(id))
+    let is_harmless = agreed.metadata.has_picture_of(&photo.metadata)
+        && has_only_values_of(&values(agreed), photo, &FileValues::default());
+    Ok((agreed.id == photo.id || is_harmless).then_some(agreed.id))
 }
 
 /// Whether each caption, title, position and name in a file is that of the photo, or was in an `earlier` file.

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use kinfolio_catalog::{FileHash, PhotoFile, View};
+use kinfolio_catalog::{FileHash, PhotoFile, View, WallTime};
 use kinfolio_formats::names::escaped;
 use kinfolio_search::{Query, Sort, folded};
 use unicode_normalization::UnicodeNormalization;
@@ -77,12 +77,35 @@ pub fn named(core: &Core, view: &View, name: &str) -> Result<Vec<PhotoFile>> {
     Ok(view.photos(&ids)?)
 }
 
+/// The same among the photos of one day. That stays quick for a name that thousands have, such as `image.jpg`.
+pub fn named_on(core: &Core, view: &View, name: &str, day: WallTime) -> Result<Vec<PhotoFile>> {
+    let day = String::from_iter(day.to_string().chars().take(10));
+    let Some(query) = phrase_with(name, &format!("taken:{day}")) else {
+        return Ok(Vec::new());
+    };
+    let limit = SEARCH_LIMIT_MAX as usize;
+    let page = core
+        .projection()
+        .index
+        .search(view, &query, Sort::Newest, None, limit)?;
+    let mut photos = view.photos(&page.ids)?;
+    photos.retain(|photo| photo.name == name);
+    Ok(photos)
+}
+
 /// A query for the photos with these words in this order, also those in the trash. `None` if there are no letters or
 /// digits to search for.
 pub fn phrase(words: &str) -> Option<Query> {
+    phrase_with(words, "")
+}
+
+fn phrase_with(words: &str, condition: &str) -> Option<Query> {
     // The search splits words at these characters, too.
     let words = words.replace(['"', '“', '”', '„', '\\'], " ");
-    Query::parse(&format!("\"{words}\" (is:trashed OR -is:trashed)")).ok()
+    Query::parse(&format!(
+        "\"{words}\" (is:trashed OR -is:trashed) {condition}"
+    ))
+    .ok()
 }
 
 /// A file name and the folders before it, as far as they are given.

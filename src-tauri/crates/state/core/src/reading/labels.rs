@@ -69,3 +69,12 @@ pub async fn known(core: &Core, list: LabelKind, label: String) -> Result<String
     let found = core.read(move |view| as_known(view, list, asked));
     Ok(found.await?.pop().unwrap_or(label))
 }
+
+/// Whether a link may show a photo, as far as that is known without a search.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub fn may_be_shared(view: &View, photo: &kinfolio_catalog::PhotoFile) -> Result<bool> {
+    let mut albums = shared_albums(view)?.into_iter();
+    Ok(albums.any(|(name, album)| album.search.is_some() || photo.albums.contains(&name)))
+}

@@ -24,6 +24,7 @@ mod probe;
 mod search;
 mod shares;
 mod table;
+mod trace;
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::path::{Path, PathBuf};
@@ -47,6 +48,7 @@ pub use folder::{Folder, Location, Question, Status};
 pub use journal::connected_paths;
 pub use likely::{common_folder, home_folder, is_on_card};
 pub use table::{ListedFile, Mark, Move};
+pub use trace::Trace;
 
 /// The folders and files in place of one library. Methods that return a [`Result`] block, and fail if the list cannot
 /// be written.
@@ -82,6 +84,8 @@ struct Found {
     not_found: HashMap<FileHash, Vec<PathBuf>>,
     /// The originals that somebody has asked for in vain.
     missed: HashSet<FileHash>,
+    /// The files that had another content although the system reported no change.
+    rotten: HashSet<PathKey>,
 }
 
 /// The same for all spellings of a path.

@@ -106,6 +106,7 @@ impl PreviousValues {
         ];
         change.faces.is_empty()
             && change.answer.is_none()
+            && change.version.is_none()
             && same(
                 self.guessed_time.as_ref(),
                 change.guessed_time.as_ref(),

@@ -1,6 +1,6 @@
 //! Merges what other programs do to the file of a photo. A value follows the file until a person sets it.
 
-use kinfolio_metadata::Rotation;
+use kinfolio_metadata::Reframing;
 
 use super::{Annotations, Author, Names, Stamp};
 use crate::label::LabelKind;
@@ -65,11 +65,25 @@ impl Annotations {
         }
     }
 
-    /// Makes the edits and faces fit a version that is turned differently.
-    pub fn rotate(&mut self, rotation: Rotation) {
+    /// Makes the edits and faces fit another version, and returns what does not fit it. `left` is such a result from
+    /// when that version was shown last. So a crop returns with the version that it was made for.
+    #[must_use]
+    pub fn reframe(&mut self, by: Reframing, left: Annotations) -> Annotations {
+        let mut rest = Annotations::default();
+        if !by.keeps_all() {
+            rest.adjustments = self.adjustments.clone();
+        }
+        rest.faces = self.faces.reframe(by);
         self.adjustments
-            .convert(|adjustments| rotation.of_adjustments(adjustments));
-        self.faces.rotate(rotation);
+            .convert(|adjustments| by.of_adjustments(adjustments));
+        let writer = left.adjustments.writer();
+        if writer.is_some() && writer == self.adjustments.writer() {
+            self.adjustments = left.adjustments;
+        }
+        if !left.faces.is_empty() {
+            self.faces.absorb(left.faces);
+        }
+        rest
     }
 
     /// Takes over another photo that has turned out to be a version of this one. The result is hidden if either was,

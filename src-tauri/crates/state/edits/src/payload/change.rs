@@ -11,7 +11,7 @@ use crate::label::{LabelError, LabelFault, LabelKind};
 use crate::level::FeatureLevel;
 use crate::people::MARKS_MAX;
 use kinfolio_metadata::{
-    Adjustments, AdjustmentsError, Colours, FaceMark, Position, Rotation, WallTime,
+    Adjustments, AdjustmentsError, Colours, FaceMark, Position, Reframing, WallTime,
 };
 
 /// A change of photos; `None` or empty fields keep the current value.
@@ -66,6 +66,9 @@ pub struct PhotoChange {
     pub answer: Option<Answer>,
     /// With `trash` and `answer`: the photo of which they are copies. Only their history has it.
     pub replaced_by: Option<crate::FileHash>,
+    /// What becomes of the one file that the change names, before the rest applies to its photo. Needs
+    /// [`FeatureLevel::EDITED_VERSIONS`].
+    pub version: Option<crate::VersionStep>,
 }
 
 /// Why a change is invalid.
@@ -129,6 +132,7 @@ impl PhotoChange {
             .max(is_mixed.then_some(FeatureLevel::HIDING))
             .max(adjustments)
             .max(faces)
+            .max(self.version.map(|_| FeatureLevel::EDITED_VERSIONS))
             .max(self.title.as_ref().map(|_| FeatureLevel::TITLES))
             .unwrap_or(FeatureLevel::FIRST)
     }
@@ -166,15 +170,21 @@ impl PhotoChange {
         }
     }
 
-    /// The same change for a version of the photo that is turned differently.
+    /// The same change for a version of the photo that is turned or cropped differently.
     #[must_use]
-    pub fn rotated(&self, rotation: Rotation) -> PhotoChange {
-        let mut change = self.clone();
-        change.adjustments = self.adjustments.map(|all| rotation.of_adjustments(all));
-        for mark in &mut change.faces {
-            mark.area = rotation.of_area(mark.area);
+    pub fn reframed(&self, by: Reframing) -> PhotoChange {
+        let moved = |mark: &FaceMark| {
+            let area = by.of_area(mark.area)?;
+            Some(FaceMark {
+                area,
+                ..mark.clone()
+            })
+        };
+        PhotoChange {
+            adjustments: self.adjustments.map(|all| by.of_adjustments(all)),
+            faces: self.faces.iter().filter_map(moved).collect(),
+            ..self.clone()
         }
-        change
     }
 
     /// Leaves out the values and labels that a `later` change sets or removes too.
@@ -198,6 +208,7 @@ impl PhotoChange {
         leave(&mut self.hidden, later.hidden.as_ref());
         leave(&mut self.archived, later.archived.as_ref());
         leave(&mut self.separate, later.separate.as_ref());
+        leave(&mut self.version, later.version.as_ref());
         leave(&mut self.adjustments, later.adjustments.as_ref());
     }
 

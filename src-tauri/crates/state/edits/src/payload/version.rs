@@ -1,10 +1,10 @@
 //! What happens to the files of photos outside Kinfolio: other programs write into them, and people move them.
 //!
-//! A file that changes at its path and keeps its picture is a new version of its photo. Each version is an original
-//! with its own id. One of them is current: it is shown, and has all that people have recorded about the photo. The
-//! ids of the others stand for it.
+//! A file that changes at its path and still shows the same shot is a new version of its photo. Each version is an
+//! original with its own id. One of them is current: it is shown, and has all that people have recorded about the
+//! photo. The ids of the others stand for it.
 
-use kinfolio_metadata::{FileValues, Metadata};
+use kinfolio_metadata::{Exposure, FileValues, Metadata, PictureEdit};
 
 use crate::ids::FileHash;
 use crate::label::LabelKind;
@@ -23,8 +23,35 @@ pub struct FileChange {
     pub after: FileValues,
     /// A new XMP sidecar, packed, or empty.
     pub sidecar: Vec<u8>,
-    /// Whether the photo keeps its values, because the new ones would make a link show it.
+    /// Whether the photo keeps its values and its picture, because a link would show more with the new ones.
     pub is_withheld: bool,
+    /// What has happened to the picture, unless its data is known to be the same. Needs
+    /// [`FeatureLevel::EDITED_VERSIONS`](crate::FeatureLevel::EDITED_VERSIONS).
+    pub edit: Option<PictureEdit>,
+}
+
+/// What a person decides about one version of a photo. Each step has what is needed to undo it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum VersionStep {
+    /// It is shown.
+    Show {
+        /// The version that was shown before.
+        instead_of: FileHash,
+    },
+    /// It is another photo, together with the versions that have its picture.
+    Separate {
+        /// A version that stays.
+        from: FileHash,
+        /// Whether it was the version that was shown.
+        was_shown: bool,
+    },
+    /// Its photo is a later version of another one, and is shown.
+    Join {
+        /// The latest version of that other photo.
+        earlier: FileHash,
+        /// What has happened to the picture.
+        edit: PictureEdit,
+    },
 }
 
 impl FileChange {
@@ -56,9 +83,15 @@ impl FileChange {
         let mut difference = self.difference();
         if self.is_withheld {
             difference = PhotoChange::default();
+        }
+        // Many programs drop the metadata when they save an edited picture.
+        if self.is_withheld || self.edit.is_some() && now.camera_model.is_empty() {
             now.camera_make.clone_from(&earlier.camera_make);
             now.camera_model.clone_from(&earlier.camera_model);
             now.lens.clone_from(&earlier.lens);
+        }
+        if self.edit.is_some() && now.exposure == Exposure::default() {
+            now.exposure = earlier.exposure;
         }
         if difference.taken_at.is_none() {
             now.taken = earlier.taken;

@@ -18,8 +18,8 @@ use kinfolio_stores::original_store::{FileState, Hashed, Held, OriginalError};
 use super::{Finished, Job};
 use crate::messages;
 use crate::pipeline::{
-    Candidate, ImportError, KnownFile, Outcome, Prepared, Presence, SourceFile, advice, archives,
-    is_locked, walk,
+    Candidate, ImportError, KnownFile, Outcome, Prepared, Presence, Refusal, SourceFile,
+    SourceSidecar, advice, archives, is_locked, walk,
 };
 
 /// A file to import.
@@ -31,8 +31,8 @@ pub(super) struct Wanted<'a> {
     name: String,
     folder: String,
     beside: &'a DescribingFiles,
-    /// The state of its XMP sidecar.
-    sidecar: Option<FileState>,
+    /// Its XMP sidecars, before they are read.
+    sidecars: Vec<SourceSidecar>,
 }
 
 impl<'a> Wanted<'a> {
@@ -50,9 +50,20 @@ impl<'a> Wanted<'a> {
         let name = known_as
             .or_else(|| path.file_name().map(escaped))
             .unwrap_or_default();
-        let sidecar = beside.xmp.as_ref().and_then(|xmp| xmp.metadata().ok());
+        let sidecar = |path: &PathBuf| {
+            Some(SourceSidecar {
+                state: FileState::of(&path.metadata().ok()?),
+                path: path.clone(),
+                values: None,
+            })
+        };
         Self {
-            sidecar: sidecar.as_ref().map(FileState::of),
+            sidecars: beside
+                .xmp
+                .iter()
+                .chain(&beside.second_xmp)
+                .filter_map(sidecar)
+                .collect(),
             source,
             path,
             name,
@@ -71,21 +82,6 @@ impl<'a> Wanted<'a> {
             in_place: None,
             source: None,
         }
-    }
-
-    fn as_source(
-        &self,
-        modified: Option<SystemTime>,
-        values: Option<FileValues>,
-    ) -> Option<SourceFile> {
-        let is_unpacked = self.source != self.path;
-        (!is_unpacked).then(|| SourceFile {
-            path: self.path.clone(),
-            name: self.name.clone(),
-            modified,
-            sidecar: self.sidecar,
-            values: values.filter(|values| values.has_sidecar),
-        })
     }
 }
 
@@ -254,14 +250,59 @@ impl Job<'_> {
             described,
             advice: file.beside.advice.clone().or(advice),
             in_place: None,
-            source: file.as_source(modified, values),
+            source: self.as_source(file, size, modified, values),
         };
-        if self.pipeline.duplicates.refuses_version(&prepared) {
-            self.pipeline.previews.remove(&id)?;
-            self.leave_out(escaped_path(&file.path), messages::DELETED_HERE.into());
-            return Ok(None);
+        let Some(refusal) = self.pipeline.duplicates.refusal(&prepared) else {
+            return Ok(Some(prepared));
+        };
+        self.pipeline.previews.remove(&id)?;
+        let path = escaped_path(&file.path);
+        match refusal {
+            Refusal::Purged => self.leave_out(path, messages::DELETED_HERE.into()),
+            Refusal::Damaged { is_asked_for: true } => self.reject(path, messages::GONE_BAD.into()),
+            Refusal::Damaged { .. } => self.leave_out(path, messages::GONE_BAD.into()),
         }
-        Ok(Some(prepared))
+        Ok(None)
+    }
+
+    /// `values` are those of the file together with all its sidecars. `None` for a file from an archive.
+    fn as_source(
+        &self,
+        file: &Wanted<'_>,
+        size: u64,
+        modified: Option<SystemTime>,
+        values: Option<FileValues>,
+    ) -> Option<SourceFile> {
+        if file.source != file.path {
+            return None;
+        }
+        let with = |xmp: Option<&PathBuf>| {
+            let beside = DescribingFiles {
+                xmp: xmp.cloned(),
+                ..DescribingFiles::default()
+            };
+            let dates = self.pipeline.dates(&file.name, modified);
+            metadata::values_of(Source::new(file.source, size, None), &dates, beside.read())
+        };
+        let values = values.filter(|values| values.has_sidecar);
+        let has_two = file.sidecars.len() > 1;
+        let mut sidecars = file.sidecars.clone();
+        for sidecar in &mut sidecars {
+            let own = if has_two {
+                Some(with(Some(&sidecar.path)))
+            } else {
+                values.clone()
+            };
+            sidecar.values = own.filter(|values| values.has_sidecar);
+        }
+        Some(SourceFile {
+            path: file.path.clone(),
+            name: file.name.clone(),
+            modified,
+            sidecars,
+            values,
+            own_values: has_two.then(|| with(None)),
+        })
     }
 
     /// Reads what the sidecars of a known file say.
@@ -286,7 +327,7 @@ impl Job<'_> {
             described.warnings.extend(file.beside.advice.clone());
         }
         KnownFile {
-            source: file.as_source(modified, values),
+            source: self.as_source(file, size, modified, values),
             ..file.as_known(id, described)
         }
     }

@@ -164,6 +164,9 @@ impl InPlace {
 
     pub(super) fn distrust_file(&self, file: &ListedFile) -> Result<()> {
         let id = file.id;
+        if self.is_same(file) {
+            self.found.lock().rotten.insert(file.key());
+        }
         self.change(|table| {
             let distrusted = |file: ListedFile| {
                 let is_trusted = false;

@@ -1,7 +1,7 @@
 //! Converts changes of photos and their labels. Strict, because a partly applied change is worse than none.
 
 use super::proto::face_mark::Verdict as WireVerdict;
-use super::{DecodeError, guess, position_to_wire, proto, time_from_wire, time_to_wire};
+use super::{DecodeError, guess, position_to_wire, proto, time_from_wire, time_to_wire, version};
 use crate::guess::Answer;
 use crate::label::{LabelKind, LabelRename};
 use crate::payload::{ChangeError, LibraryEdit, PhotoChange, RATING_MAX};
@@ -42,6 +42,7 @@ pub(super) fn to_wire(change: &PhotoChange) -> proto::Change {
             .answer
             .map(|Answer { topic, accepted }| proto::Answer { topic, accepted }),
         separate: change.separate,
+        version: change.version.map(version::step_to_wire),
         adjustments: change.adjustments.map(adjustments_to_wire),
         faces: change.faces.iter().map(mark_to_wire).collect(),
     }
@@ -201,6 +202,7 @@ pub(super) fn from_wire(change: proto::Change) -> Result<PhotoChange, DecodeErro
             .answer
             .map(|proto::Answer { topic, accepted }| Answer { topic, accepted }),
         separate: change.separate,
+        version: change.version.map(version::step_from_wire).transpose()?,
         adjustments: change
             .adjustments
             .as_ref()

@@ -1,10 +1,13 @@
 //! Converts the contents of files, and what happens to files outside Kinfolio. Invalid values are left out.
 
-use kinfolio_metadata::{Contents, FileValues, Picture, PictureHash, Position};
+use kinfolio_metadata::{
+    Contents, FileValues, Framing, Picture, PictureEdit, PictureHash, Position,
+};
 
+use super::proto::version_step::Step;
 use super::taken::{time_from_wire, time_to_wire};
 use super::{DecodeError, array, ids_from_wire, ids_to_wire, photo_id, position_to_wire, proto};
-use crate::payload::version::{self, FileChange, FileMove};
+use crate::payload::version::{self, FileChange, FileMove, VersionStep};
 
 pub(super) fn contents_to_wire(contents: &Contents) -> proto::Contents {
     let picture = contents.picture.as_ref().map(|picture| proto::Picture {
@@ -42,6 +45,7 @@ pub(super) fn change_to_wire(change: &FileChange) -> proto::FileChanged {
         after: Some(values_to_wire(&change.after)),
         sidecar: change.sidecar.clone(),
         withheld: change.is_withheld,
+        edit: change.edit.map(edit_to_wire),
     }
 }
 
@@ -53,6 +57,57 @@ pub(super) fn change_from_wire(change: proto::FileChanged) -> Result<FileChange,
         after: values_from_wire(change.after),
         sidecar: change.sidecar,
         is_withheld: change.withheld,
+        edit: change.edit.as_ref().map(edit_from_wire),
+    })
+}
+
+fn edit_to_wire(edit: PictureEdit) -> proto::PictureEdit {
+    let edges = edit
+        .framing
+        .map(|framing| [framing.across, framing.down].concat());
+    proto::PictureEdit {
+        edges: edges.unwrap_or_default(),
+        swapped: edit.framing.is_some_and(|framing| framing.is_swapped),
+        same_tones: edit.has_same_tones,
+    }
+}
+
+fn edit_from_wire(edit: &proto::PictureEdit) -> PictureEdit {
+    let edges = <[i32; 4]>::try_from(&edit.edges[..]).ok();
+    PictureEdit {
+        framing: edges.map(|[left, right, top, bottom]| Framing {
+            is_swapped: edit.swapped,
+            across: [left, right],
+            down: [top, bottom],
+        }),
+        has_same_tones: edit.same_tones,
+    }
+}
+
+pub(super) fn step_to_wire(step: VersionStep) -> proto::VersionStep {
+    let (other, step) = match step {
+        VersionStep::Show { instead_of } => (instead_of, Step::Show(proto::Empty {})),
+        VersionStep::Separate { from, was_shown } => (from, Step::Separate(was_shown)),
+        VersionStep::Join { earlier, edit } => (earlier, Step::Join(edit_to_wire(edit))),
+    };
+    proto::VersionStep {
+        other: other.0.to_vec(),
+        step: Some(step),
+    }
+}
+
+pub(super) fn step_from_wire(step: proto::VersionStep) -> Result<VersionStep, DecodeError> {
+    let other = photo_id(&step.other)?;
+    Ok(match step.step.ok_or(DecodeError::Newer)? {
+        Step::Show(_) => VersionStep::Show { instead_of: other },
+        Step::Separate(was_shown) => VersionStep::Separate {
+            from: other,
+            was_shown,
+        },
+        Step::Join(edit) => VersionStep::Join {
+            earlier: other,
+            edit: edit_from_wire(&edit),
+        },
     })
 }
 

@@ -1,0 +1,202 @@
+//! The files that have gone bad in people's folders. They are never imported, so their photos keep the good originals.
+//!
+//! Paths mean nothing on other devices, so the list stays here. `damaged_folders.rs` acts on it.
+
+use std::collections::BTreeMap;
+use std::ffi::OsString;
+use std::fs::{self, File};
+use std::io::Read;
+use std::path::{Path, PathBuf};
+
+use kinfolio_catalog::{FileHash, Kind};
+use kinfolio_core::error::Result;
+use kinfolio_core::folder::files::StateFile;
+use kinfolio_core::stores::in_place::key_of;
+use kinfolio_ingest_pipeline::arriving::{self, Arrival};
+use kinfolio_stores::FileState;
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+use tokio::sync::watch;
+
+use crate::{Ingest, versions};
+
+/// Encrypting a file adds at most this many bytes.
+const OVERHEAD_BYTES: u64 = 4096;
+
+/// A damaged file.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct DamagedFile {
+    /// The original that it was.
+    pub(crate) original: FileHash,
+    /// What the system said about it when it was found. It leaves the list when that changes.
+    pub(crate) state: FileState,
+    /// Whether a person has seen the report.
+    pub(crate) is_seen: bool,
+}
+
+/// How a folder was followed before that was stopped.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Stopped {
+    pub(crate) tags: Vec<String>,
+    pub(crate) albums: Vec<String>,
+    pub(crate) in_place: bool,
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct List {
+    /// By their paths.
+    pub(crate) files: BTreeMap<OsString, DamagedFile>,
+    /// The folders that are not followed any more, because many of their files have gone bad.
+    pub(crate) stopped: BTreeMap<OsString, Stopped>,
+}
+
+/// The list of one library. It is read when it is first needed.
+#[derive(Default)]
+pub(crate) struct State {
+    /// The list, and whether it has changed since it was written.
+    list: Mutex<Option<(List, bool)>>,
+    /// Held while the list is written, so that an earlier state never replaces a later one.
+    saving: Mutex<()>,
+    pub(crate) news: watch::Sender<()>,
+}
+
+fn file(ingest: &Ingest) -> StateFile<List> {
+    StateFile::binary(ingest.layout().damaged_files())
+}
+
+fn with_list<T>(ingest: &Ingest, work: impl FnOnce(&mut (List, bool)) -> T) -> T {
+    let mut list = ingest.state.damaged_files.list.lock();
+    // Without the list, the files that are still in place are found and reported again.
+    work(list.get_or_insert_with(|| {
+        (
+            file(ingest).read().ok().flatten().unwrap_or_default(),
+            false,
+        )
+    }))
+}
+
+pub(crate) fn read<T>(ingest: &Ingest, read: impl FnOnce(&List) -> T) -> T {
+    with_list(ingest, |(list, _)| read(list))
+}
+
+/// Changes the list in memory. Call [`save`] afterwards.
+pub(crate) fn change(ingest: &Ingest, change: impl FnOnce(&mut List)) {
+    with_list(ingest, |(list, is_changed)| {
+        change(list);
+        *is_changed = true;
+    });
+    ingest.state.damaged_files.news.send_replace(());
+}
+
+/// Writes the list if it has changed. On a full disk the report is still shown, and is written later.
+pub(crate) async fn save(ingest: &Ingest) {
+    if !matches!(*ingest.state.damaged_files.list.lock(), Some((_, true))) {
+        return;
+    }
+    let here = ingest.clone();
+    let write = move || {
+        let _alone = here.state.damaged_files.saving.lock();
+        let list = with_list(&here, |(list, is_changed)| {
+            *is_changed = false;
+            list.clone()
+        });
+        let written = file(&here).write(&list);
+        written.inspect_err(|_| with_list(&here, |(_, is_changed)| *is_changed = true))
+    };
+    if let Err(error) = ingest.tasks().blocking(write).await {
+        tracing::warn!(%error, "the list of damaged files is not saved yet");
+    }
+}
+
+pub(crate) fn state_at(path: &Path) -> Option<FileState> {
+    path.metadata().ok().as_ref().map(FileState::of)
+}
+
+/// Notes that the file at a path is an original with damage. It blocks.
+pub(crate) fn note(ingest: &Ingest, path: &Path, original: FileHash) {
+    if let Some(state) = state_at(path).filter(|_| !is_noted(ingest, path)) {
+        let file = DamagedFile {
+            original,
+            state,
+            is_seen: false,
+        };
+        change(ingest, |list| drop(list.files.insert(path.into(), file)));
+    }
+}
+
+/// Whether the file at a path is on the list as it is now. It blocks.
+pub(crate) fn is_noted(ingest: &Ingest, path: &Path) -> bool {
+    let noted = read(ingest, |list| Some(list.files.get(path.as_os_str())?.state));
+    noted.is_some() && noted == state_at(path)
+}
+
+/// Notes a file that is no photo, if a photo was imported from its path, or from that path without its last ending. It
+/// blocks.
+pub(crate) fn note_if_was_photo(ingest: &Ingest, path: &Path) -> Result<()> {
+    let view = ingest.projection().view();
+    for earlier in [path.to_owned(), path.with_extension("")] {
+        let known = view.photos(&versions::at_path(ingest, &key_of(&earlier))?)?;
+        let Some(photo) = known
+            .first()
+            .filter(|photo| photo.metadata.kind != Kind::File && !photo.purged)
+        else {
+            continue;
+        };
+        let is_empty = state_at(path).is_none_or(|state| state.size == 0);
+        if earlier == path && !is_empty
+            || !earlier.exists() && is_encrypted_form(path, &earlier, photo.size)
+        {
+            note(ingest, path, photo.id);
+        }
+    }
+    Ok(())
+}
+
+/// For files that are gone from one folder, each with its length: the files that they have become under other endings.
+/// It blocks.
+pub(crate) fn encrypted_forms(gone: &[(PathBuf, u64)]) -> Vec<Option<PathBuf>> {
+    let folder = gone.first().and_then(|(path, _)| path.parent());
+    let entries = folder
+        .map(fs::read_dir)
+        .into_iter()
+        .flatten()
+        .flatten()
+        .flatten();
+    let present = BTreeMap::from_iter(entries.map(|entry| (entry.file_name(), entry.path())));
+    let find = |(path, size): &(PathBuf, u64)| {
+        let mut start = path.file_stem()?.to_owned();
+        start.push(".");
+        let starts = |name: &OsString| {
+            name.as_encoded_bytes()
+                .starts_with(start.as_encoded_bytes())
+        };
+        let alike = present
+            .range(start.clone()..)
+            .take_while(|(name, _)| starts(name));
+        alike
+            .map(|(_, other)| other)
+            .find(|other| is_encrypted_form(other, path, *size))
+            .cloned()
+    };
+    gone.iter().map(find).collect()
+}
+
+/// Whether a file looks like what ransomware has made of a photo of this length, such as `IMG_1.JPG.locked`. A sidecar
+/// is text, and a program's project file such as `IMG_1.xcf` has quite another length.
+fn is_encrypted_form(path: &Path, photo: &Path, size: u64) -> bool {
+    let length = state_at(path).map_or(0, |state| state.size);
+    let has_whole_name = path
+        .as_os_str()
+        .as_encoded_bytes()
+        .starts_with(photo.as_os_str().as_encoded_bytes());
+    let fits =
+        (size..=size + OVERHEAD_BYTES).contains(&length) || has_whole_name && length >= size / 2;
+    let is_binary = || {
+        let mut head = Vec::new();
+        let read = File::open(path).and_then(|file| file.take(256).read_to_end(&mut head));
+        read.is_ok() && str::from_utf8(&head).is_err_and(|error| error.error_len().is_some())
+    };
+    fits && !arriving::is_temporary(path)
+        && arriving::look_at(path, path).is_ok_and(|file| file == Arrival::Other)
+        && is_binary()
+}

@@ -1,0 +1,130 @@
+//! Finds out whether a picture is another one turned, cropped, scaled or retouched, and where it lies in that.
+//!
+//! Pictures are compared by the differences between neighbouring cells of a grid, which other tones hardly change. A
+//! coarse grid is tried at every place, size and orientation, and the best places are improved on finer grids. Small
+//! blocks of the finest grid then have to agree one by one.
+//!
+//! An edit shows nothing that its original lacks. The next shot of a series does, because the camera has moved a
+//! little.
+
+mod grid;
+mod search;
+
+use kinfolio_metadata::Framing;
+
+use grid::{Grey, Grid, Pose, Sums};
+
+/// Cells along the longer edge of the finest grid.
+const FINE_CELLS: f32 = 160.0;
+
+/// Cells along each edge of a block.
+const BLOCK_CELLS: usize = 8;
+
+/// A block whose neighbouring cells differ by less, in levels from 0 to 255, has only noise.
+const DETAIL_MIN: f32 = 1.5;
+
+/// Fewer blocks with details do not tell one picture from another.
+const BLOCKS_MIN: usize = 6;
+
+/// For each verdict: how well a block has to correlate, and the share of the blocks that have to.
+const SAME: (f32, f32) = (0.8, 0.92);
+const SIMILAR: (f32, f32) = (0.6, 0.4);
+
+/// The most that cells with the same tones differ by on average, in levels.
+const SAME_TONES: f32 = 3.0;
+
+/// How much two pictures have in common.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Agreement {
+    /// Neither is a part of the other.
+    Different,
+    /// Many details agree, as after a large retouch. So they do in two shots from a tripod.
+    Similar,
+    /// Nearly all details agree.
+    Same,
+}
+
+/// The result of [`align`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Alignment {
+    /// How well they agree. The other fields mean nothing for different pictures.
+    pub agreement: Agreement,
+    /// How the later picture lies in the earlier one.
+    pub framing: Framing,
+    /// Whether it is as bright as that.
+    pub has_same_tones: bool,
+}
+
+/// Compares two previews. `None` if one cannot be decoded, or if they have too few details to tell.
+pub fn align(earlier: &[u8], later: &[u8]) -> Option<Alignment> {
+    let grey = |jpeg| {
+        let (rgb, size) = crate::preview::decode_rgb(jpeg)?;
+        Some(Grey::new(&rgb, size))
+    };
+    align_grey(&grey(earlier)?, &grey(later)?)
+}
+
+fn align_grey(earlier: &Grey, later: &Grey) -> Option<Alignment> {
+    let is_same = |found: &Alignment| found.agreement == Agreement::Same;
+    let uncropped = judge(earlier, later, search::whole(earlier, later));
+    if uncropped.as_ref().is_some_and(is_same) {
+        return uncropped;
+    }
+    let cropped = judge(earlier, later, search::part(earlier, later));
+    if cropped.as_ref().is_some_and(is_same) {
+        return cropped;
+    }
+    // A phone's gallery can take a crop back.
+    let widened = judge(later, earlier, search::part(later, earlier)).map(|found| Alignment {
+        framing: found.framing.inverse(),
+        ..found
+    });
+    let all = [widened, cropped, uncropped].into_iter().flatten();
+    let best = all.max_by_key(|found| found.agreement)?;
+    // A crop of the sky has no details, and so contradicts nothing.
+    (best.agreement != Agreement::Different || has_details(later) && has_details(earlier))
+        .then_some(best)
+}
+
+fn has_details(picture: &Grey) -> bool {
+    let grid = picture.grid(FINE_CELLS.min(picture.longest()));
+    let blocks = grid.blocks(&grid, BLOCK_CELLS);
+    blocks
+        .filter(|block| block.details().0 >= DETAIL_MIN)
+        .count()
+        >= BLOCKS_MIN
+}
+
+/// How well `part` agrees with what `whole` has at a pose.
+fn judge(whole: &Grey, part: &Grey, pose: Pose) -> Option<Alignment> {
+    // Cells of one pixel would compare how the previews were compressed.
+    let pixels = part.longest() * pose.scale.min(1.0);
+    let own: Grid = part.grid(FINE_CELLS.min((pixels / 2.0).max(pixels.min(32.0))));
+    let other = whole.grid_at(&own, pose);
+    let is_telling = |block: &Sums| {
+        let (own, other) = block.details();
+        own.min(other) >= DETAIL_MIN || own >= 4.0 * DETAIL_MIN
+    };
+    let blocks = own.blocks(&other, BLOCK_CELLS).filter(is_telling);
+    let correlations = Vec::from_iter(blocks.map(|block| block.correlation()));
+    if correlations.len() < BLOCKS_MIN {
+        return None;
+    }
+    let agrees = |(correlation, share): (f32, f32)| {
+        let agreeing = correlations.iter().filter(|one| **one >= correlation);
+        agreeing.count() as f32 >= share * correlations.len() as f32
+    };
+    let agreement = match pose.is_inside(whole, part) {
+        true if agrees(SAME) => Agreement::Same,
+        true if agrees(SIMILAR) => Agreement::Similar,
+        _ => Agreement::Different,
+    };
+    Some(Alignment {
+        agreement,
+        framing: pose.framing(whole, part),
+        has_same_tones: own.mean_difference(&other) <= SAME_TONES,
+    })
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,233 @@
+//! Says what a new content at a known path is. `docs/reference/changed-files.md` has the table.
+//!
+//! Imports ask when a file has changed. Tidy up asks about the pairs of photos that were left as two.
+
+use kinfolio_catalog::{
+    Contents, Kind, Metadata, Picture, PictureEdit, Precision, TakenSource, WallTime,
+};
+use kinfolio_formats::messages::{is_cut, is_damage};
+use kinfolio_stores::{Agreement, Alignment};
+
+use crate::stores::in_place::Trace;
+
+/// Shots that are closer than this can be a series from a tripod, whose pictures agree like those of an edit.
+const SERIES_MS: u64 = 10 * 60_000;
+
+/// A crop with less than this part of the pixels is too small to be found in the picture.
+const FINDABLE_PART: u64 = 8;
+
+/// One content of a path.
+#[derive(Clone, Copy)]
+pub struct Content<'a> {
+    /// Its length in bytes.
+    pub size: u64,
+    /// What was read from it.
+    pub metadata: &'a Metadata,
+    /// `None` for a file that an older version has added, and that is gone.
+    pub contents: Option<&'a Contents>,
+}
+
+/// What a new content is to the earlier one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Relation {
+    /// It is the earlier file with damage.
+    Damage,
+    /// It has the same picture data, and other details.
+    Version,
+    /// It is the same shot with other picture data.
+    Edited(PictureEdit),
+    /// It may be the same shot. It becomes another photo, and Tidy up proposes to join them.
+    Unclear,
+    /// It is another shot, as on a card that was used again.
+    Other,
+}
+
+/// What the metadata of two files says about their shots.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Shots {
+    /// They have the same capture time and camera.
+    Same,
+    /// They have the same capture time, which may be one that a scanner or a clock without a battery gives to all.
+    SameTime,
+    /// One has no capture time.
+    Unknown,
+    /// Only their capture times differ, so somebody may have corrected that.
+    OtherTime,
+    Different,
+}
+
+/// Decides what a new content is. `align` compares the pictures, which takes up to a tenth of a second.
+pub fn relation(
+    was: Content<'_>,
+    now: Content<'_>,
+    trace: Trace,
+    align: impl FnOnce() -> Option<Alignment>,
+) -> Relation {
+    let shots = shots(was, now);
+    if was.metadata.kind == Kind::File {
+        return Relation::Other;
+    }
+    if is_damaged(was, now, trace, shots) {
+        return Relation::Damage;
+    }
+    let has_same_time =
+        matches!(shots, Shots::Same | Shots::SameTime) || was.time().or(now.time()).is_none();
+    if was.metadata.is_blank() && !has_same_time {
+        return Relation::Other;
+    }
+    if was.has_picture_data_of(now) == Some(true) {
+        return Relation::Version;
+    }
+    let is_video = was.metadata.kind == Kind::Video;
+    if shots == Shots::Different || is_video != (now.metadata.kind == Kind::Video) {
+        return Relation::Other;
+    }
+    // The old picture must stay on show if this PC cannot decode the new one.
+    if was.metadata.has_picture() && !now.metadata.has_picture() {
+        return Relation::Unclear;
+    }
+    if is_video {
+        // Its preview is only one frame.
+        return match shots {
+            Shots::Same | Shots::SameTime => Relation::Edited(PictureEdit::default()),
+            Shots::Unknown if was.metadata.looks_exactly_like(now.metadata) => Relation::Unclear,
+            _ => Relation::Other,
+        };
+    }
+    by_pictures(was, now, shots, align())
+}
+
+fn by_pictures(
+    was: Content<'_>,
+    now: Content<'_>,
+    shots: Shots,
+    found: Option<Alignment>,
+) -> Relation {
+    let edit = found.filter(|found| found.agreement != Agreement::Different);
+    let edited = Relation::Edited(PictureEdit {
+        framing: edit.map(|found| found.framing),
+        has_same_tones: edit.is_some_and(|found| found.has_same_tones),
+    });
+    let pixels = |one: Content<'_>| u64::from(one.metadata.width) * u64::from(one.metadata.height);
+    let is_small_crop = pixels(now) < pixels(was) / FINDABLE_PART;
+    let is_cropped_or_turned =
+        edit.is_some_and(|found| !found.framing.is_whole() || found.framing.turns() != 0);
+    match (shots, found.map(|found| found.agreement)) {
+        // A burst has several shots in one second, and older cameras record no fractions of it.
+        (Shots::Same, Some(Agreement::Different)) if !is_small_crop => Relation::Unclear,
+        (Shots::Same, None) if was.metadata.looks_exactly_like(now.metadata) => {
+            Relation::Edited(PictureEdit::INVISIBLE)
+        }
+        (Shots::Same, _)
+        | (Shots::SameTime, Some(Agreement::Same | Agreement::Similar))
+        | (Shots::Unknown, Some(Agreement::Same)) => edited,
+        (Shots::OtherTime, Some(Agreement::Same)) if is_cropped_or_turned => edited,
+        (Shots::OtherTime, Some(Agreement::Same))
+        | (Shots::SameTime, _)
+        | (Shots::Unknown, Some(Agreement::Similar) | None) => Relation::Unclear,
+        _ => Relation::Other,
+    }
+}
+
+fn is_damaged(was: Content<'_>, now: Content<'_>, trace: Trace, shots: Shots) -> bool {
+    if trace == Trace::None || now.metadata.kind == Kind::File {
+        return true;
+    }
+    let has_other_data = was.has_picture_data_of(now) == Some(false);
+    let is_same_length = was.size == now.size;
+    if is_same_length && has_other_data && trace == Trace::SameTime && shots != Shots::Different {
+        return true;
+    }
+    // A card's new photo can be damaged too, and what is left of it is worth keeping.
+    if matches!(shots, Shots::Different | Shots::OtherTime)
+        || was.metadata.warnings.iter().any(is_damage)
+    {
+        return false;
+    }
+    // A program that compresses a picture again does not hit its length. A few wrong bytes keep it.
+    let is_like_rot = is_same_length
+        && has_other_data
+        && shots == Shots::Same
+        && ["image/jpeg", "image/heic"].contains(&&*now.metadata.mime)
+        && (was.metadata.width, was.metadata.height) == (now.metadata.width, now.metadata.height);
+    // If the structure of the file is intact, this PC may only lack a decoder.
+    let is_broken = is_same_length || now.picture().is_none() && was.picture().is_some();
+    let mut warnings = now.metadata.warnings.iter();
+    is_like_rot || warnings.any(|warning| is_cut(warning) || is_broken && is_damage(warning))
+}
+
+fn shots(was: Content<'_>, now: Content<'_>) -> Shots {
+    fn differ<T: PartialEq>(one: Option<T>, other: Option<T>) -> bool {
+        one.zip(other).is_some_and(|(one, other)| one != other)
+    }
+    let Some((one, other)) = was.time().zip(now.time()) else {
+        return Shots::Unknown;
+    };
+    let model = |one: Content<'_>| {
+        Some(one.metadata.camera_model.trim().to_lowercase()).filter(|name| !name.is_empty())
+    };
+    // Programs round the other values of an exposure when they write them again.
+    let milliseconds =
+        |one: Content<'_>| Some((one.metadata.exposure.exposure_time_s? * 1000.0).round() as i64);
+    if differ(model(was), model(now))
+        || differ(was.metadata.exposure.iso, now.metadata.exposure.iso)
+        || differ(milliseconds(was), milliseconds(now))
+    {
+        return Shots::Different;
+    }
+    let is_same_instant = was
+        .contents
+        .zip(now.contents)
+        .is_some_and(|(was, now)| was.values.has_time_of(&now.values));
+    // Some programs drop the fraction of the second.
+    let whole_second = |at: WallTime| at.wall_ms - at.wall_ms.rem_euclid(1000);
+    if is_same_instant || [one.wall_ms, whole_second(one)].contains(&other.wall_ms) {
+        let is_from_clock =
+            one.precision < Precision::Day && one.wall_ms.rem_euclid(12 * 3_600_000) != 0;
+        let has_camera = model(was).and(model(now)).is_some();
+        if is_from_clock && has_camera {
+            Shots::Same
+        } else {
+            Shots::SameTime
+        }
+    } else if one.wall_ms.abs_diff(other.wall_ms) < SERIES_MS {
+        Shots::Different
+    } else {
+        Shots::OtherTime
+    }
+}
+
+impl<'a> Content<'a> {
+    /// A file whose metadata has its contents, if they are known.
+    pub fn new(size: u64, metadata: &'a Metadata) -> Self {
+        Self {
+            size,
+            metadata,
+            contents: metadata.contents.as_ref(),
+        }
+    }
+
+    /// Whether both have the same picture data. `None` if that is unknown for one of them.
+    pub fn has_picture_data_of(self, other: Content<'_>) -> Option<bool> {
+        Some(self.picture()?.hash == other.picture()?.hash)
+    }
+
+    fn picture(self) -> Option<&'a Picture> {
+        self.contents?.picture.as_ref()
+    }
+
+    /// The capture time, unless that is only guessed.
+    fn time(self) -> Option<WallTime> {
+        use TakenSource::{ExifDigitized, ExifOriginal, Gps, Video, Xmp};
+        let taken = self.metadata.taken;
+        let is_recorded = matches!(
+            taken.source,
+            ExifOriginal | ExifDigitized | Gps | Video | Xmp
+        );
+        self.contents
+            .map_or(is_recorded.then_some(taken.at), |all| all.values.taken)
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,194 @@
+//! A file that has gone bad is reported, and its photo keeps the good original.
+
+use harness::pictures::{Shot, encrypted};
+
+use super::*;
+
+const PHOTOS: u64 = 12;
+
+fn name(seed: u64) -> String {
+    format!("Italy/{seed}.png")
+}
+
+/// Its photos are in a backup on the returned disk.
+fn backed_up(way: Way) -> (Family, TempDir) {
+    let family = Family::new(way, |_, folder| {
+        (0..PHOTOS).for_each(|seed| put(&folder.join(name(seed)), &picture(seed)));
+    });
+    let disk = other_disk();
+    family.use_new_backup(&disk.path().join("backup"));
+    (family, disk)
+}
+
+impl Family {
+    fn damage(&self) -> Value {
+        self.get("ledger")["damage"].clone()
+    }
+
+    fn is_followed(&self) -> bool {
+        self.get("watched")["folders"] != json!([])
+    }
+}
+
+#[test]
+fn ransomware_is_reported_and_the_good_files_come_back() {
+    for (way, ending) in [
+        (Way::InPlace, ""),
+        (Way::InPlace, ".locked"),
+        (Way::Watched, ""),
+        (Way::Watched, ".locked"),
+    ] {
+        let (family, _disk) = backed_up(way);
+        family.edit(&id_of(&picture(0)), &["--hide", "on"]);
+        for seed in 0..PHOTOS {
+            fs::remove_file(family.folder.join(name(seed))).unwrap();
+            put(
+                &family.folder.join(name(seed) + ending),
+                &encrypted(&picture(seed)),
+            );
+        }
+        family.notice();
+        assert_eq!(
+            family.damage(),
+            json!({ "files": PHOTOS, "folder": "Photos", "many": true }),
+            "{way:?} {ending}"
+        );
+        let ledger = family.get("ledger");
+        let counts = [
+            &ledger["photos"],
+            &ledger["bucket"]["originals"],
+            &ledger["deleted_files"],
+            &ledger["folder_questions"],
+        ];
+        assert_eq!(counts, [PHOTOS, PHOTOS, 0, 0]);
+        assert!(!family.is_followed());
+
+        let out = family.home.folder("good");
+        ran(family
+            .home
+            .command(["damaged", "get-back"])
+            .args([&family.folder, &out]))
+        .succeeded();
+        let files = walkdir::WalkDir::new(&out).into_iter().flatten();
+        let files = Vec::from_iter(files.filter(|entry| entry.file_type().is_file()));
+        assert_eq!(
+            files.len() as u64,
+            PHOTOS - 1,
+            "the hidden photo is not written"
+        );
+        for seed in 1..PHOTOS {
+            let file = files.iter().find(|file| file.path().ends_with(name(seed)));
+            assert!(fs::read(file.unwrap().path()).unwrap() == picture(seed));
+        }
+
+        ran(family
+            .home
+            .command(["damaged", "dismiss"])
+            .arg(&family.folder))
+        .succeeded();
+        family.write("new.png", &picture(100));
+        assert!(family.damage().is_null());
+        assert_eq!(family.get("ledger")["photos"], PHOTOS + 1);
+    }
+}
+
+#[test]
+fn a_report_outlasts_a_restart_and_ends_when_the_file_is_good_again() {
+    let (mut family, _disk) = backed_up(Way::InPlace);
+    family.write(&name(3), &encrypted(&picture(3)));
+    house::switch_off(family.node);
+    family.node = family.home.serve();
+    assert_eq!(
+        family.damage(),
+        json!({ "files": 1, "folder": "Photos", "many": false })
+    );
+    assert!(family.is_followed());
+    assert!(family.original(&id_of(&picture(3))).is(200).body == picture(3));
+    family.write(&name(3), &picture(3));
+    assert!(family.damage().is_null());
+}
+
+#[test]
+fn an_import_by_a_person_rejects_a_known_file_that_has_gone_bad() {
+    let family = Family::with_pictures(Way::SecondImport);
+    put(&family.folder.join("a.png"), &encrypted(&picture(1)));
+    let receipt = ran(family
+        .home
+        .command(["import", "--json"])
+        .arg(&family.folder))
+    .exited(3);
+    assert_eq!(receipt.json()["added"], 0);
+    assert_eq!(
+        family.home.json(["damaged"])["folders"][0]["names"],
+        json!(["a.png"])
+    );
+}
+
+#[test]
+fn a_file_that_rots_is_damage_and_one_that_keeps_its_time_with_new_stars_is_not() {
+    let family = Family::new(Way::InPlace, |home, folder| {
+        fs::copy(
+            first_jpeg(&home.sample("sample", 3)).unwrap(),
+            folder.join("a.jpg"),
+        )
+        .unwrap();
+        put(&folder.join("b.png"), &rated(2, "2"));
+    });
+    let keeping_time = |name: &str, bytes: &[u8]| {
+        let path = family.folder.join(name);
+        let time = path.metadata().unwrap().modified().unwrap();
+        fs::write(&path, bytes).unwrap();
+        fs::File::options()
+            .write(true)
+            .open(path)
+            .unwrap()
+            .set_modified(time)
+            .unwrap();
+    };
+    let good = fs::read(family.folder.join("a.jpg")).unwrap();
+    let mut rotten = good.clone();
+    rotten[good.len() - 50] ^= 4;
+    keeping_time("a.jpg", &rotten);
+    keeping_time("b.png", &rated(2, "3"));
+    // On Windows only reading the whole file shows the change.
+    for bytes in [&good, &rated(2, "2")] {
+        family.original(&id_of(bytes));
+    }
+    family.notice();
+    assert_eq!(
+        family.home.json(["damaged"])["folders"][0]["names"],
+        json!(["a.jpg"])
+    );
+    assert!(family.original(&id_of(&good)).is(200).body == good);
+    family.home.finds("rating:3", 1);
+    family.home.finds("", 2);
+}
+
+#[test]
+fn a_half_written_file_is_damage_only_when_nobody_finishes_it() {
+    let shot = Shot::new(1);
+    let family = Family::new(Way::InPlace, |_, folder| {
+        put(&folder.join("a.png"), &shot.png())
+    });
+    family.write("a.png", &shot.turned().png()[..4000]);
+    assert!(family.damage().is_null());
+    house::advance(seconds(1000));
+    assert_eq!(family.damage()["files"], 1);
+    family.write("a.png", &shot.turned().png());
+    assert!(family.damage().is_null());
+    assert_eq!(family.export(&["png"]), [shot.turned().png()]);
+}
+
+#[test]
+fn a_deleted_photo_beside_its_sidecar_and_project_file_is_no_damage() {
+    let family = Family::with_pictures(Way::InPlace);
+    put(
+        &family.folder.join("a.png.xmp"),
+        &[&sidecar("xmp:Rating", "1")[..], &[b' '; 600]].concat(),
+    );
+    put(&family.folder.join("a.xcf"), &encrypted(&[0; 20_000]));
+    fs::remove_file(family.folder.join("a.png")).unwrap();
+    family.notice();
+    assert!(family.damage().is_null());
+    assert_eq!(family.get("ledger")["deleted_files"], 1);
+}
