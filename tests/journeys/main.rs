@@ -7,6 +7,7 @@ mod access;
 mod alone;
 mod backup;
 mod callers;
+mod changed_files;
 mod checking;
 mod clock;
 mod describing;

@@ -12,6 +12,7 @@ import { withConsent } from './consent.svelte';
 import { rowOf, UNDATED } from './row';
 import { arrivals } from './arrivals';
 import { backup } from './backup';
+import { changedFiles } from './changed-files';
 import { welcome } from './welcome';
 import { addKey, withKey } from './hidden';
 import { inPlace } from './in-place';
@@ -395,6 +396,7 @@ export class HttpClient {
   readonly streets = streets;
   readonly arrivals = arrivals;
   readonly inPlace = inPlace;
+  readonly changedFiles = changedFiles;
   readonly backup = backup;
   readonly welcome = welcome;
   readonly people = people;

@@ -41,15 +41,22 @@ export class ExportState {
 
   /** Exports originals to a folder on this computer. */
   async start(which: PhotoSelection, to: string, filing: Filing, details: ExportDetails): Promise<void> {
+    const { desktop } = this.backend;
+    if (desktop) await this.follow(desktop.startExport(which, to, FILINGS[filing], details));
+  }
+
+  /** Shows the progress of the export that a request begins. Returns false if the library has refused it. */
+  async follow(request: Promise<ExportJob>): Promise<boolean> {
     this.fault = null;
     try {
-      const { desktop } = this.backend;
-      const job = await desktop?.startExport(which, to, FILINGS[filing], details);
+      const job = await request;
       // A small export may have finished, with its last event, before this response arrived.
-      if (job) this.job = await this.backend.exportJob(job.id);
+      this.job = await this.backend.exportJob(job.id);
+      return true;
     } catch (error) {
       this.fault = messageOf(error);
       this.trouble(error);
+      return false;
     }
   }
 

@@ -21,7 +21,9 @@ type Field = (typeof FIELDS)[number];
 /** Such as "added tags: beach · rating: 4 stars". */
 export function changeLine(change: Change): string {
   const parts: string[] = [];
-  if ('accepted' in change) parts.push(t(change.accepted ? 'tidy.change.accepted' : 'tidy.change.dismissed'));
+  if (change.version) parts.push(t(`version.change.${change.version}`));
+  else if ('accepted' in change)
+    parts.push(t(change.accepted ? 'tidy.change.accepted' : 'tidy.change.dismissed'));
   const lists: [string[] | undefined, (names: string) => string][] = [
     [change.add_tags, (tags) => t('change.tags.add', { tags })],
     [change.remove_tags, (tags) => t('change.tags.remove', { tags })],
@@ -149,6 +151,7 @@ export function redoneLine(done: Undone): string {
   const { skipped, change, label } = done;
   const count = photosIn(done);
   if (label) return t('redo.label', { what: labelLine(label) });
+  if (change?.version) return t('version.redone');
   if (change && 'accepted' in change) return t('tidy.redone');
   const line = change
     ? t('redo.done', { count, what: texts.list(changedParts(change), 'conjunction') })
@@ -157,6 +160,7 @@ export function redoneLine(done: Undone): string {
 }
 
 function changedBack(change: Change, count: number): string {
+  if (change.version) return t('version.undone');
   if ('accepted' in change) return t('tidy.undone');
   const onlyTrash = Object.keys(change).every((field) => field === 'trash');
   if (onlyTrash) return t(change.trash ? 'undo.trash' : 'undo.trash.not', { count });

@@ -45,6 +45,7 @@
 
   p {
     flex: 1 1 220px;
+    overflow-wrap: anywhere;
     text-wrap: pretty;
   }
 </style>

@@ -22,6 +22,7 @@
   import BucketDialog from './BucketDialog.svelte';
   import CredentialsDialog from './CredentialsDialog.svelte';
   import ConflictsLine from './ConflictsLine.svelte';
+  import DamagedFiles from './DamagedFiles.svelte';
   import DeletedFiles from './DeletedFiles.svelte';
   import { inOrder } from './device';
   import DeviceCard from './DeviceCard.svelte';
@@ -168,6 +169,9 @@
 
     {#if !isMember && connection.backend.desktop}<StartOver />{/if}
     {#if ledger.access_paused && isMember && may('POST /api/v1/backup/resume-access')}<AccessPaused />{/if}
+    {#if ledger.damage && may('GET /api/v1/damaged-files')}
+      {#key ledger.damage.files}<DamagedFiles />{/key}
+    {/if}
     {#if seesFolders}<FolderCards {ledger} />{/if}
     {#if ledger.deleted_files && isMember && may('POST /api/v1/deleted-files')}
       {#key ledger.deleted_files}<DeletedFiles />{/key}

@@ -51,6 +51,7 @@ export function statusText(
   const progress = sayProgress(ledger, words, settled);
   const first =
     sayFault(ledger, words) ??
+    sayDamage(ledger, words) ??
     (risk?.tone === 'trouble' ? null : sayBeforeRisks(ledger, words, progress, isRemote));
   // A second copy that is on its way says less than the progress of the work that makes it.
   if (risk && !first && !(risk.tone === 'waiting' && progress))
@@ -121,6 +122,13 @@ function sayFault(ledger: Ledger, words: Texts): Status | null {
   if (ledger.bucket?.leaves_out_history)
     return ['trouble', words.t('status.left.out'), words.t('status.left.out.advice')];
   return ledger.needs_update ? ['trouble', words.t('status.update'), words.t('status.update.advice')] : null;
+}
+
+/** Damage comes before the photos that it has put at risk, because it may still be spreading. */
+export function sayDamage({ damage }: Ledger, words: Texts): Status | null {
+  if (!damage) return null;
+  const sentence = words.t('status.damage', { count: damage.files, folder: words.isolated(damage.folder) });
+  return damage.many ? ['trouble', sentence, words.t('damage.many.advice')] : ['warning', sentence];
 }
 
 /** What matters more than photos with one copy: why the app does less than usual, or what gives them a second one. */

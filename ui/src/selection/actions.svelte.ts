@@ -1,7 +1,7 @@
 /** Actions on the selected photos or on the open one. Each is a single edit with progress, a notice and an undo. */
 import type { Request } from '../access/permissions.svelte';
 import { codeOf, messageOf, type Backend } from '../backend/backend';
-import type { Bulk, Change, EditState, Row, PhotoSelection } from '../backend/types';
+import type { Bulk, Change, EditState, Row, PhotoSelection, VersionChoice } from '../backend/types';
 import type { CommandId } from '../commands/keymap';
 import { changedLine } from '../history/change-texts';
 import { t } from '../i18n/i18n';
@@ -206,6 +206,14 @@ export class PhotoActions {
     const subject = { which: { ids }, count: ids.length, row: null };
     const done = await this.orNotify(this.attempt(subject, { separate: true }));
     if (done) this.around.undoable(t('actions.separated', { count: done.photos }), done.state);
+  }
+
+  /** Shows a version for its photo, or makes it another photo. Returns false if nothing has changed. */
+  async chooseVersion(id: string, choice: VersionChoice): Promise<boolean> {
+    const choose = () => this.backend.changedFiles.chooseVersion(id, choice);
+    const done = await this.orNotify(this.once(`${choice} ${id}`, 1, choose));
+    if (done) this.around.undoable(t(`version.${choice}.done`), done.state);
+    return done !== null;
   }
 
   /** Removes photos from an album. */

@@ -1,7 +1,7 @@
 /** Problems of the household that need attention, as texts. Pure. */
 import type { Ledger, Member } from '../backend/types';
 import { clock, shortName, silence, spoken } from '../household/device';
-import { statusText } from '../household/status-text';
+import { sayDamage, statusText } from '../household/status-text';
 import type { Texts } from '../i18n/i18n';
 import { folderStatus } from '../in-place/folder-status';
 
@@ -18,7 +18,9 @@ const NAME_MAX = 40;
 export function householdProblems(ledger: Ledger, words: Texts): HouseholdProblem[] {
   const found = ledger.members.flatMap((member) => ofDevice(member, words));
   const line = statusText(ledger, words);
-  if (line.tone === 'trouble') {
+  const [tone, title, advice = words.t('own.notice.open')] = sayDamage(ledger, words) ?? [];
+  if (title) found.push({ key: `damage:${tone}`, title, body: advice });
+  if (line.tone === 'trouble' && line.sentence !== title) {
     const body = line.advice === null ? line.sentence : `${line.sentence}. ${line.advice}`;
     found.push({ key: `ledger:${ledger.standing}`, title: words.t('notice.ledger'), body });
   }

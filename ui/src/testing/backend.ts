@@ -359,6 +359,14 @@ function settingsRequests({ outage }: Script) {
       thisPhone: unscripted,
       importFromImmich: unscripted,
     }),
+    changedFiles: mockRequests<Backend['changedFiles']>(outage, {
+      versions: [],
+      chooseVersion: { ...sample.COMMITTED, photos: 1 },
+      saveVersion: sample.RUNNING_EXPORT,
+      damaged: [],
+      getBack: sample.RUNNING_EXPORT,
+      dismissDamage: { folders: [] },
+    }),
     welcome: mockRequests<Backend['welcome']>(outage, {
       startHousehold: undefined,
       joinHousehold: sample.JOINED,

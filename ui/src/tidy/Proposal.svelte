@@ -108,6 +108,7 @@
       {photos}
       {go}
       {needsName}
+      areVersions={card === 'twins'}
       act={(chosen, except, name) =>
         line.acceptable ? answer('accept', ids, except, name) : askForDate(chosen)}
       onclose={() => (opened = null)}

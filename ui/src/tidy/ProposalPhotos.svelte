@@ -14,12 +14,14 @@
     go: string;
     /** Whether it asks for the name of the album. */
     needsName: boolean;
+    /** Whether the photos of each pair become versions of one photo. Otherwise one of them is a copy. */
+    areVersions: boolean;
     /** Gets the ticked photos, the others, and the name that was typed. */
     act: (chosen: string[], except: string[], name: string) => Promise<void>;
     onclose: () => void;
   }
 
-  const { title, photos, go, needsName, act, onclose }: Props = $props();
+  const { title, photos, go, needsName, areVersions, act, onclose }: Props = $props();
 
   /** Photos that are shown at first, and with each request for more. */
   const STEP = 120;
@@ -68,9 +70,9 @@
             checked={!except.has(id)}
             onchange={() => except.delete(id) || except.add(id)}
           />
-          {keep ? t('tidy.copy') : periodName(taken_at ?? '', 'short')}
+          {keep ? t(areVersions ? 'tidy.later' : 'tidy.copy') : periodName(taken_at ?? '', 'short')}
         </label>
-        {#if keep}<div><Thumbnail id={keep} />{t('tidy.kept')}</div>{/if}
+        {#if keep}<div><Thumbnail id={keep} />{t(areVersions ? 'tidy.earlier' : 'tidy.kept')}</div>{/if}
       </li>
     {/each}
   </ul>

@@ -18,6 +18,7 @@
   import type { PhotoRecord } from './record.svelte';
   import Stars from './Stars.svelte';
   import StoredOn from './StoredOn.svelte';
+  import Versions from './Versions.svelte';
 
   interface Props {
     record: PhotoRecord;
@@ -139,6 +140,9 @@
         </dd>
       </div>
     </dl>
+    {#if (photo.versions?.length ?? 0) > 1 && may('GET /api/v1/photos/{id}/versions')}
+      {#key photo.id}<Versions {photo} />{/key}
+    {/if}
     {#if photo.files?.length}<OtherFiles {photo} />{/if}
     <OwnFields {record} fields={editable ? viewer.fields : []} />
     <Labels {record} list="people" except={withFace} note={(name) => ageText(photo.ages?.[name])}>

@@ -176,7 +176,7 @@ export class ViewerState {
     if (event.type === 'block')
       this.readingFields ??= setTimeout(() => void this.readFields(), FIELDS_SOON_MS);
     if (event.type !== 'photos') return;
-    if (!event.ids || event.ids.includes(row.id)) void this.record?.load();
+    if (!event.ids || event.ids.includes(row.id)) void this.load();
     void this.findNeighbours(row);
   }
 
@@ -184,10 +184,18 @@ export class ViewerState {
   onReturn(): void {
     if (!this.opened) return;
     this.returns += 1;
-    void this.record?.load();
+    void this.load();
     this.original?.retry();
     void this.findNeighbours(this.opened);
     void this.readFields();
+  }
+
+  /** Loads the record of the open photo. If another version is shown for that photo now, the viewer opens that. */
+  async load(): Promise<void> {
+    const { record } = this;
+    await record?.load();
+    const current = record?.photo?.current_version;
+    if (current && record === this.record && !this.slideshow) await this.openAt(current);
   }
 
   private show(row: Row): void {
@@ -198,7 +206,7 @@ export class ViewerState {
     this.note(row.id);
     this.record = new PhotoRecord(this.backend, row, this.trouble);
     this.original = new OriginalState(this.backend, row.id, this.trouble);
-    void this.record.load();
+    void this.load();
     void this.findNeighbours(row);
   }
 

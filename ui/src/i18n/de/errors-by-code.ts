@@ -229,6 +229,11 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'Dieses Video kann seinen Aufnahmeort enthalten, und zum Entfernen fehlt ffmpeg. Installieren Sie ffmpeg, oder exportieren Sie das Original.',
   copy_first_frame:
     'Die Kopie enthält nur das erste Bild oder die erste Seite. Verwenden Sie für die übrigen das Original.',
+  other_version:
+    'Es wurde eine andere Fassung exportiert, weil die gezeigte nicht lesbar ist. Schließen Sie ihre Festplatte an oder starten Sie ihren PC, und exportieren Sie noch einmal.',
+  version_gone: 'Kein Gerät und kein Backup hat diese Fassung. Wählen Sie eine andere.',
+  one_picture: 'Dieses Foto hat keine Fassung mit einem anderen Bild.',
+  no_damage: 'In diesem Ordner sind keine beschädigten Dateien mehr gemeldet.',
   copy_hidden: 'Dieses Foto ist verborgen. Löschen Sie die Kopie, wenn andere es nicht sehen sollen.',
   copy_uncropped:
     'Diese Datei gehört zu einem zugeschnittenen Foto und zeigt es ganz. Löschen Sie sie, bevor Sie den Ordner weitergeben.',

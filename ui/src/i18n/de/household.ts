@@ -175,6 +175,27 @@ export const household: In<typeof english> = {
       'Ein anderes Programm hat {count} Dateien geändert. Das Backup hat diese Fotos, wie sie vorher waren. Die geänderten Dateien brauchen weitere {size}.',
   },
   'versions.go': 'Geänderte Dateien sichern',
+  'damage.files': {
+    one: '{count} Datei in {folder} ist beschädigt.',
+    other: '{count} Dateien in {folder} sind beschädigt.',
+  },
+  'damage.names': 'Das betrifft {list}.',
+  'damage.kept': { one: 'Kinfolio hat die gute Datei noch.', other: 'Kinfolio hat die guten Dateien noch.' },
+  'damage.lost': {
+    one: 'Von {count} Foto gibt es nur noch die Vorschau.',
+    other: 'Von {count} Fotos gibt es nur noch die Vorschauen.',
+  },
+  'damage.many': 'Das kann Erpressungssoftware oder eine defekte Festplatte sein.',
+  'damage.many.advice':
+    'Das kann Erpressungssoftware oder eine defekte Festplatte sein. Stecken Sie die Backup-Festplatte ab, und lassen Sie diesen PC prüfen, bevor Sie weitermachen.',
+  'damage.stopped':
+    'Kinfolio folgt diesem Ordner nicht mehr, weil das Erpressungssoftware oder eine defekte Festplatte sein kann.',
+  'damage.back': 'Gute Dateien zurückholen …',
+  'damage.back.title': 'Die guten Dateien',
+  'damage.choose': 'Ordner für die guten Dateien wählen',
+  'damage.there': 'Um die guten Dateien zurückzuholen, öffnen Sie diese Seite in der App auf diesem PC.',
+  'damage.dismiss': 'Ausblenden',
+  'damage.follow': 'Dem Ordner wieder folgen',
   'deleted.text': {
     one: '{count} Foto wurde aus Ihren Ordnern gelöscht. Soll es auch in Kinfolio in den Papierkorb?',
     other: '{count} Fotos wurden aus Ihren Ordnern gelöscht. Sollen sie auch in Kinfolio in den Papierkorb?',

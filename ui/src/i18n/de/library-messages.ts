@@ -18,6 +18,8 @@ export const libraryMessages: Record<MessageText, string> = {
     'ein Teil seiner Änderung wartet, weil ein Link sonst mehr zeigen würde: Übernehmen oder verwerfen Sie ihn unter „Wartende Änderungen“',
   'it was deleted before, and came back hidden because a link would show it: show it again on the page Hidden if visitors may see it':
     'es war gelöscht und ist jetzt verborgen, weil ein Link es zeigen würde: Zeigen Sie es auf der Seite „Verborgen“ wieder an, wenn Besucher es sehen dürfen',
+  'it is damaged, and Kinfolio has imported the good file from this place before: the page Household or `kinfolio damaged` gets that back':
+    'sie ist beschädigt, und Kinfolio hat von dieser Stelle früher die gute Datei importiert: Auf der Seite „Haushalt“ holen Sie diese zurück',
   'the query is nested more than {max} deep':
     'die Suche hat mehr als {max} Ebenen von Klammern; verwenden Sie weniger',
   'the query has more than {max} words and fields':

@@ -52,6 +52,10 @@ export const status: In<typeof english> = {
   'status.versions': 'Geänderte Dateien sind noch nicht im Backup',
   'status.versions.advice':
     'Ein anderes Programm hat viele Dateien geändert. Entscheiden Sie, ob das Backup sie noch einmal speichern soll.',
+  'status.damage': {
+    one: '{count} Datei in „{folder}“ ist beschädigt',
+    other: '{count} Dateien in „{folder}“ sind beschädigt',
+  },
   'status.deleted': {
     one: '{count} Foto wurde aus Ihren Ordnern gelöscht',
     other: '{count} Fotos wurden aus Ihren Ordnern gelöscht',

@@ -167,6 +167,27 @@ export const household = {
       'Another program has changed {count} files. The backup has these photos as they were before. The changed files need {size} more.',
   },
   'versions.go': 'Back up the changed files',
+  'damage.files': {
+    one: '{count} file in {folder} is damaged.',
+    other: '{count} files in {folder} are damaged.',
+  },
+  'damage.names': 'This affects {list}.',
+  'damage.kept': { one: 'Kinfolio still has the good file.', other: 'Kinfolio still has the good files.' },
+  'damage.lost': {
+    one: 'For {count} photo, only the preview is left.',
+    other: 'For {count} photos, only the previews are left.',
+  },
+  'damage.many': 'This can be ransomware or a failing disk.',
+  'damage.many.advice':
+    'This can be ransomware or a failing disk. Unplug your backup disk, and have this PC checked before you go on.',
+  'damage.stopped':
+    'Kinfolio has stopped following this folder, because this can be ransomware or a failing disk.',
+  'damage.back': 'Get the good files back…',
+  'damage.back.title': 'The good files',
+  'damage.choose': 'Choose a folder for the good files',
+  'damage.there': 'To get the good files back, open this page in the app on that PC.',
+  'damage.dismiss': 'Dismiss',
+  'damage.follow': 'Follow the folder again',
   'deleted.text': {
     one: '{count} photo was deleted from your folders. Should it go to the trash in Kinfolio too?',
     other: '{count} photos were deleted from your folders. Should they go to the trash in Kinfolio too?',

@@ -49,6 +49,10 @@ export const status = {
   'status.versions': 'Changed files are not backed up yet',
   'status.versions.advice':
     'Another program has changed many files. Decide whether the backup should store them again.',
+  'status.damage': {
+    one: '{count} file in “{folder}” is damaged',
+    other: '{count} files in “{folder}” are damaged',
+  },
   'status.deleted': {
     one: '{count} photo was deleted from your folders',
     other: '{count} photos were deleted from your folders',

@@ -1,0 +1,63 @@
+import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { afterEach, describe, expect, it } from 'vitest';
+import { App } from '../app/app';
+import type { DamagedFolder } from '../backend/types';
+import { texts } from '../i18n/i18n';
+import { householdProblems } from '../shell/household-problems';
+import { Root } from '../test-app';
+import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { aLedger } from '../testing/fixtures';
+import { expectSent } from '../testing/requests';
+
+const FOLDER = {
+  path: '/home/anna/Photos',
+  files: 12,
+  names: ['a.jpg'],
+  good: 12,
+  lost: 0,
+  many: true,
+  stopped: true,
+};
+
+afterEach(cleanup);
+
+async function open(folder: DamagedFolder): Promise<ScriptedBackend> {
+  const backend = scriptedBackend({ photos: 12 });
+  backend.changedFiles.damaged.mockResolvedValue([folder]);
+  backend.setStatus({ damage: { files: folder.files, folder: 'Photos', many: folder.many } });
+  const app = new App(backend);
+  render(Root, { app });
+  await app.connection.check();
+  await fireEvent.click(await screen.findByTestId('ledger-line'));
+  return backend;
+}
+
+describe('damaged files', () => {
+  it('are named in the status line, and the good files are written where the person chooses', async () => {
+    const backend = await open(FOLDER);
+    expect(screen.getByTestId('ledger-line').textContent).toMatch(/12 files in “.?Photos.?” are damaged/);
+    expect((await screen.findByTestId('damaged-files')).textContent).toContain(
+      'ransomware or a failing disk',
+    );
+    await fireEvent.click(screen.getByTestId('damage-get-back'));
+    await expectSent(backend.changedFiles.getBack, FOLDER.path, '/home/anna/Pictures');
+    await screen.findByTestId('export-state');
+  });
+
+  it('are not promised back if only previews are left', async () => {
+    const backend = await open({ ...FOLDER, good: 0, lost: 12 });
+    const card = await screen.findByTestId('damaged-files');
+    expect(card.textContent).toContain('For 12 photos, only the previews are left.');
+    expect(screen.queryByTestId('damage-get-back')).toBeNull();
+    await fireEvent.click(screen.getByTestId('damage-dismiss'));
+    await expectSent(backend.changedFiles.dismissDamage, FOLDER.path);
+  });
+
+  it('get one notification, and another when they become many', () => {
+    const keys = (files: number) => {
+      const ledger = aLedger({ damage: { files, folder: 'Photos', many: files >= 10 } });
+      return householdProblems(ledger, texts).map(({ key }) => key);
+    };
+    expect([1, 2, 12].map(keys)).toEqual([['damage:warning'], ['damage:warning'], ['damage:trouble']]);
+  });
+});
