@@ -28,6 +28,7 @@ PARTS = {
     "reindex": "reindex:measure",
     "tidy": "tidy:measure",
     "following": "following:measure",
+    "edits": "edits:measure",
     "upload": "upload:measure",
     "phones": "phones:measure",
     "faces": "faces:measure",
