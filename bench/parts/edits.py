@@ -83,7 +83,7 @@ def measure(stack: ExitStack) -> Result:
     ]
     replaced, wrong = replace_by_others(work, every, untuned)
     others = f"Of {replaced} files that were replaced by another shot, {len(wrong)} were joined with it."
-    text = document(f"## Edits elsewhere of {len(untuned)} photos", keyed_table(rows), others, *wrong)
+    text = document(f"## Edits elsewhere of {len(untuned)} photos", keyed_table(rows), others, ", ".join(wrong))
     return Result({"joined": rows, "left": left, "replaced": replaced, "wrong": wrong}, text)
 
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use harness::library::{Household, Node, eventually, ran};
+use harness::pictures::{Shot, put, sidecar, with_xmp};
 use harness::program::Program;
 use serde_json::{Value, json};
 
@@ -12,7 +13,8 @@ use crate::release::{NEWEST_LEVEL, Release, for_each_release};
 for_each_release!(
     system_a_released_device_invites_a_current_device,
     system_a_current_device_invites_a_released_device,
-    system_a_device_is_updated_in_place
+    system_a_device_is_updated_in_place,
+    system_a_released_device_shows_no_held_change_and_can_be_reported
 );
 
 /// Photos that each device brings.
@@ -243,4 +245,51 @@ fn system_a_device_is_updated_in_place(release: &Release) {
         .at_socket()
         .wait_for_commit(&pair.homes[0].json(["undo"]));
     pair.both_show(&id, "1 is updated");
+}
+
+fn system_a_released_device_shows_no_held_change_and_can_be_reported(release: &Release) {
+    // Earlier releases have no versions of files.
+    let Some(released) = release.program().filter(|_| release.level >= 4) else {
+        return;
+    };
+    let pair = Pair::found(&Program::built(), &released);
+    let (home, shot) = (&pair.homes[0], Shot::new(1));
+    let import = |bytes: &[u8]| {
+        put(&home.folder("Photos/a.png"), bytes);
+        ran(home.command(["import"]).arg(home.folder("Photos"))).succeeded();
+        pair.agree();
+    };
+    import(&shot.png());
+    let id = pair.ids(0).pop_first().unwrap();
+    home.json(["edit", &id, "--add-album", "Lake"]);
+    home.json([
+        "household",
+        "--public-address",
+        "https://photos.example.org",
+    ]);
+    home.run(["links", "add", "Lake"]).succeeded();
+
+    import(&with_xmp(
+        &shot.png(),
+        &sidecar("dc:description", "Only for us"),
+    ));
+    assert_eq!(pair.ledger(0)["held_changes"], 1);
+    pair.both_show(&id, "");
+    home.json(["held", "apply", "--all"]);
+    pair.both_show(&id, "Only for us");
+
+    // The released device does not know edited versions, so a cropped file is a new photo outside the album.
+    import(&shot.cropped(0..80).png());
+    for home in &pair.homes {
+        home.finds("", 2);
+        home.finds("album:Lake \"only for us\"", 1);
+    }
+
+    home.run(["devices", "remove", "Laptop", "--stolen", "--gone", "--yes"])
+        .succeeded();
+    pair.caption(0, &id, "After the theft");
+    assert_eq!(
+        pair.get(0, &format!("/api/v1/photos/{id}"))["caption"],
+        "After the theft"
+    );
 }

@@ -168,7 +168,7 @@ fn a_file_that_rots_is_damage_and_one_that_keeps_its_time_with_new_stars_is_not(
 fn a_half_written_file_is_damage_only_when_nobody_finishes_it() {
     let shot = Shot::new(1);
     let family = Family::new(Way::InPlace, |_, folder| {
-        put(&folder.join("a.png"), &shot.png())
+        put(&folder.join("a.png"), &shot.png());
     });
     family.write("a.png", &shot.turned().png()[..4000]);
     assert!(family.damage().is_null());

@@ -108,7 +108,7 @@ fn another_shot_and_the_next_of_a_series_are_other_photos() {
         (next, 1),
     ] {
         let family = Family::new(Way::InPlace, |_, folder| {
-            put(&folder.join("a.png"), &shot.png())
+            put(&folder.join("a.png"), &shot.png());
         });
         family.edit(&id(&shot), &["--add-album", "Summer"]);
         family.write("a.png", &other.png());
@@ -351,7 +351,7 @@ fn tagged_photos_come_from_the_backup_when_their_disk_is_gone() {
     let home = Household::found().with_drives();
     let (folder, away) = (home.drives().join("F/Photos"), home.folder("unplugged"));
     let write = |bytes: fn(u64) -> Vec<u8>| {
-        (0..24).for_each(|seed| put(&folder.join(format!("{seed}.png")), &bytes(seed)))
+        (0..24).for_each(|seed| put(&folder.join(format!("{seed}.png")), &bytes(seed)));
     };
     write(picture);
     let (node, way, disk) = (home.serve(), Way::InPlace, other_disk());
@@ -400,7 +400,7 @@ fn a_gif_has_no_hash_of_its_picture_and_stays_one_photo() {
     };
     let shot = Shot::new(1);
     let family = Family::new(Way::InPlace, |_, folder| {
-        put(&folder.join("a.gif"), &gif(&shot))
+        put(&folder.join("a.gif"), &gif(&shot));
     });
     family.write("a.gif", &gif(&shot.turned()));
     for (stars, query) in [("-XMP:Rating=4", "rating:4"), ("-XMP:Rating=", "-rating:4")] {

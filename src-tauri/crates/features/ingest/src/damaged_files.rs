@@ -120,7 +120,9 @@ pub(crate) fn note(ingest: &Ingest, path: &Path, original: FileHash) {
             state,
             is_seen: false,
         };
-        change(ingest, |list| drop(list.files.insert(path.into(), file)));
+        change(ingest, |list| {
+            list.files.insert(path.into(), file);
+        });
     }
 }
 

@@ -166,7 +166,7 @@ async fn stop_following(ingest: &Ingest, path: &Path) -> Result<()> {
         in_place: folder.in_place,
     };
     damaged_files::change(ingest, |list| {
-        drop(list.stopped.insert(path.into(), stopped))
+        list.stopped.insert(path.into(), stopped);
     });
     damaged_files::save(ingest).await;
     tracing::warn!(path = %path.display(), "many files have gone bad, so the folder is not followed any more");

@@ -173,7 +173,7 @@ impl ProposalBody {
             };
             match step {
                 Step::MergeInto(kept) | Step::JoinTo(kept, _) => {
-                    photo.keep = Some(kept.to_string())
+                    photo.keep = Some(kept.to_string());
                 }
                 Step::Date(guess) => photo.taken_at = Some(guess.value.known_part()),
                 Step::Place(guess) => photo.position = Some([guess.value.lat, guess.value.lon]),

@@ -33,6 +33,9 @@ const SIMILAR: (f32, f32) = (0.6, 0.4);
 /// The most that cells with the same tones differ by on average, in levels.
 const SAME_TONES: f32 = 3.0;
 
+/// The edge of the largest blocks of a JPEG file.
+const JPEG_BLOCK_PIXELS: usize = 16;
+
 /// How much two pictures have in common.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Agreement {
@@ -74,6 +77,10 @@ fn align_grey(earlier: &Grey, later: &Grey) -> Option<Alignment> {
     if cropped.as_ref().is_some_and(is_same) {
         return cropped;
     }
+    let turned = turned_by_blocks(earlier, later);
+    if turned.is_some() {
+        return turned;
+    }
     // A phone's gallery can take a crop back.
     let widened = judge(later, earlier, search::part(later, earlier)).map(|found| Alignment {
         framing: found.framing.inverse(),
@@ -84,6 +91,22 @@ fn align_grey(earlier: &Grey, later: &Grey) -> Option<Alignment> {
     // A crop of the sky has no details, and so contradicts nothing.
     (best.agreement != Agreement::Different || has_details(later) && has_details(earlier))
         .then_some(best)
+}
+
+/// Finds a JPEG that was turned without decoding it, as by `jpegtran`. The incomplete blocks at its edges cannot be
+/// turned, so they stay where they were and the rest moves. No series has a turned shot, so it may stick out.
+fn turned_by_blocks(earlier: &Grey, later: &Grey) -> Option<Alignment> {
+    let [width, height] = later.size;
+    if earlier.size != [width, height] && earlier.size != [height, width] {
+        return None;
+    }
+    let inner = later.without_border(JPEG_BLOCK_PIXELS)?;
+    let pose = search::turned_and_moved(earlier, &inner, JPEG_BLOCK_PIXELS);
+    let found = judge(earlier, &inner, pose).filter(|found| found.agreement == Agreement::Same)?;
+    Some(Alignment {
+        framing: pose.turn,
+        ..found
+    })
 }
 
 fn has_details(picture: &Grey) -> bool {

@@ -13,9 +13,6 @@ use crate::stores::in_place::Trace;
 /// Shots that are closer than this can be a series from a tripod, whose pictures agree like those of an edit.
 const SERIES_MS: u64 = 10 * 60_000;
 
-/// A crop with less than this part of the pixels is too small to be found in the picture.
-const FINDABLE_PART: u64 = 8;
-
 /// One content of a path.
 #[derive(Clone, Copy)]
 pub struct Content<'a> {
@@ -45,9 +42,9 @@ pub enum Relation {
 /// What the metadata of two files says about their shots.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Shots {
-    /// They have the same capture time and camera.
+    /// They have the same capture time, and no different cameras.
     Same,
-    /// They have the same capture time, which may be one that a scanner or a clock without a battery gives to all.
+    /// They have the same capture time, but it is a whole minute, which many files may have.
     SameTime,
     /// One has no capture time.
     Unknown,
@@ -108,13 +105,20 @@ fn by_pictures(
         framing: edit.map(|found| found.framing),
         has_same_tones: edit.is_some_and(|found| found.has_same_tones),
     });
-    let pixels = |one: Content<'_>| u64::from(one.metadata.width) * u64::from(one.metadata.height);
-    let is_small_crop = pixels(now) < pixels(was) / FINDABLE_PART;
+    let shape = |one: Content<'_>| {
+        (
+            one.metadata.width,
+            one.metadata.height,
+            one.metadata.orientation.max(1),
+        )
+    };
+    // A camera keeps its size and orientation within a second. A small crop is not found in its picture.
+    let is_reshaped = shape(was) != shape(now) && !was.metadata.camera_model.is_empty();
     let is_cropped_or_turned =
         edit.is_some_and(|found| !found.framing.is_whole() || found.framing.turns() != 0);
     match (shots, found.map(|found| found.agreement)) {
         // A burst has several shots in one second, and older cameras record no fractions of it.
-        (Shots::Same, Some(Agreement::Different)) if !is_small_crop => Relation::Unclear,
+        (Shots::Same, Some(Agreement::Different)) if !is_reshaped => Relation::Unclear,
         (Shots::Same, None) if was.metadata.looks_exactly_like(now.metadata) => {
             Relation::Edited(PictureEdit::INVISIBLE)
         }
@@ -182,10 +186,8 @@ fn shots(was: Content<'_>, now: Content<'_>) -> Shots {
     // Some programs drop the fraction of the second.
     let whole_second = |at: WallTime| at.wall_ms - at.wall_ms.rem_euclid(1000);
     if is_same_instant || [one.wall_ms, whole_second(one)].contains(&other.wall_ms) {
-        let is_from_clock =
-            one.precision < Precision::Day && one.wall_ms.rem_euclid(12 * 3_600_000) != 0;
-        let has_camera = model(was).and(model(now)).is_some();
-        if is_from_clock && has_camera {
+        // People give their scans round times, and a clock without a battery stays at one.
+        if one.precision < Precision::Day && one.wall_ms.rem_euclid(60_000) != 0 {
             Shots::Same
         } else {
             Shots::SameTime

@@ -64,6 +64,25 @@ impl Grey {
         }
     }
 
+    /// The same without some pixels at each edge. `None` if that leaves less than a third.
+    pub(super) fn without_border(&self, pixels: usize) -> Option<Self> {
+        let [width, height] = self
+            .size
+            .map(|edge| (edge as usize).saturating_sub(2 * pixels));
+        if width.min(height) < pixels {
+            return None;
+        }
+        let at = |x: usize, y: usize| self.sums[(y + pixels) * self.stride + x + pixels];
+        let points = (0..=height).flat_map(|y| (0..=width).map(move |x| (x, y)));
+        Some(Self {
+            size: [width as f32, height as f32],
+            stride: width + 1,
+            sums: points
+                .map(|(x, y)| at(x, y) - at(x, 0) - (at(0, y) - at(0, 0)))
+                .collect(),
+        })
+    }
+
     pub(super) fn longest(&self) -> f32 {
         self.size[0].max(self.size[1])
     }

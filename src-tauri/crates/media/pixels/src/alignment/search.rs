@@ -45,12 +45,39 @@ pub(super) fn part(whole: &Grey, part: &Grey) -> Pose {
             }
         }
     }
+    improve_best(whole, part, scored)
+}
+
+/// Improves the best poses on ever finer grids, and returns the one that is left.
+fn improve_best(whole: &Grey, part: &Grey, mut scored: Vec<(f32, Pose)>) -> Pose {
     for (cells, count) in ROUNDS {
         let own = part.grid(cells.min(part.longest()));
         let poses = best(scored, count).into_iter();
         scored = poses.map(|pose| improve(whole, &own, pose)).collect();
     }
     scored[0].1
+}
+
+/// The best of the poses at which the part has its own size, is turned or mirrored, and is at most `pixels` from the
+/// centre.
+pub(super) fn turned_and_moved(whole: &Grey, part: &Grey, pixels: usize) -> Pose {
+    let own = part.grid(ROUNDS[0].0.min(part.longest()));
+    // One step is at most half a cell, so that `improve` finds the rest of the way.
+    let steps = (2.0 * pixels as f32 / own.cell).ceil();
+    let moves = (-steps as i32..=steps as i32).map(|step| step as f32 / steps * pixels as f32);
+    let mut scored = Vec::new();
+    for turn in turns().filter(|turn| *turn != Framing::SAME) {
+        let centred = Pose::centred(whole, turn, 1.0);
+        for (x, y) in moves
+            .clone()
+            .flat_map(|x| moves.clone().map(move |y| (x, y)))
+        {
+            let centre = [centred.centre[0] + x, centred.centre[1] + y];
+            let pose = Pose { centre, ..centred };
+            scored.push((score(whole, &own, pose), pose));
+        }
+    }
+    improve_best(whole, part, scored)
 }
 
 fn turns() -> impl Iterator<Item = Framing> {

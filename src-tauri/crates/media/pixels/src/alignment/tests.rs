@@ -53,6 +53,13 @@ fn a_turned_or_brightened_picture_is_the_same() {
 }
 
 #[test]
+fn a_picture_whose_last_blocks_were_not_turned_is_the_same() {
+    let as_jpegtran = |x: f32, y: f32| (y, if x < 288.0 { 288.0 - x } else { x });
+    let turned = same(&picture(1, (300, 400), as_jpegtran), (300, 400));
+    assert_eq!(turned.framing, Framing::of_orientation(6));
+}
+
+#[test]
 fn a_crop_is_found_at_its_place_and_so_is_its_way_back() {
     let is_near =
         |found: [i32; 2], edges: [i32; 2]| (0..2).all(|at| found[at].abs_diff(edges[at]) < 100);

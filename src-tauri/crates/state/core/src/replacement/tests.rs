@@ -83,6 +83,16 @@ fn the_capture_time_says_how_well_the_pictures_have_to_agree() {
 }
 
 #[test]
+fn a_picture_of_another_size_is_no_shot_of_the_same_burst() {
+    let cropped = Metadata {
+        width: 500,
+        ..shot(2, Some(TAKEN))
+    };
+    let different = Some(Agreement::Different);
+    assert_eq!(verdict(&cropped, 90, Trace::Written, different), EDITED);
+}
+
+#[test]
 fn a_kept_time_alone_is_no_sign_of_damage() {
     let (tagged, edited) = (shot(1, Some(TAKEN)), shot(2, Some(TAKEN)));
     let same = Some(Agreement::Same);
