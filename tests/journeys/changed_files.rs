@@ -11,9 +11,7 @@ use sha2::{Digest, Sha256};
 
 use crate::in_window_and_browser;
 use crate::looks::{faults, look_at_all_sizes};
-use crate::steps::{
-    TILES, click, named, open_page, until_drawn, until_found, until_gone, until_said,
-};
+use crate::steps::{TILES, click, named, open_page, until_drawn, until_gone, until_said};
 
 in_window_and_browser! {
     differs: damaged_files_are_reported_and_the_good_ones_come_back;
@@ -39,9 +37,24 @@ fn with_folder(count: u32, way: &str) -> Result<(Household, PathBuf, Vec<PathBuf
         files.push(folder.join(format!("IMG_{number:04}.jpg")));
         fs::copy(sample, &files[files.len() - 1])?;
     }
+    save_part(&files[0], 4)?;
     ran(home.command(["import", way]).arg(&folder)).succeeded();
     home.json(["edit", "IMG", "--add-album", "Summer", "--yes"]);
     Ok((home, folder, files))
+}
+
+/// Saves some quarters of a picture's width over its file, with the capture time that a camera has given it.
+fn save_part(file: &Path, quarters: u32) -> Result<(), Failure> {
+    let picture = image::open(file).map_err(std::io::Error::other)?;
+    let part = picture.crop_imm(0, 0, picture.width() * quarters / 4, picture.height());
+    part.save(file).map_err(std::io::Error::other)?;
+    let tags = [
+        "-overwrite_original",
+        "-Model=Acme",
+        "-DateTimeOriginal=2019:07:12 10:20:31",
+    ];
+    ran(std::process::Command::new("exiftool").args(tags).arg(file)).succeeded();
+    Ok(())
 }
 
 fn id_of(file: &Path) -> Result<String, Failure> {
@@ -62,12 +75,10 @@ fn a_photo_is_cropped_elsewhere_and_goes_back_to_its_earlier_version(
             .flatten()
             .find(|entry| entry.path().to_string_lossy().contains(&first)))
     })?;
-    let picture = image::open(&files[0]).map_err(std::io::Error::other)?;
-    let part = picture.crop_imm(0, 0, picture.width() * 3 / 4, picture.height() * 3 / 4);
-    part.save(&files[0]).map_err(std::io::Error::other)?;
+    save_part(&files[0], 3)?;
     let cropped = id_of(&files[0])?;
     ran(home.command(["import", "--in-place"]).arg(&folder)).succeeded();
-    until_found(&session, "", 1)?;
+    assert_eq!(home.json(["show", &first])["current_version"], *cropped);
 
     open_page(page, "albums")?;
     click(page, "album-card")?;
@@ -75,6 +86,10 @@ fn a_photo_is_cropped_elsewhere_and_goes_back_to_its_earlier_version(
     page.click(&page.wait(TILES)?)?;
     click(page, "viewer-info")?;
     until_said(page, "versions", "Edited elsewhere")?;
+    // In a low window the tags cover the list.
+    page.eval(
+        "document.querySelector('[data-testid=versions]').scrollIntoView({ block: 'center' })",
+    )?;
     session.picture("versions")?;
     page.click(&page.wait("[data-testid=version][aria-current=false]")?)?;
     page.wait(&named("version-use"))?;
@@ -87,10 +102,9 @@ fn a_photo_is_cropped_elsewhere_and_goes_back_to_its_earlier_version(
     page.wait(&format!(
         "[data-testid=viewer-image][data-loaded=true][src*='{first}']"
     ))?;
-    assert_eq!(
-        home.json(["search", "album:Summer"])["photos"][0]["id"],
-        *first
-    );
+    page.until("the album has the earlier picture", || {
+        Ok((home.json(["search", "album:Summer"])["photos"][0]["id"] == *first).then_some(()))
+    })?;
     assert_eq!(
         id_of(&files[0])?,
         cropped,
@@ -102,7 +116,7 @@ fn a_photo_is_cropped_elsewhere_and_goes_back_to_its_earlier_version(
 fn damaged_files_are_reported_and_the_good_ones_come_back(kind: Kind) -> Result<(), Failure> {
     let (home, folder, files) = with_folder(10, "--json")?;
     let preferences = Preferences {
-        dark: true,
+        dark: kind == Kind::Window,
         german: false,
     };
     let session = UiSession::at(kind, home, preferences)?;

@@ -37,6 +37,7 @@ fn ransomware_is_reported_and_the_good_files_come_back() {
         (Way::InPlace, ".locked"),
         (Way::Watched, ""),
         (Way::Watched, ".locked"),
+        (Way::Watched, ".id-7.[a@example.org].crypt"),
     ] {
         let (family, _disk) = backed_up(way);
         family.edit(&id_of(&picture(0)), &["--hide", "on"]);
@@ -112,6 +113,8 @@ fn a_report_outlasts_a_restart_and_ends_when_the_file_is_good_again() {
 fn an_import_by_a_person_rejects_a_known_file_that_has_gone_bad() {
     let family = Family::with_pictures(Way::SecondImport);
     put(&family.folder.join("a.png"), &encrypted(&picture(1)));
+    fs::remove_file(family.folder.join("b.png")).unwrap();
+    put(&family.folder.join("b.png.locked"), &encrypted(&picture(2)));
     let receipt = ran(family
         .home
         .command(["import", "--json"])
@@ -120,7 +123,7 @@ fn an_import_by_a_person_rejects_a_known_file_that_has_gone_bad() {
     assert_eq!(receipt.json()["added"], 0);
     assert_eq!(
         family.home.json(["damaged"])["folders"][0]["names"],
-        json!(["a.png"])
+        json!(["a.png", "b.png.locked"])
     );
 }
 
@@ -161,6 +164,14 @@ fn a_file_that_rots_is_damage_and_one_that_keeps_its_time_with_new_stars_is_not(
     );
     assert!(family.original(&id_of(&good)).is(200).body == good);
     family.home.finds("rating:3", 1);
+
+    exiftool(
+        &["-overwrite_original", "-q", "-XMP:Rating=4", "-ext", "jpg"],
+        &family.folder,
+    );
+    family.notice();
+    family.home.finds("rating:4", 0);
+    assert_eq!(family.damage()["files"], 1, "stars repair nothing");
     family.home.finds("", 2);
 }
 
@@ -191,4 +202,20 @@ fn a_deleted_photo_beside_its_sidecar_and_project_file_is_no_damage() {
     family.notice();
     assert!(family.damage().is_null());
     assert_eq!(family.get("ledger")["deleted_files"], 1);
+}
+
+#[test]
+fn without_a_running_device_no_good_file_is_promised_and_a_finished_file_leaves_the_list() {
+    let (home, shot) = (Household::found(), Shot::new(1));
+    let import = |bytes: &[u8]| {
+        put(&home.folder("Photos/a.png"), bytes);
+        ran(home
+            .command(["import", "--in-place"])
+            .arg(home.folder("Photos")));
+        home.json(["damaged"])["folders"][0].clone()
+    };
+    import(&shot.png());
+    let report = import(&shot.turned().png()[..4000]);
+    assert_eq!([&report["good"], &report["lost"]], [0, 1]);
+    assert!(import(&shot.turned().png()).is_null());
 }

@@ -306,6 +306,11 @@ fn a_version_that_only_the_overwritten_file_had_is_no_loss() {
     );
     assert_eq!(family.export(&["album:Summer"]), [second.png()]);
     family.choose(&first, "use").is_problem(409, "version_gone");
+    assert_ne!(
+        family.original(&id(&first)).status,
+        200,
+        "another picture is no answer"
+    );
 }
 
 #[test]
@@ -452,4 +457,64 @@ fn a_phone_changes_only_the_photos_that_it_has_added() {
     send("a.png", &of_pc.turned().png());
     assert_eq!(family.shown_in("album:Summer"), [id(&of_pc)]);
     family.home.finds("", 4);
+}
+
+#[test]
+fn copies_that_are_cropped_beside_their_original_are_photos_of_their_own() {
+    for way in WAYS {
+        let (family, shot) = with_shot(way);
+        for (name, columns) in [("anna.png", 0..70), ("ben.png", 50..120)] {
+            family.write(name, &shot.png());
+            family.write(name, &shot.cropped(columns).png());
+        }
+        family.home.finds("", 4);
+        assert_eq!(family.shown_in("album:Summer"), [id(&shot)], "{way:?}");
+    }
+}
+
+#[test]
+fn what_may_be_an_edit_of_a_purged_photo_waits_on_the_page_hidden() {
+    let (family, shot) = with_shot(Way::Watched);
+    family.edit(&id(&shot), &["--trash", "on"]);
+    family
+        .home
+        .json(["purge", &id(&shot), "--yes", "--last-copy", &id(&shot)]);
+    let edit = shot.brightened(30).taken_at(None);
+    family.write("a.png", &edit.png());
+    let record = family.record(&edit.png());
+    assert_eq!(
+        json!([record["hidden"], record["tags"]]),
+        json!([true, ["Possibly hidden"]])
+    );
+}
+
+#[test]
+fn a_file_that_only_looks_like_a_trashed_one_does_not_follow_it_into_the_trash() {
+    let shot = Shot::new(1).taken_at(None);
+    let family = Family::new(Way::Watched, |_, folder| {
+        put(&folder.join("Scan.png"), &shot.png());
+    });
+    family.edit(&id(&shot), &["--trash", "on"]);
+    family.write("Scan.png", &shot.brightened(1).png());
+    family.home.finds("", 1);
+}
+
+#[test]
+fn an_overwritten_picture_that_turns_up_on_a_card_is_backed_up() {
+    let (family, shot) = with_shot(Way::InPlace);
+    family.node.hold("KeepingCopies");
+    let lost = shot.cropped(0..100);
+    family.write("a.png", &lost.png());
+    family.write("a.png", &shot.cropped(0..80).png());
+    let disk = other_disk();
+    family.use_new_backup(&disk.path().join("backup"));
+    put(&family.home.folder("Card/a.png"), &lost.png());
+    ran(family
+        .home
+        .command(["import"])
+        .arg(family.home.folder("Card")))
+    .succeeded();
+    family.notice();
+    let bucket = &family.get("ledger")["bucket"];
+    assert_eq!([&bucket["originals"], &bucket["waiting"]], [4, 0]);
 }

@@ -1850,7 +1850,8 @@ export interface paths {
         };
         /**
          * Returns a photo's original
-         * @description The bytes are identical to the imported file. Range requests are supported.
+         * @description The bytes are identical to the imported file. If that is lost, another version of it is sent, whose id is in the
+         *     `ETag`. Range requests are supported.
          */
         get: operations["original"];
         put?: never;
@@ -3561,7 +3562,7 @@ export interface components {
              * @description Their number in all folders.
              */
             files: number;
-            /** @description The name of the folder that has the most. */
+            /** @description The name of their folder. If there are several, it has the first three names, with commas between them. */
             folder: string;
             /** @description Whether one folder has so many that this can be ransomware or a failing disk. */
             many: boolean;

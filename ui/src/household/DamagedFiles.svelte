@@ -25,15 +25,15 @@
 
   onMount(() => folders.follow());
 
-  function describe({ path, files, names, lost, many, stopped }: DamagedFolder): string {
+  function describe({ path, files, names, good, lost, stopped }: DamagedFolder): string {
     const named = names.slice(0, NAMES_MAX).map((name) => texts.isolated(name));
-    const list = [...named, ...(files > named.length ? ['…'] : [])].join(', ');
+    const list = texts.list(named, 'conjunction');
     return [
       t('damage.files', { count: files, folder: texts.isolated(path) }),
-      named.length > 0 && t('damage.names', { list }),
+      named.length > 0 && t(files > named.length ? 'damage.names.some' : 'damage.names', { list }),
       lost > 0 ? t('damage.lost', { count: lost }) : t('damage.kept', { count: files }),
       stopped && t('damage.stopped'),
-      many && !stopped && t('damage.many'),
+      !desktop && good > 0 && t('damage.there'),
     ]
       .filter(Boolean)
       .join(' ');
@@ -75,7 +75,6 @@
       >
     {/if}
   </Attention>
-  {#if !desktop && folder.good > 0}<p class="soft">{t('damage.there')}</p>{/if}
 {/each}
 {#if fault}<p class="fault" role="alert">{fault}</p>{/if}
 
@@ -84,9 +83,3 @@
     <ExportProgress job={exports.job} onclose={close} />
   </Dialog>
 {/if}
-
-<style>
-  .soft {
-    color: var(--ink-soft);
-  }
-</style>

@@ -66,14 +66,14 @@
       <p class="fault" role="alert">{t('export.failed', { reason: saving.fault ?? exports.fault ?? '' })}</p>
     {/if}
     <div class="end">
-      {#if version.separable && mayChoose}
-        <button class="button" data-testid="version-separate" onclick={() => void choose('separate')}>
-          {t('version.separate')}
-        </button>
-      {/if}
       {#if version.available}
         <button class="button" data-testid="version-save" onclick={() => void saving.run(save, messageOf)}>
           {t('version.save')}
+        </button>
+      {/if}
+      {#if version.separable && mayChoose}
+        <button class="button" data-testid="version-separate" onclick={() => void choose('separate')}>
+          {t('version.separate')}
         </button>
       {/if}
       {#if version.available && !version.shown && mayChoose}

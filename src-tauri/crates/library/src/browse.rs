@@ -8,6 +8,7 @@ use kinfolio_catalog::{
 };
 use kinfolio_core::Core;
 use kinfolio_core::copies::safety::CopyHolders;
+use kinfolio_core::copies::substitutes;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::services::ByteStream;
 use kinfolio_pixels::playback;
@@ -26,8 +27,15 @@ pub use kinfolio_stores::{PREVIEW_REVISION, PreviewSize};
 /// The catalogue cannot be read.
 pub async fn available_version(core: &Core, id: FileHash) -> Result<FileHash> {
     let here = core.clone();
-    core.read(move |view| kinfolio_core::copies::substitutes::available_version(&here, view, id))
-        .await
+    let find = move |view: &View| {
+        // Any version is better than none for a photo. Somebody who asks for an earlier one wants its picture.
+        if view.current(&id)? == id {
+            substitutes::available_version(&here, view, id)
+        } else {
+            substitutes::with_same_picture(&here, view, id)
+        }
+    };
+    core.read(find).await
 }
 
 /// Streams an original, or the part in `range`, from wherever it is.

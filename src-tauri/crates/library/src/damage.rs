@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use kinfolio_catalog::{FileHash, View};
 use kinfolio_core::copies::safety::CopyHolders;
+use kinfolio_core::copies::substitutes::is_within_reach;
 use kinfolio_core::error::{Code, FeatureError, Result};
 use kinfolio_core::reading::selection::Selection;
 use kinfolio_export::{Job, Purpose, Request, Template};
@@ -50,6 +51,7 @@ pub fn reports(library: &Library) -> Vec<Report> {
 /// The catalogue cannot be read.
 pub async fn list(library: &Library) -> Result<Vec<Damage>> {
     let (reports, places) = (reports(library), CopyHolders::of(library.core()));
+    let core = library.core().clone();
     let describe = move |view: &View| {
         let shown = view.clone().without_hidden();
         let mut all = Vec::new();
@@ -58,7 +60,13 @@ pub async fn list(library: &Library) -> Result<Vec<Damage>> {
             for (path, id) in &report.files {
                 let is_shown = for_any_folder(&shown, id)?.is_some();
                 named.extend(is_shown.then(|| path.clone()));
-                if places.is_lost(view, id)? {
+                // The ledger hears only from a running device that the file in place is gone.
+                let copies = view.copies_in_household(id)?;
+                let is_only_here = copies
+                    .in_place
+                    .iter()
+                    .all(|device| *device == core.device());
+                if places.is_lost(view, id)? || is_only_here && !is_within_reach(&core, view, id)? {
                     lost += 1;
                 } else if is_shown {
                     good.push(*id);

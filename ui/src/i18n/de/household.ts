@@ -185,7 +185,7 @@ export const household: In<typeof english> = {
     one: 'Von {count} Foto gibt es nur noch die Vorschau.',
     other: 'Von {count} Fotos gibt es nur noch die Vorschauen.',
   },
-  'damage.many': 'Das kann Erpressungssoftware oder eine defekte Festplatte sein.',
+  'damage.names.some': 'Darunter sind {list}.',
   'damage.many.advice':
     'Das kann Erpressungssoftware oder eine defekte Festplatte sein. Stecken Sie die Backup-Festplatte ab, und lassen Sie diesen PC prüfen, bevor Sie weitermachen.',
   'damage.stopped':

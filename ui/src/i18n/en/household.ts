@@ -177,7 +177,7 @@ export const household = {
     one: 'For {count} photo, only the preview is left.',
     other: 'For {count} photos, only the previews are left.',
   },
-  'damage.many': 'This can be ransomware or a failing disk.',
+  'damage.names.some': 'Among them are {list}.',
   'damage.many.advice':
     'This can be ransomware or a failing disk. Unplug your backup disk, and have this PC checked before you go on.',
   'damage.stopped':

@@ -101,17 +101,19 @@ impl Worker<Backup> for Storing {
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let link = backup.link();
         let is_new = self.waiting.switch_to(link.name().as_deref());
+        let repaired = *backup.copies().suspects.repairs().borrow();
+        if std::mem::replace(&mut self.repaired, repaired) != repaired {
+            self.waiting.retry_failed();
+            self.waiting.doubt_all();
+        }
         let downloaded = link.status().map_or(0, |status| status.arrived)
+            + repaired
             + backup.copies().downloads.borrow().here
             + *backup.stores().in_place.arrivals().borrow();
         if self.waiting.len() == 0
             && std::mem::replace(&mut self.downloaded, downloaded) != downloaded
         {
             self.waiting.look_again();
-        }
-        let repaired = *backup.copies().suspects.repairs().borrow();
-        if std::mem::replace(&mut self.repaired, repaired) != repaired {
-            self.waiting.retry_failed();
         }
         // At first it is unknown whether the bucket is there.
         let after_trouble = is_new || link.has_trouble(Work::Originals);

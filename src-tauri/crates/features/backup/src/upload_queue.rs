@@ -80,14 +80,14 @@ impl UploadQueue {
                 self.unasked.remove(id);
             }
             for (id, generation) in catalog.not_stored_with_needless(bucket, &ids)? {
-                if catalog.is_needless(&id)? {
+                let here = originals.len(&id).map_err(LibraryError::Blob)?;
+                if here.is_none() && catalog.is_needless(&id)? {
                     // No device has this version. But if another backup does, a person can bring it here by opening it.
                     if !catalog.stored(&id)?.is_empty() {
                         self.skipped.get_or_insert(self.seen);
                     }
                     continue;
                 }
-                let here = originals.len(&id).map_err(LibraryError::Blob)?;
                 // An original that is not here may be on the device that added it.
                 if let Some(size) = here {
                     let original = Original {
@@ -160,6 +160,12 @@ impl UploadQueue {
     /// Removes an original that is not here any more, until [`UploadQueue::look_again`].
     pub(crate) fn skip(&mut self, id: FileHash) {
         self.forget(id);
+        self.doubt_all();
+    }
+
+    /// Makes [`UploadQueue::look_again`] look at all originals. A lost one has no change of its own when it is imported
+    /// again.
+    pub(crate) fn doubt_all(&mut self) {
         self.skipped = Some(Cursor::default());
     }
 

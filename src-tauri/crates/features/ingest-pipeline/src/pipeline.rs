@@ -252,6 +252,7 @@ impl Pipeline {
         name: &str,
         modified: Option<SystemTime>,
         beside: SidecarDetails,
+        is_compared: bool,
     ) -> Result<(Metadata, Described), PreviewError> {
         let file = self.dates(name, modified);
         let reuse = |picture: &Picture| {
@@ -259,7 +260,8 @@ impl Pipeline {
             self.previews.share(&other, id).then_some(drawing)
         };
         let renderer = self.previews.renderer();
-        let inspected = metadata::inspect(source, &file, beside, renderer, self.defers, &reuse);
+        let may_defer = self.defers && !is_compared;
+        let inspected = metadata::inspect(source, &file, beside, renderer, may_defer, &reuse);
         if let Some(previews) = inspected.previews {
             self.previews.put(id, &previews)?;
         }

@@ -2,7 +2,7 @@
 //!
 //! Paths mean nothing on other devices, so the list stays here. `damaged_folders.rs` acts on it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsString;
 use std::fs::{self, File};
 use std::io::Read;
@@ -11,17 +11,19 @@ use std::path::{Path, PathBuf};
 use kinfolio_catalog::{FileHash, Kind};
 use kinfolio_core::error::Result;
 use kinfolio_core::folder::files::StateFile;
+use kinfolio_core::replacement::ENCRYPTION_BYTES_MAX;
 use kinfolio_core::stores::in_place::key_of;
+use kinfolio_formats::endings::has_media_name;
 use kinfolio_ingest_pipeline::arriving::{self, Arrival};
 use kinfolio_stores::FileState;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 
-use crate::{Ingest, versions};
+use crate::{Ingest, temporary_copies, versions};
 
-/// Encrypting a file adds at most this many bytes.
-const OVERHEAD_BYTES: u64 = 4096;
+/// Ransomware appends up to this many endings, as in `IMG_1.JPG.id-7.[a@b.org].crypt`.
+const ENDINGS_MAX: usize = 6;
 
 /// A damaged file.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -48,6 +50,8 @@ pub(crate) struct List {
     pub(crate) files: BTreeMap<OsString, DamagedFile>,
     /// The folders that are not followed any more, because many of their files have gone bad.
     pub(crate) stopped: BTreeMap<OsString, Stopped>,
+    /// The hashes of the picture data that was found damaged. They stay when their files change.
+    pub(crate) pictures: BTreeSet<[u8; 16]>,
 }
 
 /// The list of one library. It is read when it is first needed.
@@ -112,18 +116,40 @@ pub(crate) fn state_at(path: &Path) -> Option<FileState> {
     path.metadata().ok().as_ref().map(FileState::of)
 }
 
-/// Notes that the file at a path is an original with damage. It blocks.
-pub(crate) fn note(ingest: &Ingest, path: &Path, original: FileHash) {
-    if let Some(state) = state_at(path).filter(|_| !is_noted(ingest, path)) {
-        let file = DamagedFile {
-            original,
-            state,
-            is_seen: false,
-        };
+/// Notes that the file at a path is an original with damage, and has this picture data now. It blocks.
+pub(crate) fn note(ingest: &Ingest, path: &Path, original: FileHash, picture: Option<[u8; 16]>) {
+    let Some(state) = state_at(path).filter(|_| !is_noted(ingest, path)) else {
+        return;
+    };
+    let file = DamagedFile {
+        original,
+        state,
+        is_seen: false,
+    };
+    change(ingest, |list| {
+        list.files.insert(path.into(), file);
+        list.pictures.extend(picture);
+    });
+    // If this fails, the look at the files in place tries again.
+    if temporary_copies::keep(ingest, &original).unwrap_or(false) {
+        // The check records that this device has a copy.
+        ingest.copies().suspects.here(original);
+    }
+}
+
+/// Takes a path off the list, because a good file was imported from it.
+pub(crate) fn forget(ingest: &Ingest, path: &Path) {
+    if read(ingest, |list| list.files.contains_key(path.as_os_str())) {
         change(ingest, |list| {
-            list.files.insert(path.into(), file);
+            list.files.remove(path.as_os_str());
         });
     }
+}
+
+/// A path, and the same without its last endings.
+pub(crate) fn without_endings(path: &Path) -> impl Iterator<Item = PathBuf> {
+    let shorter = |path: &PathBuf| path.extension().map(|_| path.with_extension(""));
+    std::iter::successors(Some(path.to_owned()), shorter).take(ENDINGS_MAX + 1)
 }
 
 /// Whether the file at a path is on the list as it is now. It blocks.
@@ -132,11 +158,11 @@ pub(crate) fn is_noted(ingest: &Ingest, path: &Path) -> bool {
     noted.is_some() && noted == state_at(path)
 }
 
-/// Notes a file that is no photo, if a photo was imported from its path, or from that path without its last ending. It
-/// blocks.
-pub(crate) fn note_if_was_photo(ingest: &Ingest, path: &Path) -> Result<()> {
+/// Notes a file that is no photo, if a photo was imported from its path, or from that path without its last endings.
+/// Returns whether it has. It blocks.
+pub(crate) fn note_if_was_photo(ingest: &Ingest, path: &Path) -> Result<bool> {
     let view = ingest.projection().view();
-    for earlier in [path.to_owned(), path.with_extension("")] {
+    for earlier in without_endings(path).filter(|one| has_media_name(one)) {
         let known = view.photos(&versions::at_path(ingest, &key_of(&earlier))?)?;
         let Some(photo) = known
             .first()
@@ -148,10 +174,11 @@ pub(crate) fn note_if_was_photo(ingest: &Ingest, path: &Path) -> Result<()> {
         if earlier == path && !is_empty
             || !earlier.exists() && is_encrypted_form(path, &earlier, photo.size)
         {
-            note(ingest, path, photo.id);
+            note(ingest, path, photo.id, None);
+            return Ok(true);
         }
     }
-    Ok(())
+    Ok(false)
 }
 
 /// For files that are gone from one folder, each with its length: the files that they have become under other endings.
@@ -191,8 +218,8 @@ fn is_encrypted_form(path: &Path, photo: &Path, size: u64) -> bool {
         .as_os_str()
         .as_encoded_bytes()
         .starts_with(photo.as_os_str().as_encoded_bytes());
-    let fits =
-        (size..=size + OVERHEAD_BYTES).contains(&length) || has_whole_name && length >= size / 2;
+    let fits = (size..=size + ENCRYPTION_BYTES_MAX).contains(&length)
+        || has_whole_name && length >= size / 2;
     let is_binary = || {
         let mut head = Vec::new();
         let read = File::open(path).and_then(|file| file.take(256).read_to_end(&mut head));

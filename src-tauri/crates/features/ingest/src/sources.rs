@@ -35,6 +35,8 @@ struct List {
     by_path: HashMap<PathKey, Source>,
     /// The last path of each original that has been at one. It is empty if it is not valid text.
     paths: HashMap<FileHash, Box<str>>,
+    /// The first path of those that have been at several, until the log is shortened.
+    first_paths: HashMap<FileHash, Box<str>>,
     log: AppendLog,
 }
 
@@ -53,6 +55,15 @@ impl Sources {
         let list = self.list(layout)?;
         let path = list.paths.get(id).filter(|path| !path.is_empty());
         Ok(path.map(|path| Path::new(&**path).to_owned()))
+    }
+
+    /// The first and the last path from which an original was imported.
+    pub(crate) fn paths_of(&self, layout: &Layout, id: &FileHash) -> Result<Vec<PathBuf>> {
+        let list = self.list(layout)?;
+        let both = [&list.first_paths, &list.paths]
+            .into_iter()
+            .filter_map(|paths| paths.get(id));
+        Ok(both.map(|path| Path::new(&**path).to_owned()).collect())
     }
 
     /// Notes durably what is at some paths. It blocks.
@@ -75,7 +86,9 @@ impl Sources {
         list.log.append(records)?;
         for (key, source, path) in entries {
             list.by_path.insert(key, source);
-            list.paths.insert(source.id, path);
+            if let Some(before) = list.paths.insert(source.id, path) {
+                list.first_paths.entry(source.id).or_insert(before);
+            }
         }
         Ok(())
     }
@@ -95,12 +108,15 @@ impl List {
     fn read(layout: &Layout) -> Result<Self> {
         let mut by_path = HashMap::new();
         let mut paths = HashMap::new();
+        let mut first_paths = HashMap::new();
         let mut count = 0;
         let take = |record: &[u8]| {
             count += 1;
             if let Some((key, source, path)) = decode(record) {
                 by_path.insert(key, source);
-                paths.insert(source.id, path);
+                if let Some(before) = paths.insert(source.id, path) {
+                    first_paths.entry(source.id).or_insert(before);
+                }
             }
         };
         let mut log = AppendLog::open(layout.sources(), take, || Ok(()))?;
@@ -115,6 +131,7 @@ impl List {
         Ok(Self {
             by_path,
             paths,
+            first_paths,
             log,
         })
     }

@@ -25,7 +25,9 @@ use std::collections::HashSet;
 use std::path::Path;
 use std::time::UNIX_EPOCH;
 
-use kinfolio_catalog::{Contents, FileHash, HistoryEvent, Metadata, PhotoFile, View};
+use kinfolio_catalog::{
+    Contents, FileHash, Framing, HistoryEvent, Metadata, PhotoFile, PictureEdit, View,
+};
 use kinfolio_common::platform;
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::file_names;
@@ -125,6 +127,14 @@ impl Earlier {
             {
                 Relation::Version
             }
+            // Two filled-in forms look like one with a retouch, and emptying the trash would delete the new one.
+            Relation::Edited(PictureEdit::INVISIBLE)
+                if photo.trashed
+                    && recorded_ms(now.content.metadata).is_none()
+                    && is_retouch(was, now.content) =>
+            {
+                Relation::Unclear
+            }
             relation => relation,
         };
         Ok(Self {
@@ -147,6 +157,10 @@ impl Earlier {
     pub(crate) fn is_same_shot(&self) -> bool {
         matches!(self.relation, Relation::Version | Relation::Edited(_))
     }
+}
+
+fn is_retouch(was: Content<'_>, now: Content<'_>) -> bool {
+    was.has_picture_data_of(now) == Some(false) && was.metadata.width == now.metadata.width
 }
 
 /// Whether a file with the picture of a photo is certain to be the same shot. A blank one needs its recorded time too.
@@ -197,7 +211,8 @@ pub(crate) fn earlier(ingest: &Ingest, view: &View, file: &Arrived<'_>) -> Resul
     let mut replaced = None;
     for photo in view.photos(&at_path(ingest, &file.key)?)? {
         if photo.id != new.id {
-            let earlier = Earlier::of(ingest, view, photo, new, Some(&file.source.path))?;
+            let mut earlier = Earlier::of(ingest, view, photo, new, Some(&file.source.path))?;
+            earlier.may_join = !is_cropped_copy(ingest, &earlier, &file.source.path)?;
             if earlier.relation == Relation::Version {
                 return Ok(Some(earlier));
             }
@@ -240,6 +255,31 @@ pub(crate) fn earlier(ingest: &Ingest, view: &View, file: &Arrived<'_>) -> Resul
         may_join: false,
     });
     Ok(unwanted.or(replaced))
+}
+
+/// Whether the earlier file was cropped while it is still there under another name. For example, somebody copies a
+/// group photo twice and crops each copy to one person. Those are three photos.
+fn is_cropped_copy(ingest: &Ingest, earlier: &Earlier, path: &Path) -> Result<bool> {
+    let Relation::Edited(edit) = earlier.relation else {
+        return Ok(false);
+    };
+    if edit.framing.is_some_and(Framing::is_whole) {
+        return Ok(false);
+    }
+    let photo = &earlier.photo;
+    let mut others = ingest.state.sources.paths_of(ingest.layout(), &photo.id)?;
+    others.extend(
+        ingest
+            .stores()
+            .in_place
+            .files_of(&photo.id)
+            .into_iter()
+            .map(|file| file.path),
+    );
+    let is_unchanged = |other: &Path| other.metadata().is_ok_and(|file| file.len() == photo.size);
+    Ok(others
+        .iter()
+        .any(|other| other.file_name() != path.file_name() && is_unchanged(other)))
 }
 
 /// The photo that a phone has sent before under the name of a new file, if that is or may be the same shot.

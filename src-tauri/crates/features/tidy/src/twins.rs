@@ -52,7 +52,7 @@ pub(crate) fn propose(shots: &[Shot], copies: &[Proposal], judge: Judge<'_>) -> 
                 proposals.push(Proposal::new(
                     Card::Twins,
                     Reason::SavedOver,
-                    later.folder(),
+                    format!("{}/{}", later.folder(), later.name).trim_start_matches('/'),
                     [(*later, step)],
                 ));
             }

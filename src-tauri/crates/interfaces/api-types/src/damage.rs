@@ -6,13 +6,16 @@ use serde::{Deserialize, Serialize};
 /// Most files that are named for one folder.
 const NAMED_MAX: usize = 20;
 
+/// Most folders that the status names.
+const FOLDERS_MAX: usize = 3;
+
 /// What the status says about the damaged files on this device.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct DamageSummary {
     /// Their number in all folders.
     pub files: u64,
-    /// The name of the folder that has the most.
+    /// The name of their folder. If there are several, it has the first three names, with commas between them.
     pub folder: String,
     /// Whether one folder has so many that this can be ransomware or a failing disk.
     pub many: bool,
@@ -69,14 +72,19 @@ pub struct DamageDismissed {
 impl DamageSummary {
     /// `None` without any report.
     pub fn of(reports: &[Report]) -> Option<Self> {
-        let folder = &reports.first()?.folder;
-        Some(Self {
-            files: reports.iter().map(|one| one.files.len() as u64).sum(),
-            folder: folder
+        let name = |report: &Report| {
+            let folder = &report.folder;
+            folder
                 .file_name()
                 .unwrap_or(folder.as_os_str())
                 .to_string_lossy()
-                .into_owned(),
+                .into_owned()
+        };
+        let mut names = Vec::from_iter(reports.iter().take(FOLDERS_MAX).map(name));
+        names.extend((reports.len() > FOLDERS_MAX).then(|| "…".to_owned()));
+        (!reports.is_empty()).then(|| Self {
+            files: reports.iter().map(|one| one.files.len() as u64).sum(),
+            folder: names.join(", "),
             many: reports.iter().any(Report::is_many),
         })
     }

@@ -73,6 +73,14 @@ pub struct Described {
     pub sidecar: Option<Bytes>,
 }
 
+impl Described {
+    /// Hides the photo until a person decides whether others may see it.
+    pub fn doubt_visibility(&mut self) {
+        self.tags.insert(0, IN_DOUBT_TAG.to_owned());
+        self.hidden = true;
+    }
+}
+
 /// The details from one source. Precedence is applied when sources are combined.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Account {

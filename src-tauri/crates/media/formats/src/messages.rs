@@ -46,6 +46,16 @@ pub fn is_damage(warning: &kinfolio_messages::Message) -> bool {
             .any(|damage| warning.sentence() == damage.0)
 }
 
+/// Whether it says that the decoder lacks a feature, such as a kind of compression. Decoders have no code for that.
+pub fn is_unsupported(warning: &kinfolio_messages::Message) -> bool {
+    let says_so = |text: &str| {
+        ["support", "not implemented"]
+            .iter()
+            .any(|word| text.to_lowercase().contains(word))
+    };
+    warning.values().any(|(_, text)| says_so(text))
+}
+
 /// Whether it says that the data breaks off. A decoder that only lacks a feature never says that.
 pub fn is_cut(warning: &kinfolio_messages::Message) -> bool {
     let cut = [JPEG_CUT, FILE_CUT, MOTION_CUT, RAW_CUT];

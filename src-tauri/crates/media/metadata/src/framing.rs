@@ -92,6 +92,14 @@ impl Framing {
         }
     }
 
+    /// Whether the pictures differ by at most a tenth at their edges.
+    pub fn is_nearly_whole(self) -> bool {
+        let is_near = |[first, second]: [i32; 2]| {
+            first.min(second).abs() + (first.max(second) - WHOLE).abs() <= WHOLE / 10
+        };
+        is_near(self.across) && is_near(self.down)
+    }
+
     /// Where an area of this picture is in the other one. `None` if its centre is outside that.
     pub fn of_area(self, area: Area) -> Option<Area> {
         let [left, top, right, bottom] = <[u16; 4]>::from(area).map(i32::from);

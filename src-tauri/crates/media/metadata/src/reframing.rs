@@ -111,7 +111,11 @@ impl Reframing {
             (adjustments.tone, adjustments.colours) = (plain.tone, plain.colours);
         }
         if !self.framing().is_some_and(Framing::is_whole) {
-            (adjustments.crop, adjustments.tilt) = (plain.crop, plain.tilt);
+            adjustments.tilt = plain.tilt;
+        }
+        // Trimming a border must not bring back the half that a person has cropped away.
+        if !self.framing().is_some_and(Framing::is_nearly_whole) {
+            adjustments.crop = plain.crop;
         }
         if adjustments.turns != 0 {
             adjustments.turns = self.of_turns(adjustments.turns);
@@ -179,6 +183,19 @@ mod tests {
         let left_half = cropped(0, 0, Crop::FULL / 2, Crop::FULL);
         let upper_half = cropped(0, 0, Crop::FULL, Crop::FULL / 2);
         assert_eq!(clockwise().of_adjustments(left_half), upper_half);
+    }
+
+    #[test]
+    fn a_crop_stays_when_only_a_border_is_trimmed() {
+        let trimmed = Framing {
+            down: [0, 9700],
+            ..Framing::SAME
+        };
+        let left_half = cropped(0, 0, Crop::FULL / 2, Crop::FULL);
+        assert_eq!(
+            after(Some(trimmed), true).of_adjustments(left_half),
+            left_half
+        );
     }
 
     #[test]

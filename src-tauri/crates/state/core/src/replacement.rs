@@ -5,13 +5,16 @@
 use kinfolio_catalog::{
     Contents, Kind, Metadata, Picture, PictureEdit, Precision, TakenSource, WallTime,
 };
-use kinfolio_formats::messages::{is_cut, is_damage};
+use kinfolio_formats::messages::{is_cut, is_damage, is_unsupported};
 use kinfolio_stores::{Agreement, Alignment};
 
 use crate::stores::in_place::Trace;
 
 /// Shots that are closer than this can be a series from a tripod, whose pictures agree like those of an edit.
 const SERIES_MS: u64 = 10 * 60_000;
+
+/// Encrypting a file adds at most this many bytes.
+pub const ENCRYPTION_BYTES_MAX: u64 = 4096;
 
 /// One content of a path.
 #[derive(Clone, Copy)]
@@ -83,10 +86,16 @@ pub fn relation(
     if was.metadata.has_picture() && !now.metadata.has_picture() {
         return Relation::Unclear;
     }
+    // Its first frame may be all that is left of it.
+    if has_lost_its_end(was, now) {
+        return Relation::Unclear;
+    }
     if is_video {
         // Its preview is only one frame.
         return match shots {
-            Shots::Same | Shots::SameTime => Relation::Edited(PictureEdit::default()),
+            Shots::Same => Relation::Edited(PictureEdit::default()),
+            // A camera without a clock gives all its videos one time, and a card that is used again one name.
+            Shots::SameTime => Relation::Unclear,
             Shots::Unknown if was.metadata.looks_exactly_like(now.metadata) => Relation::Unclear,
             _ => Relation::Other,
         };
@@ -137,9 +146,8 @@ fn is_damaged(was: Content<'_>, now: Content<'_>, trace: Trace, shots: Shots) ->
     if trace == Trace::None || now.metadata.kind == Kind::File {
         return true;
     }
-    let has_other_data = was.has_picture_data_of(now) == Some(false);
-    let is_same_length = was.size == now.size;
-    if is_same_length && has_other_data && trace == Trace::SameTime && shots != Shots::Different {
+    let is_like_rot = has_wrong_bytes(was, now);
+    if is_like_rot && trace == Trace::SameTime && shots != Shots::Different {
         return true;
     }
     // A card's new photo can be damaged too, and what is left of it is worth keeping.
@@ -148,16 +156,43 @@ fn is_damaged(was: Content<'_>, now: Content<'_>, trace: Trace, shots: Shots) ->
     {
         return false;
     }
-    // A program that compresses a picture again does not hit its length. A few wrong bytes keep it.
-    let is_like_rot = is_same_length
-        && has_other_data
-        && shots == Shots::Same
-        && ["image/jpeg", "image/heic"].contains(&&*now.metadata.mime)
-        && (was.metadata.width, was.metadata.height) == (now.metadata.width, now.metadata.height);
-    // If the structure of the file is intact, this PC may only lack a decoder.
-    let is_broken = is_same_length || now.picture().is_none() && was.picture().is_some();
+    let is_same_format = was.metadata.mime == now.metadata.mime;
+    // The picture data of a file that breaks off cannot be found, even if its preview can.
+    let is_broken = is_same_format && was.picture().is_some() && now.picture().is_none();
+    let had_preview = !was.metadata.thumbhash.is_empty();
+    let is_undecodable =
+        |warning| is_same_format && had_preview && is_damage(warning) && !is_unsupported(warning);
     let mut warnings = now.metadata.warnings.iter();
-    is_like_rot || warnings.any(|warning| is_cut(warning) || is_broken && is_damage(warning))
+    // Raw files and videos of one camera can all have one length, so they need their capture time.
+    is_like_rot && (shots == Shots::Same || was.metadata.kind == Kind::Photo)
+        || is_broken
+        || was.metadata.kind == Kind::Raw && has_lost_its_end(was, now)
+        || warnings.any(|warning| is_cut(warning) || is_undecodable(warning))
+}
+
+/// Whether the picture data differs although the file has its earlier length. A program that compresses a picture again
+/// does not hit that length, whereas a few wrong bytes keep it. An uncompressed TIFF keeps it after any edit.
+fn has_wrong_bytes(was: Content<'_>, now: Content<'_>) -> bool {
+    let added = now.size.checked_sub(was.size);
+    let has_earlier_length = match was.metadata.kind {
+        // No editor saves such a file with other data and nearly the same length, but ransomware does.
+        Kind::Raw | Kind::Video => added.is_some_and(|bytes| bytes <= ENCRYPTION_BYTES_MAX),
+        _ => {
+            added == Some(0)
+                && ["image/jpeg", "image/heic", "image/avif"].contains(&&*now.metadata.mime)
+        }
+    };
+    has_earlier_length
+        && was.has_picture_data_of(now) == Some(false)
+        && (was.metadata.width, was.metadata.height) == (now.metadata.width, now.metadata.height)
+}
+
+/// Whether a file of a format without a hash of its picture data has the same preview, but is much shorter.
+fn has_lost_its_end(was: Content<'_>, now: Content<'_>) -> bool {
+    was.picture().is_none()
+        && now.picture().is_none()
+        && now.size < was.size - was.size / 10
+        && was.metadata.looks_exactly_like(now.metadata)
 }
 
 fn shots(was: Content<'_>, now: Content<'_>) -> Shots {

@@ -20,6 +20,11 @@ pub trait Duplicates: Send + Sync {
         None
     }
 
+    /// Whether a photo was imported from a path. A new file there needs its previews at once, to be compared with it.
+    fn knows_path(&self, _path: &Path) -> bool {
+        false
+    }
+
     /// Why a new file is not imported, after all that is known about the file that was at its path.
     fn refusal(&self, _file: &Prepared) -> Option<Refusal> {
         None

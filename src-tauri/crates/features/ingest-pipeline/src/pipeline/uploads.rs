@@ -55,7 +55,7 @@ impl Pipeline {
         let source = Source::new(&path, stored.size, None);
         let sidecars = SidecarDetails::sent(&name, beside).with(self.entry.as_ref());
         let (metadata, mut described) =
-            self.inspect(source, &stored.id, &name, modified, sidecars)?;
+            self.inspect(source, &stored.id, &name, modified, sidecars, false)?;
         described.hidden |= is_locked(&path, &name, &folder);
         let is_alone =
             has_name_of_details(Path::new(&name)) && metadata.grouping.variant != Variant::Notes;

@@ -41,8 +41,8 @@ struct Changed {
 }
 
 impl Admission {
-    /// Notes where a new file is from, and finds the file that was there before. Also says whether the new one is
-    /// a copy of a hidden photo.
+    /// Notes where a new file is from, and finds the file that was there before. Also says whether the new one
+    /// has to be hidden, as a copy of a hidden photo is.
     pub(super) async fn find_earlier(
         &mut self,
         file: &mut Prepared,
@@ -73,7 +73,15 @@ impl Admission {
         let is_version = earlier
             .as_ref()
             .is_some_and(|one| one.relation == Relation::Version && one.may_join);
-        Ok((earlier, is_copy_of_hidden && !is_version))
+        // A purged photo has no preview to compare with, so only a person can tell whether this is its edit.
+        let may_be_purged = earlier
+            .as_ref()
+            .is_some_and(|one| one.photo.purged && one.relation == Relation::Unclear);
+        let is_in_doubt = may_be_purged && !self.rights.restores_purged;
+        if is_in_doubt {
+            file.described.doubt_visibility();
+        }
+        Ok((earlier, is_copy_of_hidden && !is_version || is_in_doubt))
     }
 
     async fn look_for_earlier(

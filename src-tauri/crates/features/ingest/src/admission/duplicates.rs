@@ -7,7 +7,7 @@ use std::collections::{HashMap, HashSet};
 use std::path::Path;
 use std::sync::OnceLock;
 
-use kinfolio_catalog::{Drawing, FileHash, Metadata, PhotoFile, Picture, View};
+use kinfolio_catalog::{Drawing, FileHash, Kind, Metadata, PhotoFile, Picture, View};
 use kinfolio_core::error::Result;
 use kinfolio_core::replacement::Relation;
 use kinfolio_core::stores::in_place::key_of;
@@ -77,6 +77,18 @@ impl Duplicates for Finder {
         Some((photo.id, drawing))
     }
 
+    fn knows_path(&self, path: &Path) -> bool {
+        let is_heic = path.extension().is_some_and(|ending| {
+            ["heic", "heif", "hif"]
+                .iter()
+                .any(|one| ending.eq_ignore_ascii_case(one))
+        });
+        // Only those are drawn later, and an import of other files must not pay for the question.
+        is_heic
+            && self.follows_files
+            && versions::at_path(&self.ingest, &key_of(path)).is_ok_and(|ids| !ids.is_empty())
+    }
+
     // If the catalogue fails here, the error is reported when the record is written.
     fn refusal(&self, file: &Prepared) -> Option<Refusal> {
         if self.follows_files && self.note_damage(file).unwrap_or(false) {
@@ -105,7 +117,8 @@ impl Finder {
         };
         let ingest = &self.ingest;
         let Some(&id) = versions::at_path(ingest, &key_of(path))?.first() else {
-            return Ok(false);
+            let is_no_photo = file.metadata.kind == Kind::File;
+            return Ok(is_no_photo && damaged_files::note_if_was_photo(ingest, path)?);
         };
         let view = ingest.projection().view();
         let Some(photo) = view
@@ -115,10 +128,24 @@ impl Finder {
             return Ok(false);
         };
         let earlier = Earlier::at_a_glance(ingest, &view, photo, NewFile::of(file), Some(path))?;
-        if earlier.relation == Relation::Damage {
-            damaged_files::note(ingest, path, id);
+        let picture = file.metadata.picture().map(|picture| picture.hash.0);
+        let has_other_picture = earlier.relation != Relation::Version
+            && picture
+                != earlier
+                    .photo
+                    .metadata
+                    .picture()
+                    .map(|picture| picture.hash.0);
+        let picture = picture.filter(|_| has_other_picture);
+        // New stars in a file that has rotted give it another length, and do not repair it.
+        let is_damage = earlier.relation == Relation::Damage
+            || picture.is_some_and(|hash| {
+                damaged_files::read(ingest, |list| list.pictures.contains(&hash))
+            });
+        if is_damage {
+            damaged_files::note(ingest, path, id, picture);
         }
-        Ok(earlier.relation == Relation::Damage)
+        Ok(is_damage)
     }
 
     /// Whether a new file has the picture of a photo that was deleted for good.

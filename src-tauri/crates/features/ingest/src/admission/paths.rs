@@ -7,7 +7,7 @@ use kinfolio_ingest_pipeline::SourceFile;
 
 use super::Admission;
 use crate::sources::{Source, sidecar_mark, values_mark};
-use crate::{sidecars, versions};
+use crate::{damaged_files, sidecars, versions};
 
 impl Admission {
     /// Returns the key of the file's path, and what was there before. The values of two sidecars are merged.
@@ -18,6 +18,7 @@ impl Admission {
     ) -> Result<(PathKey, Option<Source>)> {
         let key = key_of(&file.path);
         let last = self.ingest.state.sources.at(self.ingest.layout(), &key)?;
+        damaged_files::forget(&self.ingest, &file.path);
         if file.values.is_some() {
             self.merge_sidecars(id, key, file)?;
         }

@@ -76,7 +76,7 @@ pub(super) fn note_encrypted(ingest: &Ingest, absences: &[Absence]) {
         let find = move || damaged_files::encrypted_forms(&gone);
         let found = ingest.stores().in_place.unless_hanging(files[0], find);
         for (file, path) in files.iter().zip(found.unwrap_or_default()) {
-            path.inspect(|path| damaged_files::note(ingest, path, file.id));
+            path.inspect(|path| damaged_files::note(ingest, path, file.id, None));
         }
     }
 }

@@ -10,6 +10,7 @@ use std::time::{Duration, SystemTime};
 use std::{fs, io};
 
 use super::left_out::LeftOut;
+use crate::damaged_files::without_endings;
 use crate::file_list::{Entry, FileList};
 use kinfolio_common::platform::is_online_only;
 use kinfolio_formats::endings::has_media_name;
@@ -293,9 +294,7 @@ impl Scanner {
                                 arrived_lists.push(path);
                             } else if is_sidecar(&path) {
                                 sidecars.insert(path);
-                            } else if has_media_name(&path)
-                                || has_media_name(&path.with_extension(""))
-                            {
+                            } else if without_endings(&path).any(|one| has_media_name(&one)) {
                                 self.unlike_their_names.push(path);
                             }
                             continue;

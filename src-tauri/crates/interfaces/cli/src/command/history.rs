@@ -115,7 +115,8 @@ pub(super) fn changed(change: &ChangeBody) -> Vec<String> {
         version,
     } = change;
     let mut parts: Vec<String> = faces.iter().map(face).collect();
-    parts.extend(accepted.map(|accepted| {
+    // Separating a version also answers Tidy up, which nobody has asked for.
+    parts.extend(accepted.filter(|_| version.is_none()).map(|accepted| {
         format!(
             "{} a proposal",
             if accepted { "accepted" } else { "dismissed" }

@@ -192,7 +192,7 @@ fn effect(card: CardName, proposal: &ProposalBody) -> String {
             format!("in the album “{title}”: give them the trip's region or country")
         }
         ProposalReason::SavedOver => {
-            "join with the earlier photo that has its name and folder".to_owned()
+            format!("join “{title}” with the earlier photo of that name")
         }
         ProposalReason::CameraText => {
             format!("remove the caption “{title}”, which the camera has written")

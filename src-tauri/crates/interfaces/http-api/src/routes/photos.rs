@@ -195,7 +195,8 @@ pub(crate) async fn sidecar(
 
 /// Returns a photo's original
 ///
-/// The bytes are identical to the imported file. Range requests are supported.
+/// The bytes are identical to the imported file. If that is lost, another version of it is sent, whose id is in the
+/// `ETag`. Range requests are supported.
 #[cfg_attr(test, utoipa::path(
     get,
     path = "/api/v1/photos/{id}/original",

@@ -202,7 +202,9 @@ fn as_it_was(before: &View, after: &View, photo: &PhotoFile) -> Result<Option<Ph
 /// An edit can show anything: a crop may be gone, or somebody may have written into the picture.
 fn has_new_picture(was: &PhotoFile, now: &PhotoFile) -> bool {
     let are_versions = now.versions.contains(&was.id) || was.versions.contains(&now.id);
-    was.id != now.id && are_versions && !now.metadata.has_picture_of(&was.metadata)
+    // Without a hash of the picture data, an equal preview says nothing about the other frames of a GIF.
+    let is_same = now.metadata.picture().is_some() && now.metadata.has_picture_of(&was.metadata);
+    was.id != now.id && are_versions && !is_same
 }
 
 /// Whether the library had the picture of a new file only in the trash, or has purged it.

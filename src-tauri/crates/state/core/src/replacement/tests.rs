@@ -128,6 +128,13 @@ fn a_file_that_cannot_be_decoded_is_damage_unless_a_decoder_is_missing() {
         ),
         (
             undecoded(TAKEN, messages::PICTURE_DAMAGED),
+            Relation::Damage,
+        ),
+        (
+            Metadata {
+                warnings: vec![messages::PICTURE_DAMAGED.with("error", "JBIG is not supported")],
+                ..undecoded(TAKEN, messages::PICTURE_DAMAGED)
+            },
             Relation::Unclear,
         ),
         (undecoded(TAKEN, messages::NO_FFMPEG), Relation::Unclear),
@@ -139,4 +146,63 @@ fn a_file_that_cannot_be_decoded_is_damage_unless_a_decoder_is_missing() {
             now.warnings
         );
     }
+}
+
+#[test]
+fn the_length_of_a_file_tells_damage_only_where_an_edit_would_change_it() {
+    let of = |kind, mime: &str, size, has_hash: bool| {
+        let file = |data| {
+            let mut file = Metadata {
+                kind,
+                mime: mime.to_owned(),
+                ..shot(data, Some(TAKEN))
+            };
+            file.contents
+                .as_mut()
+                .unwrap()
+                .picture
+                .take_if(|_| !has_hash);
+            file
+        };
+        let (was, now) = (file(1), file(if has_hash { 2 } else { 1 }));
+        match relation(
+            Content::new(100_000, &was),
+            Content::new(size, &now),
+            Trace::Written,
+            || None,
+        ) {
+            Relation::Edited(_) => EDITED,
+            other => other,
+        }
+    };
+    assert_eq!(of(Kind::Photo, "image/tiff", 100_000, true), EDITED);
+    assert_eq!(of(Kind::Photo, "image/jpeg", 100_256, true), EDITED);
+    assert_eq!(
+        of(Kind::Video, "video/mp4", 100_256, true),
+        Relation::Damage
+    );
+    assert_eq!(of(Kind::Video, "video/mp4", 60_000, true), EDITED);
+    assert_eq!(
+        of(Kind::Raw, "image/x-fuji-raf", 60_000, false),
+        Relation::Damage
+    );
+    assert_eq!(
+        of(Kind::Photo, "image/gif", 60_000, false),
+        Relation::Unclear
+    );
+}
+
+#[test]
+fn two_videos_from_a_camera_without_a_clock_are_not_joined() {
+    let [was, now] = [1, 2].map(|data| Metadata {
+        kind: Kind::Video,
+        ..shot(data, Some("2015-01-01T00:00:00"))
+    });
+    let found = relation(
+        Content::new(100, &was),
+        Content::new(100, &now),
+        Trace::Written,
+        || None,
+    );
+    assert_eq!(found, Relation::Unclear);
 }

@@ -226,9 +226,15 @@ impl Job<'_> {
         modified: Option<SystemTime>,
     ) -> Result<Option<Prepared>, ImportError> {
         let size = content.size();
-        let (metadata, mut described) =
-            self.pipeline
-                .inspect(content, &id, &file.name, modified, file.beside.read())?;
+        let is_compared = self.pipeline.duplicates.knows_path(&file.path);
+        let (metadata, mut described) = self.pipeline.inspect(
+            content,
+            &id,
+            &file.name,
+            modified,
+            file.beside.read(),
+            is_compared,
+        )?;
         let advice = advice(file.source, &file.name, &file.folder, &metadata);
         described.hidden |= is_locked(file.source, &file.name, &file.folder);
         let archive = file
