@@ -215,7 +215,15 @@ fn refined(best: Taken, other: Taken) -> Taken {
     let fits = other.at.precision < best.at.precision
         && best.at.possible_ms().contains(&other.at.wall_ms)
         && (best.at.precision == Precision::Day || !is_of_file);
-    if fits { other } else { best }
+    match (fits, best.source) {
+        // The name of a WhatsApp photo has its day. It would count as undated if the file's time were its source.
+        (true, TakenSource::FileName) if is_of_file => Taken {
+            at: other.at,
+            ..best
+        },
+        (true, _) => other,
+        (false, _) => best,
+    }
 }
 
 fn unix_ms(time: SystemTime) -> i64 {

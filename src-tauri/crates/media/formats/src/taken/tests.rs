@@ -258,7 +258,7 @@ fn a_part_of_a_date_is_completed_within_its_period() {
     check(&dates(copied), TakenSource::ExifOriginal, "2020");
     check(
         &named("IMG-20200220-WA0001.jpg", NONE),
-        TakenSource::FileTime,
+        TakenSource::FileName,
         "2020-02-20T13:00:00+01:00",
     );
     check(
