@@ -3,7 +3,7 @@ import { scriptedBackend } from '../testing/backend';
 import { SearchState } from './search.svelte';
 
 it.each([
-  ['baby 2019', true, 'match:trips baby 2019'],
+  ['baby 2019', true, 'match:positions baby 2019'],
   ['tag:baby', false, 'tag:baby'],
   ['stored words', false, 'stored words'],
 ])('selecting all results of %s means the photos that are shown', async (query, forms, selecting) => {

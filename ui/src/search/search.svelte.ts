@@ -88,7 +88,7 @@ export class SearchState {
 
   /** The query with which an edit or an export gets the photos that are shown. */
   get selecting(): string {
-    return (this.hasForms ? 'match:trips ' : '') + (this.found.answered ?? '');
+    return (this.hasForms ? 'match:positions ' : '') + (this.found.answered ?? '');
   }
 
   /** Whether results replace the page. */

@@ -46,6 +46,8 @@ pub(crate) struct Compiler<'a> {
     pub(crate) withholds_hidden: bool,
     /// Whether the part that is being compiled leaves photos out.
     pub(crate) is_excluding: bool,
+    /// Whether words do not count in the names that Tidy up has given to trips.
+    pub(crate) skips_trip_names: bool,
 }
 
 impl Compiler<'_> {
@@ -152,7 +154,8 @@ impl Compiler<'_> {
                         Filter::Not(Box::new(near)),
                     ])
                 });
-                Filter::Any(vec![token(self.fields.flag, Flag::Away.token()), far])
+                let placed = token(self.fields.flag, Flag::Away.token());
+                Filter::Any(vec![placed, far, self.on_trips_without_home()])
             }
             Node::Flag(flag) => {
                 Bit::of(*flag).map_or_else(|| token(self.fields.flag, flag.token()), Filter::Bit)
@@ -172,6 +175,16 @@ impl Compiler<'_> {
         let periods = known
             .map(|(period, homes)| Filter::all([self.node(&Node::Taken(period)), filter(homes)]));
         Filter::Any(periods.collect())
+    }
+
+    /// The photos in the albums of trips, from the times for which no home is known.
+    fn on_trips_without_home(&self) -> Filter {
+        if !self.query.knows_trip_albums() {
+            return Filter::NOTHING;
+        }
+        let albums = self.vocabulary.labels.trips().iter().copied().collect();
+        let with_home = self.by_homes(|_| Filter::EVERYTHING);
+        Filter::all([Filter::Labelled(albums), Filter::Not(Box::new(with_home))])
     }
 
     fn near_any(&self, centres: &[Position], km: f64) -> Filter {

@@ -376,8 +376,8 @@ impl Index {
             Arc::default()
         };
         let has_words = query.has_words();
-        let mut vocabulary =
-            (has_words || query.has_labels()).then(|| self.inner.vocabulary.lock());
+        let mut vocabulary = (has_words || query.has_labels() || query.asks_for_homes())
+            .then(|| self.inner.vocabulary.lock());
         match &mut vocabulary {
             Some(vocabulary) if has_words => vocabulary.follow(documents, &self.inner.fields)?,
             Some(vocabulary) => vocabulary.follow_labels(documents, &self.inner.fields),
@@ -392,6 +392,7 @@ impl Index {
             alike: &alike,
             homes: &homes,
             is_excluding: false,
+            skips_trip_names: false,
             withholds_hidden: !view.shows_hidden(),
             labels: &LabelNames::needed_for(query, view)?,
         };

@@ -69,6 +69,25 @@ pub(crate) fn key(words: &[String]) -> String {
     short.collect()
 }
 
+/// The words of a German name as they are after "in den" or "im": "Niederlanden", "Vereinigten Königreich".
+fn declined(name: &str, kind: Kind) -> Vec<String> {
+    let mut words = fold::tokens(name);
+    let declines = if words.len() == 1 && kind == Kind::Country {
+        1
+    } else {
+        words.len().saturating_sub(1)
+    };
+    for word in &mut words[..declines] {
+        let stem = ["e", "es", "er"]
+            .iter()
+            .find_map(|ending| word.strip_suffix(ending));
+        if let Some(stem) = stem {
+            *word = format!("{stem}en");
+        }
+    }
+    words
+}
+
 impl PlaceNames {
     pub(crate) fn add(&mut self, text: &str) {
         let term: Arc<str> = text.into();
@@ -91,6 +110,9 @@ impl PlaceNames {
                     usual.extend([area.name(), area.german()]);
                 }
                 Kind::District | Kind::Landmark | Kind::Other => {}
+            }
+            if area.german() != area.name() {
+                insert(&mut self.names, key(&declined(area.german(), area.kind)));
             }
             match area.kind {
                 Kind::Country => self.countries.extend([area.name(), area.german()]),

@@ -53,7 +53,7 @@ pub struct Query {
     is_guessing: bool,
 }
 
-/// How much the words of a query mean. Each way finds all that those before it do. A stored search names its way, so
+/// How much the words of a query mean. Each way includes those before it. A stored search names its way, so
 /// that it keeps its meaning when a new one is added.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Matching {
@@ -62,6 +62,8 @@ pub(crate) enum Matching {
     Forms,
     /// `holiday` and `at home` say where the family was, and a place also finds the photos of its trips.
     Trips,
+    /// The albums of trips say where the family was, unless a photo has a position of its own.
+    Positions,
 }
 
 /// Everyday words in a query that have a meaning, such as `june 2011` or `5 stars`.
@@ -281,7 +283,7 @@ impl Query {
     /// The same query, in which words mean all that they can unless it has `match:`.
     pub fn with_forms(self) -> Query {
         Query {
-            matching: self.matching.or(Some(Matching::Trips)),
+            matching: self.matching.or(Some(Matching::Positions)),
             ..self
         }
     }
@@ -298,6 +300,10 @@ impl Query {
 
     pub(crate) fn knows_trips(&self) -> bool {
         self.matching >= Some(Matching::Trips)
+    }
+
+    pub(crate) fn knows_trip_albums(&self) -> bool {
+        self.matching >= Some(Matching::Positions)
     }
 
     /// Whether it asks where the family lives.

@@ -41,7 +41,7 @@ pub(crate) async fn run(api: &Api, args: &SearchArgs, output: &Output) -> Result
     if args.csv {
         // A list is an export, so it has to ask for what a search finds. An error must point into the query as it was
         // typed, and a released node does not know all values of `match:`.
-        for matching in ["match:trips", "match:forms"] {
+        for matching in ["match:positions", "match:trips", "match:forms"] {
             match list(api, &format!("{matching} {query}"), args).await {
                 Err(Failure::BadQuery { .. }) => {}
                 listed => return listed,

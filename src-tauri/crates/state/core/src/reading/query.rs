@@ -345,7 +345,8 @@ async fn resolve(searcher: &Searcher, query: Query, text: &str) -> Result<Query>
     let query = safety::resolve(searcher, query).await?;
     let text = text
         .trim_start_matches("match:forms ")
-        .trim_start_matches("match:trips ");
+        .trim_start_matches("match:trips ")
+        .trim_start_matches("match:positions ");
     searcher.findings.add_to(query, text).await
 }
 

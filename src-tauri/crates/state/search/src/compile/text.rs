@@ -8,9 +8,10 @@ use super::{Compiler, token};
 use crate::filter::Filter;
 use crate::forms::{TYPO_CHARS_MIN, is_typo};
 use crate::known_words::KnownWord;
+use crate::marks::terms::Labels;
 use crate::parts::{self, ENDING_CHARS_MIN};
 use crate::place_names::{Fits, InRow};
-use crate::query::Words;
+use crate::query::{Flag, Words};
 use crate::typed_word::tokens_of;
 use crate::words::BEGINNING_CHARS_MAX;
 
@@ -26,6 +27,45 @@ type Ways = Vec<(Score, Filter)>;
 impl Compiler<'_> {
     /// Words without a field.
     pub(super) fn anywhere(&self, words: &Words) -> Filter {
+        let everywhere = self.in_all_fields(words);
+        let whole_name = Words {
+            prefix: false,
+            typos: false,
+            ..words.clone()
+        };
+        let labels = &self.vocabulary.labels;
+        let is_in_trip_name = || {
+            let named = labels.with_row(self.fields.text, &words.tokens);
+            named.iter().any(|label| labels.trips().contains(label))
+        };
+        if !self.query.knows_trip_albums()
+            || !is_in_trip_name()
+            || self.as_place(&whole_name, false).is_empty()
+        {
+            return everywhere;
+        }
+        // A photo from Oslo is not from Sweden, although it is in the album "Norway and Sweden, July 2022".
+        let strictly = Compiler {
+            skips_trip_names: true,
+            ..*self
+        };
+        let has_position = token(self.fields.flag, Flag::Gps.token());
+        let elsewhere = Filter::all([
+            has_position,
+            Filter::Not(Box::new(strictly.in_all_fields(words))),
+        ]);
+        Filter::all([everywhere, Filter::Not(Box::new(elsewhere))])
+    }
+
+    /// The labels among these whose words count.
+    fn counting(&self, mut labels: Labels) -> Labels {
+        labels.retain(|label| {
+            !self.skips_trip_names || !self.vocabulary.labels.trips().contains(label)
+        });
+        labels
+    }
+
+    fn in_all_fields(&self, words: &Words) -> Filter {
         let known = self
             .query
             .known
@@ -117,7 +157,11 @@ impl Compiler<'_> {
         if words.typos && known.is_none() && is_word && last.chars().count() >= TYPO_CHARS_MIN {
             let mistyped = FuzzyTermQuery::new(Term::from_field_text(field, last), 1, true);
             let labels = self.vocabulary.labels.with_typo(field, last);
-            ways.push((SCORE_TYPO, self.by_tantivy(&mistyped).or_labelled(labels)));
+            ways.push((
+                SCORE_TYPO,
+                self.by_tantivy(&mistyped)
+                    .or_labelled(self.counting(labels)),
+            ));
         }
         // A plural that counts as a typo or a completion of other words is no wrong result.
         if known.is_some_and(|known| !known.is_name) && words.typos {
@@ -212,7 +256,8 @@ impl Compiler<'_> {
             let term = Term::from_field_text(field, beginning);
             self.by_tantivy(&FuzzyTermQuery::new_prefix(term, 0, true))
         };
-        documents.or_labelled(self.vocabulary.labels.with_beginning(field, beginning))
+        documents
+            .or_labelled(self.counting(self.vocabulary.labels.with_beginning(field, beginning)))
     }
 
     /// Consecutive tokens.
@@ -225,7 +270,7 @@ impl Compiler<'_> {
                     .iter()
                     .map(|token| Term::from_field_text(field, token));
                 self.by_tantivy(&PhraseQuery::new(terms.collect()))
-                    .or_labelled(self.vocabulary.labels.with_row(field, tokens))
+                    .or_labelled(self.counting(self.vocabulary.labels.with_row(field, tokens)))
             }
         }
     }
@@ -237,7 +282,7 @@ impl Compiler<'_> {
             terms.push(Term::from_field_text(field, word.as_ref()));
             labels.extend(self.vocabulary.labels.with_term(field, word.as_ref()));
         }
-        Filter::Terms(terms).or_labelled(labels)
+        Filter::Terms(terms).or_labelled(self.counting(labels))
     }
 }
 

@@ -3,9 +3,10 @@
 //!
 //! It only grows. A label whose photos are gone finds nothing.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::ops::Bound;
 
+use jiff::civil::Date;
 use kinfolio_catalog::LabelKind;
 use tantivy::schema::Field;
 
@@ -23,6 +24,8 @@ pub(crate) struct LabelTerms {
     by_field: HashMap<Field, BTreeMap<Box<str>, Labels>>,
     /// The words of each label, as [`rows`] joins them.
     texts: HashMap<u32, String>,
+    /// The albums whose names Tidy up has made for trips.
+    trips: BTreeSet<u32>,
 }
 
 impl LabelTerms {
@@ -53,7 +56,14 @@ impl LabelTerms {
             label,
         );
         self.texts.insert(label, text);
+        if list == LabelKind::Albums && is_name_of_trip(name) {
+            self.trips.insert(label);
+        }
         described
+    }
+
+    pub(crate) fn trips(&self) -> &BTreeSet<u32> {
+        &self.trips
     }
 
     fn insert<'a>(&mut self, field: Field, terms: impl Iterator<Item = &'a str>, label: u32) {
@@ -99,4 +109,12 @@ impl LabelTerms {
             .flatten()
             .map(|(term, labels)| (&**term, labels))
     }
+}
+
+/// Whether a name has the form of "Norway and Sweden, July 2022" or "Rome, 3 May 2019".
+fn is_name_of_trip(name: &str) -> bool {
+    name.rsplit_once(", ").is_some_and(|(_, date)| {
+        let is_day = |text: &str| Date::strptime("%d %B %Y", text).is_ok();
+        is_day(date) || is_day(&format!("1 {date}"))
+    })
 }

@@ -37,6 +37,7 @@ pub(super) fn field(start: usize, name: &str, value: &Value) -> Result<Node, Que
         "folder" => |value: &Value| within(TextField::Folder, value),
         "path" => |value: &Value| Ok(Node::FolderPath(value.text.trim_matches('/').to_owned())),
         "match" => |value: &Value| match value.text.to_ascii_lowercase().as_str() {
+            "positions" => Ok(Node::Forms(Matching::Positions)),
             "trips" => Ok(Node::Forms(Matching::Trips)),
             "forms" => Ok(Node::Forms(Matching::Forms)),
             "words" => Ok(Node::Forms(Matching::Words)),
