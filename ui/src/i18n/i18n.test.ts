@@ -7,6 +7,7 @@ const KEYS = Object.keys(en) as Key[];
 
 /** Names and words that are the same in both languages. */
 const SAME: Key[] = [
+  'name.in',
   'page.tags',
   'page.videos',
   'location.kind.az',

@@ -28,6 +28,7 @@ describe('a name in German', () => {
     ['Italy and Germany, 3 May 2019', 'Italien und Deutschland, 3. Mai 2019'],
     ['Bosnia and Herzegovina and Italy, May 2019', 'Bosnien und Herzegowina und Italien, Mai 2019'],
     ['At sea, March 2020', 'Auf See, März 2020'],
+    ['Christmas 2024 in Kiel', 'Weihnachten 2024 in Kiel'],
     ['Christmas 2020 at home', 'Weihnachten 2020 zu Hause'],
     ["New Year's Eve 2019", 'Silvester 2019'],
     ['Easter 2021', 'Ostern 2021'],

@@ -10,7 +10,7 @@ const MONTHS = 'January February March April May June July August September Octo
   ' ',
 );
 const DATED = new RegExp(`^(?:(.+), )?(?:(\\d{1,2}) )?(${MONTHS.join('|')}) (\\d{4})$`);
-const HOLIDAY = /^(Christmas|New Year's Eve|Easter) (\d{4})( at home)?$/;
+const HOLIDAY = /^(Christmas|New Year's Eve|Easter) (\d{4})(?:( at home)| in (.+))?$/;
 const BIRTHDAY = /^(.+)'s (\d+)(?:st|nd|rd|th) birthday$/;
 const HOLIDAYS: Record<string, Key> = {
   Christmas: 'name.christmas',
@@ -70,8 +70,9 @@ export function shownName(name: string, to = texts): string {
 }
 
 export function translated(name: string, to: Texts, places: Pick<PlaceNames, 'get'>): string {
-  const [, holiday = '', year = '', atHome] = HOLIDAY.exec(name) ?? [];
+  const [, holiday = '', year = '', atHome, town] = HOLIDAY.exec(name) ?? [];
   const key = HOLIDAYS[holiday];
+  if (key && town) return to.t('name.in', { name: to.t(key, { year }), place: placeIn(town, to, places) });
   if (key) return atHome ? to.t('name.at.home', { name: to.t(key, { year }) }) : to.t(key, { year });
 
   const [, person, age = ''] = BIRTHDAY.exec(name) ?? [];

@@ -39,7 +39,10 @@
   });
 
   function answerAll(answer: TidyAnswer) {
-    void tidy.answer({ card: name, answer, proposals: [version] }).then(restoreFocus);
+    // A busy day has only its date for a name, so it waits until somebody gives it one.
+    const named = card.proposals.filter(({ reason }) => reason !== 'busy_day').map(({ id }) => id);
+    const leavesSome = answer === 'accept' && named.length > 0 && named.length < card.proposals.length;
+    void tidy.answer({ card: name, answer, proposals: leavesSome ? named : [version] }).then(restoreFocus);
   }
 </script>
 

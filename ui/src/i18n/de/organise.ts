@@ -123,6 +123,7 @@ export const organise: In<typeof english> = {
   'name.christmas': 'Weihnachten {year}',
   'name.new.year': 'Silvester {year}',
   'name.easter': 'Ostern {year}',
+  'name.in': '{name} in {place}',
   'name.at.home': '{name} zu Hause',
   'name.at.sea': 'Auf See',
   'name.birthday': '{person}s {age}. Geburtstag',

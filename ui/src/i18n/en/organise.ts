@@ -120,6 +120,7 @@ export const organise = {
   'name.christmas': 'Christmas {year}',
   'name.new.year': 'New Year’s Eve {year}',
   'name.easter': 'Easter {year}',
+  'name.in': '{name} in {place}',
   'name.at.home': '{name} at home',
   'name.at.sea': 'At sea',
   'name.birthday': '{person}’s birthday ({age})',

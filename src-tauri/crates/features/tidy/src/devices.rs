@@ -71,7 +71,8 @@ fn is_dated_by_program(metadata: &Metadata) -> bool {
         .is_some_and(|(taken, digitised)| taken < digitised)
 }
 
-fn tag<'m>(metadata: &'m Metadata, name: &str) -> &'m str {
+/// The value of an EXIF tag, or an empty text.
+pub(crate) fn tag<'m>(metadata: &'m Metadata, name: &str) -> &'m str {
     let found = metadata.exif.iter().find(|(tag, _)| tag == name);
     found.map_or("", |(_, value)| value)
 }

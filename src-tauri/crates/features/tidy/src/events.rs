@@ -3,11 +3,12 @@
 
 use jiff::civil::Date;
 use kinfolio_catalog::{FileHash, Precision};
-use kinfolio_search::calendar::{date_of, easter};
+use kinfolio_search::calendar::date_of;
 use kinfolio_search::homes::Homes;
 
 use crate::albums::{Albums, Group};
 use crate::hashing::HashSet;
+use crate::holidays::holiday;
 use crate::moments;
 use crate::proposal::{Card, Proposal, Reason};
 use crate::shot::{DAY_MS, HOUR_MS, Shot, grouped};
@@ -93,20 +94,6 @@ fn is_busy(shots: &[&Shot], counts: &[usize], at: usize) -> bool {
     usual.sort_unstable();
     let lasts = shots[shots.len() - 1].ms() - shots[0].ms() > 2 * moments::MOMENT_MS;
     lasts && usual.len() > USUAL_DAYS_MIN && shots.len() >= BUSY_FACTOR * usual[usual.len() / 2]
-}
-
-fn holiday(date: Date) -> Option<String> {
-    let name = match (date.month(), date.day()) {
-        (12, 24..=26) => "Christmas",
-        (12, 31) => "New Year's Eve",
-        _ if easter(date.year())
-            .is_some_and(|(friday, monday)| (friday..=monday).contains(&date)) =>
-        {
-            "Easter"
-        }
-        _ => return None,
-    };
-    Some(format!("{name} {}", date.year()))
 }
 
 /// The person must be in one of the day's photos.

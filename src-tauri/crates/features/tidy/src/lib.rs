@@ -21,6 +21,7 @@ mod doubts;
 mod events;
 mod folders;
 mod hashing;
+mod holidays;
 mod moments;
 mod places;
 mod proposal;

@@ -11,7 +11,7 @@ use kinfolio_core::services::Look;
 use kinfolio_environment::now_ms;
 use kinfolio_formats::folder_name;
 
-use crate::devices::Device;
+use crate::devices::{self, Device};
 
 pub(crate) const MINUTE_MS: i64 = 60_000;
 pub(crate) const HOUR_MS: i64 = 60 * MINUTE_MS;
@@ -53,6 +53,8 @@ pub(crate) struct Shot {
     pub(crate) taken: WallTime,
     /// The local capture time, if its file has one, whatever was corrected since.
     pub(crate) recorded_ms: Option<i64>,
+    /// By how many minutes its clock was ahead of the satellites' time in its file, if that is a time zone.
+    pub(crate) satellite_offset: Option<i16>,
     pub(crate) dating: Dating,
     /// Where its time is from, unless a person or a guess has replaced it.
     pub(crate) source: Option<TakenSource>,
@@ -120,6 +122,7 @@ impl Shot {
             is_enlarged: edges
                 .max()
                 .is_some_and(|edge: u32| edge < metadata.width.max(metadata.height)),
+            satellite_offset: satellite_offset(&photo),
             dating: dating(&photo),
             source: (!photo.taken_by_hand && photo.taken_guess.is_none())
                 .then_some(metadata.taken.source),
@@ -244,6 +247,25 @@ fn dating(photo: &PhotoFile) -> Dating {
         }
         _ => Dating::Given,
     }
+}
+
+fn satellite_offset(photo: &PhotoFile) -> Option<i16> {
+    const QUARTER_MS: i64 = 15 * MINUTE_MS;
+    photo.position?;
+    // A camera that records its offset knows the instant by itself.
+    let tag = |name| Some(devices::tag(&photo.metadata, name)).filter(|text| !text.is_empty());
+    if tag("OffsetTimeOriginal").is_some() {
+        return None;
+    }
+    let (date, time) = (
+        tag("GPSDateStamp")?.replace(':', "-"),
+        tag("GPSTimeStamp")?.get(..8)?,
+    );
+    let utc: WallTime = format!("{date}T{time}").parse().ok()?;
+    let ahead_ms = photo.taken_at.wall_ms - utc.wall_ms;
+    let quarters = (ahead_ms + QUARTER_MS / 2).div_euclid(QUARTER_MS);
+    let is_zone = (ahead_ms - quarters * QUARTER_MS).abs() <= 2 * MINUTE_MS;
+    i16::try_from(quarters * 15).ok().filter(|_| is_zone)
 }
 
 fn is_estimate(source: TakenSource) -> bool {

@@ -61,6 +61,7 @@ fn shot(path: &str, camera: &str, ms: i64, position: Option<Position>) -> Shot {
             precision: Precision::Time,
         },
         recorded_ms: (!camera.is_empty()).then_some(ms),
+        satellite_offset: None,
         is_enlarged: false,
         dating: if camera.is_empty() {
             Dating::Unknown

@@ -6,11 +6,15 @@ use kinfolio_search::calendar::date_of;
 
 use crate::albums::Group;
 use crate::hashing::{HashMap, HashSet};
+use crate::holidays::holiday;
 use crate::shot::{HOUR_MS, Shot, by_frequency};
 use crate::whereabouts::{Fix, Trip, Whereabouts, nearest};
 
 /// Fewer photos are not worth an album.
 pub(crate) const PHOTOS_MIN: usize = 6;
+
+/// A longer trip is named after its place, also if it includes Christmas or Easter.
+const VISIT_DAYS_MAX: usize = 5;
 
 /// Positions that are looked up for the name.
 const SAMPLES: usize = 24;
@@ -36,7 +40,10 @@ pub(crate) fn groups<'s>(
         }
         let place = destination(trip);
         let first = date_of(trip.span().start);
-        let mut name = format!("{place}, {}", first.strftime("%B %Y"));
+        let mut name = match occasion(trip, &members) {
+            Some(occasion) => format!("{occasion} in {place}"),
+            None => format!("{place}, {}", first.strftime("%B %Y")),
+        };
         if !names.insert(name.clone()) {
             name = format!("{place}, {}", first.strftime("%-d %B %Y"));
         }
@@ -52,6 +59,20 @@ pub(crate) fn groups<'s>(
         });
     }
     groups
+}
+
+/// The holiday on which most photos of a short trip were taken, such as Christmas at the grandparents'.
+fn occasion(trip: &Trip<'_>, members: &[&Shot]) -> Option<String> {
+    if trip.days().count() > VISIT_DAYS_MAX {
+        return None;
+    }
+    let holidays = by_frequency(
+        members
+            .iter()
+            .filter_map(|shot| holiday(date_of(shot.ms()))),
+    );
+    let (name, count) = holidays.into_iter().next()?;
+    (2 * count > members.len()).then_some(name)
 }
 
 /// The ids of a country and a region.

@@ -36,13 +36,14 @@ impl<'s> Whereabouts<'s> {
     /// `shots` are in the order of their local times, and none of their dates is doubted.
     pub(crate) fn learn(shots: &[&'s Shot]) -> Self {
         let mut fixes: Vec<_> = shots.iter().filter_map(|shot| Fix::of(shot)).collect();
+        fix::follow_satellites(&mut fixes);
         fixes.sort_by_key(|fix| fix.unix_ms);
         let mut visits = Visits::default();
         for fix in &fixes {
             visits.add(fix.wall_ms(), fix.position);
         }
         let homes = Homes::learn(&visits);
-        let trips = trips::find(&mut fixes, &homes);
+        let trips = trips::find(shots, &mut fixes, &homes);
         let mut corrected = zones::of_files_without_one(shots, &fixes);
         let along = presence::on_trips(shots, &fixes, &trips, &homes, &corrected);
         let of_cameras = along

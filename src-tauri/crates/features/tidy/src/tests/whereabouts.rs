@@ -250,3 +250,80 @@ fn a_trip_gives_the_region_or_the_country_that_the_photos_around_share() {
         (Reason::TripArea, expected)
     );
 }
+
+#[test]
+fn the_album_of_one_stop_does_not_get_the_photos_of_another() {
+    let in_album = |name: &str, mut shots: Vec<Shot>| {
+        shots
+            .iter_mut()
+            .for_each(|shot| shot.albums.push(name.to_owned()));
+        shots
+    };
+    let first = series("2019-08-03", 6, HOUR_MS, HERAKLION);
+    let second = in_album("Chania", days("Phone", 4, 6, "+03:00", Some(CHANIA)));
+    let shots = [at_home(), first, second.clone()].concat();
+    assert_eq!(titles(Card::Trips, &shots), ["Crete, August 2019: 18"]);
+
+    let forgotten = series("2019-08-10", 3, HOUR_MS, CHANIA);
+    let shots = [at_home(), second, forgotten].concat();
+    assert_eq!(titles(Card::Trips, &shots), ["Chania: 3"]);
+}
+
+#[test]
+fn a_phone_without_positions_carries_a_trip_unless_it_is_at_home() {
+    let shots = |offset| {
+        let first = days("Phone", 1, 3, "-04:00", Some(NEW_YORK));
+        let between = days("Other phone", 4, 9, offset, None);
+        [
+            at_home(),
+            first,
+            between,
+            days("Phone", 13, 3, "-04:00", Some(NEW_YORK)),
+        ]
+        .concat()
+    };
+    assert_eq!(
+        titles(Card::Trips, &shots("-04:00")),
+        ["New York, August 2019: 30"]
+    );
+    assert_eq!(on(Card::Trips, &shots("+02:00")).len(), 2);
+}
+
+#[test]
+fn photos_from_a_shared_album_join_the_trip_on_which_they_were_taken() {
+    let saved = days("Canon", 6, 6, "", None).into_iter().map(|shot| Shot {
+        camera: String::new(),
+        ..shot
+    });
+    let shots = [
+        at_home(),
+        days("Phone", 5, 3, "+02:00", Some(ROME)),
+        saved.collect(),
+    ]
+    .concat();
+    assert_eq!(titles(Card::Trips, &shots), ["Rome, August 2019: 10"]);
+}
+
+#[test]
+fn the_satellites_tell_that_a_phone_has_stayed_on_home_time() {
+    let with_offset = |minutes| {
+        let mut abroad = by_other_clock(days("Phone", 5, 3, "-04:00", Some(NEW_YORK)), 120, false);
+        abroad
+            .iter_mut()
+            .for_each(|shot| shot.satellite_offset = Some(minutes));
+        clocks(&[at_home(), abroad].concat())
+    };
+    assert_eq!(with_offset(120), ["ClockOff 6 2019-08-05T10:00:00-04:00"]);
+    assert_eq!(
+        with_offset(0),
+        [""; 0],
+        "some phones write their local time there"
+    );
+}
+
+#[test]
+fn christmas_with_the_grandparents_is_named_after_both() {
+    let home = series("2019-07-06", 24, 7 * DAY_MS, BERLIN);
+    let shots = [home, series("2019-12-24", 8, 6 * HOUR_MS, MUNICH)].concat();
+    assert_eq!(titles(Card::Trips, &shots), ["Christmas 2019 in Munich: 8"]);
+}

@@ -8,18 +8,21 @@ mod clock;
 mod habits;
 mod setting;
 
-use kinfolio_catalog::{FileHash, Precision, WallTime};
+use kinfolio_catalog::{FileHash, Precision, TakenSource, WallTime};
 use kinfolio_search::homes::Homes;
 
 use super::fix::{self, Fix};
 use super::trips::Trip;
 use crate::hashing::HashMap;
-use crate::shot::{DAY_MS, Shot, during, grouped};
+use crate::shot::{DAY_MS, HOUR_MS, Shot, during, grouped};
 use habits::Habits;
 use setting::Setting;
 
 /// A trip can have begun this long before its first fix, and have ended this long after its last one.
 const MARGIN_MS: i64 = 14 * DAY_MS;
+
+/// A photo without a camera was taken with the travellers if one of theirs is this close.
+const BESIDE_MS: u64 = 6 * HOUR_MS.unsigned_abs();
 
 /// A photo on a trip.
 pub(super) struct Presence {
@@ -78,5 +81,33 @@ pub(super) fn on_trips<'s>(
             }
         }
     }
+    let unnamed = shots.iter().filter(|shot| is_without_camera(shot));
+    along.extend(unnamed.filter_map(|shot| Some((shot.id, beside_travellers(shot, fixes)?))));
     along
+}
+
+/// Whether a photo has its capture time, but has lost its camera and position, as in a shared album.
+fn is_without_camera(shot: &Shot) -> bool {
+    shot.position.is_none()
+        && !shot.is_from_camera()
+        && shot.is_known_to(Precision::Time)
+        && matches!(
+            shot.source,
+            Some(TakenSource::ExifOriginal | TakenSource::Xmp)
+        )
+        && !shot.is_marked_as_screenshot
+}
+
+/// The trip of all fixes from the hours around such a photo. If somebody took a photo elsewhere then, it may be theirs.
+fn beside_travellers(shot: &Shot, fixes: &[Fix<'_>]) -> Option<Presence> {
+    let around = fix::during(fixes, shot.ms() - DAY_MS..shot.ms() + DAY_MS).iter();
+    let mut near =
+        around.filter(|fix| fix.is_exact() && fix.wall_ms().abs_diff(shot.ms()) <= BESIDE_MS);
+    let trip = near.next()?.trip?;
+    near.all(|fix| fix.trip == Some(trip)).then_some(Presence {
+        trip,
+        weight: 0,
+        can_be_placed: false,
+        corrected: None,
+    })
 }

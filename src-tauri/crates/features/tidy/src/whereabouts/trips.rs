@@ -5,11 +5,12 @@
 
 use std::ops::Range;
 
+use kinfolio_catalog::Precision;
 use kinfolio_search::homes::{Homes, km};
 
 use super::fix::{Fix, during};
 use crate::hashing::{HashMap, HashSet};
-use crate::shot::{DAY_MS, HOUR_MS};
+use crate::shot::{self, DAY_MS, HOUR_MS, Shot};
 
 /// The next photo of a stay is within this distance.
 const STAY_KM: f64 = 150.0;
@@ -19,6 +20,9 @@ const PAUSE_DAYS: i64 = 3;
 /// The same for a stay that is too far away for going home in between.
 const FAR_PAUSE_DAYS: i64 = 6;
 const FAR_KM: f64 = 400.0;
+
+/// Photos without a position carry a trip over at most this many days.
+const BRIDGED_DAYS_MAX: i64 = 21;
 
 /// Stays without a common camera are one trip only within this distance.
 const ONWARD_KM: f64 = 600.0;
@@ -37,17 +41,23 @@ struct Home<'a, 's> {
     fixes: Vec<Fix<'s>>,
     /// The models of which the family has more than one.
     twins: HashSet<&'s str>,
+    /// The photos of cameras that have no position, in the order of their local times.
+    unlocated: Vec<&'s Shot>,
 }
 
 /// Also gives the fixes the numbers of their trips.
-pub(super) fn find<'s>(fixes: &mut [Fix<'s>], homes: &Homes) -> Vec<Trip<'s>> {
+pub(super) fn find<'s>(shots: &[&'s Shot], fixes: &mut [Fix<'s>], homes: &Homes) -> Vec<Trip<'s>> {
     let (away, at_home): (Vec<_>, _) = fixes
         .iter()
         .partition(|fix| homes.is_away(fix.wall_ms(), fix.position));
+    let is_unlocated = |shot: &&Shot| {
+        shot.position.is_none() && shot.is_from_camera() && shot.is_known_to(Precision::Day)
+    };
     let home = Home {
         homes,
         fixes: at_home,
         twins: twins(fixes),
+        unlocated: Vec::from_iter(shots.iter().copied().filter(is_unlocated)),
     };
     let mut trips = Vec::<Trip<'s>>::new();
     for stay in stays(away, &home) {
@@ -82,8 +92,8 @@ fn stays<'s>(away: Vec<Fix<'s>>, home: &Home<'_, 's>) -> Vec<Trip<'s>> {
         let goes_on = |stay: &&mut Trip<'s>| {
             let last = stay.last();
             let missing_days = fix.day() - last.day() - 1;
-            missing_days <= pause_days
-                && km(last.position, fix.position) <= STAY_KM
+            km(last.position, fix.position) <= STAY_KM
+                && (missing_days <= pause_days || home.pause_days(last, &fix) <= pause_days)
                 && (missing_days <= 0 || !home.was_visited(stay, last, &fix))
         };
         match stays.iter_mut().rev().take(OPEN_MAX).find(goes_on) {
@@ -119,6 +129,33 @@ impl<'s> Home<'_, 's> {
         homes
             .map(|home| km(*home, fix.position))
             .min_by(f64::total_cmp)
+    }
+
+    /// The most days in a row between two fixes on which nobody took a photo there. Far from home, a photo without a
+    /// position counts too, unless it has another time zone. For example, a couple uses only the other phone for a week.
+    fn pause_days(&self, last: &Fix<'s>, next: &Fix<'s>) -> i64 {
+        let missing_days = next.day() - last.day() - 1;
+        let is_far = |fix: &&Fix<'_>| self.distance_km(fix).is_none_or(|km| km > FAR_KM);
+        if missing_days > BRIDGED_DAYS_MAX || ![last, next].iter().all(is_far) {
+            return missing_days;
+        }
+        let offsets = [last.offset_minutes, next.offset_minutes];
+        let between = shot::during(
+            &self.unlocated,
+            (last.day() + 1) * DAY_MS..next.day() * DAY_MS,
+        )
+        .iter();
+        let there = between.filter(|shot| {
+            shot.taken
+                .offset_minutes
+                .is_none_or(|own| offsets.contains(&own))
+        });
+        let mut days = vec![last.day()];
+        days.extend(there.map(|shot| shot.day()).chain([next.day()]));
+        days.windows(2)
+            .map(|pair| pair[1] - pair[0] - 1)
+            .max()
+            .unwrap_or(0)
     }
 
     /// Whether a camera of a trip was at home between two fixes. Photos of those who stayed there do not count.
@@ -193,7 +230,7 @@ impl<'s> Trip<'s> {
         let is_onward = after
             .first()
             .is_none_or(|next| stay.last().unix_ms < next.unix_ms && stay.last().can_reach(next));
-        missing_days <= PAUSE_DAYS
+        (missing_days <= PAUSE_DAYS || home.pause_days(last, first) <= PAUSE_DAYS)
             && (missing_days <= 0 || !is_home_on_way)
             && (shares_camera || apart_km <= ONWARD_KM)
             && last.can_reach(first)
