@@ -322,3 +322,36 @@ fn system_exported_regions_name_the_faces_in_another_household() {
     finds(&node.client(), "person:Ben", &["both", "p2n1", "p2n2"]);
     finds(&node.client(), "person:Clara", &["p3n1", "p3n2"]);
 }
+
+#[test]
+fn system_faces_keep_their_names_in_a_picture_that_is_cropped_elsewhere() {
+    let (home, node) = family();
+    let client = node.client();
+    let mut faces = record(&client, "both")["faces"].as_array().unwrap().clone();
+    faces.sort_by(|one, other| {
+        one["area"][0]
+            .as_f64()
+            .unwrap()
+            .total_cmp(&other["area"][0].as_f64().unwrap())
+    });
+    decide(
+        &client,
+        &json!({ "action": "name", "faces": [faces[1]], "name": "Ben" }),
+    );
+
+    let both = both();
+    let half = both.width() / 2;
+    let right = imageops::crop_imm(&both, half, 0, half, both.height()).to_image();
+    right.save(home.folder("photos/both.jpg")).unwrap();
+    ran(home.command(["import"]).arg(home.folder("photos"))).succeeded();
+    let cropped = harness::poll(harness::library::TIMEOUT, || {
+        Some(record(&client, "both"))
+            .filter(|photo| photo["width"] == half && photo["faces"][0]["group"].is_string())
+    });
+    let faces = &cropped.expect("the face is found again")["faces"];
+    assert_eq!(
+        (faces.as_array().unwrap().len(), &faces[0]["person"]),
+        (1, &json!("Ben")),
+        "{faces}"
+    );
+}

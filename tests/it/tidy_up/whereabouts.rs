@@ -235,3 +235,32 @@ fn the_receipt_says_what_a_track_covers_or_what_is_wrong_with_it() {
         assert!(warning.unwrap()["reason"].as_str().unwrap().contains(words));
     }
 }
+
+#[test]
+fn the_name_of_a_trip_finds_no_photo_from_elsewhere_and_says_what_a_holiday_is() {
+    let stops = [[52.37, 4.9], [50.85, 4.35]];
+    let photos = (0..8).map(|n| {
+        let time = format!("2019-08-0{}T1{}:00:00", 5 + n / 2, n % 2);
+        (format!("{n}.jpg"), "iPhone 8", time, Some(stops[n / 4]))
+    });
+    let home = Household::found();
+    import(&home, &Vec::from_iter(photos));
+    home.finds("on holiday", 0);
+    home.json(["tidy", "trips", "--accept"]);
+    for (query, count) in [
+        ("Belgium", 4),
+        ("match:trips Belgium", 8),
+        ("album:Belgium", 8),
+        ("on holiday", 8),
+        ("Urlaub in den Niederlanden", 4),
+    ] {
+        home.finds(query, count);
+    }
+    home.json([
+        "edit",
+        "place:Netherlands",
+        "--add-album",
+        "On the way to Belgium",
+    ]);
+    home.finds("Belgium", 8);
+}
