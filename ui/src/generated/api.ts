@@ -5953,7 +5953,7 @@ export interface components {
          * @description Why something is proposed.
          * @enum {string}
          */
-        ProposalReason: "copy" | "screenshot" | "document" | "tiny" | "forwarded" | "clock_reset" | "clock_off" | "folder_name" | "neighbours" | "track" | "undated" | "new_album" | "existing_album" | "before_camera" | "out_of_order" | "other_year" | "scanned" | "zone" | "busy_day" | "trip_area" | "camera_text" | "saved_over";
+        ProposalReason: "copy" | "screenshot" | "document" | "tiny" | "forwarded" | "clock_reset" | "clock_off" | "folder_name" | "neighbours" | "track" | "undated" | "new_album" | "existing_album" | "before_camera" | "out_of_order" | "other_year" | "scanned" | "zone" | "busy_day" | "trip_area" | "camera_text" | "saved_over" | "hemisphere";
         /** @description What would happen to one photo. */
         ProposedPhoto: {
             /** @description The photo. */

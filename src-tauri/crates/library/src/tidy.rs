@@ -165,6 +165,7 @@ impl Plan {
                 Step::PutAway => change.archived = Some(true),
                 Step::Date(guess) => change.guessed_time = Some(guess),
                 Step::Place(guess) => change.guessed_position = Some(guess),
+                Step::Move(position) => change.position = Some(Some(position)),
                 Step::Album(area) => {
                     (change.add_albums, change.guessed_position) = (vec![album.clone()], area);
                 }

@@ -103,6 +103,7 @@ export const tidy: In<typeof english> = {
   'tidy.reason.clock_off': 'Die Uhr ging um {time} falsch',
   'tidy.reason.folder_name': 'Nach dem Namen eines Ordners',
   'tidy.reason.neighbours': 'Nach den Fotos davor und danach',
+  'tidy.reason.hemisphere': 'Auf der falschen Erdhalbkugel',
   'tidy.reason.track': 'Aus einer GPS-Aufzeichnung',
   'tidy.reason.undated': 'Das Datum können nur Sie wissen',
   'tidy.reason.new_album': 'Neues Album',

@@ -93,6 +93,7 @@ export const tidy = {
   'tidy.reason.clock_off': 'The clock was off by {time}',
   'tidy.reason.folder_name': 'From the name of a folder',
   'tidy.reason.neighbours': 'From the photos before and after',
+  'tidy.reason.hemisphere': 'On the wrong half of the globe',
   'tidy.reason.track': 'From a GPS track',
   'tidy.reason.undated': 'Only you can tell the date',
   'tidy.reason.new_album': 'New album',

@@ -21,6 +21,7 @@ mod doubts;
 mod events;
 mod folders;
 mod hashing;
+mod hemispheres;
 mod holidays;
 mod moments;
 mod places;
@@ -349,6 +350,7 @@ fn propose(
         zones,
         dates,
         places,
+        hemispheres::propose(&whereabouts.fixes),
         from_folders,
         events,
         captions,

@@ -82,6 +82,8 @@ pub enum Reason {
     CameraText,
     /// It has the name and folder of an earlier photo, and may be the same shot.
     SavedOver,
+    /// Their files do not say north or south, or east or west, and other photos of that hour are in the other half.
+    Hemisphere,
 }
 
 /// What accepting does to one photo.
@@ -97,6 +99,8 @@ pub enum Step {
     Date(Guess<WallTime>),
     /// It gets this position.
     Place(Guess<Position>),
+    /// This position replaces the one in its file.
+    Move(Position),
     /// It is added to the album that the title names, and may get the region or country of its trip.
     Album(Option<Guess<Position>>),
     /// It loses its caption, which is the title.
@@ -143,7 +147,9 @@ impl Proposal {
             match step {
                 Step::MergeInto(kept) | Step::JoinTo(kept, _) => hash.update(kept.0),
                 Step::Date(guess) => hash.update(guess.value.wall_ms.to_be_bytes()),
-                Step::Place(Guess { value, .. }) | Step::Album(Some(Guess { value, .. })) => {
+                Step::Move(value)
+                | Step::Place(Guess { value, .. })
+                | Step::Album(Some(Guess { value, .. })) => {
                     hash.update([value.lat, value.lon].map(f64::to_be_bytes).as_flattened());
                 }
                 Step::PutAway | Step::Album(None) | Step::RemoveCaption | Step::Ask => {}

@@ -62,6 +62,8 @@ pub(crate) struct Shot {
     pub(crate) position: Option<Position>,
     /// Whether it has no position, and nobody has removed one.
     pub(crate) lacks_position: bool,
+    /// Whether its position is from a file that does not say north or south, or east or west.
+    pub(crate) lacks_hemisphere: bool,
     /// Whether its position is from a track, so that its clock need not have been on the local time.
     pub(crate) is_tracked: bool,
     /// Whether it lacks a position, and neither a person nor a trip has named its place.
@@ -130,6 +132,7 @@ impl Shot {
                 .position
                 .filter(|_| photo.position_guess != Some(GuessSource::Neighbours)),
             lacks_position: photo.position.is_none() && !photo.position_by_hand,
+            lacks_hemisphere: lacks_hemisphere(&photo),
             is_tracked: photo.position_guess == Some(GuessSource::Track),
             lacks_place: photo.position.is_none()
                 && !photo.position_by_hand
@@ -247,6 +250,14 @@ fn dating(photo: &PhotoFile) -> Dating {
         }
         _ => Dating::Given,
     }
+}
+
+fn lacks_hemisphere(photo: &PhotoFile) -> bool {
+    let has = |name| !devices::tag(&photo.metadata, name).is_empty();
+    photo.position.is_some()
+        && !photo.position_by_hand
+        && has("GPSLatitude")
+        && !(has("GPSLatitudeRef") && has("GPSLongitudeRef"))
 }
 
 fn satellite_offset(photo: &PhotoFile) -> Option<i16> {

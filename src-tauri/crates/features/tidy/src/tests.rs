@@ -70,6 +70,7 @@ fn shot(path: &str, camera: &str, ms: i64, position: Option<Position>) -> Shot {
         },
         position,
         lacks_position: position.is_none(),
+        lacks_hemisphere: false,
         is_tracked: false,
         lacks_place: position.is_none(),
         exif_caption: None,

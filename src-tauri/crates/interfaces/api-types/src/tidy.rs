@@ -37,7 +37,7 @@ same_values! {
     /// Why something is proposed.
     ProposalReason = Reason: Copy, Screenshot, Document, Tiny, Forwarded, ClockReset, ClockOff, FolderName, Neighbours,
         Track, Undated, NewAlbum, ExistingAlbum, BeforeCamera, OutOfOrder, OtherYear, Scanned, Zone, BusyDay, TripArea,
-        CameraText, SavedOver
+        CameraText, SavedOver, Hemisphere
 }
 
 same_values! {
@@ -176,6 +176,7 @@ impl ProposalBody {
                     photo.keep = Some(kept.to_string());
                 }
                 Step::Date(guess) => photo.taken_at = Some(guess.value.known_part()),
+                Step::Move(at) => photo.position = Some([at.lat, at.lon]),
                 Step::Place(guess) => photo.position = Some([guess.value.lat, guess.value.lon]),
                 Step::PutAway | Step::Album(_) | Step::RemoveCaption | Step::Ask => {}
             }

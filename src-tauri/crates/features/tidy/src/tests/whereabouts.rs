@@ -327,3 +327,21 @@ fn christmas_with_the_grandparents_is_named_after_both() {
     let shots = [home, series("2019-12-24", 8, 6 * HOUR_MS, MUNICH)].concat();
     assert_eq!(titles(Card::Trips, &shots), ["Christmas 2019 in Munich: 8"]);
 }
+
+#[test]
+fn a_position_without_its_hemisphere_moves_to_the_photos_of_the_same_hour() {
+    let steps = |phone: Position| {
+        let north = Position {
+            lat: -SYDNEY.lat,
+            ..SYDNEY
+        };
+        let drone = Shot {
+            lacks_hemisphere: true,
+            ..taken("DCIM/d.jpg", "DJI", "2019-08-05T10:10", Some(north))
+        };
+        let shots = [days("Phone", 5, 3, "+10:00", Some(phone)), vec![drone]].concat();
+        Vec::from_iter(on(Card::Places, &shots).iter().map(|one| one.steps[0].1))
+    };
+    assert_eq!(steps(SYDNEY), [Step::Move(SYDNEY)]);
+    assert_eq!(steps(ROME), []);
+}

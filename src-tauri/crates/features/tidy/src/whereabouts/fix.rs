@@ -91,7 +91,7 @@ impl<'s> Fix<'s> {
     }
 }
 
-/// Gives the fixes of a phone that has stayed on the time of home their true instants, as after a flight in flight mode.
+/// Corrects the instants of a phone that has stayed on the time of home, as one in flight mode does.
 ///
 /// The satellites' time in one file may be from an old fix, and some phones write their local time there. So several
 /// photos have to agree on an offset which that phone has had before. The fixes are in the order of their local times.

@@ -132,7 +132,7 @@ impl<'s> Home<'_, 's> {
     }
 
     /// The most days in a row between two fixes on which nobody took a photo there. Far from home, a photo without a
-    /// position counts too, unless it has another time zone. For example, a couple uses only the other phone for a week.
+    /// position counts too, unless it has another time zone. For example, a couple uses only its other phone.
     fn pause_days(&self, last: &Fix<'s>, next: &Fix<'s>) -> i64 {
         let missing_days = next.day() - last.day() - 1;
         let is_far = |fix: &&Fix<'_>| self.distance_km(fix).is_none_or(|km| km > FAR_KM);

@@ -181,6 +181,9 @@ fn effect(card: CardName, proposal: &ProposalBody) -> String {
             format!("in “{title}”: {period}, from the photos beside them")
         }
         ProposalReason::Neighbours => format!("{period}: {title}, from photos of the same minutes"),
+        ProposalReason::Hemisphere => {
+            format!("{period}: move the photos of {title} to the other hemisphere")
+        }
         ProposalReason::Track => format!("{period}: {title}, from a GPX track"),
         ProposalReason::Undated => format!("in “{title}”: set the date with `kinfolio edit`"),
         ProposalReason::NewAlbum => format!("make the album “{title}”"),
