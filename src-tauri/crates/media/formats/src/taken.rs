@@ -215,14 +215,14 @@ fn refined(best: Taken, other: Taken) -> Taken {
     let fits = other.at.precision < best.at.precision
         && best.at.possible_ms().contains(&other.at.wall_ms)
         && (best.at.precision == Precision::Day || !is_of_file);
-    match (fits, best.source) {
+    match (best.source, other.source) {
+        _ if !fits => best,
         // The name of a WhatsApp photo has its day. It would count as undated if the file's time were its source.
-        (true, TakenSource::FileName) if is_of_file => Taken {
+        (TakenSource::FileName, TakenSource::FileTime) => Taken {
             at: other.at,
             ..best
         },
-        (true, _) => other,
-        (false, _) => best,
+        _ => other,
     }
 }
 

@@ -364,7 +364,7 @@ fn a_date_in_the_file_name_is_superseded_by_a_time_on_the_same_day() {
         "IMG-20190721-WA0003.jpg",
         &picture(3),
         evening_s,
-        TakenSource::FileTime,
+        TakenSource::FileName,
         "2019-07-21 20:00:30 Some(0.0)",
     );
     // The time of day is unknown, but the date is kept.
