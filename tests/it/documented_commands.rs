@@ -184,8 +184,17 @@ fn system_every_command_in_the_docs_works() {
                 other.run(&switch, &line);
             }
             "purge" => {
+                let ids = here.run(
+                    &switch,
+                    "kinfolio search tag:holiday | grep -o '^[0-9a-f]\\{64\\}'",
+                );
                 here.run(&switch, "kinfolio edit tag:holiday --trash on --yes");
                 here.run(&switch, &format!("{line} --yes"));
+                // The next page imports these files again, which is refused while their originals are being deleted.
+                eventually("the purged originals are deleted", || {
+                    let files = here.run(&switch, "find .local/share/kinfolio/blobs -type f");
+                    ids.lines().all(|id| !files.contains(id)).then_some(())
+                });
             }
             _ => {
                 let id = here.run(
