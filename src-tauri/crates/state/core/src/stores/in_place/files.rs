@@ -269,7 +269,7 @@ impl InPlace {
                 .files_of(&file.id)
                 .into_iter()
                 .filter(|other| *other != file);
-            let other = others.map(|other| self.as_other_file(&other)).max();
+            let other = others.map(|other| self.worth_for(&file, &other)).max();
             absences.push(Absence {
                 instead,
                 other: other.unwrap_or(OtherFile::None),
@@ -391,6 +391,22 @@ impl InPlace {
                 Probe::Other(_) | Probe::Lacking => OtherFile::None,
             },
             Location::NoDisk | Location::Hanging | Location::Unreadable => OtherFile::Away,
+        }
+    }
+
+    /// What `other` is worth now that `absent`, a file of the same original, is gone.
+    ///
+    /// A copy of a followed folder counts as away, even if it is connected. The old photo disk still has every file, but
+    /// the family puts new photos into the folder that has just moved, so a person must be asked where that is.
+    fn worth_for(&self, absent: &ListedFile, other: &ListedFile) -> OtherFile {
+        let worth = self.as_other_file(other);
+        let table = self.table.lock();
+        let folder_of = |file: &ListedFile| Some(&table.folders.get(&file.folder())?.folder);
+        match (folder_of(absent), folder_of(other)) {
+            (Some(own), Some(copy)) if own.awaits_new_photos() && copy.is_copy_of(own) => {
+                worth.min(OtherFile::Away)
+            }
+            _ => worth,
         }
     }
 

@@ -124,7 +124,7 @@ pub(super) fn state_of(row: &FolderRow, now_ms: i64) -> (FolderState, Option<Que
     let folder = &row.folder;
     let location = row.sighting.location;
     let missing = row.count(Mark::Missing);
-    let awaits_new_photos = folder.following.is_some() && !folder.has_successor;
+    let awaits_new_photos = folder.awaits_new_photos();
     let has_destinations = !folder.destinations.is_empty();
     let is_needed = row.files() > 0 || awaits_new_photos || has_destinations;
     let asks = |question| (FolderState::Missing, Some(question));
@@ -221,6 +221,16 @@ impl Folder {
             .on_disk()
             .filter(|inside| self.path.ends_with(inside))?;
         self.path.ancestors().nth(inside.iter().count())
+    }
+
+    /// Whether it is followed, and no other folder has taken its place.
+    pub(super) fn awaits_new_photos(&self) -> bool {
+        self.following.is_some() && !self.has_successor
+    }
+
+    /// Whether it stands for the whole of a folder with which it shares files, as the folder on a replaced disk does.
+    pub(super) fn is_copy_of(&self, other: &Self) -> bool {
+        self.id != other.id && (self.has_successor || self.name == other.name)
     }
 
     /// Whether a connected disk is its own, as far as the ids or the roots tell.
