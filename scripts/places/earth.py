@@ -11,7 +11,7 @@ import shapefile
 import shapely
 from shapely import Geometry
 
-from model import Area, key, table, widened
+from model import ISLAND_KM2_MAX, Area, key, square_km, table, widened
 
 LANGUAGES = ("en", "de", "fr", "es", "it", "nl")
 # OpenStreetMap has all states of these countries, and its borders are exact.
@@ -128,7 +128,14 @@ def regions(sources: Path, borders: dict[str, Geometry], by_code: dict[str, Area
             yield corrected(f"state {code}", area)
 
 
+def is_small_and_apart(island: Geometry, land: shapely.STRtree) -> bool:
+    """The outlines are coarse. One that touches the mainland would give its name to the towns there."""
+    touched = land.geometries[land.query(island, "intersects")]
+    return square_km(island) <= ISLAND_KM2_MAX and all(other.area < 2 * island.area for other in touched)
+
+
 def nature(sources: Path) -> Iterator[Area]:
+    land = shapely.STRtree(shapely.get_parts([shape for _, shape in features(sources, "admin_0_countries")]))
     for name, kind in ("lakes", "lake"), ("geography_marine_polys", "sea"), ("geography_regions_polys", "landscape"):
         found = list(features(sources, name))
         for record, shape in found:
@@ -137,4 +144,5 @@ def nature(sources: Path) -> Iterator[Area]:
                 shape = shapely.union_all([shape, *bays])
             if record["featurecla"] not in ("Continent", "Dragons-be-here"):
                 wide = widened(shape.simplify(0.01), SHORE_KM + 2 * (kind == "sea"))
-                yield corrected(record["name_en"], Area(kind, names_of(record), shape=wide))
+                is_island = record["featurecla"] == "Island" and is_small_and_apart(wide, land)
+                yield corrected(record["name_en"], Area("island" if is_island else kind, names_of(record), shape=wide))

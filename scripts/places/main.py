@@ -11,10 +11,13 @@ import earth
 import output
 import towns as town_rules
 import visited
-from model import Area, key, keys
+from model import ISLAND_KM2_MAX, Area, key, keys, square_km
 
 # The name of a town with this many people is not taken for a part or a misspelling of another name.
 KNOWN_PEOPLE = 5_000
+# A smaller region with the name of a city is hardly more than that city, as Berlin is.
+CITY_STATE_KM2_MAX = 2_000
+WITH_FEDERAL_STATES = ("AU", "BR", "MX", "NG", "US", "VE")
 
 
 def without_doubles(coarse: list[Area], exact: list[Area]) -> list[Area]:
@@ -39,6 +42,16 @@ def without_capitals(areas: list[Area], towns: list[Area]) -> list[Area]:
         if area.kind != "province"
         or not any(shapely.contains_xy(area.shape, t.lon, t.lat) for t in named[area.country.code, key(area.names[0])])
     ]
+
+
+def tell_regions_from_cities(areas: list[Area], towns: list[Area]) -> None:
+    """A lake in the state of New York is not in "New York", because people would read that as the city."""
+    cities = {(town.country, key(town.names[0])) for town in towns if town.people >= town_rules.CITY_PEOPLE}
+    for area in areas:
+        is_like_city = area.kind in ("state", "region") and (area.country, key(area.names[0])) in cities
+        if is_like_city and square_km(area.shape) > CITY_STATE_KM2_MAX:
+            area.name_alone = f"{area.names[0]} {'State' if area.country.code in WITH_FEDERAL_STATES else 'Region'}"
+            area.names.append(area.name_alone)
 
 
 def clean_names(area: Area, taken: set[str]) -> None:
@@ -71,6 +84,11 @@ def main(sources: Path, target: Path) -> None:
         town.names += [name for name in own if key(name) not in first_names]
     areas = [*countries.values(), *without_capitals(regions, towns), *visited.read(countries, towns)]
     areas += without_doubles(list(earth.nature(sources)), areas)
+    town_rules.find_outer_districts(towns)
+    tell_regions_from_cities(areas, towns)
+    for area in areas:
+        if area.kind == "island" and square_km(area.shape) > ISLAND_KM2_MAX:
+            area.kind = "large island"
     areas += dict.fromkeys(country.region for country in countries.values() if country.region)
     for area in areas + towns:
         clean_names(area, set() if area.kind == "country" else first_names)

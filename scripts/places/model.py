@@ -11,6 +11,8 @@ import shapely
 from shapely import Geometry
 
 KM_PER_DEGREE = 111.195
+# People say that they were on Mallorca, but hardly that they were on Honshu.
+ISLAND_KM2_MAX = 12_000
 LETTERS = str.maketrans(dict(zip("ßæœþøđðłħıς", "ss ae oe th o d d l h i σ".split(), strict=True)))
 UMLAUTS = str.maketrans({"ä": "ae", "ö": "oe", "ü": "ue"})
 SHORT_WORDS = {"saint": "st", "sankt": "st", "mount": "mt", "fort": "ft"}
@@ -33,6 +35,8 @@ class Area:
     radius_km: float = 0
     people: int = 0
     geonames_id: str = ""
+    part_of: "Area | None" = None
+    name_alone: str = ""
     # GeoNames' kind of town, and its codes from the region down to the municipality.
     feature: str = ""
     admin: tuple[str, ...] = ()
@@ -60,6 +64,10 @@ def table(name: str) -> list[list[str]]:
 
 def distance_km(area: Area, lat: float, lon: float) -> float:
     return KM_PER_DEGREE * math.hypot(area.lat - lat, (area.lon - lon) * math.cos(math.radians(lat)))
+
+
+def square_km(shape: Geometry) -> float:
+    return shape.area * KM_PER_DEGREE**2 * math.cos(math.radians(shape.centroid.y))
 
 
 def widened(shape: Geometry, km: float) -> Geometry:

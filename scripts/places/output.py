@@ -57,7 +57,9 @@ def line(area: Area, ids: dict[Area, int]) -> str:
         centre = [f"{area.lat:.3f}", f"{area.lon:.3f}", f"{area.radius_km:.1f}", f"{importance:.0f}"]
     german = area.german if area.german != area.names[0] else ""
     parents = [str(ids.get(parent, "")) for parent in (area.country, area.region)]
-    return "\t".join([area.kind, *parents, area.code, german, *centre, "|".join(area.names), "|".join(area.former)])
+    names = ["|".join(area.names), "|".join(area.former)]
+    rare = [str(ids.get(area.part_of, "")), area.name_alone]
+    return "\t".join([area.kind, *parents, area.code, german, *centre, *names, *(rare if any(rare) else [])])
 
 
 def numbers(values: list[int]) -> bytes:

@@ -19,6 +19,8 @@ CITY_PEOPLE = 100_000
 # Smaller towns have few other names that people type, and would double the file.
 OTHER_NAMES_PEOPLE = 3_000
 SAME_TOWN_KM = 10
+# The outer districts of a town lie within twice its radius and this distance.
+OUTER_KM = 3
 # A town that has moved less than this in a later edition of GeoNames was not in the wrong spot.
 MOVED_KM = 1
 LATIN = re.compile(r"[A-Za-zÀ-ž '’.-]{3,30}")
@@ -97,6 +99,24 @@ def find_districts(towns: list[Area]) -> None:
             is_part = town.feature == "PPLX" or (is_municipality and town.people < city.people)
             if is_part and town.country is city.country and distance_km(city, town.lat, town.lon) < reach:
                 set_kind(town, "district")
+
+
+def find_outer_districts(towns: list[Area]) -> None:
+    """A part of a town that lies outside its circle keeps its own circle, and is called by the town's name."""
+    points = tree(towns)
+    for city in towns:
+        if city.kind != "town" or city.feature == "PPLX" or city.people < 10_000 or city.part_of:
+            continue
+        reach = 2 * city.radius_km + OUTER_KM
+        degrees = reach / KM_PER_DEGREE / math.cos(math.radians(city.lat))
+        for town in (towns[at] for at in points.query(shapely.Point(city.lon, city.lat).buffer(degrees, 1))):
+            # Without the code of the municipality, a town in the same county would be taken for a part.
+            is_municipality = city.admin[4] or (city.admin[3] and city.people >= CITY_PEOPLE)
+            is_part = town.feature == "PPLX" or (town.feature == "PPL" and city.admin[4] and city.people >= CITY_PEOPLE)
+            is_free = town.kind == "town" and not town.part_of and town.people < city.people
+            is_near = distance_km(city, town.lat, town.lon) < reach
+            if is_municipality and town.admin == city.admin and is_part and is_free and is_near:
+                town.part_of = city
 
 
 def find_regions(towns: list[Area], regions: list[Area]) -> None:

@@ -111,11 +111,12 @@ impl World {
                     numbers.contains_key(&text(&one["photos"][0]["id"]))
                         && one["acceptable"] == true
                 })?;
-            accepted(device.ask(
-                "POST",
-                "/api/v1/tidy?share=yes",
-                &json!({ "card": card, "answer": "accept", "proposals": [own["id"]] }),
-            ))?;
+            let mut answer = json!({ "card": card, "answer": "accept", "proposals": [own["id"]] });
+            if card == "trips" && step.roll.is_multiple_of(2) {
+                // The person lets the trip begin a day earlier, on which nobody took a photo.
+                answer["first_day"] = json!(format!("{}-08-04", 1500 + step.number));
+            }
+            accepted(device.ask("POST", "/api/v1/tidy?share=yes", &answer))?;
             assert_eq!(self.record(at, first + photo)[field], value);
             if card == "trips"
                 && own["count"] == 6

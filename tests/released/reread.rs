@@ -136,3 +136,36 @@ fn system_improved_dates_reach_all_devices_once_and_can_be_undone() {
         assert_eq!(now, before);
     }
 }
+
+#[test]
+fn system_a_photo_from_a_messenger_gets_its_date_at_the_update() {
+    let Some(released) = Program::released("68e0502") else {
+        return;
+    };
+    let mut pc = harness::library::Household::found_with(&released);
+    let folder = pc.folder("Received");
+    for (number, name) in [(1, MESSAGE), (2, "Unknown.png")] {
+        let path = folder.join(name);
+        harness::pictures::put(
+            &path,
+            &harness::pictures::small(&mut harness::prng::Prng::new(number)),
+        );
+        // That is 21 July 2019 at 12:30 UTC.
+        let received = std::time::UNIX_EPOCH + std::time::Duration::from_mins(26_061_870);
+        fs::File::options()
+            .write(true)
+            .open(path)
+            .unwrap()
+            .set_modified(received)
+            .unwrap();
+    }
+    pc.json(["import".as_ref(), folder.as_os_str()]);
+    assert_eq!(pc.json(["search", "has:date"])["total"], 0);
+
+    pc.install(&Program::built());
+    let _node = pc.serve_api("127.0.0.1:0");
+    let dated = eventually("the photo has a date", || {
+        Some(pc.json(["search", "has:date"])).filter(|found| found["total"] == 1)
+    });
+    assert_eq!(dated["photos"][0]["name"], MESSAGE);
+}

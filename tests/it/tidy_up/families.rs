@@ -2,7 +2,7 @@
 //!
 //! They are made without knowledge of the rules, so keep them that way: do not change a family to suit a rule.
 //! `KINFOLIO_FAMILIES=3..12` judges the seeds from 3 to 11. The seeds `7701..7731` are held out for the figures in the
-//! docs: never tune with them.
+//! docs: never tune with them. From the seed 100,000 on, families also change planes and leave phones in flight mode.
 
 mod calendar;
 mod devices;

@@ -264,3 +264,94 @@ fn the_name_of_a_trip_finds_no_photo_from_elsewhere_and_says_what_a_holiday_is()
     ]);
     home.finds("Belgium", 8);
 }
+
+/// A family from Hamburg, with four photos on each of some days in August.
+fn with_days(days: &[(u32, [f64; 2])]) -> Household {
+    let photo = |time: String, place| {
+        (
+            format!("{}.jpg", time.replace(':', "")),
+            "iPhone 8",
+            time,
+            Some(place),
+        )
+    };
+    let at_home = (1..=21).map(|n| {
+        photo(
+            format!("2019-{:02}-20T{}:00:00", n % 7 + 1, 10 + n / 7),
+            HAMBURG,
+        )
+    });
+    let away = days.iter().flat_map(|&(day, place)| {
+        [9, 12, 15, 18].map(|hour| photo(format!("2019-08-{day:02}T{hour:02}:00:00"), place))
+    });
+    let home = Household::found();
+    import(&home, &Vec::from_iter(at_home.chain(away)));
+    home
+}
+
+#[test]
+fn two_proposals_become_one_album_with_stops_and_one_undo() {
+    let rome = [41.9, 12.5];
+    let home = with_days(&[
+        (1, FLORENCE),
+        (2, FLORENCE),
+        (3, FLORENCE),
+        (12, rome),
+        (13, rome),
+    ]);
+    let node = home.serve_api("127.0.0.1:0");
+    let client = node.client();
+    let trips = proposals(&home, "trips");
+    let [later, earlier] = [0, 1].map(|at| trips[at]["id"].as_str().unwrap());
+    let shown = client.get(&format!(
+        "/api/v1/tidy/trip?proposals={earlier},{later}&first_day=2019-08-02"
+    ));
+    assert_eq!(shown.is(200).json()["count"], 16);
+
+    let accept =
+        |more: &[&str]| home.run([&["tidy", "trips", earlier, later, "--accept"], more].concat());
+    assert!(
+        accept(&["--first-day=2019-08-02"])
+            .stderr
+            .contains("join several")
+    );
+    assert!(
+        accept(&["--join", "--first-day=2019-09-02"])
+            .stderr
+            .contains("no photo on these days")
+    );
+    assert!(
+        accept(&["--join", "--first-day=August"])
+            .stderr
+            .contains("a day such as")
+    );
+    accept(&["--join", "--first-day=2019-08-02", "--name=Italy"]).succeeded();
+    let album = client.get("/api/v1/albums/Italy/overview").is(200).json();
+    let stops = json!([{ "name": "Florence", "first": "2019-08-02" }, { "name": "Rome", "first": "2019-08-12" }]);
+    assert_eq!((&album["count"], &album["stops"]), (&json!(16), &stops));
+    assert_eq!(proposals(&home, "trips"), [Value::Null; 0]);
+
+    home.run(["undo"]).succeeded();
+    assert_eq!(proposals(&home, "trips"), trips);
+}
+
+#[test]
+fn a_spot_with_many_photos_on_several_days_is_offered_until_it_has_a_name() {
+    let home = with_days(&[(1, FLORENCE), (2, FLORENCE)]);
+    let node = home.serve_api("127.0.0.1:0");
+    let client = node.client();
+    let spots = || client.get("/api/v1/place-offers").is(200).json()["spots"].clone();
+    let offered = spots();
+    assert_eq!(offered.as_array().unwrap().len(), 1, "{offered}");
+    let spot = &offered[0];
+    assert_eq!(
+        (&spot["place"], &spot["count"], &spot["days"]),
+        (&json!("Hamburg, Germany"), &json!(21), &json!(7))
+    );
+    let place = json!({ "name": "Home", "position": spot["position"], "radius_m": 200 });
+    assert_eq!(
+        client.send("POST", "/api/v1/own-places", &place).status,
+        200
+    );
+    assert_eq!(spots(), json!([]));
+}

@@ -205,6 +205,10 @@ export class HttpClient {
   proposals = async (query: paths['/api/v1/tidy']['get']['parameters']['query']) =>
     (await data(api.GET('/api/v1/tidy', { params: { query } }))).cards;
 
+  /** A proposed trip with other days, or joined with another one. */
+  correctedTrip = (query: paths['/api/v1/tidy/trip']['get']['parameters']['query'], signal: AbortSignal) =>
+    data(api.GET('/api/v1/tidy/trip', { params: { query }, signal }));
+
   /** One undo reverts it. Throws `proposals_changed` if they are no longer those that were shown. */
   answerProposals = (body: TidyBody) =>
     withConsent((share) => data(api.POST('/api/v1/tidy', { params: { query: { share } }, body })));
@@ -252,6 +256,8 @@ export class HttpClient {
     );
 
   placeTree = async () => (await data(api.GET('/api/v1/place-tree'))).places;
+  placeOffers = async () => (await data(api.GET('/api/v1/place-offers'))).spots;
+
   placeReviews = async () => (await data(api.GET('/api/v1/place-reviews'))).albums;
   ownPlaces = async () => (await data(api.GET('/api/v1/own-places'))).places;
 

@@ -20,6 +20,7 @@ export type * from '../generated/api';
 export type {
   AdjustmentsBody as Adjustments,
   AlbumBody as Album,
+  AlbumStop,
   AlikeBody as AlikePage,
   BucketBody as BucketState,
   DiskBody as BackupDisk,

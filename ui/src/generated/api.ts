@@ -2012,6 +2012,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/place-offers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the spots with many photos that have no own name yet */
+        get: operations["place_offers"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/place-reviews": {
         parameters: {
             query?: never;
@@ -2520,6 +2537,26 @@ export interface paths {
          *     `proposals_changed`.
          */
         post: operations["answer_proposals"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/tidy/trip": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Shows a proposed trip with other days, or joined with others
+         * @description It has all photos that an answer with the same values would put into the album. This changes nothing.
+         */
+        get: operations["corrected_trip"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -3147,6 +3184,15 @@ export interface components {
             first?: string;
             /** @description The same of the latest one. */
             last?: string;
+            /** @description Where the family stayed, in the order of time. Absent unless the album is about a journey with several stops. */
+            stops?: components["schemas"]["AlbumStop"][];
+        };
+        /** @description A stop of a journey, with its day trips. */
+        AlbumStop: {
+            /** @description Its first day, such as `2024-07-03`. It lasts until the next stop begins. */
+            first: string;
+            /** @description The town, landmark or region, in English. */
+            name: string;
         };
         /** @description The household's albums. */
         Albums: {
@@ -5833,6 +5879,22 @@ export interface components {
             /** @description The query for these photos. */
             query: string;
         };
+        /** @description A spot with many photos on several days, which is in no own place. */
+        PlaceOffer: {
+            /** @description The number of photos within about 150 m. */
+            count: number;
+            /** @description The number of days on which they were taken. */
+            days: number;
+            /** @description Its town, region and country. */
+            place?: string | null;
+            /** @description The middle of its photos: `[lat, lon]` in degrees. */
+            position: number[];
+        };
+        /** @description The spots that could become own places. */
+        PlaceOffers: {
+            /** @description At most twelve, those with the most days first. */
+            spots: components["schemas"]["PlaceOffer"][];
+        };
         /** @description A smart album that may have other photos than when it was made. */
         PlaceReview: {
             /** @description Its name. */
@@ -6630,6 +6692,15 @@ export interface components {
             card: components["schemas"]["CardName"];
             /** @description Photos that stay as they are, and are not proposed again. */
             except?: string[];
+            /**
+             * @description The first day of that one trip, such as `2024-07-03`. Its earlier photos stay as they are. On a day that it did
+             *     not have, it gets the photos of its cameras.
+             */
+            first_day?: string | null;
+            /** @description With several proposals of the card `trips`: they are one trip, and get one album. */
+            join?: boolean;
+            /** @description The same for its last day. */
+            last_day?: string | null;
             /** @description With a single proposal for an album: the name for that, in place of its title. */
             name?: string | null;
             /** @description The ids of proposals, or the card's `version`. Without it, whatever the card has now. */
@@ -7156,6 +7227,7 @@ export type Age = components['schemas']['Age'];
 export type AlbumBody = components['schemas']['AlbumBody'];
 export type AlbumChange = components['schemas']['AlbumChange'];
 export type AlbumOverview = components['schemas']['AlbumOverview'];
+export type AlbumStop = components['schemas']['AlbumStop'];
 export type Albums = components['schemas']['Albums'];
 export type AlikeBody = components['schemas']['AlikeBody'];
 export type AlternativeBody = components['schemas']['AlternativeBody'];
@@ -7333,6 +7405,8 @@ export type PhotosEvent = components['schemas']['PhotosEvent'];
 export type PhraseBody = components['schemas']['PhraseBody'];
 export type PlaceKind = components['schemas']['PlaceKind'];
 export type PlaceLevel = components['schemas']['PlaceLevel'];
+export type PlaceOffer = components['schemas']['PlaceOffer'];
+export type PlaceOffers = components['schemas']['PlaceOffers'];
 export type PlaceReview = components['schemas']['PlaceReview'];
 export type PlaceReviews = components['schemas']['PlaceReviews'];
 export type PlaceTree = components['schemas']['PlaceTree'];
@@ -12331,6 +12405,31 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    place_offers: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PlaceOffers"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
     place_reviews: {
         parameters: {
             query?: never;
@@ -13613,6 +13712,38 @@ export interface operations {
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
             507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    corrected_trip: {
+        parameters: {
+            query: {
+                /** @description The ids of proposals of the card `trips`, separated by commas. */
+                proposals: string;
+                /** @description The first day, such as `2024-07-03`. */
+                first_day?: string;
+                /** @description The last day. */
+                last_day?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ProposalBody"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };

@@ -12,12 +12,14 @@
   import { Found } from '../search/found.svelte';
   import FoundGrid from '../search/FoundGrid.svelte';
   import { dropTarget } from '../selection/drag.svelte';
+  import { read, write } from '../settings/stored';
   import { Folding } from '../timeline/folding.svelte';
   import AlbumCover from './AlbumCover.svelte';
   import LabelDialogs from './LabelDialogs.svelte';
   import { menuOf, type Ask } from './menu';
   import { collator } from './organise.svelte';
   import { shownName } from './shown-name';
+  import { sectionsByStop } from './stops';
   import { above, branchAt, lastPart, treeOf } from './tree';
 
   interface Props {
@@ -34,6 +36,9 @@
 
   const ORDERS = ['oldest', 'newest', 'name', 'manual'] as const;
 
+  const STOPS_KEY = 'kinfolio.album.stops';
+
+  let showsStops = $state(read(STOPS_KEY, true));
   const found = new Found({ search }, connection.trouble);
   let asking = $state.raw<Ask | null>(null);
   const folding = new Folding();
@@ -66,7 +71,16 @@
     album && may('POST /api/v1/edits') ? () => (asking = { what: 'add', list, name: label }) : undefined,
   );
 
+  const stops = $derived(
+    order === 'oldest' || order === 'newest' ? organise.overviews.at(label)?.value?.stops : undefined,
+  );
+
   onMount(() => organise.show());
+
+  $effect(() => {
+    const shown = showsStops ? stops : undefined;
+    untrack(() => found.divideBy(shown ? (rows, count) => sectionsByStop(shown, rows, count) : null));
+  });
 
   // These changes send no event about photos.
   let arrangement = '';
@@ -101,6 +115,13 @@
       choose: () => editing.attempt(() => organise.arrange(label, { order: one })),
     })),
   );
+
+  const stopsItem = $derived<MenuItem>({
+    label: t('album.stops'),
+    icon: showsStops ? 'check' : 'blank',
+    testid: 'album-stops',
+    choose: () => write(STOPS_KEY, (showsStops = !showsStops)),
+  });
 
   const exportAll = $derived<MenuItem>({
     label: t(connection.backend.desktop ? 'export.all' : 'export.all.browser'),
@@ -195,8 +216,11 @@
     </button>
   {/if}
   {#if album && may('PATCH /api/v1/albums/{name}/settings')}
-    <Menu testid="album-order" label={t('album.order')} look="icon-button" items={orders}
-      ><Icon name="sort" /></Menu
+    <Menu
+      testid="album-order"
+      label={t('album.order')}
+      look="icon-button"
+      items={stops ? [...orders, stopsItem] : orders}><Icon name="sort" /></Menu
     >
   {/if}
   {#if known}

@@ -12,6 +12,8 @@ const MONTHS = 'January February March April May June July August September Octo
 const DATED = new RegExp(`^(?:(.+), )?(?:(\\d{1,2}) )?(${MONTHS.join('|')}) (\\d{4})$`);
 const HOLIDAY = /^(Christmas|New Year's Eve|Easter) (\d{4})(?:( at home)| in (.+))?$/;
 const BIRTHDAY = /^(.+)'s (\d+)(?:st|nd|rd|th) birthday$/;
+/** A region that has the name of a city. */
+const LIKE_CITY = /^(.+) (State|Region)$/;
 const HOLIDAYS: Record<string, Key> = {
   Christmas: 'name.christmas',
   "New Year's Eve": 'name.new.year',
@@ -100,5 +102,11 @@ function placeIn(name: string, to: Texts, places: Pick<PlaceNames, 'get'>): stri
     if (first && second) return to.list([first, second], 'conjunction');
   }
   const parts = name.split(', ');
-  return parts.map((part) => places.get(part, parts.at(-1)) ?? part).join(', ');
+  const translatedPart = (part: string) => {
+    const [, city = '', kind] = LIKE_CITY.exec(part) ?? [];
+    const name = kind && places.get(city, parts.at(-1));
+    const region = name && to.t(kind === 'State' ? 'name.state' : 'name.region', { name });
+    return places.get(part, parts.at(-1)) ?? (region || part);
+  };
+  return parts.map(translatedPart).join(', ');
 }

@@ -17,12 +17,13 @@
   interface Props {
     /** The place to change. */
     place?: OwnPlaceBody | undefined;
-    /** A new place begins at the newest photo that this finds. */
+    /** A new place begins at this position, or else at the newest photo that the query finds. */
+    at?: number[] | undefined;
     query?: string | undefined;
     onclose: () => void;
   }
 
-  const { place, query = 'has:gps', onclose }: Props = $props();
+  const { place, at: start, query = 'has:gps', onclose }: Props = $props();
   const { backend } = getConnection();
   const editing = getEditing();
 
@@ -44,7 +45,7 @@
   const pixels = $derived(radius / metresPerPixel(viewport.view));
 
   onMount(async () => {
-    const [lat, lon] = before?.position ?? (await newestPosition().catch(() => null)) ?? [];
+    const [lat, lon] = before?.position ?? start ?? (await newestPosition().catch(() => null)) ?? [];
     if (lat !== undefined && lon !== undefined && !position) centre([lat, lon]);
   });
 

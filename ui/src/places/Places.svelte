@@ -14,6 +14,7 @@
   import FoundGrid from '../search/FoundGrid.svelte';
   import Indexing from '../search/Indexing.svelte';
   import PlaceCard from './PlaceCard.svelte';
+  import PlaceOffer from './PlaceOffer.svelte';
   import PlaceReviews from './PlaceReviews.svelte';
   import { nameOf, parentOf, PlacesState } from './places-state.svelte';
 
@@ -22,7 +23,7 @@
   const places = new PlacesState(connection.backend, connection.trouble);
   const found = new Found(connection.backend, connection.trouble);
 
-  let naming = $state.raw<{ place?: OwnPlaceBody; query?: string } | null>(null);
+  let naming = $state.raw<{ place?: OwnPlaceBody; query?: string; at?: number[] } | null>(null);
 
   const page = $derived(browsing.navigation.page);
   const path = $derived('path' in page ? page.path : '');
@@ -94,6 +95,9 @@
     {#key path}
       <div class="scrolls">
         <PlaceReviews />
+        {#if !path && connection.may('POST /api/v1/own-places')}
+          <PlaceOffer onname={(at) => (naming = { at })} />
+        {/if}
         {#if !path && places.own.length > 0}
           <ul class="own" aria-label={t('places.own')}>
             {#each places.own as place (place.name)}

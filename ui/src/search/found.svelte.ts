@@ -19,6 +19,9 @@ const PAGE = 300;
 /** Minimum time between updates. */
 const REFRESH_MS = 700;
 
+/** Makes sections of the loaded rows. `count` includes the others. */
+type Divide = (rows: readonly Row[], count: number) => Section[];
+
 export class Found {
   /** The query of the current results. Null before the first response. */
   answered = $state<string | null>(null);
@@ -45,6 +48,7 @@ export class Found {
 
   private readonly backend: Pick<Backend, 'search'>;
   private readonly trouble: (error: unknown) => void;
+  private divide: Divide | null = null;
   private query: string | null = null;
   private rows: Row[] = [];
   private next: string | null = null;
@@ -77,6 +81,12 @@ export class Found {
   search(query: string): Promise<void> {
     this.query = query;
     return this.run(query, false);
+  }
+
+  /** Shows the results in several sections, or with null in one. */
+  divideBy(divide: Divide | null): void {
+    this.divide = divide;
+    this.show();
   }
 
   /** Repeats the last search. */
@@ -190,7 +200,7 @@ export class Found {
     const key = 'results';
     const count = this.next === null ? this.rows.length : this.total;
     const byMonth = this.hasHeadings && this.order !== 'relevance';
-    const sections: Section[] = [{ key, count, rows: this.rows, byMonth }];
+    const sections: Section[] = this.divide?.(this.rows, count) ?? [{ key, count, rows: this.rows, byMonth }];
     // The guesses follow the last match.
     if (this.next === null && this.guesses.total > 0) {
       // A guess becomes a match when somebody tags it.

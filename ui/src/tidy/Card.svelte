@@ -88,7 +88,7 @@
   </header>
   <ul class:many={lines.length > 4}>
     {#each lines.slice(0, limit) as line (line.key)}
-      <Proposal card={name} {line} isOnly={only !== undefined} {tidy} />
+      <Proposal card={name} {line} {lines} isOnly={only !== undefined} {tidy} />
     {/each}
   </ul>
   {#if rest > 0}

@@ -1,30 +1,33 @@
 <script lang="ts">
   import { getEditing } from '../app/parts';
-  import type { CardName, ProposedPhoto, TidyAnswer } from '../backend/types';
+  import type { CardName, ProposedPhoto, TidyAnswer, TidyBody } from '../backend/types';
   import { restoreFocus } from '../design/focus';
   import { t, texts } from '../i18n/i18n';
   import { shownName } from '../organise/shown-name';
   import { periodName } from '../timeline/period';
-  import { verbOf, type Line } from './lines';
+  import { isTrip, tripAfter, verbOf, type Line, type TripCorrection } from './lines';
   import Pictures from './Pictures.svelte';
   import ProposalPhotos from './ProposalPhotos.svelte';
   import { unitOf, type TidyState } from './tidy-state.svelte';
+  import TripFields from './TripFields.svelte';
 
   interface Props {
     card: CardName;
     line: Line;
+    /** All lines of the card. */
+    lines: readonly Line[];
     /** Whether the card has no other line, so that its buttons answer this one. */
     isOnly: boolean;
     tidy: TidyState;
   }
 
-  const { card, line, isOnly, tidy }: Props = $props();
+  const { card, line, lines, isOnly, tidy }: Props = $props();
   const { actions } = getEditing();
 
   const NAMES_MAX = 3;
 
   /** What the dialog shows. The line may get more proposals while it is open, which it must not answer. */
-  let opened = $state.raw<{ ids: string[]; photos: readonly ProposedPhoto[] } | null>(null);
+  let opened = $state.raw<{ chosen: TripCorrection; photos: readonly ProposedPhoto[] } | null>(null);
 
   const time = $derived.by(() => {
     const hours = Math.abs(line.shift_seconds ?? 0) / 3600;
@@ -53,8 +56,14 @@
   );
   const go = $derived(t(verbOf(card, line)));
 
-  async function answer(answer: TidyAnswer, proposals = line.ids, except: string[] = [], name = '') {
-    await tidy.answer({ card, answer, proposals, except, ...(name && { name }) });
+  const canChange = $derived(isTrip(card, line));
+  const nameLabel = $derived.by(() => {
+    if (needsName) return t('tidy.name');
+    return line.reason === 'new_album' ? t('saved.name') : undefined;
+  });
+
+  async function answer(answer: TidyAnswer, details: Partial<TidyBody> = {}) {
+    await tidy.answer({ card, answer, proposals: line.ids, except: [], ...details });
     await restoreFocus();
   }
 
@@ -67,7 +76,7 @@
   async function look() {
     const { ids } = line;
     const photos = await tidy.photosOf(card, line);
-    opened = photos.length > 0 ? { ids, photos } : null;
+    opened = photos.length > 0 ? { chosen: { proposals: ids }, photos } : null;
   }
 
   async function accept() {
@@ -82,8 +91,11 @@
     <Pictures photos={line.photos} count={line.count} large={isOnly} />
   </button>
   <p><strong dir="auto" {title}>{title}</strong> <span>{facts.join(' · ')}</span></p>
-  {#if !isOnly || needsName || !line.acceptable}
+  {#if !isOnly || canChange || needsName || !line.acceptable}
     <div>
+      {#if canChange && !needsName}
+        <button class="button" data-testid="proposal-change" onclick={look}>{t('tidy.trip.change')}</button>
+      {/if}
       {#if !isOnly}
         <button
           class="button"
@@ -92,27 +104,37 @@
           onclick={({ detail }) => detail < 2 && answer('dismiss')}>{t('tidy.dismiss')}</button
         >
       {/if}
-      <button
-        class="button"
-        class:primary={isOnly && !line.acceptable}
-        data-testid="proposal-accept"
-        disabled={tidy.busy}
-        onclick={({ detail }) => detail < 2 && accept()}>{needsName ? t('tidy.give.name') : go}</button
-      >
+      {#if !isOnly || needsName || !line.acceptable}
+        <button
+          class="button"
+          class:primary={isOnly && !line.acceptable}
+          data-testid="proposal-accept"
+          disabled={tidy.busy}
+          onclick={({ detail }) => detail < 2 && accept()}>{needsName ? t('tidy.give.name') : go}</button
+        >
+      {/if}
     </div>
   {/if}
   {#if opened}
-    {@const { ids, photos } = opened}
+    {@const { chosen, photos } = opened}
     <ProposalPhotos
       {title}
       {photos}
       {go}
-      {needsName}
+      {nameLabel}
       areVersions={card === 'twins'}
-      act={(chosen, except, name) =>
-        line.acceptable ? answer('accept', ids, except, name) : askForDate(chosen)}
+      act={(ticked, except, name) =>
+        line.acceptable ? answer('accept', { ...chosen, except, ...(name && { name }) }) : askForDate(ticked)}
       onclose={() => (opened = null)}
-    />
+    >
+      {#if canChange}
+        <TripFields
+          {line}
+          next={tripAfter(line, lines)}
+          onchange={(chosen, photos) => (opened &&= { chosen, photos })}
+        />
+      {/if}
+    </ProposalPhotos>
   {/if}
 </li>
 
@@ -151,6 +173,7 @@
 
   div {
     display: flex;
+    flex-wrap: wrap;
     gap: var(--space-2);
   }
 </style>

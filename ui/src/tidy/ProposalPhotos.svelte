@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { SvelteSet } from 'svelte/reactivity';
   import { messageOf } from '../backend/backend';
   import type { ProposedPhoto } from '../backend/types';
@@ -12,16 +13,18 @@
     photos: readonly ProposedPhoto[];
     /** The text of the button that calls `act`. */
     go: string;
-    /** Whether it asks for the name of the album. */
-    needsName: boolean;
+    /** Set if it asks for the name of the album. */
+    nameLabel: string | undefined;
     /** Whether the photos of each pair become versions of one photo. Otherwise one of them is a copy. */
     areVersions: boolean;
     /** Gets the ticked photos, the others, and the name that was typed. */
     act: (chosen: string[], except: string[], name: string) => Promise<void>;
     onclose: () => void;
+    /** Further fields. */
+    children: Snippet;
   }
 
-  const { title, photos, go, needsName, areVersions, act, onclose }: Props = $props();
+  const { title, photos, go, nameLabel, areVersions, act, onclose, children }: Props = $props();
 
   /** Photos that are shown at first, and with each request for more. */
   const STEP = 120;
@@ -44,9 +47,9 @@
   why={messageOf}
   {onclose}
 >
-  {#if needsName}
+  {#if nameLabel}
     <label class="field">
-      <span>{t('tidy.name')}</span>
+      <span>{nameLabel}</span>
       <input
         bind:value={name}
         class="input"
@@ -58,6 +61,7 @@
       />
     </label>
   {/if}
+  {@render children()}
   <p>{t('tidy.look.hint')}</p>
   <ul class:pairs={photos[0]?.keep}>
     {#each photos.slice(0, limit) as { id, keep, taken_at }, index (id)}

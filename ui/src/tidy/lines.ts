@@ -1,5 +1,5 @@
 /** Joins the like proposals of a card into lines, each of which gets one answer. Pure. */
-import type { CardName, ProposalBody, TidyCard } from '../backend/types';
+import type { CardName, ProposalBody, TidyBody, TidyCard } from '../backend/types';
 import type { Key } from '../i18n/i18n';
 
 /** One proposal, or several for the same reason. */
@@ -17,6 +17,12 @@ export interface Line extends Pick<
   period: string[];
 }
 
+/** What a person has changed about a proposed trip. */
+export type TripCorrection = Pick<TidyBody, 'join' | 'first_day' | 'last_day'> & { proposals: string[] };
+
+/** A trip that begins later than this after another one is not offered as its continuation. */
+const PAUSE_MS_MAX = 45 * 86_400_000;
+
 /** The pictures that a line shows. */
 export const PICTURES = 5;
 
@@ -32,6 +38,20 @@ export function linesOf(card: TidyCard): Line[] {
   if (card.card !== 'copies') return lines;
   // There can be thousands of copies, so only the first are loaded.
   return lines.map((line) => ({ ...line, ids: [card.version], count: card.photos, names: [], period: [] }));
+}
+
+/** Whether a line is about an album whose days a person can change. */
+export function isTrip(card: CardName, { reason, period }: Line): boolean {
+  const hasDays = period.length > 0 && period.every((time) => time.length >= 10);
+  return card === 'trips' && reason !== 'trip_area' && hasDays;
+}
+
+/** The trip in which a line may go on. */
+export function tripAfter(line: Line, lines: readonly Line[]): Line | undefined {
+  const dayOf = (time = '') => Date.parse(time.slice(0, 10));
+  const pauseTo = ({ period }: Line) => dayOf(period[0]) - dayOf(line.period[1]);
+  const later = lines.filter((other) => other !== line && isTrip('trips', other) && pauseTo(other) >= 0);
+  return later.sort((a, b) => pauseTo(a) - pauseTo(b)).find((other) => pauseTo(other) <= PAUSE_MS_MAX);
 }
 
 /** The text of the button that accepts a line. It says what happens. */

@@ -202,3 +202,31 @@ it('asks for the year of scans', async () => {
   await fireEvent.click(screen.getByTestId('ask-go'));
   await expectSent(backend.editMany, { ids: ['photo0'] }, { taken_at: '1974' });
 });
+
+it('shows the photos of a corrected trip before it is accepted', async () => {
+  const trip = (title: string, first: string, last: string) =>
+    ({ reason: 'new_album', title, first, last }) as const;
+  const card = aCard(
+    'trips',
+    trip('Rome', '2019-08-12', '2019-08-13'),
+    trip('Florence', '2019-08-01', '2019-08-03'),
+  );
+  const backend = await openWith([card]);
+  const photos = ['a', 'b', 'c'].map((id) => ({ id }));
+  backend.correctedTrip.mockResolvedValue({ ...(card.proposals[0] as ProposalBody), photos });
+  await fireEvent.click(screen.getAllByTestId('proposal-change')[1] as HTMLElement);
+  await fireEvent.click(await screen.findByLabelText(/Join it with .*Rome/));
+  await screen.findByLabelText('Photo 3');
+  await fireEvent.input(screen.getByTestId('proposed-name'), { target: { value: 'Italy' } });
+  await fireEvent.click(screen.getByTestId('proposed-go'));
+  await expectSent(backend.answerProposals, {
+    card: 'trips',
+    answer: 'accept',
+    proposals: ['1', '0'],
+    except: [],
+    name: 'Italy',
+    join: true,
+    first_day: '2019-08-01',
+    last_day: '2019-08-13',
+  });
+});

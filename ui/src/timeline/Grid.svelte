@@ -262,6 +262,10 @@
           <h2 data-testid="month-heading">{periodName(section.heading)}</h2>
         {:else if section.guessed}
           <h2 class="guessed" data-testid="guesses-heading">{section.guessed}</h2>
+        {:else if section.stop}
+          <h2 class="stop" data-testid="stop-heading">
+            <bdi>{section.stop.name}</bdi> <span>{section.stop.period}</span>
+          </h2>
         {/if}
         {#if !section.loaded}
           <div
@@ -375,9 +379,19 @@
     pointer-events: none;
   }
 
-  h2.guessed {
+  h2.guessed,
+  h2.stop {
+    overflow: hidden;
     font-size: var(--text-large);
+    text-overflow: ellipsis;
     white-space: nowrap;
+  }
+
+  h2.stop span {
+    margin-inline-start: var(--space-1);
+    color: var(--ink-soft);
+    font-size: var(--text-body);
+    font-weight: 400;
   }
 
   .passing {

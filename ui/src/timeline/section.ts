@@ -32,6 +32,8 @@ export interface Section {
   byMonth?: boolean;
   /** The heading of search results that a model has guessed. The grid's query does not find them. */
   guessed?: string;
+  /** The heading of a stop in an album. */
+  stop?: { name: string; period: string };
 }
 
 export interface Placed extends Section {
@@ -55,6 +57,7 @@ export interface DrawnSection {
   /** The month that starts here. */
   heading: string | null;
   guessed: string | null;
+  stop?: Section['stop'];
   gathered: boolean;
   count: number;
   /** The position in the scrolled element and the height, in CSS pixels. */
@@ -128,8 +131,9 @@ function periodOf(row: Row, previous: string, byMonth: boolean): string {
 }
 
 /** A section has space for a heading only at the start of a month, and a gap only at its end. */
-function measuresOf({ of, byMonth, guessed, gathered, final }: Section, m: Measures): Measures {
+function measuresOf({ of, byMonth, guessed, stop, gathered, final }: Section, m: Measures): Measures {
   if (guessed) return { ...m, sectionHeading: SECTION_HEADING };
+  if (stop) return { ...m, sectionHeading: SECTION_HEADING, sectionGap: final ? m.sectionGap : m.dayGap };
   if (!of) return byMonth ? { ...m, dayHeading: DAY_HEADING } : m;
   if (gathered) {
     const rowHeight = Math.round(m.rowHeight * (m.dayHeading > 0 ? GATHERED_SCALE : 1));
@@ -244,6 +248,7 @@ export function drawn(section: Placed, { start, base, from, to }: View): DrawnSe
     key: section.key,
     heading: section.of?.first && !section.gathered ? section.of.month : null,
     guessed: section.guessed ?? null,
+    stop: section.stop,
     gathered: section.gathered ?? false,
     count: section.count,
     top: start - base,

@@ -11,6 +11,7 @@ use kinfolio_core::reading::query;
 use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::CommitState;
 use kinfolio_search::folded;
+pub use kinfolio_search::spots::Spot;
 
 use crate::action::Action;
 use crate::edit::Share;
@@ -25,6 +26,18 @@ pub async fn list(core: &Core) -> Result<Vec<OwnPlace>> {
     let mut places = core.read(|view| Ok(view.own_places()?)).await?;
     places.sort_by_cached_key(|place| folded(&place.name));
     Ok(places)
+}
+
+/// The spots that people may want to name, the best one first.
+///
+/// # Errors
+/// The index cannot be read.
+pub async fn offers(core: &Core) -> Result<Vec<Spot>> {
+    const OFFERS_MAX: usize = 12;
+    core.projection().wait_until_indexed().await?;
+    let index = core.projection().index.clone();
+    core.read(move |view| Ok(index.unnamed_spots(view, OFFERS_MAX)?))
+        .await
 }
 
 /// Makes, changes or removes an own place. One undo reverts it.

@@ -8,7 +8,7 @@ use kinfolio_core::error::{Code, FeatureError, Result};
 use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::{Done, PHOTOS_PER_PAYLOAD};
 
-pub use kinfolio_tidy::{Card, Folder, Proposal, Reason, Step, version};
+pub use kinfolio_tidy::{Card, Days, Folder, Proposal, Reason, Step, version};
 
 use crate::action::Action;
 use crate::edit::Share;
@@ -38,6 +38,17 @@ pub struct Decision {
     pub verdict: Verdict,
     /// The name for the album of a single proposal, in place of its title.
     pub name: Option<String>,
+    /// How the person has corrected a trip.
+    pub correction: Correction,
+}
+
+/// What a person changes about a proposed trip.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Correction {
+    /// Whether the chosen proposals are one trip.
+    pub joins: bool,
+    /// Its first and last day.
+    pub days: Days,
 }
 
 /// Why proposals were not answered.
@@ -53,13 +64,23 @@ pub enum TidyError {
         "nothing was changed, because a name needs exactly one proposal for an album: choose it by its id"
     )]
     NameNotForOneAlbum,
+    /// Only a trip has days.
+    #[error(
+        "nothing was changed, because only trips can be joined or get other days: choose one by its id, or join several"
+    )]
+    NotOneTrip,
+    /// A correction leaves nothing.
+    #[error("nothing was changed, because the trip has no photo on these days: choose other days")]
+    NoPhotoOnDays,
 }
 
 impl FeatureError for TidyError {
     fn code(&self) -> Code {
         match self {
             Self::Changed => Code::Conflict("proposals_changed"),
-            Self::NameNotForOneAlbum => Code::BadInput("bad_change"),
+            Self::NameNotForOneAlbum | Self::NotOneTrip | Self::NoPhotoOnDays => {
+                Code::BadInput("bad_change")
+            }
         }
     }
 }
@@ -83,30 +104,79 @@ pub async fn plan(library: &Library, mut decision: Decision) -> Result<Plan> {
     decision.name = name.transpose()?;
     feature_level::need(library.core(), FeatureLevel::PROPOSALS).await?;
     let all = library.tidy().proposals().await?;
+    let mut chosen = chosen(&all, decision.card, decision.seen.as_ref())?;
+    let mut cut_off = Vec::new();
+    if decision.correction != Correction::default() {
+        let trip = corrected(library, chosen.clone(), decision.correction).await?;
+        let kept: HashSet<_> = trip.ids().collect();
+        cut_off.extend(
+            chosen
+                .iter()
+                .flat_map(Proposal::ids)
+                .filter(|id| !kept.contains(id)),
+        );
+        chosen = vec![trip];
+    }
+    let is_one_album = matches!(&chosen[..], [one] if matches!(one.steps[0].1, Step::Album(_)));
+    if decision.name.is_some() && !is_one_album {
+        return Err(TidyError::NameNotForOneAlbum.into());
+    }
     let here = library.clone();
     let planned = library.tidy().read(move |view| {
-        let mut chosen: Vec<_> = all.iter().filter(|one| one.card == decision.card).collect();
-        if let Some(seen) = decision
-            .seen
-            .as_ref()
-            .filter(|seen| !seen.contains(&version(chosen.iter().copied())))
-        {
-            chosen.retain(|one| seen.contains(&one.id));
-            if chosen.len() < seen.len() {
-                return Err(TidyError::Changed.into());
-            }
-        }
-        let is_one_album = matches!(&chosen[..], [one] if matches!(one.steps[0].1, Step::Album(_)));
-        if decision.name.is_some() && !is_one_album {
-            return Err(TidyError::NameNotForOneAlbum.into());
-        }
         let mut plan = Plan::default();
-        for proposal in chosen {
+        for proposal in &chosen {
             plan.add(&here, view, proposal, &decision)?;
+        }
+        // Otherwise the days that the person has cut off would be proposed for the new album next.
+        for id in cut_off {
+            plan.push(view.files_of_photo(&id)?, answered(&chosen[0], false));
         }
         Ok(plan)
     });
     planned.await
+}
+
+/// The proposals of a card that have these ids. The card's version, or `None`, stands for all of them.
+///
+/// # Errors
+/// [`TidyError::Changed`] if one of them is gone.
+pub fn chosen(all: &[Proposal], card: Card, seen: Option<&HashSet<u64>>) -> Result<Vec<Proposal>> {
+    let mut chosen: Vec<_> = all.iter().filter(|one| one.card == card).collect();
+    if let Some(seen) = seen.filter(|seen| !seen.contains(&version(chosen.iter().copied()))) {
+        chosen.retain(|one| seen.contains(&one.id));
+        if chosen.len() < seen.len() {
+            return Err(TidyError::Changed.into());
+        }
+    }
+    Ok(chosen.into_iter().cloned().collect())
+}
+
+/// The one trip that some proposals are after a correction.
+///
+/// # Errors
+/// They are not one trip, no photo is left, or the catalogue cannot be read.
+pub async fn corrected(
+    library: &Library,
+    parts: Vec<Proposal>,
+    correction: Correction,
+) -> Result<Proposal> {
+    let is_one = parts.len() == 1 || parts.len() > 1 && correction.joins;
+    if !is_one || parts[0].card != Card::Trips {
+        return Err(TidyError::NotOneTrip.into());
+    }
+    let trip = library.tidy().corrected(parts, correction.days).await?;
+    Ok(trip.ok_or(TidyError::NoPhotoOnDays)?)
+}
+
+/// The change that makes photos remember the answer to a proposal.
+fn answered(proposal: &Proposal, accepted: bool) -> PhotoChange {
+    PhotoChange {
+        answer: Some(Answer {
+            topic: proposal.topic,
+            accepted,
+        }),
+        ..PhotoChange::default()
+    }
 }
 
 /// Writes a plan.
@@ -126,13 +196,7 @@ impl Plan {
         proposal: &Proposal,
         decision: &Decision,
     ) -> Result<()> {
-        let answered = |accepted| PhotoChange {
-            answer: Some(Answer {
-                topic: proposal.topic,
-                accepted,
-            }),
-            ..PhotoChange::default()
-        };
+        let answered = |accepted| answered(proposal, accepted);
         let mut copies = BTreeMap::<FileHash, Vec<FileHash>>::new();
         let album = decision.name.as_ref().unwrap_or(&proposal.title);
         // The photos that get the same area then share an edit.

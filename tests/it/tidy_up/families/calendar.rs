@@ -187,6 +187,9 @@ impl Planner<'_> {
         if self.dice.chance(25) {
             self.calendar.moments.push(moment.clone());
         }
+        if self.family.flies_far && km(home.centre, town.centre) > 1_500.0 {
+            self.change_planes(&moment, town, leaving + way / 2);
+        }
         let shift = home
             .zone()
             .to_offset(arrival)
@@ -207,6 +210,31 @@ impl Planner<'_> {
             let today = (count + self.dice.between(0, length - 1)) / length;
             let today = self.dice.between(today / 2, today + today / 2 + 1);
             self.day_away(&moment, first + days(number), today, &(arrival..departure));
+        }
+    }
+
+    /// They take photos in the town that is nearest to the middle of their way, if that is no detour.
+    fn change_planes(&mut self, start: &Moment, goal: &Town, instant: Timestamp) {
+        let longer_leg =
+            |hub: &Town| km(start.town.centre, hub.centre).max(km(hub.centre, goal.centre));
+        let most_km = 0.58 * km(start.town.centre, goal.centre);
+        let hubs = start
+            .town
+            .others(500.0, 20_000.0)
+            .into_iter()
+            .filter(|hub| longer_leg(hub) <= most_km);
+        let Some(town) = hubs.min_by(|one, other| longer_leg(one).total_cmp(&longer_leg(other)))
+        else {
+            return;
+        };
+        for minute in [-20, 0, 20] {
+            self.calendar.moments.push(Moment {
+                instant: instant + minutes(minute),
+                town,
+                point: town.centre,
+                note: "changing planes",
+                ..start.clone()
+            });
         }
     }
 

@@ -86,6 +86,9 @@ pub fn buy(family: &Family, moments: &[Moment], dice: &mut Dice) -> Vec<Device> 
         if person == 1 && dice.chance(30) {
             (phone.model, phone.writes_offset) = (devices[0].model, devices[0].writes_offset);
         }
+        if family.flies_far && dice.chance(40) {
+            phone.clock = Clock::Home;
+        }
         devices.push(phone);
     }
     for person in 0..family.people {

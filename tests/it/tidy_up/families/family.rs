@@ -28,6 +28,8 @@ pub struct Family {
     /// Roughly how many files there will be.
     pub size: i64,
     pub records_tracks: bool,
+    /// Whether they change planes on long journeys, and may leave a phone in flight mode.
+    pub flies_far: bool,
 }
 
 impl Family {
@@ -70,6 +72,7 @@ impl Family {
             years,
             size,
             records_tracks: dice.chance(50),
+            flies_far: false,
         }
     }
 

@@ -21,6 +21,9 @@ const SCANNERS: [(&str, &str); 5] = [
     ("Brother", "MFC-J5320DW"),
 ];
 
+/// The families below this seed stay as they are, so that versions can be compared on them.
+const FLYING_FROM_SEED: u64 = 100_000;
+
 /// Widths in pixels. A file that names no camera must not be as small as an icon.
 const TINY: usize = 64;
 const MEDIUM: usize = 384;
@@ -74,7 +77,9 @@ struct Gatherer<'a> {
 
 pub fn invent(seed: u64, is_small: bool) -> Pile {
     let mut dice = Dice::new(seed);
-    let family = &Family::invent(&mut dice, is_small);
+    let mut family = Family::invent(&mut dice, is_small);
+    family.flies_far = seed >= FLYING_FROM_SEED;
+    let family = &family;
     let calendar = &calendar::plan(family, &mut dice);
     let mut devices = devices::buy(family, &calendar.moments, &mut dice);
     let habits = Habits::invent(family.language, &mut dice);

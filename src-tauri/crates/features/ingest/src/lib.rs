@@ -21,6 +21,7 @@ mod hashing;
 pub mod import;
 mod in_place;
 pub mod messages;
+mod name_dates;
 mod origin;
 mod record;
 mod reread;
@@ -92,6 +93,7 @@ impl Ingest {
             worker::start(&ingest, drawing::DrawingLeftovers::default());
         }
         worker::start(&ingest, reread::Rereading::default());
+        worker::start(&ingest, name_dates::DatingByNames);
         ingest
     }
 

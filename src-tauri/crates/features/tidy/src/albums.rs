@@ -3,13 +3,11 @@
 use kinfolio_catalog::{FileHash, Guess, LabelKind, Position};
 use kinfolio_search::folded;
 use kinfolio_search::homes::km;
+use kinfolio_search::journey::STOP_KM;
 
 use crate::hashing::HashMap;
 use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{Shot, by_frequency};
-
-/// Photos that are further apart are from different stops of a journey.
-const STOP_KM: f64 = 30.0;
 
 /// A day with fewer positions is no stop.
 const STOP_PHOTOS_MIN: usize = 3;

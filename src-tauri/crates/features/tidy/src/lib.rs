@@ -15,6 +15,7 @@ mod captions;
 mod clocks;
 mod clutter;
 mod copies;
+mod correction;
 mod dates;
 mod devices;
 mod doubts;
@@ -48,6 +49,7 @@ use kinfolio_stores::PreviewSize;
 use parking_lot::Mutex;
 
 pub use clutter::is_clutter;
+pub use correction::Days;
 pub use folders::Folder;
 use hashing::{HashMap, HashSet};
 pub use proposal::{Card, Proposal, Reason, Step, version};
@@ -145,6 +147,15 @@ impl Tidy {
             state.proposals.get_or_insert_with(compute).clone()
         })
         .await
+    }
+
+    /// Proposals of the card for trips as one, with other days. `None` if no photo is left.
+    ///
+    /// # Errors
+    /// The catalogue cannot be read.
+    pub async fn corrected(&self, parts: Vec<Proposal>, days: Days) -> Result<Option<Proposal>> {
+        self.with_state(move |state| correction::corrected(&state.shots, &parts, days))
+            .await
     }
 
     /// The folders directly in one, by name. Those that were imported are in the empty path.

@@ -286,6 +286,11 @@ fn is_estimate(source: TakenSource) -> bool {
     )
 }
 
+/// Whether a local time lies in the hours in which hardly anybody takes photos.
+pub(crate) fn is_at_night(wall_ms: i64) -> bool {
+    wall_ms.rem_euclid(DAY_MS) < 6 * HOUR_MS
+}
+
 /// The part of a list in the order of time that lies in a span of local milliseconds.
 pub(crate) fn during<'l, 's>(shots: &'l [&'s Shot], span: Range<i64>) -> &'l [&'s Shot] {
     let rest = &shots[shots.partition_point(|shot| shot.ms() < span.start)..];

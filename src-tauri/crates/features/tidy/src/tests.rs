@@ -1,6 +1,7 @@
 //! The rules of each card, on photos that exist only as facts. `tests/it/tidy_up.rs` has real files.
 
 mod dates;
+mod journeys;
 mod tracks;
 mod whereabouts;
 

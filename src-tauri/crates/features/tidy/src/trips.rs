@@ -1,8 +1,8 @@
 //! Albums for trips. A trip also gives its region or country to those of its photos that have no position.
 
 use kinfolio_catalog::{Guess, GuessSource, Position};
-use kinfolio_places::{Area, Kind, Place};
 use kinfolio_search::calendar::date_of;
+use kinfolio_search::journey::Journey;
 
 use crate::albums::Group;
 use crate::hashing::{HashMap, HashSet};
@@ -15,9 +15,6 @@ pub(crate) const PHOTOS_MIN: usize = 6;
 
 /// A longer trip is named after its place, also if it includes Christmas or Easter.
 const VISIT_DAYS_MAX: usize = 5;
-
-/// Positions that are looked up for the name.
-const SAMPLES: usize = 24;
 
 /// A photo on only one side tells the region within this time, and the country after a border within the second.
 const REGION_WITHIN_MS: u64 = 12 * HOUR_MS.unsigned_abs();
@@ -38,7 +35,8 @@ pub(crate) fn groups<'s>(
         if !is_trip || members.len() < PHOTOS_MIN {
             continue;
         }
-        let place = destination(trip);
+        let positions = trip.fixes.iter().map(|fix| (fix.wall_ms(), fix.position));
+        let place = Journey::new(positions.collect()).name();
         let first = date_of(trip.span().start);
         let mut name = match occasion(trip, &members) {
             Some(occasion) => format!("{occasion} in {place}"),
@@ -115,38 +113,5 @@ impl Areas {
             let place = kinfolio_places::place(fix.position.lat, fix.position.lon);
             Some((place.country?.id, place.region.map(|region| region.id)))
         })
-    }
-}
-
-/// The smallest area that has most of a trip, or else its two main countries.
-fn destination(trip: &Trip<'_>) -> String {
-    let samples = trip
-        .fixes
-        .iter()
-        .step_by(trip.fixes.len().div_ceil(SAMPLES));
-    let places: Vec<_> = samples
-        .map(|fix| kinfolio_places::place(fix.position.lat, fix.position.lon))
-        .collect();
-    let levels: [fn(&Place) -> Option<&'static Area>; 4] = [
-        |place| place.locality,
-        |place| {
-            place
-                .areas
-                .iter()
-                .copied()
-                .find(|area| area.kind == Kind::Landmark)
-        },
-        |place| place.region,
-        |place| place.country,
-    ];
-    let names = levels.map(|level| by_frequency(places.iter().filter_map(level).map(Area::name)));
-    let main = names
-        .iter()
-        .flatten()
-        .find(|(_, count)| 4 * count >= 3 * places.len());
-    match (main, &names[3][..]) {
-        (Some((name, _)), _) | (None, [(name, _)]) => (*name).to_owned(),
-        (None, [(first, _), (second, _), ..]) => format!("{first} and {second}"),
-        (None, []) => "At sea".to_owned(),
     }
 }

@@ -5,12 +5,13 @@
 //! there. That gives each photo a party, which is a trip or home, and an instant.
 
 mod fix;
+mod home_time;
 mod presence;
 mod trips;
 mod zones;
 
 use kinfolio_catalog::{FileHash, Position, Precision, WallTime};
-use kinfolio_search::homes::{Homes, Visits, km};
+use kinfolio_search::homes::{Homes, km};
 
 use crate::hashing::HashMap;
 use crate::shot::{DAY_MS, MINUTE_MS, Shot};
@@ -36,13 +37,14 @@ impl<'s> Whereabouts<'s> {
     /// `shots` are in the order of their local times, and none of their dates is doubted.
     pub(crate) fn learn(shots: &[&'s Shot]) -> Self {
         let mut fixes: Vec<_> = shots.iter().filter_map(|shot| Fix::of(shot)).collect();
-        fix::follow_satellites(&mut fixes);
+        let homes = Homes::learn(
+            &fixes
+                .iter()
+                .map(|fix| (fix.wall_ms(), fix.position))
+                .collect(),
+        );
+        home_time::correct(&mut fixes, &homes);
         fixes.sort_by_key(|fix| fix.unix_ms);
-        let mut visits = Visits::default();
-        for fix in &fixes {
-            visits.add(fix.wall_ms(), fix.position);
-        }
-        let homes = Homes::learn(&visits);
         let trips = trips::find(shots, &mut fixes, &homes);
         let mut corrected = zones::of_files_without_one(shots, &fixes);
         let along = presence::on_trips(shots, &fixes, &trips, &homes, &corrected);

@@ -85,6 +85,19 @@ pub struct AlbumOverview {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub bbox: Option<[f64; 4]>,
+    /// Where the family stayed, in the order of time. Absent unless the album is about a journey with several stops.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub stops: Vec<AlbumStop>,
+}
+
+/// A stop of a journey, with its day trips.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct AlbumStop {
+    /// The town, landmark or region, in English.
+    pub name: String,
+    /// Its first day, such as `2024-07-03`. It lasts until the next stop begins.
+    pub first: String,
 }
 
 impl From<Overview> for AlbumOverview {
@@ -96,6 +109,16 @@ impl From<Overview> for AlbumOverview {
             last,
             cover: overview.cover.as_ref().map(PhotoCard::from),
             bbox: overview.area,
+            stops: Vec::from_iter(overview.stops.into_iter().map(|stop| {
+                AlbumStop {
+                    name: stop.name,
+                    first: WallTime::period(
+                        stop.start_ms,
+                        kinfolio_library::catalog::Precision::Day,
+                    )
+                    .known_part(),
+                }
+            })),
         }
     }
 }

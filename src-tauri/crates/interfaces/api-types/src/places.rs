@@ -1,7 +1,7 @@
 //! The places of photos, and the household's own.
 
 use kinfolio_library::catalog::{OwnPlace, Position};
-use kinfolio_library::places::Review;
+use kinfolio_library::places::{Review, Spot};
 use kinfolio_library::query::{self, PlaceNode};
 use serde::{Deserialize, Serialize};
 
@@ -134,6 +134,39 @@ impl From<Review> for PlaceReview {
             name: album,
             search,
             waiting,
+        }
+    }
+}
+
+/// The spots that could become own places.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct PlaceOffers {
+    /// At most twelve, those with the most days first.
+    pub spots: Vec<PlaceOffer>,
+}
+
+/// A spot with many photos on several days, which is in no own place.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct PlaceOffer {
+    /// The middle of its photos: `[lat, lon]` in degrees.
+    pub position: [f64; 2],
+    /// Its town, region and country.
+    pub place: Option<String>,
+    /// The number of photos within about 150 m.
+    pub count: usize,
+    /// The number of days on which they were taken.
+    pub days: usize,
+}
+
+impl From<Spot> for PlaceOffer {
+    fn from(spot: Spot) -> Self {
+        Self {
+            position: [spot.centre.lat, spot.centre.lon],
+            place: spot.place(),
+            count: spot.photos,
+            days: spot.days,
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The imported folders, and the proposals for sorting a library.
 
-use kinfolio_library::catalog::{FileHash, GuessSource};
+use kinfolio_library::catalog::{FileHash, GuessSource, Precision, WallTime};
 use kinfolio_library::tidy::{self, Card, Folder, Proposal, Reason, Step, Verdict};
 use serde::{Deserialize, Serialize};
 
@@ -146,6 +146,50 @@ pub struct TidyBody {
     /// With a single proposal for an album: the name for that, in place of its title.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
+    /// With several proposals of the card `trips`: they are one trip, and get one album.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub join: bool,
+    /// The first day of that one trip, such as `2024-07-03`. Its earlier photos stay as they are. On a day that it did
+    /// not have, it gets the photos of its cameras.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(value_type = Option<String>))]
+    pub first_day: Option<TripDay>,
+    /// The same for its last day.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(value_type = Option<String>))]
+    pub last_day: Option<TripDay>,
+}
+
+/// A day such as `2024-07-03`.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[serde(try_from = "String", into = "String")]
+pub struct TripDay(WallTime);
+
+impl TryFrom<String> for TripDay {
+    type Error = &'static str;
+
+    fn try_from(text: String) -> Result<Self, Self::Error> {
+        let day = text
+            .parse()
+            .ok()
+            .filter(|day: &WallTime| day.precision == Precision::Day);
+        day.map(Self).ok_or("expected a day such as 2024-07-03")
+    }
+}
+
+impl From<TripDay> for String {
+    fn from(day: TripDay) -> Self {
+        day.0.known_part()
+    }
+}
+
+/// What a person has changed about a trip.
+pub fn correction(joins: bool, first: Option<TripDay>, last: Option<TripDay>) -> tidy::Correction {
+    let [first, last] = [first, last].map(|day| day.map(|day| day.0));
+    tidy::Correction {
+        joins,
+        days: tidy::Days { first, last },
+    }
 }
 
 impl TidyCard {
@@ -206,6 +250,7 @@ impl From<TidyBody> for tidy::Decision {
             except: body.except.into_iter().collect(),
             verdict: body.answer.into(),
             name: body.name,
+            correction: correction(body.join, body.first_day, body.last_day),
         }
     }
 }

@@ -173,6 +173,7 @@ api! {
         GET "/api/v1/cameras" => map::cameras,
 
         GET "/api/v1/place-tree" => places::place_tree,
+        GET "/api/v1/place-offers" => places::place_offers,
         GET "/api/v1/place-reviews" => places::place_reviews,
         GET "/api/v1/own-places" => places::own_places,
         POST "/api/v1/own-places" => places::add_own_place,
@@ -193,6 +194,7 @@ api! {
         GET "/api/v1/timeline/undated" => timeline::undated,
 
         GET "/api/v1/tidy" => tidy::proposals,
+        GET "/api/v1/tidy/trip" => tidy::corrected_trip,
         POST "/api/v1/tidy" => tidy::answer_proposals,
         GET "/api/v1/folders" => tidy::source_folders,
 

@@ -1,4 +1,4 @@
-//! What an album shows of itself: its period, its area, and a cover that is worth looking at.
+//! What an album shows of itself: its period, its area, its stops, and a cover that is worth looking at.
 
 use std::cmp::Reverse;
 use std::ops::RangeInclusive;
@@ -7,6 +7,7 @@ use kinfolio_catalog::{FileHash, Kind, PhotoFile, Precision, View, WallTime};
 use kinfolio_core::Core;
 use kinfolio_core::error::Result;
 use kinfolio_pixels::preview::is_clear;
+use kinfolio_search::journey::{Journey, Stop};
 use kinfolio_stores::PreviewSize;
 use kinfolio_tidy::is_clutter;
 
@@ -19,6 +20,15 @@ const SAMPLE_MAX: usize = 200;
 /// The previews of this many of them are looked at.
 const LOOKED_AT_MAX: usize = 24;
 
+/// The records of this many photos are read for the stops.
+const JOURNEY_SAMPLE_MAX: usize = 2_000;
+
+/// An album with a longer time between two of its days is about more than one journey.
+const JOURNEY_PAUSE_MS_MAX: i64 = 21 * 86_400_000;
+
+/// With fewer photos for each stop, the headings would take more room than the photos.
+const PHOTOS_PER_STOP_MIN: usize = 4;
+
 /// An album at a glance. Hidden photos have no part in it.
 #[derive(Clone, Debug)]
 pub struct Overview {
@@ -30,6 +40,8 @@ pub struct Overview {
     pub cover: Option<PhotoFile>,
     /// South, west, north and east of its photos.
     pub area: Option<[f64; 4]>,
+    /// Where the family stayed, if it is about a journey with several stops.
+    pub stops: Vec<Stop>,
 }
 
 /// The overview of an album.
@@ -47,9 +59,14 @@ pub async fn overview(library: &Library, name: &str) -> Result<Overview> {
         let chosen = chosen
             .filter(|id| all.contains(id))
             .map(|id| view.photo(&id));
+        let days = days(view, &all)?;
         Ok(Overview {
             count: all.len(),
-            period: period(view, &all)?,
+            period: days
+                .first()
+                .zip(days.last())
+                .map(|(first, last)| *first..=*last),
+            stops: stops(view, &all, &days)?,
             area: area(&sample),
             cover: chosen
                 .transpose()?
@@ -60,14 +77,35 @@ pub async fn overview(library: &Library, name: &str) -> Result<Overview> {
     library.core().read(read).await
 }
 
-fn period(view: &View, photos: &[FileHash]) -> Result<Option<RangeInclusive<WallTime>>> {
+/// The day, month or year of each photo with a date, in order.
+fn days(view: &View, photos: &[FileHash]) -> Result<Vec<WallTime>> {
     let mut days = Vec::with_capacity(photos.len());
     for id in photos {
         let day = |at: WallTime| WallTime::period(at.wall_ms, at.precision.max(Precision::Day));
         days.extend(view.date_of(id)?.map(day));
     }
-    let ends = days.iter().min().zip(days.iter().max());
-    Ok(ends.map(|(first, last)| *first..=*last))
+    days.sort();
+    Ok(days)
+}
+
+fn stops(view: &View, photos: &[FileHash], days: &[WallTime]) -> Result<Vec<Stop>> {
+    let starts = days.iter().filter(|day| day.precision == Precision::Day);
+    let starts = Vec::from_iter(starts.map(|day| day.wall_ms));
+    if starts
+        .windows(2)
+        .any(|pair| pair[1] - pair[0] > JOURNEY_PAUSE_MS_MAX)
+    {
+        return Ok(Vec::new());
+    }
+    let step = photos.len().div_ceil(JOURNEY_SAMPLE_MAX).max(1);
+    let sample = view.photos(&Vec::from_iter(photos.iter().copied().step_by(step)))?;
+    let dated = sample
+        .iter()
+        .filter(|photo| photo.has_date && photo.taken_at.precision <= Precision::Day);
+    let located = dated.filter_map(|photo| Some((photo.taken_at.wall_ms, photo.position?)));
+    let stops = Journey::new(located.collect()).stops();
+    let is_journey = (2..=photos.len() / PHOTOS_PER_STOP_MIN).contains(&stops.len());
+    Ok(if is_journey { stops } else { Vec::new() })
 }
 
 fn area(photos: &[PhotoFile]) -> Option<[f64; 4]> {

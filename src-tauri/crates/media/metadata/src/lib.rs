@@ -28,6 +28,9 @@ pub use wall_time::{ParseMonthError, ParseTimeError, Precision, WallTime, YearMo
 /// better values for existing photos, and increase the catalogue's format with it.
 pub const READING_REVISION: u32 = 2;
 
+/// The revision of a photo that was dated by its name afterwards. The next [`READING_REVISION`] has to be higher.
+pub const NAME_DATE_REVISION: u32 = 3;
+
 /// Names of the JSON about an album in a Takeout, without `.json`, in the languages of Google Photos.
 pub const ALBUM_JSONS: [&str; 16] = [
     "metadata",

@@ -13,8 +13,10 @@ pub enum Kind {
     Town,
     /// A part of a town.
     District,
-    /// A park, sight, resort, island or lake. It names the positions in it that are in no town.
+    /// A park, sight, resort, lake or large island. It names the positions in it that are in no town.
     Landmark,
+    /// An island such as Mallorca. It is a landmark whose name also follows those of its towns.
+    Island,
     /// A continent, sea, coast, landscape or province. It is only searched for.
     Other,
 }
@@ -32,11 +34,14 @@ pub struct Area {
     pub(crate) country: Option<u32>,
     /// The region of a town, or the continent of a country.
     pub(crate) region: Option<u32>,
+    /// The town of which this one is an outer district.
+    pub(crate) part_of: Option<u32>,
     pub(crate) lat: f32,
     pub(crate) lon: f32,
     /// The size of a town, estimated from its population.
     pub(crate) radius_km: f32,
-    /// Its code, German name, former names and names, separated by tabs. Most loaded towns are never asked for them.
+    /// Its code, German name, former names, names and name alone, separated by tabs. Most loaded towns are never asked
+    /// for them.
     texts: &'static str,
 }
 
@@ -55,6 +60,8 @@ impl Area {
             _importance,
             names,
             former,
+            part_of,
+            name_alone,
         ] = std::array::from_fn(|_| fields.next().unwrap_or_default());
         Area {
             id,
@@ -64,21 +71,23 @@ impl Area {
                 "region" => Kind::Region,
                 "town" => Kind::Town,
                 "district" => Kind::District,
-                "park" | "sight" | "resort" | "island" | "lake" => Kind::Landmark,
+                "park" | "sight" | "resort" | "large island" | "lake" => Kind::Landmark,
+                "island" => Kind::Island,
                 _ => Kind::Other,
             },
             was_known: !former.is_empty() && !former.starts_with('|'),
             country: country.parse().ok(),
             region: region.parse().ok(),
+            part_of: part_of.parse().ok(),
             lat: lat.parse().unwrap_or_default(),
             lon: lon.parse().unwrap_or_default(),
             radius_km: radius.parse().unwrap_or_default(),
-            texts: [code, german, former, names].join("\t").leak(),
+            texts: [code, german, former, names, name_alone].join("\t").leak(),
         }
     }
 
     fn text(&self, number: usize) -> &'static str {
-        self.texts.splitn(4, '\t').nth(number).unwrap_or_default()
+        self.texts.split('\t').nth(number).unwrap_or_default()
     }
 
     /// The ISO code of a country, or of a state that people write after a town. Otherwise empty.
@@ -96,6 +105,14 @@ impl Area {
         self.names().next().unwrap_or_default()
     }
 
+    /// Its name where no town stands before it. That is "New York State", because "New York" reads as the city.
+    pub fn name_alone(&self) -> &'static str {
+        match self.text(4) {
+            "" => self.name(),
+            alone => alone,
+        }
+    }
+
     /// All its names, the usual one first.
     pub fn names(&self) -> impl Iterator<Item = &'static str> + use<> {
         self.text(3).split('|')
@@ -104,6 +121,11 @@ impl Area {
     /// What versions before bbfd3aa called it. A town also has the names of its region and county here.
     pub fn former_names(&self) -> impl Iterator<Item = &'static str> + use<> {
         self.text(2).split('|').filter(|name| !name.is_empty())
+    }
+
+    /// Whether it names the positions in it that are in no town.
+    pub fn is_landmark(&self) -> bool {
+        matches!(self.kind, Kind::Landmark | Kind::Island)
     }
 
     /// Whether it is a state or a region.

@@ -2,7 +2,7 @@
 
 use std::f32::consts::FRAC_PI_4;
 
-use crate::area::{Area, Kind};
+use crate::area::Area;
 use crate::data::area;
 use crate::towns::{KM_PER_DEGREE, around, km_per_degree_east, least};
 
@@ -51,9 +51,7 @@ pub fn former_names(lat: f64, lon: f64) -> Vec<String> {
     let areas = crate::place(town.lat.into(), town.lon.into())
         .areas
         .into_iter();
-    let landmarks = areas
-        .filter(|one| one.kind == Kind::Landmark)
-        .flat_map(Area::names);
+    let landmarks = areas.filter(|one| one.is_landmark()).flat_map(Area::names);
     names.extend(landmarks.filter(|name| ISLANDS.split(',').any(|island| island == *name)));
     names
         .into_iter()

@@ -18,6 +18,8 @@ const BORDER_ERROR_KM: f32 = 3.0;
 const CENTRE_RATIO: f32 = 0.5;
 /// Within this part of its radius, a town also has the positions that are named after another one.
 const INNER_RATIO: f32 = 0.8;
+/// A town with a larger radius is better known than its island. Nobody says "New York, Long Island".
+const ISLAND_TOWN_KM_MAX: f32 = 8.0;
 
 /// Where a position is. All of it is empty for one that is not valid.
 #[derive(Clone, Debug, Default)]
@@ -28,7 +30,9 @@ pub struct Place {
     pub region: Option<&'static Area>,
     /// Its town, or else a landmark.
     pub locality: Option<&'static Area>,
-    /// All areas that it lies in, including those three.
+    /// Its island, unless the locality is a city that people know without it.
+    pub island: Option<&'static Area>,
+    /// All areas that it lies in, including those four.
     pub areas: Vec<&'static Area>,
 }
 
@@ -61,10 +65,15 @@ pub fn place(lat: f64, lon: f64) -> Place {
     let town = town_among(&near, city);
 
     let region = town.and_then(|one| area(one.town.region?)).or(region);
+    let landmark = areas.iter().copied().find(|one| one.is_landmark());
     let locality = match town {
-        Some(one) if one.km_outside() <= OUTSKIRTS_KM => Some(one.town),
-        _ => first(&areas, Kind::Landmark).or(town.map(|one| one.town)),
+        Some(one) if one.km_outside() <= OUTSKIRTS_KM => {
+            one.town.part_of.and_then(area).or(Some(one.town))
+        }
+        _ => landmark.or(town.map(|one| one.town)),
     };
+    let is_small = |town: &Area| town.radius_km <= ISLAND_TOWN_KM_MAX;
+    let island = first(&areas, Kind::Island).filter(|_| locality.is_none_or(is_small));
     let is_shown = |town: &Area| locality.is_some_and(|shown| shown.id == town.id);
     let town = town.filter(|one| is_shown(one.town) || one.km_outside() <= SURROUNDINGS_KM);
     areas.retain(|one| !matches!(one.kind, Kind::Country | Kind::Town) && !one.is_region());
@@ -82,13 +91,14 @@ pub fn place(lat: f64, lon: f64) -> Place {
             .map(|one| one.town),
     );
     let continent = country.and_then(|country| area(country.region?));
-    areas.extend([region, country, continent].into_iter().flatten());
+    areas.extend([locality, region, country, continent].into_iter().flatten());
     areas.sort_unstable_by_key(|one| one.id);
     areas.dedup_by_key(|one| one.id);
     Place {
         country,
         region,
         locality: country.and(locality),
+        island: country.and(island),
         areas,
     }
 }
@@ -119,6 +129,7 @@ impl Place {
             country: self.country,
             region,
             locality: None,
+            island: None,
             areas: [region, self.country, continent]
                 .into_iter()
                 .flatten()
@@ -140,13 +151,26 @@ impl Place {
         path
     }
 
-    /// The same as people read it, such as "Chania, Crete, Greece". `None` on the open sea.
+    /// The same as people read it, such as "Chania, Crete, Greece" or "Oia, Santorini, South Aegean, Greece". `None` on
+    /// the open sea.
     pub fn name(&self, own: Option<&str>) -> Option<String> {
         let mut path = self.path(own);
         if path.len() > 1 && path.first() == path.last() {
             path.truncate(1);
         }
         path.dedup();
+        let is_new = |island: &&str| {
+            !path
+                .iter()
+                .any(|one| one.contains(island) || island.contains(one))
+        };
+        let island = self.island.map(Area::name).filter(is_new);
+        let has_locality = own.is_some() || self.locality.is_some();
+        match (island, self.region, path.len()) {
+            (Some(island), _, count @ 2..) if has_locality => path.insert(count - 1, island),
+            (_, Some(region), 2) if !has_locality => path[1] = region.name_alone(),
+            _ => {}
+        }
         path.reverse();
         (!path.is_empty()).then(|| path.join(", "))
     }

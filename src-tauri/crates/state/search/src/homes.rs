@@ -42,13 +42,19 @@ type Spot = (i32, i32);
 #[derive(Clone, Debug, Default)]
 pub struct Visits(HashSet<(Spot, i64)>);
 
-impl Visits {
-    /// Notes a photo with its local time.
-    pub fn add(&mut self, wall_ms: i64, Position { lat, lon }: Position) {
-        let [lat, lon] = [lat, lon].map(|degrees| (degrees * SPOTS_PER_DEGREE).round() as i32);
-        self.0.insert(((lat, lon), wall_ms.div_euclid(WEEK_MS)));
+/// Takes the local time and the position of each photo.
+impl FromIterator<(i64, Position)> for Visits {
+    fn from_iter<T: IntoIterator<Item = (i64, Position)>>(photos: T) -> Self {
+        let mut visits = HashSet::new();
+        for (wall_ms, Position { lat, lon }) in photos {
+            let [lat, lon] = [lat, lon].map(|degrees| (degrees * SPOTS_PER_DEGREE).round() as i32);
+            visits.insert(((lat, lon), wall_ms.div_euclid(WEEK_MS)));
+        }
+        Self(visits)
     }
+}
 
+impl Visits {
     /// The centres of the places, and which of them were visited in each week. A centre is the spot of its place that
     /// was visited in the most weeks.
     fn by_place(&self) -> (Vec<Position>, BTreeMap<i64, BTreeSet<usize>>) {
@@ -163,11 +169,11 @@ fn lived_at(visited: &BTreeMap<i64, BTreeSet<usize>>, span: Range<i64>) -> Vec<u
     homes.map(|(_, (place, _))| *place).collect()
 }
 
-/// Collects the visits of all matches.
+/// Collects the local time and the position of each match that has both.
 pub(crate) struct VisitsCollector;
 
 impl Collector for VisitsCollector {
-    type Fruit = Visits;
+    type Fruit = Vec<(i64, Position)>;
     type Child = SegmentVisits;
 
     fn for_segment(
@@ -179,7 +185,7 @@ impl Collector for VisitsCollector {
         let position = columns.column_opt(LAT)?.zip(columns.column_opt(LON)?);
         Ok(SegmentVisits {
             columns: columns.column_opt(TAKEN)?.zip(position),
-            visits: Visits::default(),
+            visits: Vec::new(),
         })
     }
 
@@ -187,10 +193,8 @@ impl Collector for VisitsCollector {
         false
     }
 
-    fn merge_fruits(&self, segments: Vec<Visits>) -> tantivy::Result<Visits> {
-        Ok(Visits(
-            segments.into_iter().flat_map(|visits| visits.0).collect(),
-        ))
+    fn merge_fruits(&self, segments: Vec<Self::Fruit>) -> tantivy::Result<Self::Fruit> {
+        Ok(segments.concat())
     }
 }
 
@@ -199,22 +203,22 @@ type PositionColumns = (Column<f64>, Column<f64>);
 /// The visits in one segment.
 pub(crate) struct SegmentVisits {
     columns: Option<(Column<i64>, PositionColumns)>,
-    visits: Visits,
+    visits: Vec<(i64, Position)>,
 }
 
 impl SegmentCollector for SegmentVisits {
-    type Fruit = Visits;
+    type Fruit = Vec<(i64, Position)>;
 
     fn collect(&mut self, document: DocId, _: Score) {
         if let Some((taken, (lat, lon))) = &self.columns
             && let Some(wall_ms) = taken.first(document)
             && let Some((lat, lon)) = lat.first(document).zip(lon.first(document))
         {
-            self.visits.add(wall_ms, Position { lat, lon });
+            self.visits.push((wall_ms, Position { lat, lon }));
         }
     }
 
-    fn harvest(self) -> Visits {
+    fn harvest(self) -> Self::Fruit {
         self.visits
     }
 }

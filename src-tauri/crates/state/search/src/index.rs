@@ -51,6 +51,7 @@ use crate::place_terms::{self, PlaceNode};
 use crate::query::{Flag, Node, Query, Sort};
 use crate::rows::{self, Rows};
 use crate::schema::{Fields, PLACE_LEAF};
+use crate::spots::{self, Spot};
 use crate::vocabulary::Vocabulary;
 use commit::Commit;
 use directory::IndexDirectory;
@@ -300,6 +301,17 @@ impl Index {
         Ok(place_terms::tree(&leaves))
     }
 
+    /// At most `limit` spots with many photos that are in no own place.
+    ///
+    /// # Errors
+    /// If the index cannot be read.
+    pub fn unnamed_spots(&self, view: &View, limit: usize) -> Result<Vec<Spot>, IndexError> {
+        let mut dated = Query::all().of_whole_photos();
+        dated.root = Some(Node::Flag(Flag::Date));
+        let photos = self.collect(view, &dated, &VisitsCollector)?;
+        Ok(spots::unnamed(&photos, &view.own_places()?, limit))
+    }
+
     /// The normalised names of all custom fields for which photos have or had values.
     ///
     /// # Errors
@@ -353,7 +365,8 @@ impl Index {
         let mut dated = Query::all();
         dated.root = Some(Node::Flag(Flag::Date));
         let filter = self.compiled(documents, view, &dated)?;
-        let homes = Arc::new(Homes::learn(&filter.collect(documents, &VisitsCollector)?));
+        let visits = filter.collect(documents, &VisitsCollector)?;
+        let homes = Arc::new(Homes::learn(&visits.into_iter().collect()));
         *known = Some((generation, homes.clone()));
         Ok(homes)
     }

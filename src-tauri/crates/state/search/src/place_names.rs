@@ -109,7 +109,7 @@ impl PlaceNames {
                 Kind::Country | Kind::State | Kind::Region | Kind::Town => {
                     usual.extend([area.name(), area.german()]);
                 }
-                Kind::District | Kind::Landmark | Kind::Other => {}
+                Kind::District | Kind::Landmark | Kind::Island | Kind::Other => {}
             }
             if area.german() != area.name() {
                 insert(&mut self.names, key(&declined(area.german(), area.kind)));

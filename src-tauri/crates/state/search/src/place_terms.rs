@@ -80,7 +80,7 @@ pub(crate) fn tree(leaves: &[(String, u64)]) -> Vec<PlaceNode> {
             country,
             region,
             locality,
-            areas: Vec::new(),
+            ..Place::default()
         };
         let names = place.path(parts.next().filter(|own| !own.is_empty()));
         for (path, &name) in levels(&names).zip(&names) {

@@ -262,7 +262,7 @@ fn the_album_of_one_stop_does_not_get_the_photos_of_another() {
     let first = series("2019-08-03", 6, HOUR_MS, HERAKLION);
     let second = in_album("Chania", days("Phone", 4, 6, "+03:00", Some(CHANIA)));
     let shots = [at_home(), first, second.clone()].concat();
-    assert_eq!(titles(Card::Trips, &shots), ["Crete, August 2019: 18"]);
+    assert_eq!(titles(Card::Trips, &shots), ["Chania, August 2019: 18"]);
 
     let forgotten = series("2019-08-10", 3, HOUR_MS, CHANIA);
     let shots = [at_home(), second, forgotten].concat();
@@ -344,4 +344,45 @@ fn a_position_without_its_hemisphere_moves_to_the_photos_of_the_same_hour() {
     };
     assert_eq!(steps(SYDNEY), [Step::Move(SYDNEY)]);
     assert_eq!(steps(ROME), []);
+}
+
+#[test]
+fn the_position_tells_that_a_phone_has_kept_the_offset_of_home() {
+    let abroad =
+        |count| by_other_clock(days("Phone", 5, count, "-04:00", Some(NEW_YORK)), 120, true);
+    assert_eq!(
+        clocks(&[at_home(), abroad(3)].concat()),
+        ["ClockOff 6 2019-08-05T10:00:00-04:00"]
+    );
+    assert_eq!(
+        clocks(&[at_home(), abroad(1)].concat()),
+        [""; 0],
+        "it may have just landed"
+    );
+}
+
+#[test]
+fn days_that_are_shifted_into_the_night_tell_that_a_phone_has_stayed_on_home_time() {
+    let local = days("Phone", 5, 4, "+10:00", Some(SYDNEY));
+    let shots = |offset| [at_home(), by_other_clock(local.clone(), offset, false)].concat();
+    assert_eq!(
+        clocks(&shots(120)),
+        ["ClockOff 8 2019-08-05T10:00:00+10:00"]
+    );
+    assert_eq!(clocks(&shots(600)), [""; 0]);
+}
+
+#[test]
+fn a_second_phone_in_flight_mode_comes_along() {
+    for is_recorded in [false, true] {
+        let second = by_other_clock(days("Other phone", 5, 4, "+10:00", None), 120, is_recorded);
+        let shots = [
+            at_home(),
+            days("Phone", 5, 4, "+10:00", Some(SYDNEY)),
+            second,
+        ]
+        .concat();
+        assert_eq!(titles(Card::Trips, &shots), ["Sydney, August 2019: 16"]);
+        assert_eq!(clocks(&shots), ["ClockOff 8 2019-08-05T10:00:00+10:00"]);
+    }
 }

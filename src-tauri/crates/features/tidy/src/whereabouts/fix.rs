@@ -6,8 +6,7 @@ use kinfolio_catalog::{FileHash, Position, Precision, WallTime};
 use kinfolio_places::{offset_at, offset_of_wall};
 use kinfolio_search::homes::km;
 
-use crate::hashing::HashSet;
-use crate::shot::{DAY_MS, HOUR_MS, MINUTE_MS, Shot, grouped};
+use crate::shot::{DAY_MS, HOUR_MS, MINUTE_MS, Shot};
 
 const DRIVING_KM_PER_HOUR: f64 = 150.0;
 const FLYING_KM_PER_HOUR: f64 = 1000.0;
@@ -88,36 +87,6 @@ impl<'s> Fix<'s> {
         available_ms >= travel_ms(self.position, later.position)
             || !self.is_exact()
             || !later.is_exact()
-    }
-}
-
-/// Corrects the instants of a phone that has stayed on the time of home, as one in flight mode does.
-///
-/// The satellites' time in one file may be from an old fix, and some phones write their local time there. So several
-/// photos have to agree on an offset which that phone has had before. The fixes are in the order of their local times.
-pub(super) fn follow_satellites(fixes: &mut [Fix<'_>]) {
-    let mut had = HashSet::default();
-    let mut behind = Vec::new();
-    for (at, fix) in fixes.iter().enumerate() {
-        let shot = fix.shot;
-        had.insert((&shot.camera, fix.offset_minutes));
-        let offset = shot.satellite_offset.filter(|&offset| {
-            offset != 0
-                && offset != fix.offset_minutes
-                && shot.source.is_some()
-                && had.contains(&(&shot.camera, offset))
-        });
-        behind.extend(offset.map(|offset| ((&shot.camera, fix.offset_minutes, offset), at)));
-    }
-    for ((_, _, offset), all) in grouped(behind) {
-        let runs = all.chunk_by(|&one, &next| fixes[next].day() - fixes[one].day() <= 3);
-        // The photos of one minute can all have the same old fix.
-        let is_lasting = |run: &&[usize]| {
-            run.len() >= 3 && fixes[run[run.len() - 1]].unix_ms - fixes[run[0]].unix_ms > HOUR_MS
-        };
-        for at in runs.filter(is_lasting).collect::<Vec<_>>().concat() {
-            fixes[at].unix_ms = fixes[at].shot.ms() - i64::from(offset) * MINUTE_MS;
-        }
     }
 }
 

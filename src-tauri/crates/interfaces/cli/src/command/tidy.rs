@@ -2,7 +2,7 @@
 
 use clap::Args;
 use kinfolio_api_types::tidy::{
-    CardName, ProposalBody, ProposalId, ProposalReason, TidyAnswer, TidyBody, TidyCards,
+    CardName, ProposalBody, ProposalId, ProposalReason, TidyAnswer, TidyBody, TidyCards, TripDay,
 };
 
 use crate::api::Api;
@@ -33,6 +33,15 @@ pub(crate) struct TidyArgs {
     /// Give the album of one proposal this name
     #[arg(long, value_name = "NAME", requires = "accept")]
     name: Option<String>,
+    /// Make one album of the named trips
+    #[arg(long, requires = "accept", requires = "proposals")]
+    join: bool,
+    /// Let the trip begin on this day, such as 2024-07-03
+    #[arg(long, value_name = "DAY", requires = "accept", value_parser = day_named)]
+    first_day: Option<TripDay>,
+    /// Let the trip end on this day
+    #[arg(long, value_name = "DAY", requires = "accept", value_parser = day_named)]
+    last_day: Option<TripDay>,
     /// Do not ask for confirmation if a link will show more photos
     #[arg(long, requires = "answer")]
     yes: bool,
@@ -40,6 +49,10 @@ pub(crate) struct TidyArgs {
 
 fn card_named(name: &str) -> serde_json::Result<CardName> {
     serde_json::from_value(name.into())
+}
+
+fn day_named(text: &str) -> std::result::Result<TripDay, &'static str> {
+    text.to_owned().try_into()
 }
 
 fn name_of(card: CardName) -> String {
@@ -69,6 +82,9 @@ pub(crate) async fn run(api: &Api, args: &TidyArgs, output: &Output) -> Result<(
         proposals: Some(args.proposals.clone()).filter(|ids| !ids.is_empty()),
         except: Vec::new(),
         name: args.name.clone(),
+        join: args.join,
+        first_day: args.first_day,
+        last_day: args.last_day,
     };
     let done = crate::sharing::send(
         api,

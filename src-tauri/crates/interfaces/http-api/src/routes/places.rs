@@ -5,7 +5,7 @@ use axum::extract::State;
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::bodies;
 use kinfolio_api_types::labels::Defined;
-use kinfolio_api_types::places::{OwnPlaceBody, OwnPlaces, PlaceReviews, PlaceTree};
+use kinfolio_api_types::places::{OwnPlaceBody, OwnPlaces, PlaceOffers, PlaceReviews, PlaceTree};
 use kinfolio_library::catalog::PlaceChange;
 use kinfolio_library::{Library, places, query};
 
@@ -51,6 +51,20 @@ pub(crate) async fn place_reviews(
 pub(crate) async fn own_places(State(library): State<Library>) -> Result<Json<OwnPlaces>, Problem> {
     let places = bodies(places::list(library.core()).await?);
     Ok(Json(OwnPlaces { places }))
+}
+
+/// Lists the spots with many photos that have no own name yet
+#[cfg_attr(test, utoipa::path(
+    get,
+    path = "/api/v1/place-offers",
+    tag = "organise",
+    responses((status = 200, body = PlaceOffers))
+))]
+pub(crate) async fn place_offers(
+    State(library): State<Library>,
+) -> Result<Json<PlaceOffers>, Problem> {
+    let spots = bodies(places::offers(library.core()).await?);
+    Ok(Json(PlaceOffers { spots }))
 }
 
 /// Names a spot

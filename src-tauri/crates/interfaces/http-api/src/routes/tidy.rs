@@ -6,7 +6,8 @@ use kinfolio_api_types::Problem;
 use kinfolio_api_types::bodies;
 use kinfolio_api_types::change::EditsDone;
 use kinfolio_api_types::tidy::{
-    CardName, ProposalBody, ProposalId, SourceFolders, TidyBody, TidyCard, TidyCards,
+    CardName, ProposalBody, ProposalId, SourceFolders, TidyBody, TidyCard, TidyCards, TripDay,
+    correction,
 };
 use kinfolio_library::{Library, tidy};
 use serde::Deserialize;
@@ -63,6 +64,52 @@ pub(crate) async fn proposals(
     Ok(Json(TidyCards {
         cards: cards.collect(),
     }))
+}
+
+/// Names proposed trips, and the days that a person gives them.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(utoipa::IntoParams))]
+#[serde(deny_unknown_fields)]
+#[cfg_attr(test, into_params(parameter_in = Query))]
+pub(crate) struct TripParams {
+    /// The ids of proposals of the card `trips`, separated by commas.
+    proposals: String,
+    /// The first day, such as `2024-07-03`.
+    #[cfg_attr(test, param(value_type = Option<String>))]
+    first_day: Option<TripDay>,
+    /// The last day.
+    #[cfg_attr(test, param(value_type = Option<String>))]
+    last_day: Option<TripDay>,
+}
+
+/// Shows a proposed trip with other days, or joined with others
+///
+/// It has all photos that an answer with the same values would put into the album. This changes nothing.
+#[cfg_attr(test, utoipa::path(
+    get,
+    path = "/api/v1/tidy/trip",
+    tag = "organise",
+    params(TripParams),
+    responses((status = 200, body = ProposalBody))
+))]
+pub(crate) async fn corrected_trip(
+    State(library): State<Library>,
+    Query(params): Query<TripParams>,
+) -> Result<Json<ProposalBody>, Problem> {
+    // A text that is no id names no proposal, as an outdated id does.
+    let number = |id: &str| {
+        id.parse()
+            .map_or(0, |id: ProposalId| u64::from_be_bytes(id.0))
+    };
+    let ids = params.proposals.split(',').map(number).collect();
+    let parts = tidy::chosen(
+        &library.tidy().proposals().await?,
+        tidy::Card::Trips,
+        Some(&ids),
+    )?;
+    let correction = correction(true, params.first_day, params.last_day);
+    let trip = tidy::corrected(&library, parts, correction).await?;
+    Ok(Json(ProposalBody::new(&trip, usize::MAX)))
 }
 
 /// Accepts or dismisses proposals

@@ -24,8 +24,12 @@ fn positions_get_the_names_that_people_use() {
         (
             28.05,
             -16.72,
-            "Playa de las Américas, Canary Islands, Spain",
+            "Playa de las Américas, Tenerife, Canary Islands, Spain",
         ),
+        (36.4618, 25.3753, "Oía, Santorini, South Aegean, Greece"),
+        (43.6, -74.85, "New York State, United States"),
+        (53.272, -9.049, "Galway, Ireland"),
+        (49.4135, 8.7715, "Heidelberg, Baden-Württemberg, Germany"),
         (47.5767, 18.8796, "Nagykovácsi, Pest, Hungary"),
         (1.29, 103.85, "Singapore"),
         (42.66, 21.17, "Pristina, Kosovo"),

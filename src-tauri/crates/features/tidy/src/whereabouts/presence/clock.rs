@@ -3,7 +3,7 @@
 use kinfolio_catalog::{Precision, WallTime};
 
 use crate::moments::{self, MOMENT_MS};
-use crate::shot::{DAY_MS, HOUR_MS, MINUTE_MS};
+use crate::shot::{HOUR_MS, MINUTE_MS, is_at_night};
 use crate::whereabouts::fix::nearest;
 use crate::whereabouts::trips::Trip;
 
@@ -12,9 +12,6 @@ const ZONE_MAX_MS: i64 = 15 * HOUR_MS;
 
 /// A smaller error is not worth a proposal.
 const ERROR_MIN_MS: i64 = 45 * MINUTE_MS;
-
-/// The hours in which hardly anybody takes photos.
-const NIGHT_HOURS: std::ops::Range<i64> = 0..6;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Clock {
@@ -121,12 +118,7 @@ pub(super) fn compare(camera: &Camera<'_>, trip: &Trip<'_>, home_offset: Option<
         one.is_convincing && one.met >= (other.met + 3).max(2 * other.met)
     };
     if let Some(mut fixed) = assumed.filter(is_other).map(Clock::Fixed).map(reading) {
-        let at_night = |times: &[i64]| {
-            times
-                .iter()
-                .filter(|ms| NIGHT_HOURS.contains(&(ms.rem_euclid(DAY_MS) / HOUR_MS)))
-                .count()
-        };
+        let at_night = |times: &[i64]| times.iter().filter(|ms| is_at_night(**ms)).count();
         let there = Vec::from_iter(on_trip(fixed.clock).iter().map(|(_, local)| local.wall_ms));
         let nights_min = if came_along { 2 } else { 3.max(own.len() / 6) };
         fixed.is_by_daylight =

@@ -12,7 +12,7 @@ use super::habits::Habits;
 use crate::devices::Device;
 use crate::hashing::{HashMap, HashSet};
 use crate::moments::{self, MOMENT_MS};
-use crate::shot::{DAY_MS, Shot, grouped};
+use crate::shot::{DAY_MS, MINUTE_MS, Shot, grouped};
 use crate::whereabouts::fix::{Fix, travel_ms};
 use crate::whereabouts::trips::Trip;
 use crate::whereabouts::zones::has_assumed_zone;
@@ -191,7 +191,10 @@ impl<'a, 's> Setting<'a, 's> {
         let is_local =
             offset.is_some_and(|own| self.trip.fixes.iter().any(|fix| fix.offset_minutes == own));
         let is_other_zone = offset.is_some() && !is_local;
-        if is_other_zone && (shot.device == Device::Phone || has_assumed_zone(shot) && !is_filed) {
+        let is_phone = shot.device == Device::Phone;
+        if is_other_zone
+            && (is_phone && offset != self.home_offset || has_assumed_zone(shot) && !is_filed)
+        {
             return None;
         }
         let near = self.trip.span().start - DAY_MS..self.trip.span().end + DAY_MS;
@@ -208,9 +211,15 @@ impl<'a, 's> Setting<'a, 's> {
         let camera = clock::Camera {
             moments: &own,
             offset,
-            may_be_wrong: shot.device != Device::Phone && !is_local,
+            may_be_wrong: !is_phone && !is_local,
             came_along: is_filed,
         };
+        if is_phone && !is_local {
+            let on_home_time = self.phone_on_home_time(&camera);
+            if on_home_time.is_some() || is_other_zone {
+                return on_home_time;
+            }
+        }
         let Reading {
             clock,
             met,
@@ -234,7 +243,7 @@ impl<'a, 's> Setting<'a, 's> {
             false
         } else if is_other_zone {
             met > 0 && self.elsewhere.is_empty()
-        } else if shot.device == Device::Phone {
+        } else if is_phone {
             met > met_elsewhere && 5 * met >= own.len() || is_local && self.home_offset.is_none()
         } else {
             met > met_elsewhere || self.is_usually_with_travellers(shot)
@@ -243,6 +252,25 @@ impl<'a, 's> Setting<'a, 's> {
         is_likely.then_some(Verdict {
             clock: Clock::Local,
             weight: 0,
+        })
+    }
+
+    /// A phone on the time of home has usually stayed there. It came along in flight mode if its photos are from the
+    /// night at home, or from the same moments as those of the travellers.
+    fn phone_on_home_time(&self, camera: &clock::Camera<'_>) -> Option<Verdict> {
+        let clock = Clock::Fixed(i64::from(self.home_offset?) * MINUTE_MS);
+        let camera = clock::Camera {
+            may_be_wrong: true,
+            ..*camera
+        };
+        let reading = clock::compare(&camera, self.trip, self.home_offset);
+        let met_elsewhere =
+            moments::meetings(camera.moments.iter().copied(), &self.times_elsewhere);
+        let is_together = reading.is_convincing && reading.met >= met_elsewhere + 3;
+        let is_along = is_together || reading.is_by_daylight && reading.met >= met_elsewhere;
+        (reading.clock == clock && is_along).then_some(Verdict {
+            clock,
+            weight: reading.met.max(1),
         })
     }
 

@@ -1,0 +1,65 @@
+//! Dates the photos from WhatsApp that versions before 0.5 have left under *No date*.
+//!
+//! `IMG-20200220-WA0001.jpg` has its day in its name. If the file's time was from that day too, those versions recorded
+//! it as the source, which counts as no date. The records have all that is needed, so no original is read. This looks at
+//! the undated photos once after each start, because a PC with an earlier version may have added more.
+
+use std::time::Duration;
+
+use kinfolio_catalog::{FeatureLevel, LibraryEdit, NAME_DATE_REVISION, READING_REVISION, View};
+use kinfolio_core::error::Result;
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
+use kinfolio_core::writing::feature_level;
+use kinfolio_core::writing::submit::{send, undoable_context};
+use kinfolio_stores::dated_by_name;
+
+use crate::Ingest;
+
+/// Records that are read at once, and edits that are sent together.
+const STEP: usize = 256;
+
+pub(crate) struct DatingByNames;
+
+impl Worker<Ingest> for DatingByNames {
+    const ERRORS: Errors<Ingest> =
+        Errors::Log("photos of an earlier version are not dated by their names yet");
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Household];
+    const DELAY: Duration = Duration::from_secs(5);
+
+    async fn round(&mut self, ingest: &Ingest) -> Result<Next> {
+        let is_ready = ingest.belongs() && ingest.node().status().quorum;
+        if !is_ready || feature_level::level(ingest)? < FeatureLevel::READ_AGAIN {
+            return Ok(Next::Retry);
+        }
+        let context = undoable_context();
+        for edits in ingest.read(edits).await?.chunks(STEP) {
+            send(
+                ingest,
+                edits.iter().map(|edit| edit.encode_on(context)).collect(),
+            )
+            .await?;
+        }
+        Ok(Next::Done)
+    }
+}
+
+fn edits(view: &View) -> Result<Vec<LibraryEdit>> {
+    let undated = view.undated(0, usize::MAX, false)?;
+    let mut edits = Vec::new();
+    for rows in undated.chunks(STEP) {
+        for photo in view.photos(&Vec::from_iter(rows.iter().map(|row| row.id)))? {
+            let Some(metadata) = dated_by_name(&photo.name, &photo.metadata) else {
+                continue;
+            };
+            // A lower revision is read again first. A higher one was dated before, and a person has undone that.
+            if view.snapshot().reading_revision(&photo.id)? == Some(READING_REVISION) {
+                edits.push(LibraryEdit::Reread {
+                    revision: NAME_DATE_REVISION,
+                    photos: vec![photo.id],
+                    metadata: Some(Box::new(metadata)),
+                });
+            }
+        }
+    }
+    Ok(edits)
+}
