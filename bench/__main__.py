@@ -27,6 +27,7 @@ PARTS = {
     "pending": "pending:measure",
     "reindex": "reindex:measure",
     "tidy": "tidy:measure",
+    "highlights": "highlights:measure",
     "following": "following:measure",
     "edits": "edits:measure",
     "upload": "upload:measure",

@@ -1,9 +1,10 @@
 """How long all proposals take for a generated family: at first, and after a further import.
 
 A list of all records is timed beside them, because that is the least that the first computation has to read. This also
-measures how much room photos need that are left in place, beside copies of them.
+measures the highlights of a year, and how much room photos need that are left in place, beside copies of them.
 """
 
+import statistics
 import subprocess
 from contextlib import ExitStack
 from pathlib import Path
@@ -12,7 +13,7 @@ from bench.support import folders
 from bench.support.device import Device, Server
 from bench.support.results import Json, Result, document, table
 from bench.support.settings import amount
-from bench.support.timing import seconds
+from bench.support.timing import milliseconds, seconds
 
 LARGE_PHOTOS = 100
 FURTHER_PHOTOS = 100
@@ -36,13 +37,22 @@ def measure(stack: ExitStack) -> Result:
 
     device.init()
     import_mess(photos, seed=1)
-    Server(stack, device)
+    server = Server(stack, device)
     first_s = command_seconds(device, "tidy")
     import_mess(FURTHER_PHOTOS, seed=2)
     again_s = command_seconds(device, "tidy")
     list_s = command_seconds(device, "search", "--csv", "")
     figures = {"rooms": rooms, "photos": photos, "first": first_s, "again": again_s, "list": list_s}
+    figures["highlights"] = highlights_of_busiest_year(server)
     return Result(figures, markdown(figures))
+
+
+def highlights_of_busiest_year(server: Server) -> Json:
+    """The first request has to decode the previews."""
+    years = server.api.get("search", q="", limit=1)["facets"]["years"]
+    year = max(years, key=lambda one: one["count"])
+    first, *later = (milliseconds(server.api.get, "highlights", q=f"taken:{year['name']}") for _ in range(6))
+    return {"photos": year["count"], "first_ms": first, "later_ms": statistics.median(later)}
 
 
 def command_seconds(device: Device, *arguments: str) -> float:
@@ -65,10 +75,12 @@ def folder_bytes(folder: Path) -> int:
 def markdown(figures: Json) -> str:
     times = {"after the start": figures["first"], f"after a further import of {FURTHER_PHOTOS}": figures["again"]}
     rows = [[when, f"{took:.2f}", f"{took / figures['list']:.2f}"] for when, took in times.items()]
-    rooms = figures["rooms"]
+    rooms, best = figures["rooms"], figures["highlights"]
     return document(
         f"# Proposals for {figures['photos']} photos",
         table(["", "seconds", "times a list of all records"], rows),
+        f"The highlights of a year with {best['photos']} photos take {best['first_ms']:.0f} ms at first, "
+        f"and then {best['later_ms']:.0f} ms.",
         f"An import of {LARGE_PHOTOS} photos of 12 MP takes {rooms['inPlace']:.3f} times their size in place, "
         f"and {rooms['copied']:.3f} times as copies.",
     )

@@ -262,12 +262,7 @@ fn joined(desktop: &Desktop, first: &Household) -> Result<App, Failure> {
         .args(join))?;
     let app = desktop.open(&library)?;
     app.page.wait("[data-testid=ledger-line]")?;
-    eventually("both vote", || {
-        let members = first.json(["status"])["members"].clone();
-        let votes = |one: &Value| one["role"] == "voter" && one["reachable"] == true;
-        let members = members.as_array()?;
-        (members.len() == 2 && members.iter().all(votes)).then_some(())
-    });
+    first.wait_until_all_vote(2);
     Ok(app)
 }
 

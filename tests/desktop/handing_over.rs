@@ -89,7 +89,7 @@ fn the_window_follows_the_dark_theme_and_sends_an_on_this_day_notification() -> 
     page.wait("[data-testid=on-this-day]")?;
     page.picture("on-this-day-dark-window")?;
     click(page, "on-this-day-year")?;
-    page.wait("[data-testid=search-chip]").map(drop)
+    page.wait("[data-testid=story]").map(drop)
 }
 
 #[test]

@@ -39,12 +39,7 @@ fn the_app_joins_by_invitation_and_changes_reach_all_devices() -> Result<(), Fai
     page.picture("household-1-joined")?;
     page.click(&page.wait("[data-testid=joined-same]")?)?;
     page.wait("[data-testid=ledger-line]")?;
-    eventually("all three vote", || {
-        let members = first.json(["status"])["members"].clone();
-        let votes = |one: &Value| one["role"] == "voter" && one["reachable"] == true;
-        let members = members.as_array()?;
-        (members.len() == 3 && members.iter().all(votes)).then_some(())
-    });
+    first.wait_until_all_vote(3);
 
     // Imported on one, seen and tagged in the app, found on the third.
     let folder = first.sample("photos", PHOTOS);

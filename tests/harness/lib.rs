@@ -19,6 +19,7 @@ pub mod pictures;
 pub mod prng;
 pub mod program;
 #[cfg(unix)]
+pub mod scenes;
 pub mod session;
 pub mod skip;
 pub mod three;

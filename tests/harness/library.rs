@@ -281,6 +281,16 @@ impl Household {
         folder
     }
 
+    /// Waits until the household has this many devices, and each is in reach and votes.
+    pub fn wait_until_all_vote(&self, count: usize) {
+        eventually("all devices vote", || {
+            let members = self.json(["status"])["members"].clone();
+            let votes = |one: &Value| one["role"] == "voter" && one["reachable"] == true;
+            let members = members.as_array()?;
+            (members.len() == count && members.iter().all(votes)).then_some(())
+        });
+    }
+
     /// Where the original of a photo is kept.
     #[must_use]
     pub fn blob(&self, id: &str) -> PathBuf {

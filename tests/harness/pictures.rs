@@ -249,7 +249,7 @@ pub fn with_raw_and_video(prng: &mut Prng, seconds: u32) -> [(&'static str, Vec<
 }
 
 /// EXIF with a camera and a capture time.
-fn tiff(is_dng: bool) -> Vec<u8> {
+pub(crate) fn tiff(is_dng: bool) -> Vec<u8> {
     // Each entry has a tag, a type, a count, and a value or its offset.
     let directory = |entries: &[(u16, u16, u32, u32)]| {
         let mut bytes = vec![u8::try_from(entries.len()).expect("a few entries"), 0];

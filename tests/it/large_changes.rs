@@ -21,6 +21,7 @@ fn add_records(home: &Household) {
             id: FileHash(std::array::from_fn(|at| bytes[at % 4])),
             import: ImportId::default(),
             uploader: None,
+            sender: None,
             name: format!("{number}.jpg"),
             folder: String::new(),
             size: 1,

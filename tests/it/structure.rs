@@ -88,7 +88,7 @@ const TESTS: [&str; 4] = [
 ];
 
 /// Calls of `eventually` in the whole project.
-const EVENTUALLY_MAX: usize = 108;
+const EVENTUALLY_MAX: usize = 107;
 
 /// Lines of a source file.
 const FILE_LINES_MAX: usize = 500;

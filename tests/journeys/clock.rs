@@ -35,6 +35,7 @@ fn a_wrong_clock_is_corrected_after_a_preview(kind: Kind) -> Result<(), Failure>
     };
     until_drawn(page)?;
     page.press(&[CONTROL, "a"])?;
+    click(page, "bulk-more")?;
     click(page, "bulk-date")?;
     choose("shift")?;
     page.type_into(&page.wait(&named("ask-hours"))?, "1")?;
@@ -47,6 +48,7 @@ fn a_wrong_clock_is_corrected_after_a_preview(kind: Kind) -> Result<(), Failure>
     page.until("no dialog", || {
         Ok(page.all("dialog[open]")?.is_empty().then_some(()))
     })?;
+    click(page, "bulk-more")?;
     click(page, "bulk-date")?;
     choose("period")?;
     page.type_into(&page.wait(&named("ask-year"))?, "1965")?;

@@ -136,12 +136,7 @@ fn a_device_that_is_away_is_waited_for_and_a_conflict_is_settled(
     let inviter = here.serve();
     let laptop = here.joined("Laptop");
     let away = laptop.serve();
-    eventually("both vote", || {
-        let members = here.json(["status"])["members"].clone();
-        let votes = |one: &Value| one["role"] == "voter" && one["reachable"] == true;
-        let members = members.as_array()?;
-        (members.len() == 2 && members.iter().all(votes)).then_some(())
-    });
+    here.wait_until_all_vote(2);
     inviter.kill();
     let session = UiSession::at(kind, here, Preferences::default())?;
     let page = &session.page;

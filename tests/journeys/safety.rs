@@ -13,7 +13,7 @@ use tempfile::TempDir;
 
 use crate::backup::{fill, look};
 use crate::in_window_and_browser;
-use crate::steps::{click, named, until_attribute, until_found, until_gone, until_said};
+use crate::steps::{click, named, open_page, until_attribute, until_found, until_gone, until_said};
 
 in_window_and_browser! {
     same: the_status_line_leads_to_a_second_copy, late_changes_from_a_lost_pc_can_be_accepted;
@@ -91,9 +91,15 @@ fn the_status_line_leads_to_a_second_copy(kind: Kind) -> Result<(), Failure> {
     fs::rename(&backup, &unplugged)?;
     import(&session.household, 3)?;
     until_said(page, "ledger-line", "1 photo is only on")?;
-    until_said(page, "household-state", "Connect the backup disk")?;
+    until_said(page, "household-state", "when you connect the backup disk")?;
+    until_said(page, "bucket-card", "Not connected")?;
     until_said(page, "bucket-ledger", "not backed up yet")?;
     look(&session, "unplugged")?;
+    for name in ["photos", "albums", "tidy", "settings", "household"] {
+        open_page(page, name)?;
+        let warnings = page.all("[role=alert], [data-tone=warning], [data-tone=trouble]")?;
+        assert!(warnings.is_empty(), "{name} has a warning");
+    }
     fs::rename(&unplugged, &backup)?;
     until_attribute(page, &named("ledger-line"), "data-tone", "good")?;
     until_found(&session, "is:safe", 3)

@@ -3,6 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use harness::pictures::put;
+use harness::scenes::series;
 use serde_json::{Value, json};
 
 use crate::promises::Photo;
@@ -137,6 +138,49 @@ impl World {
                 json!({ "accepted": true, changed: new }),
             );
         }
+        if step.roll.is_multiple_of(3) {
+            self.keep_best_shot(step, at)?;
+        }
         Some(format!("{} tidies up a folder", self.devices[at].name))
+    }
+
+    /// Imports two shots of one moment, and accepts that the one which is no favourite goes to the trash.
+    fn keep_best_shot(&mut self, step: &PlannedStep, at: usize) -> Option<()> {
+        let folder = self.dir.path().join(format!("Moment {}", step.number));
+        let minute = format!(
+            "2001:01:01 {:02}:{:02}",
+            step.number / 30 % 24,
+            step.number % 30 * 2
+        );
+        let shots = Vec::from_iter(series(step.number as u64, 2, &minute));
+        for (take, bytes) in shots.iter().enumerate() {
+            put(&folder.join(format!("{take}.jpg")), bytes);
+        }
+        import(&self.devices[at], &folder)?;
+        let (best, author) = (self.photos.len(), self.devices[at].id.clone());
+        for (take, bytes) in shots.into_iter().enumerate() {
+            self.photos.push(Photo {
+                safe: true,
+                imported_on: [author.clone()].into(),
+                is_unwanted: take == 1,
+                ..Photo::new(step.number * 10 + 8 + take, sha256(&bytes), bytes)
+            });
+        }
+        self.edit(at, best, &json!({ "favorite": true }));
+        let device = &self.devices[at];
+        let cards = accepted(device.client().get("/api/v1/tidy?card=stacks&limit=1000"))?.json();
+        let mut proposals = cards["cards"][0]["proposals"].as_array()?.iter();
+        let own = proposals.find(|one| one["photos"][0]["id"] == self.photos[best + 1].id)?;
+        let answer = json!({ "card": "stacks", "answer": "accept", "proposals": [own["id"]] });
+        accepted(device.ask("POST", "/api/v1/tidy?share=yes", &answer))?;
+        let trashed = [best, best + 1].map(|photo| self.record(at, photo)["trashed"].clone());
+        assert_eq!(trashed, [false, true]);
+        self.acknowledged(
+            best + 1,
+            &author,
+            "changed",
+            json!({ "accepted": true, "trash": true }),
+        );
+        Some(())
     }
 }

@@ -27,7 +27,7 @@
   const connection = getConnection();
   const { may } = connection;
   const browsing = getBrowsing();
-  const { navigation, timeline, search, viewer, selection, drag } = browsing;
+  const { navigation, timeline, search, viewer, selection, drag, stories } = browsing;
 
   const ready = $derived(connection.phase === 'ready');
   /** Other requests wait until the first photos are shown. */
@@ -39,7 +39,9 @@
   );
   const plain = $derived(PAGES.find(({ name }) => name === page.name));
   /** Photos in the trash cannot be added to albums. */
-  const shelved = $derived(drag.carried !== null && !browsing.showsTrash && may('POST /api/v1/edits'));
+  const shelved = $derived(
+    drag.carried !== null && !selection.isPicking && !browsing.showsTrash && may('POST /api/v1/edits'),
+  );
 
   // Load the other pages only after the photos.
   $effect(() => {
@@ -49,6 +51,12 @@
     return () => here.abort();
   });
 
+  function leaveStory() {
+    const story = stories.current;
+    stories.close();
+    return () => void (story && (story.isMemory ? stories.remember(story) : stories.play(story)));
+  }
+
   /** Closes a photo whose viewer could not be loaded. It opens again on retry. */
   function leaveViewer() {
     const reopen = viewer.again();
@@ -57,9 +65,9 @@
   }
 </script>
 
-<div class="library" inert={!ready || viewer.row !== null}>
+<div class="library" inert={!ready || viewer.row !== null || stories.current !== null}>
   <SkipLink />
-  {#if selection.count > 0}
+  {#if selection.count > 0 && !selection.isPicking}
     <BulkBar />
   {:else}
     <Header />
@@ -94,8 +102,14 @@
       <Timeline />
     {/if}
   </main>
+  {#if browsing.pickingFor}
+    <div class="picks"><Lazy component={lazyPages.pickBar} props={{ album: browsing.pickingFor }} /></div>
+  {/if}
   <StatusLine />
 </div>
+{#if ready && stories.current}
+  <Lazy component={lazyPages.story} props={{ story: stories.current }} withdraw={leaveStory} />
+{/if}
 {#if ready && viewer.row}
   <Lazy component={lazyPages.viewer} props={{}} withdraw={leaveViewer} />
 {/if}
@@ -114,8 +128,8 @@
   .library {
     height: 100%;
     display: grid;
-    grid-template: var(--header) minmax(0, 1fr) var(--footer) / var(--sidebar) minmax(0, 1fr);
-    grid-template-areas: 'header header' 'sidebar main' 'footer footer';
+    grid-template: var(--header) minmax(0, 1fr) auto var(--footer) / var(--sidebar) minmax(0, 1fr);
+    grid-template-areas: 'header header' 'sidebar main' 'picks picks' 'footer footer';
     user-select: none;
   }
 
@@ -136,17 +150,22 @@
     outline: none;
   }
 
+  .picks {
+    grid-area: picks;
+    min-width: 0;
+  }
+
   .library > :global(footer) {
     grid-area: footer;
   }
 
   @media (max-width: 699px) {
     .library {
-      grid-template: minmax(var(--header), auto) minmax(0, 1fr) var(--footer) var(--bottom-bar) / minmax(
+      grid-template: minmax(var(--header), auto) minmax(0, 1fr) auto var(--footer) var(--bottom-bar) / minmax(
           0,
           1fr
         );
-      grid-template-areas: 'header' 'main' 'footer' 'sidebar';
+      grid-template-areas: 'header' 'main' 'picks' 'footer' 'sidebar';
     }
   }
 </style>

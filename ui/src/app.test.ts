@@ -59,7 +59,6 @@ describe('a slow library', () => {
     app?.browsing.search.type('beach');
     const summary = await screen.findByTestId('search-summary');
     await waitFor(() => expect(summary.textContent).toBe('Preparing the search: 25 %'));
-    expect(screen.getByTestId('ledger-line').textContent).toContain('Preparing the search: 25 %');
   });
 
   it.each(['favorites', 'trash', 'places'] as const)(

@@ -6,6 +6,8 @@ import { PAGES } from './navigation/pages';
 export const lazyPages = {
   ownPlace: new LazyComponent(() => import('./places/OwnPlaceDialog.svelte')),
   viewer: new LazyComponent(() => import('./viewer/Viewer.svelte')),
+  story: new LazyComponent(() => import('./memories/Story.svelte')),
+  pickBar: new LazyComponent(() => import('./selection/PickBar.svelte')),
   results: new LazyComponent(() => import('./search/Results.svelte')),
   question: new LazyComponent(() => import('./selection/Question.svelte')),
   label: new LazyComponent(() => import('./organise/LabelPage.svelte')),

@@ -2,7 +2,7 @@
 import { beforeEach } from 'vitest';
 import { loadTexts } from './i18n/i18n';
 import { runTimersUntil } from './testing/timers';
-import { delays } from './timeline/on-this-day.svelte';
+import { delays } from './memories/on-this-day.svelte';
 import { pace } from './timeline/render-budget';
 import { sawThumbnail } from './timeline/marks';
 

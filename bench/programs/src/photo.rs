@@ -44,6 +44,7 @@ pub fn photo(n: u64) -> PhotoAdded {
         id: FileHash(id),
         import: ImportId([0; 8]),
         uploader: None,
+        sender: None,
         name: format!("IMG_{n:07}.jpg"),
         folder: format!("camera/{}", n / 1000),
         size: 4_000_000,

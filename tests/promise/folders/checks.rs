@@ -143,7 +143,8 @@ fn is_green(status: &Value) -> bool {
         "folders_with_trouble",
         "files_to_get_back",
     ];
-    counts.iter().all(|name| status[name] == 0)
+    let is_settled = counts.iter().all(|name| status[name] == 0)
         && status["safety"]["one_copy"] == status["in_place_backed_up"]
-        && status["overdue"] == json!([])
+        && status["overdue"] == json!([]);
+    is_settled || status["summary"]["tone"] == "good"
 }

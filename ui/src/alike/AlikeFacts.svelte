@@ -6,7 +6,7 @@
   interface Props {
     facts: Facts;
     standing: Record<Fact, Standing>;
-    /** Whether to show only what makes one photo better than another. */
+    /** Whether to show only the date, and what makes one photo better than another. */
     brief?: boolean;
   }
 
@@ -21,7 +21,7 @@
       ['rating', rating > 0 ? t('value.stars', { count: rating }) : t('bulk.rating.none')],
       ['tags', t('alike.tags', { count: tags })],
     ];
-    return all.filter(([fact]) => !brief || (fact !== 'taken' && standing[fact] !== 'same'));
+    return all.filter(([fact]) => !brief || fact === 'taken' || standing[fact] !== 'same');
   });
 </script>
 

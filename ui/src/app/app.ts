@@ -122,6 +122,8 @@ export class App {
     this.editing.organise.onEvent(event);
     this.editing.removed.onEvent(event);
     this.browsing.onThisDay.onEvent(event);
+    this.browsing.news.onEvent(event);
+    this.browsing.stories.onEvent(event);
     this.connection.tell(event);
   }
 

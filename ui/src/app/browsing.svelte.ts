@@ -1,5 +1,9 @@
 /** What the user looks at: the page, the search, the open photo and the selection. It changes no photo. */
+import { News } from '../arrivals/news.svelte';
+import type { Album } from '../backend/types';
 import { MapState } from '../map/map.svelte';
+import { OnThisDay } from '../memories/on-this-day.svelte';
+import { Stories } from '../memories/stories.svelte';
 import { Navigation } from '../navigation/navigation.svelte';
 import type { Page } from '../navigation/pages';
 import { SavedSearches } from '../search/saved.svelte';
@@ -9,7 +13,6 @@ import { DragState } from '../selection/drag.svelte';
 import { SelectionState } from '../selection/selection.svelte';
 import { Preferences } from '../settings/preferences.svelte';
 import { photosFirst } from '../timeline/marks';
-import { OnThisDay } from '../timeline/on-this-day.svelte';
 import { TimelineState } from '../timeline/timeline-state.svelte';
 import { GridZoom } from '../timeline/zoom.svelte';
 import { ViewerState } from '../viewer/viewer-state.svelte';
@@ -20,6 +23,8 @@ export class Browsing {
   readonly navigation: Navigation;
   readonly timeline: TimelineState;
   readonly onThisDay: OnThisDay;
+  readonly stories: Stories;
+  readonly news: News;
   readonly search: SearchState;
   readonly saved: SavedSearches;
   readonly viewer: ViewerState;
@@ -29,6 +34,8 @@ export class Browsing {
   readonly zoom = new GridZoom();
   readonly preferences = new Preferences();
 
+  /** The album for which photos are being picked. */
+  pickingFor = $state.raw<Album | null>(null);
   /** Whether the list of keyboard shortcuts is open. */
   keysShown = $state(false);
   /** Whether the page Hidden shows its photos that are in the trash. */
@@ -36,7 +43,9 @@ export class Browsing {
 
   constructor({ backend, trouble }: Connection, notices: Notices) {
     this.timeline = new TimelineState(backend, trouble);
-    this.onThisDay = new OnThisDay(backend);
+    this.onThisDay = new OnThisDay(backend, () => this.timeline.months);
+    this.stories = new Stories(backend, notices);
+    this.news = new News(backend);
     this.search = new SearchState(
       backend,
       trouble,
@@ -86,6 +95,21 @@ export class Browsing {
     this.search.enter();
   }
 
+  /** Shows the timeline, on which a click then picks a photo. The choice lasts across searches and pages. */
+  pickFor(album: Album): void {
+    this.show({ name: 'photos' });
+    this.pickingFor = album;
+    this.selection.isPicking = true;
+  }
+
+  /** Returns to the album. */
+  endPicking(): void {
+    const label = this.pickingFor?.name;
+    this.pickingFor = null;
+    this.selection.isPicking = false;
+    if (label !== undefined) this.show({ name: 'album', label });
+  }
+
   /** Opens the newest photos first. Other requests wait until they are shown. */
   async loadFirst(open: () => void): Promise<void> {
     await this.timeline.begin();
@@ -103,6 +127,8 @@ export class Browsing {
   stop(): void {
     this.saved.stop();
     this.onThisDay.stop();
+    this.stories.close();
+    this.news.stop();
     this.navigation.stop();
   }
 
@@ -116,6 +142,7 @@ export class Browsing {
   /** Closes the open photo, the search and the selection. They belong to the page that is left. */
   private leave(): void {
     this.viewer.leave();
+    this.stories.close();
     this.search.leave();
     this.selection.clear();
   }

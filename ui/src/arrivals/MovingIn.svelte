@@ -17,14 +17,7 @@
     await imports.startPaths((await backend.desktop?.chooseFiles(title)) ?? []);
   }
 
-  async function folder(title: string) {
-    const path = await backend.desktop?.chooseFolder(title);
-    if (path) await imports.startPaths([path]);
-  }
-
   const SOURCES = [
-    { name: 'google', choose: files },
-    { name: 'apple', choose: folder },
     { name: 'digikam', choose: files },
     { name: 'immich', choose: () => (asking = true) },
   ] as const;

@@ -1,5 +1,6 @@
 /** The calls about photos that arrive by themselves. `token` is the admin's, for those that throw `token_needed_again`. */
-import { api, bearer, data } from './http';
+import { api, bearer, data, pageOf } from './http';
+import type { SearchOptions } from './types';
 
 export const arrivals = {
   watched: async () => (await data(api.GET('/api/v1/watched'))).folders,
@@ -15,6 +16,15 @@ export const arrivals = {
     data(api.POST('/api/v1/deleted-files', { body: { ids, trash } })),
   /** The `DCIM` folders of the cards that are plugged in. */
   cards: async () => (await data(api.GET('/api/v1/cards'))).cards,
+
+  /** The phones, links and devices from which photos have come. */
+  senders: async () => (await data(api.GET('/api/v1/senders'))).senders,
+  /** A page of the recently added photos, in the order of `batches`. */
+  recent: async ({ limit, cursor, signal }: SearchOptions) => {
+    const params = { query: { limit, from: Number(cursor ?? 0) } };
+    const { page, ...about } = await data(api.GET('/api/v1/recently-added', { params, signal }));
+    return { ...about, page: pageOf(page) };
+  },
 
   phones: () => data(api.GET('/api/v1/phones')),
   allowPhones: (allowed: boolean, token?: string) =>

@@ -28,6 +28,7 @@ import type {
   EditState,
   FaceDecision,
   FileFormat,
+  HighlightsWanted,
   HouseholdSettingsChange,
   InvitationOptions,
   LabelList,
@@ -64,7 +65,7 @@ export class HttpClient {
       ? data(api.GET('/api/v1/timeline/undated', { params: { query: { from, limit, group } } }))
       : data(
           api.GET('/api/v1/timeline/{month}', {
-            params: { path: { month }, query: { from, limit, group, dated, by_instant: true } },
+            params: { path: { month }, query: { from, limit, group, dated, by_instant: true, stacks: true } },
           }),
         );
 
@@ -138,11 +139,15 @@ export class HttpClient {
 
   search = async (
     q: string,
-    { limit, cursor, sort = 'newest', forms = false, guesses, signal }: SearchOptions,
+    { limit, cursor, sort = 'newest', forms = false, guesses, archived, signal }: SearchOptions,
   ): Promise<SearchPage> => {
-    const query = { q, limit, sort, cursor: cursor ?? undefined, group, forms, guesses };
+    const query = { q, limit, sort, cursor: cursor ?? undefined, group, forms, guesses, archived };
     return pageOf(await data(api.GET('/api/v1/search', { params: { query }, signal })));
   };
+
+  /** The best photos of a search, an album or a proposal. `total` is the number of all its photos. */
+  highlights = async (query: HighlightsWanted) =>
+    pageOf(await data(api.GET('/api/v1/highlights', { params: { query } })));
 
   /** Completions for the start of a word, the most frequent first. */
   suggestions = async (q: string, signal: AbortSignal) =>
@@ -193,7 +198,7 @@ export class HttpClient {
 
   /** Groups of photos that look alike, the largest first. */
   alike = (skip: number, limit: number) =>
-    data(api.GET('/api/v1/alike', { params: { query: { skip, limit, group } } }));
+    data(api.GET('/api/v1/alike', { params: { query: { skip, limit, group, archived: false } } }));
 
   /** Merges the tags, albums, people and rating of `others` into `keep`, and moves `others` to the trash. */
   keepBest = (keep: string, others: string[]) =>

@@ -10,6 +10,7 @@ import type {
   FacetsBody,
   FormatBody,
   ImportJob,
+  paths,
   PhraseBody,
   Row,
   SaidBody,
@@ -102,6 +103,8 @@ export interface SearchOptions {
   forms?: boolean;
   /** Asks for the further photos that a model takes for the query, in place of the matches. */
   guesses?: boolean;
+  /** With false, archived photos are only counted. */
+  archived?: boolean;
   limit: number;
   cursor?: string | null;
   /** The default is newest first. */
@@ -121,7 +124,11 @@ export interface SearchPage {
   descriptions?: string[];
   only_small_words?: boolean;
   without?: ShorterQuery[];
+  /** The number of further matches in the archive. */
+  archived?: number | null;
 }
+
+export type HighlightsWanted = NonNullable<paths['/api/v1/highlights']['get']['parameters']['query']>;
 
 export type Phrase = PhraseBody;
 

@@ -8,7 +8,7 @@
   interface Props {
     testid: string;
     title: string;
-    /** Called on Escape, on the close button and on a click outside. The caller then removes the dialog. */
+    /** Called on Escape, on the close button and on a click beside an untouched dialog. The caller then removes the dialog. */
     onclose: () => void;
     wide?: boolean;
     /** Whether the dialog fills the window. */
@@ -21,6 +21,9 @@
   const id = $props.id();
   let dialog: HTMLDialogElement;
   let sheet: HTMLElement;
+  /** Whether somebody has typed or clicked in it. A click beside it must not discard that work. */
+  let isTouched = false;
+  const touch = () => (isTouched = true);
 
   onMount(() => {
     const before = document.activeElement;
@@ -54,9 +57,15 @@
   data-testid={testid}
   aria-labelledby={id}
   oncancel={onCancel}
-  onclick={(event) => event.target === dialog && onclose()}
+  onclick={(event) => event.target === dialog && !isTouched && onclose()}
 >
-  <div bind:this={sheet} class="sheet">
+  <div
+    bind:this={sheet}
+    class="sheet"
+    onpointerdowncapture={touch}
+    onkeydowncapture={touch}
+    oninputcapture={touch}
+  >
     <h2 {id} dir="auto">{title}</h2>
     {@render children()}
     <!-- Last in the tab order, so that the dialog starts with its content. -->

@@ -966,6 +966,28 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/highlights": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Chooses the best photos
+         * @description There is one for each moment, spread over the days, places and people. Black, blurred, archived and hidden photos,
+         *     screenshots and documents are left out. The oldest comes first, or they are in the order of their album. `total` is
+         *     the number of all photos that they were chosen from.
+         */
+        get: operations["highlights"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/household": {
         parameters: {
             query?: never;
@@ -2131,6 +2153,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/recently-added": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists the recently added photos, by the day on which they came and by their sender
+         * @description Archived and hidden photos are left out. Files that belong together are one photo.
+         */
+        get: operations["recently_added"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/recognition": {
         parameters: {
             query?: never;
@@ -2261,6 +2303,23 @@ export interface paths {
         post?: never;
         /** Deletes a saved search */
         delete: operations["forget_search"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/senders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the phones, programs, links and devices from which photos have come */
+        get: operations["senders"];
+        put?: never;
+        post?: never;
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -3113,6 +3172,11 @@ export interface components {
             /** @description The secret. It is also in the file `api-token`. */
             token: string;
         };
+        /**
+         * @description Identifies a piece of advice.
+         * @enum {string}
+         */
+        AdviceId: "lost" | "update" | "repairing" | "copied" | "superseded" | "removed" | "disagree" | "left_out" | "read_only" | "much_damage" | "new_versions" | "new_disk" | "device_overdue" | "disk_overdue" | "cloud_overdue" | "folders_missing" | "folders_overdue" | "folders_trouble" | "folders_coming" | "set_up" | "set_up_or_turn_on" | "turn_on" | "wait_for_device" | "wait_for_disk" | "connect_disk" | "repair" | "same_disk" | "keep_originals" | "resume" | "copying_to_device" | "copying_to_backup" | "set_up_for_folders" | "backing_up_folders" | "folders_and_one_pc" | "folders_and_other_pc" | "await_folder";
         /** @description How old a person was. */
         Age: {
             /**
@@ -3174,7 +3238,7 @@ export interface components {
         };
         /** @description An album at a glance. */
         AlbumOverview: {
-            /** @description `[south, west, north, east]` of up to 200 of its photos, in degrees. */
+            /** @description `[south, west, north, east]` of a sample of its photos, in degrees. */
             bbox?: number[];
             /** @description Number of its photos. Files that belong together count as one. */
             count: number;
@@ -3205,7 +3269,8 @@ export interface components {
             groups: components["schemas"]["GroupBody"][];
             /**
              * Format: int64
-             * @description Number of groups on all pages.
+             * @description Number of groups on all pages. It can be too high until the last page, because groups of different documents are
+             *     noticed only when their page is read.
              */
             total: number;
         };
@@ -3265,6 +3330,15 @@ export interface components {
          * @enum {string}
          */
         Badge: "live" | "motion" | "raw" | "edited" | "extras";
+        /** @description The photos that one sender added on one day. */
+        BatchBody: {
+            /** @description The number of its photos. */
+            count: number;
+            /** @description Such as `2026-03-11`. */
+            day: string;
+            /** @description The id of the sender. */
+            sender: string;
+        };
         /**
          * @description Why a device does not have everything.
          * @enum {string}
@@ -3361,6 +3435,8 @@ export interface components {
              * @description Number of pending changes on this device that are missing in the bucket.
              */
             changes_behind?: number;
+            /** @description Whether it is a folder whose disk is not connected. `trouble` says so too, but that is normal for a backup disk. */
+            disconnected?: boolean;
             /** @description The disks used in rotation at its address, if that is a folder. */
             disks?: components["schemas"]["DiskBody"][];
             /** @description Whether its files are encrypted; until the bucket has responded, the household's setting. */
@@ -3432,7 +3508,7 @@ export interface components {
          * @description A kind of proposal.
          * @enum {string}
          */
-        CardName: "copies" | "clutter" | "clocks" | "dates" | "places" | "folders" | "trips" | "captions" | "twins";
+        CardName: "copies" | "clutter" | "clocks" | "dates" | "places" | "folders" | "trips" | "captions" | "twins" | "stacks";
         /** @description The cards and cameras that are plugged in. */
         Cards: {
             /** @description The paths of their `DCIM` folders. */
@@ -4994,6 +5070,8 @@ export interface components {
              *     updated.
              */
             newer_edits?: number;
+            /** @description The same for the photos that the backup lacks. */
+            not_backed_up_for_days?: boolean;
             /**
              * Format: int64
              * @description How many of the other photos in `safety.one_copy` are on this device.
@@ -5040,12 +5118,16 @@ export interface components {
              *     has removed it; `forked` if another device has different blocks and no majority confirms either version.
              */
             standing: string;
+            /** @description What the app's status line says, decided from the other fields. */
+            summary: components["schemas"]["Summary"];
             /** @description The hash of its last block. */
             tip: string;
             /** @description The copying of photos to and from this device. */
             transfers?: components["schemas"]["TransfersBody"];
             /** @description Settings in `library.toml` that this version does not know and ignores. */
             unknown_settings?: string[];
+            /** @description Whether some of the photos that are not safe were added more than four days ago. */
+            unsafe_for_days?: boolean;
         };
         /** @description The device to admit. */
         LetIn: {
@@ -5788,6 +5870,8 @@ export interface components {
             rating: number;
             /** @description Devices that hold the original, and the bucket if it does. */
             replicas: components["schemas"]["Replica"][];
+            /** @description The phone, program, link or device that it came from, as an id of `GET /api/v1/senders`. */
+            sender?: string;
             /** @description SHA-1 of the same, hex. It is added in the background while the household allows phones. */
             sha1?: string;
             /**
@@ -6015,7 +6099,7 @@ export interface components {
          * @description Why something is proposed.
          * @enum {string}
          */
-        ProposalReason: "copy" | "screenshot" | "document" | "tiny" | "forwarded" | "clock_reset" | "clock_off" | "folder_name" | "neighbours" | "track" | "undated" | "new_album" | "existing_album" | "before_camera" | "out_of_order" | "other_year" | "scanned" | "zone" | "busy_day" | "trip_area" | "camera_text" | "saved_over" | "hemisphere";
+        ProposalReason: "copy" | "screenshot" | "document" | "tiny" | "forwarded" | "clock_reset" | "clock_off" | "folder_name" | "neighbours" | "track" | "undated" | "new_album" | "existing_album" | "before_camera" | "out_of_order" | "other_year" | "scanned" | "zone" | "busy_day" | "trip_area" | "camera_text" | "saved_over" | "hemisphere" | "same_moment";
         /** @description What would happen to one photo. */
         ProposedPhoto: {
             /** @description The photo. */
@@ -6067,6 +6151,15 @@ export interface components {
              * @description How many photos would be purged.
              */
             photos: number;
+        };
+        /** @description A page of the photos that were added in 30 days, up to the last day on which any were. */
+        RecentlyAdded: {
+            /** @description All batches, the latest first. The photos of all pages are in this order. */
+            batches: components["schemas"]["BatchBody"][];
+            /** @description The page. */
+            page: components["schemas"]["SearchResults"];
+            /** @description The query that finds all these photos. */
+            query: string;
         };
         /** @description Switches kinds of recognition on or off. What is left out stays. */
         RecognitionChange: {
@@ -6168,6 +6261,11 @@ export interface components {
          * @enum {string}
          */
         RemarkKindBody: "keeps_versions" | "refuses_deletion" | "keeps_unfinished_uploads" | "token_expires";
+        /**
+         * @description What to do with the backup.
+         * @enum {string}
+         */
+        Remedy: "set_up" | "move" | "show";
         /** @description A webhook that has a new secret. */
         RenewedWebhook: {
             /** @description Its name. */
@@ -6203,6 +6301,26 @@ export interface components {
             /** @description The names of webhooks. Only if it was stolen. */
             webhooks: string[];
         };
+        /** @description Photos that are not safe. */
+        Risk: {
+            /** @description What gives them a second copy. */
+            advice: components["schemas"]["StatusAdvice"];
+            /** @description Whether that copy is being made now. */
+            copying: boolean;
+            /** @description Which photos. */
+            kind: components["schemas"]["RiskKind"];
+            /** @description What to do with the backup, if that helps. */
+            remedy?: components["schemas"]["Remedy"];
+            /** @description How many they are, and where. */
+            sentence: components["schemas"]["Sentence"];
+            /** @description `waiting` while a copy is being made, or new photos wait for a PC or disk that is away. */
+            tone: components["schemas"]["Tone"];
+        };
+        /**
+         * @description What is wrong with the photos of a risk. `is:` with this value finds them.
+         * @enum {string}
+         */
+        RiskKind: "lost" | "only-copy";
         /**
          * @description A device's role.
          * @enum {string}
@@ -6230,6 +6348,8 @@ export interface components {
             adjusted?: string;
             /** @description What it has besides its picture. */
             badges?: components["schemas"]["Badge"][];
+            /** @description With `stacks`: set for the best shot of each. */
+            best?: boolean;
             /**
              * @description The first photo of its burst: at least three photos that one camera took within seconds. Absent if it is not
              *     part of a burst.
@@ -6357,6 +6477,11 @@ export interface components {
         };
         /** @description One page of results. */
         SearchResults: {
+            /**
+             * Format: int64
+             * @description With `archived=false`, on the first page: the number of further matches in the archive, if there are any.
+             */
+            archived?: number | null;
             /** @description What its other words describe. Only then can `guesses=true` find photos. */
             descriptions?: string[];
             /** @description Near misses of words that are exactly a person, a tag, an album or a country. */
@@ -6395,6 +6520,54 @@ export interface components {
             /** @description By name. */
             searches: components["schemas"]["SavedSearch"][];
         };
+        /** @description Where photos have come from. */
+        SenderBody: {
+            /** @description 16 hex digits. `sender:` finds its photos by this, or by its name. */
+            id: string;
+            /** @description What it is. */
+            kind: components["schemas"]["SenderKindBody"];
+            /**
+             * Format: int64
+             * @description How many of those came today or on the two days before.
+             */
+            latest: number;
+            /** @description The name of the phone, program or device, or of the album that guests have added to. Empty if it was removed. */
+            name: string;
+            /**
+             * Format: int64
+             * @description The number of its photos and videos, also in the archive and the trash. Hidden ones are not counted.
+             */
+            total: number;
+        };
+        /**
+         * @description What a sender is.
+         * @enum {string}
+         */
+        SenderKindBody: "this_device" | "device" | "phone" | "guests" | "removed";
+        /** @description The phones, programs, links and devices from which photos have come. */
+        Senders: {
+            /** @description All that have photos. */
+            senders: components["schemas"]["SenderBody"][];
+        };
+        /** @description A sentence of the status line, with its values. */
+        Sentence: {
+            /**
+             * Format: int64
+             * @description Its number or percentage.
+             */
+            count?: number;
+            /** @description Which one. Later versions may have others. */
+            id: components["schemas"]["SentenceId"];
+            /** @description The device, disk or folder that it names. */
+            name?: string;
+            /** @description The parts of its subject, such as "5 photos" and "2 other files". */
+            what?: components["schemas"]["Sentence"][];
+        };
+        /**
+         * @description Identifies a sentence of the status line.
+         * @enum {string}
+         */
+        SentenceId: "empty" | "counting" | "safe" | "backed_up" | "in_folders" | "in_backup" | "not_safe" | "unsure" | "lost" | "only_here" | "only_on" | "one_copy" | "only_in_folders" | "all_only_in_folders" | "all_photos" | "photos" | "files" | "other_files" | "saving" | "changes_wait" | "changes_wait_for_all" | "catching_up" | "indexing" | "downloading" | "paused" | "restored" | "read_only" | "update" | "repairing" | "copied" | "superseded" | "removed" | "disagree" | "left_out" | "damage" | "file_lost" | "access_paused" | "decide" | "deleted" | "new_versions" | "new_disk" | "backing_up" | "checking_backup" | "check_backup" | "disk_away" | "disk_away_behind" | "connect_disk" | "connect_other_disk" | "turn_on" | "folders_missing" | "folders_overdue" | "folders_trouble" | "folders_coming" | "folders_away";
         /** @description The credentials for signing in. If a person typed one text, it can be given as both `token` and `password`. */
         SessionBody: {
             /** @description A sign-in code. */
@@ -6542,6 +6715,15 @@ export interface components {
          * @enum {string}
          */
         State: "committed" | "pending";
+        /** @description What a person can do. */
+        StatusAdvice: {
+            /** @description Which one. Later versions may have others. */
+            id: components["schemas"]["AdviceId"];
+            /** @description The device that it names. */
+            name?: string;
+            /** @description When the device or backup that it asks for was last seen. */
+            seen_at?: string;
+        };
         /** @description A street map of a region. */
         StreetMapBody: {
             /** @description `[south, west, north, east]` in degrees; `null` if the file is damaged. */
@@ -6605,6 +6787,19 @@ export interface components {
         Suggestions: {
             /** @description At most ten, those with the most photos first. */
             suggestions: components["schemas"]["SuggestionBody"][];
+        };
+        /** @description The status in a few words. */
+        Summary: {
+            /** @description What to do about it. Absent if there is nothing to do. */
+            advice?: components["schemas"]["StatusAdvice"];
+            /** @description The photos that are not safe, the worst first. */
+            risks: components["schemas"]["Risk"][];
+            /** @description The status line. The first sentence says whether any photo is at risk. */
+            sentences: components["schemas"]["Sentence"][];
+            /** @description Whether the line and its advice are those of the first risk, which then need not be shown again. */
+            tells_risk: boolean;
+            /** @description How urgent it is. */
+            tone: components["schemas"]["Tone"];
         };
         /** @description The household's tags. */
         Tags: {
@@ -6792,6 +6987,11 @@ export interface components {
             /** @description By name, including expired ones. */
             tokens: components["schemas"]["TokenBody"][];
         };
+        /**
+         * @description How urgent a status is.
+         * @enum {string}
+         */
+        Tone: "good" | "waiting" | "warning" | "trouble";
         /** @description Levels, as in other photo editors. */
         ToneBody: {
             /**
@@ -7223,6 +7423,7 @@ export type AbsentBody = components['schemas']['AbsentBody'];
 export type AccessResumed = components['schemas']['AccessResumed'];
 export type AdjustmentsBody = components['schemas']['AdjustmentsBody'];
 export type AdminToken = components['schemas']['AdminToken'];
+export type AdviceId = components['schemas']['AdviceId'];
 export type Age = components['schemas']['Age'];
 export type AlbumBody = components['schemas']['AlbumBody'];
 export type AlbumChange = components['schemas']['AlbumChange'];
@@ -7236,6 +7437,7 @@ export type BackupFolder = components['schemas']['BackupFolder'];
 export type BackupLocation = components['schemas']['BackupLocation'];
 export type BackupTested = components['schemas']['BackupTested'];
 export type Badge = components['schemas']['Badge'];
+export type BatchBody = components['schemas']['BatchBody'];
 export type BehindBody = components['schemas']['BehindBody'];
 export type BirthdayBody = components['schemas']['BirthdayBody'];
 export type BirthdayChange = components['schemas']['BirthdayChange'];
@@ -7422,6 +7624,7 @@ export type ProposedPhoto = components['schemas']['ProposedPhoto'];
 export type ProvingBody = components['schemas']['ProvingBody'];
 export type PurgeBody = components['schemas']['PurgeBody'];
 export type PurgeForeseen = components['schemas']['PurgeForeseen'];
+export type RecentlyAdded = components['schemas']['RecentlyAdded'];
 export type RecognitionChange = components['schemas']['RecognitionChange'];
 export type RecognitionStatus = components['schemas']['RecognitionStatus'];
 export type RecoverBody = components['schemas']['RecoverBody'];
@@ -7433,11 +7636,14 @@ export type RehearsalBody = components['schemas']['RehearsalBody'];
 export type Rejected = components['schemas']['Rejected'];
 export type RemarkBody = components['schemas']['RemarkBody'];
 export type RemarkKindBody = components['schemas']['RemarkKindBody'];
+export type Remedy = components['schemas']['Remedy'];
 export type RenewedWebhook = components['schemas']['RenewedWebhook'];
 export type ReorderBody = components['schemas']['ReorderBody'];
 export type Replica = components['schemas']['Replica'];
 export type ReportBody = components['schemas']['ReportBody'];
 export type RevokedBody = components['schemas']['RevokedBody'];
+export type Risk = components['schemas']['Risk'];
+export type RiskKind = components['schemas']['RiskKind'];
 export type RoleBody = components['schemas']['RoleBody'];
 export type RotateBody = components['schemas']['RotateBody'];
 export type Row = components['schemas']['Row'];
@@ -7449,6 +7655,11 @@ export type ScopeBody = components['schemas']['ScopeBody'];
 export type ScrubBody = components['schemas']['ScrubBody'];
 export type SearchResults = components['schemas']['SearchResults'];
 export type Searches = components['schemas']['Searches'];
+export type SenderBody = components['schemas']['SenderBody'];
+export type SenderKindBody = components['schemas']['SenderKindBody'];
+export type Senders = components['schemas']['Senders'];
+export type Sentence = components['schemas']['Sentence'];
+export type SentenceId = components['schemas']['SentenceId'];
 export type SessionBody = components['schemas']['SessionBody'];
 export type SessionState = components['schemas']['SessionState'];
 export type SettingChoice = components['schemas']['SettingChoice'];
@@ -7463,12 +7674,14 @@ export type SoundKind = components['schemas']['SoundKind'];
 export type SourceFolder = components['schemas']['SourceFolder'];
 export type SourceFolders = components['schemas']['SourceFolders'];
 export type State = components['schemas']['State'];
+export type StatusAdvice = components['schemas']['StatusAdvice'];
 export type StreetMapBody = components['schemas']['StreetMapBody'];
 export type StreetMaps = components['schemas']['StreetMaps'];
 export type StreetServer = components['schemas']['StreetServer'];
 export type StreetServerChange = components['schemas']['StreetServerChange'];
 export type SuggestionBody = components['schemas']['SuggestionBody'];
 export type Suggestions = components['schemas']['Suggestions'];
+export type Summary = components['schemas']['Summary'];
 export type Tags = components['schemas']['Tags'];
 export type TakenPrecision = components['schemas']['TakenPrecision'];
 export type TaskBody = components['schemas']['TaskBody'];
@@ -7484,6 +7697,7 @@ export type Timeline = components['schemas']['Timeline'];
 export type TokenBody = components['schemas']['TokenBody'];
 export type TokenCreated = components['schemas']['TokenCreated'];
 export type Tokens = components['schemas']['Tokens'];
+export type Tone = components['schemas']['Tone'];
 export type ToneBody = components['schemas']['ToneBody'];
 export type TransfersBody = components['schemas']['TransfersBody'];
 export type TransfersChange = components['schemas']['TransfersChange'];
@@ -7891,6 +8105,8 @@ export interface operations {
                 limit?: number;
                 /** @description `true`: files that belong together count as one, so that a RAW file and its JPEG are no group. */
                 group?: boolean;
+                /** @description `false`: archived photos take no part. */
+                archived?: boolean;
             };
             header?: never;
             path?: never;
@@ -9787,6 +10003,42 @@ export interface operations {
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
             507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    highlights: {
+        parameters: {
+            query?: {
+                /** @description A query, which is read as in an edit. */
+                q?: string;
+                /** @description The name of an album. */
+                album?: string;
+                /** @description The id of a proposal of Tidy up. */
+                proposal?: string;
+                /** @description Most highlights, 1 to 500; 40 by default. */
+                count?: number;
+                /** @description What they are for. */
+                purpose?: "memory" | "cover";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SearchResults"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -12589,6 +12841,36 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    recently_added: {
+        parameters: {
+            query?: {
+                /** @description Number of photos to skip: the value of `next` from the previous page. */
+                from?: number;
+                /** @description Photos per page; 100 by default. */
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecentlyAdded"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
     recognition_status: {
         parameters: {
             query?: never;
@@ -12819,6 +13101,11 @@ export interface operations {
                  *     first.
                  */
                 guesses?: boolean;
+                /**
+                 * @description `false`: archived photos are only counted, unless the query has `is:archived`. In a query that edits or exports,
+                 *     `match:unarchived` leaves out the same.
+                 */
+                archived?: boolean;
             };
             header?: never;
             path?: never;
@@ -12939,6 +13226,31 @@ export interface operations {
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
             507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    senders: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Senders"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };
@@ -13644,6 +13956,8 @@ export interface operations {
                 limit?: number;
                 /** @description Most photos of each proposal; 6 by default. */
                 photos?: number;
+                /** @description `true`: the card `stacks` is listed with the others. */
+                stacks?: boolean;
             };
             header?: never;
             path?: never;
@@ -13718,7 +14032,10 @@ export interface operations {
     corrected_trip: {
         parameters: {
             query: {
-                /** @description The ids of proposals of the card `trips`, separated by commas. */
+                /**
+                 * @description The ids of proposals of the card `trips`, separated by commas.
+                 * @example 5d41402abc4b2a76
+                 */
                 proposals: string;
                 /** @description The first day, such as `2024-07-03`. */
                 first_day?: string;
@@ -13742,6 +14059,13 @@ export interface operations {
             400: components["responses"]["Problem"];
             401: components["responses"]["Problem"];
             403: components["responses"]["Problem"];
+            /** @description The proposals have changed since they were listed: `proposals_changed` */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
@@ -13793,6 +14117,8 @@ export interface operations {
                  *     time zones. Otherwise they are ordered by `taken_at` without its offset.
                  */
                 by_instant?: boolean;
+                /** @description `true`: `burst` names a stack, which has the similar shots that one camera took within half a minute. */
+                stacks?: boolean;
             };
             header?: never;
             path?: never;
@@ -13832,6 +14158,8 @@ export interface operations {
                  *     time zones. Otherwise they are ordered by `taken_at` without its offset.
                  */
                 by_instant?: boolean;
+                /** @description `true`: `burst` names a stack, which has the similar shots that one camera took within half a minute. */
+                stacks?: boolean;
             };
             header?: never;
             path: {
@@ -13878,6 +14206,8 @@ export interface operations {
                  *     time zones. Otherwise they are ordered by `taken_at` without its offset.
                  */
                 by_instant?: boolean;
+                /** @description `true`: `burst` names a stack, which has the similar shots that one camera took within half a minute. */
+                stacks?: boolean;
             };
             header?: never;
             path: {

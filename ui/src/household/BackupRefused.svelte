@@ -72,7 +72,9 @@
       </div>
     {/if}
   {:else}
-    <p role="alert" data-testid="disk-refused">{t(`disk.refused.${refused}`)}</p>
+    <p role={bucket.disconnected ? undefined : 'alert'} data-testid="disk-refused">
+      {t(`disk.refused.${refused}`)}
+    </p>
     {#if canStart && !asking}
       <button class="button" data-testid="disk-add" onclick={() => (asking = true)}>{t('disk.add')}</button>
     {:else if canStart}

@@ -35,9 +35,14 @@
   /** Not shown as a number, because it includes bookkeeping. */
   const lacksChanges = $derived(Boolean(bucket.changes_behind) || Boolean(bucket.blocks_behind));
   const isUnchecked = $derived(!lacksChanges && bucket.blocks_behind !== 0);
-  const shown = $derived(stands === 'well' && bucket.on_library_disk ? 'same-disk' : stands);
+  const shown = $derived.by(() => {
+    if (bucket.disconnected && !bucket.leaves_out_history) return 'away';
+    return stands === 'well' && bucket.on_library_disk ? 'same-disk' : stands;
+  });
   /** Whether there is a `trouble` that the rest of the card does not explain. */
-  const hasFault = $derived(Boolean(bucket.trouble) && !bucket.refused && !isShared(bucket));
+  const hasFault = $derived(
+    Boolean(bucket.trouble) && !bucket.refused && !bucket.disconnected && !isShared(bucket),
+  );
   /** Whether a remark below says the same as the library's `trouble`, or more. */
   const isRemarked = $derived(
     Boolean(bucket.archived || bucket.remarks?.some(({ text }) => text === bucket.trouble)),
@@ -57,7 +62,11 @@
   >
 {/snippet}
 
-<article class="household-card is-{shown}" data-testid="bucket-card" data-standing={stands}>
+<article
+  class="household-card is-{shown}"
+  data-testid="bucket-card"
+  data-standing={shown === 'away' ? shown : stands}
+>
   <div class="head">
     <span class="picture"><Icon name={isFolder(bucket) ? 'disk' : 'cloud'} size={24} /></span>
     <div class="title">
@@ -69,7 +78,7 @@
       {#if bucket.lacks_credentials}
         <p class="trouble" role="alert" data-testid="bucket-no-credentials">{t('credentials.missing')}</p>
       {:else if bucket.leaves_out_history}
-        <p class="trouble">{t('status.left.out')}.</p>
+        <p class="trouble">{t('status.left_out')}.</p>
       {:else if hasFault && (isFolder(bucket) || isRemarked)}
         {#if isFolder(bucket)}<p class="trouble" role="alert">{t('bucket.check.disk')}</p>{/if}
         <details class="address">
@@ -80,7 +89,7 @@
         <p class="trouble" role="alert" dir="auto">{shownTrouble(bucket)}</p>
       {/if}
       {#if bucket.on_library_disk}
-        <p class="trouble" data-testid="bucket-same-disk">{t('bucket.same.disk')}</p>
+        <p class="trouble" data-testid="bucket-same-disk">{t('advice.same_disk')}</p>
       {/if}
       {#if isOwn(shared, bucket)}
         <p class="trouble">{t('bucket.own')}</p>
@@ -88,7 +97,11 @@
     </div>
   </div>
   <div class="body">
-    {#if bucket.refused}<BackupRefused {bucket} refused={bucket.refused} {onreplace} />{/if}
+    {#if bucket.refused && !bucket.disconnected}<BackupRefused
+        {bucket}
+        refused={bucket.refused}
+        {onreplace}
+      />{/if}
     {#if isShared(bucket)}<p class="trouble" data-testid="bucket-shared">{t('bucket.shared')}</p>{/if}
     <CloudRemarks remarks={bucket.remarks} archived={bucket.archived} />
     {#if hasCredentials && asksCredentials}{@render credentials()}{/if}
@@ -136,7 +149,12 @@
             </dd>
           {/if}
         </dl>{/if}
-      {#if isWriter && !bucket.refused}<BackupTest {bucket} />{/if}
+      {#if bucket.refused && bucket.disconnected}<BackupRefused
+          {bucket}
+          refused={bucket.refused}
+          {onreplace}
+        />{/if}
+      {#if isWriter && !bucket.refused && !bucket.disconnected}<BackupTest {bucket} />{/if}
       {#if disks.length > 1}
         <BackupDisks {disks} onreplace={isWriter && disks.some(({ here }) => here) ? onreplace : null} />
       {/if}
@@ -170,6 +188,7 @@
     background: var(--accent);
   }
 
+  .is-away .dot,
   .is-looking .dot {
     background: none;
     box-shadow: inset 0 0 0 1.5px var(--ink-faint);

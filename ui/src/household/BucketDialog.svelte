@@ -152,7 +152,7 @@
       {:else if bucket && stands === 'trouble'}
         <p class="fault">{t('bucket.saved.trouble')}</p>
         <p class="said" dir="auto">
-          {isNewDisk(bucket) ? t('status.new.disk.advice') : shownTrouble(bucket)}
+          {isNewDisk(bucket) ? t('advice.new_disk') : shownTrouble(bucket)}
         </p>
         <p>{t('bucket.saved.trouble.after')}</p>
       {:else if stands === 'looking'}

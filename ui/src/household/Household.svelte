@@ -17,7 +17,6 @@
   import Attention from './Attention.svelte';
   import StartOver from './StartOver.svelte';
   import StartOverSettings from './StartOverSettings.svelte';
-  import { standing } from './bucket';
   import BucketCard from './BucketCard.svelte';
   import BucketDialog from './BucketDialog.svelte';
   import CredentialsDialog from './CredentialsDialog.svelte';
@@ -30,14 +29,14 @@
   import { mayChange, newcomer } from './household-state.svelte';
   import { countdown } from './invitation';
   import RecoveryKeyDialog from './RecoveryKeyDialog.svelte';
-  import { aboutLostFile, isLoneCopy, missed, TONE_ICONS } from './status-text';
+  import { isLoneCopy, missed } from './members';
+  import { aboutLostFile, TONE_ICONS, type RiskText } from './status-text';
   import LateChanges from './LateChanges.svelte';
   import Newcomer from './Newcomer.svelte';
   import NewVersions from './NewVersions.svelte';
   import Recover from './Recover.svelte';
   import RemoveDevice from './RemoveDevice.svelte';
   import RiskActions from './RiskActions.svelte';
-  import type { Risk } from './safety';
   import SettingConflicts from './SettingConflicts.svelte';
   import Theft from './Theft.svelte';
   import TokenDialog from './TokenDialog.svelte';
@@ -78,13 +77,9 @@
   );
   const isCopying = $derived(Boolean(transfers?.paused || transfers?.sending || transfers?.receiving));
   /** Those that the heading does not tell of. */
-  const risks = $derived(connection.status.risks.filter(({ query }) => query !== line?.risk?.query));
-  const lostFiles = $derived(
-    (ledger?.lost_files ?? []).filter((file) => aboutLostFile(file) !== line?.advice),
-  );
+  const risks = $derived(connection.status.risks.filter(({ kind }) => kind !== line?.risk?.kind));
   /** Those that would show more are among the held changes. */
   const lateChanges = $derived((ledger?.bucket?.late ?? []).filter(({ reason }) => reason !== 'shows_more'));
-  const leadsToBackup = $derived(connection.status.risks.some(({ action }) => action === 'show'));
   /** Just after the start, other devices may still be connecting. */
   const ALONE_MIN_MS = 20_000;
   const copied = $derived(ledger !== null && isLoneCopy(ledger));
@@ -141,7 +136,7 @@
   }
 </script>
 
-{#snippet remedies(risk: Risk)}
+{#snippet remedies(risk: RiskText)}
   <RiskActions {risk} may={isMember && isAdmin} onchoose={() => (asking = 'bucket')} onshow={showBackup} />
 {/snippet}
 
@@ -180,7 +175,10 @@
     {#if ledger.bucket?.new_versions && isMember && isAdmin}
       <NewVersions count={ledger.bucket.new_versions} bytes={ledger.bucket.new_version_bytes ?? 0} />
     {/if}
-    {#each lostFiles as file (file.name)}<Attention testid="lost-file" text={aboutLostFile(file)} />{/each}
+    {#each ledger.lost_files ?? [] as file (file.name)}<Attention
+        testid="lost-file"
+        text={aboutLostFile(file)}
+      />{/each}
 
     {#if isMember && may('DELETE /api/v1/household/theft')}<Theft
         {ledger}
@@ -188,14 +186,7 @@
       />{/if}
 
     <!-- Risks of losing photos come before the devices. -->
-    {#if settings.bucket && standing(settings.bucket) === 'trouble' && !leadsToBackup}
-      <Attention testid="household-backup" text={t('bucket.attention')}>
-        <button class="button" data-testid="household-backup-go" onclick={showBackup}
-          >{t('bucket.attention.show')}</button
-        >
-      </Attention>
-    {/if}
-    {#each risks as risk (risk.query)}
+    {#each risks as risk (risk.kind)}
       <Attention testid="household-risk" text="{risk.sentence}. {risk.advice}">
         {@render remedies(risk)}
       </Attention>

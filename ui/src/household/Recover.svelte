@@ -6,7 +6,7 @@
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
   import { ago, inOrder } from './device';
-  import { isLoneCopy, majority, missed } from './status-text';
+  import { isLoneCopy, majority, missed } from './members';
 
   interface Props {
     ledger: Ledger;

@@ -74,7 +74,7 @@
   {/if}
   {#if isReadOnly}
     <p class="note" data-testid="restored-read-only">
-      {t('status.read.only')}. {t('status.read.only.advice')}
+      {t('status.read_only')}. {t('advice.read_only')}
     </p>
   {:else}
     <p class="note" data-testid="restored-without">

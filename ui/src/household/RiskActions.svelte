@@ -1,10 +1,10 @@
 <script lang="ts">
   import { getBrowsing } from '../app/parts';
   import { t } from '../i18n/i18n';
-  import type { Risk } from './safety';
+  import type { RiskText } from './status-text';
 
   interface Props {
-    risk: Risk;
+    risk: RiskText;
     /** Whether this device can change settings. */
     may: boolean;
     onchoose: () => void;
@@ -16,14 +16,14 @@
   const { search } = getBrowsing();
 </script>
 
-{#if risk.action === 'show'}
+{#if risk.remedy === 'show'}
   <button class="button" data-testid="risk-remedy" onclick={onshow}>{t('bucket.attention.show')}</button>
-{:else if risk.action && may}
-  <button class="button primary" data-testid="risk-remedy" onclick={onchoose}
-    >{t(`safety.go.${risk.action}`)}</button
+{:else if risk.remedy && may}
+  <button class="button" class:primary={risk.tone !== 'waiting'} data-testid="risk-remedy" onclick={onchoose}
+    >{t(`safety.go.${risk.remedy}`)}</button
   >
 {/if}
 <!-- The trailing space completes the term, so the search box shows it as a chip. -->
-<button class="button" data-testid="risk-photos" onclick={() => search.type(`${risk.query} `)}>
+<button class="button" data-testid="risk-photos" onclick={() => search.type(`is:${risk.kind} `)}>
   {t('household.conflicts.show')}
 </button>

@@ -9,7 +9,7 @@
   import { interval, intervals, NEVER, offlineLimits, timeZones } from './bucket';
   import { whyNot } from './household-state.svelte';
   import { shownAddress } from './location.svelte';
-  import { majority } from './status-text';
+  import { majority } from './members';
 
   interface Props {
     shared: HouseholdSettings;

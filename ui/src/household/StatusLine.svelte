@@ -2,6 +2,7 @@
   import { getBrowsing, getConnection } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
+  import FoldedImport from '../import/FoldedImport.svelte';
   import { linkOf } from '../navigation/pages';
   import { TONE_ICONS } from './status-text';
 
@@ -28,6 +29,7 @@
   >
     {t('app.photos', { count: browsing.timeline.total })}
   </span>
+  <FoldedImport />
   {#if connection.ledger && line}
     <button
       class="ledger {line.tone}"
@@ -35,7 +37,7 @@
       data-height={connection.ledger.height}
       data-tip={connection.ledger.tip}
       data-tone={line.tone}
-      title={line.advice ?? t('status.open')}
+      title={line.advice ? `${line.sentence}. ${line.advice}` : t('status.open')}
       onclick={() => browsing.show({ name: 'household' })}
     >
       <Icon name={TONE_ICONS[line.tone]} size={16} />
@@ -108,9 +110,9 @@
     color: var(--danger);
   }
 
-  /* On a phone, a warning needs the whole line. */
+  /* On a phone, anything but a good status needs the whole line. */
   @media (max-width: 699px) {
-    footer:has(.warning, .trouble) > span {
+    footer:has(.waiting, .warning, .trouble) > span {
       position: absolute;
       clip-path: inset(50%);
     }

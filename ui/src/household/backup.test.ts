@@ -107,7 +107,6 @@ describe('a new disk', () => {
     ['They take turns', [FIRST], { add_disk: true }],
   ])('is used after the answer "%s"', async (name, disks, change) => {
     const backend = await open({ ...connected, disks });
-    expect(text('ledger-line')).toContain('Is this a new backup disk?');
     expect(text('household')).not.toContain('kinfolio household');
     expect(await faults()).toEqual([]);
     onNext(backend.changeHouseholdSettings, () => backend.setBucket(USB));
@@ -179,7 +178,6 @@ describe('a restored PC', () => {
   it('that only looks at the backup offers no change, except to start over', async () => {
     const safety = { photos: 12, safe: 0, one_copy: 9, lost: 3 };
     await open(null, { restored: true, read_only: true, safety });
-    expect(text('ledger-line')).toContain('This PC only looks at the backup');
     expect(text('household')).not.toContain('Once you change something');
     for (const name of ['add-device', 'change-bucket', 'household-risk'])
       expect(screen.queryByTestId(name)).toBeNull();
@@ -192,12 +190,10 @@ describe('a restored PC', () => {
     const said = { sentence, values: { name: 'purges.json' } } as const;
     await open({}, { lost_files: [{ name: 'purges.json', detail: '', said, repaired: true }] });
     expect(text('lost-file')).toContain('The file purges.json of this PC was lost or damaged');
-    expect(text('ledger-line')).not.toContain('damaged');
   });
 
   it('keeps links and phones off until someone turns them on, also after an error', async () => {
     const backend = await open({}, { restored: true, access_paused: true });
-    expect(text('ledger-line')).toContain('Links and phones are off');
     expect(await faults()).toEqual([]);
     backend.backup.resumeAccess.mockRejectedValueOnce(new BackendError('odd', 'no disk'));
     await click('access-resume');

@@ -6,7 +6,16 @@ import type { InvitationEntry } from '../backend/types';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
 import { scriptedBackend, type BackendOptions, type ScriptedBackend } from '../testing/backend';
-import { aMember, aNewcomer, anInvitation, CHAIN, CHECK_WORDS, deviceId, JOINED } from '../testing/fixtures';
+import {
+  aMember,
+  aNewcomer,
+  anInvitation,
+  aSummary,
+  CHAIN,
+  CHECK_WORDS,
+  deviceId,
+  JOINED,
+} from '../testing/fixtures';
 import { expectSent, holdNext, onNext } from '../testing/requests';
 
 let app: App | undefined;
@@ -113,7 +122,7 @@ describe('joining', () => {
     expect(within(waiting).getByTestId('check-words').dataset['words']).toBe('october-spell-oxygen');
     expect(await faults()).toEqual([]);
     answer();
-    expect((await screen.findByTestId('ledger-line')).textContent).toContain('Both devices are up to date');
+    expect((await screen.findByTestId('ledger-line')).textContent).toContain('All photos are safe');
     expect(screen.queryByTestId('joined')).toBeNull();
   });
 
@@ -143,7 +152,7 @@ describe('joining', () => {
     expect(screen.queryByTestId('ledger-line')).toBeNull();
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getByTestId('joined-same'));
-    expect((await screen.findByTestId('ledger-line')).textContent).toContain('Both devices are up to date');
+    expect((await screen.findByTestId('ledger-line')).textContent).toContain('All photos are safe');
   });
 
   it('says what to do when the words differ', async () => {
@@ -188,9 +197,10 @@ describe('the status line', () => {
   it('updates when devices change', async () => {
     const backend = await open({ devices: 3 });
     const line = await screen.findByTestId('ledger-line');
-    expect(line.textContent).toMatch(/All 3 devices are up to date/);
+    expect(line.textContent).toMatch(/All photos are safe$/);
+    backend.status.summary = aSummary('waiting', ['safe', 'changes_wait_for_all']);
     turnOff(backend);
-    await waitFor(() => expect(line.textContent).toContain('All changes saved'));
+    await waitFor(() => expect(line.textContent).toContain('when they are on'));
   });
 });
 
@@ -307,6 +317,7 @@ describe('the household', () => {
   it('offers nothing to a device that was removed', async () => {
     const backend = await open({ devices: 2 });
     backend.status.standing = 'removed';
+    backend.setLine('trouble', ['unsure', 'removed']);
     await app?.connection.check();
     await fireEvent.click(screen.getByTestId('ledger-line'));
     expect((await screen.findByTestId('household-state')).textContent).toContain('was removed');

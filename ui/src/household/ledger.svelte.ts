@@ -2,8 +2,8 @@
 import { codeOf, type Backend } from '../backend/backend';
 import type { Ledger } from '../backend/types';
 import { texts } from '../i18n/i18n';
-import { risks, type Risk } from './safety';
-import { atRest, Heights, longest, statusText, type StatusText } from './status-text';
+import { atRest, Heights, longest } from './members';
+import { risks, statusText, type RiskText, type StatusText } from './status-text';
 
 /** Delay before the ledger is read again: after an event, while something is in progress, and otherwise. */
 const SOON_MS = 800;
@@ -39,11 +39,11 @@ export class LedgerState {
 
   /** What the status line says. */
   get line(): StatusText | null {
-    return this.ledger && statusText(this.ledger, texts, this.settled, !this.backend.desktop);
+    return this.ledger && statusText(this.ledger, texts, !this.backend.desktop);
   }
 
   /** The photos that are not safe. */
-  get risks(): Risk[] {
+  get risks(): RiskText[] {
     return this.ledger ? risks(this.ledger, texts, !this.backend.desktop) : [];
   }
 

@@ -7,7 +7,7 @@ import { texts } from '../i18n/i18n';
 import { householdProblems } from '../shell/household-problems';
 import { Root } from '../test-app';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
-import { deviceId, FINISHED_IMPORT } from '../testing/fixtures';
+import { aRisk, aSummary, atRisk, deviceId, FINISHED_IMPORT } from '../testing/fixtures';
 
 let app: App;
 
@@ -25,6 +25,7 @@ async function open(safety = counts(0), bucket?: Partial<BucketState>): Promise<
   const backend = scriptedBackend({ photos: 12, devices: 2 });
   if (bucket) backend.setBucket('file:///usb', bucket);
   backend.setStatus({ safety, only_here: safety.one_copy, quorum: false });
+  if (safety.one_copy > 0) backend.status.summary = atRisk();
   backend.setDevice(1, { reachable: false });
   app = new App(backend);
   render(Root, { app });
@@ -36,62 +37,24 @@ async function open(safety = counts(0), bucket?: Partial<BucketState>): Promise<
 
 describe('photos that are not safe', () => {
   it('get advice even if other photos are lost', async () => {
-    await open(counts(7, 2));
-    expect(text('household-state')).toContain('2 originals are missing');
+    const backend = await open(counts(7, 2));
+    const lost = aRisk({
+      kind: 'lost',
+      sentence: { id: 'lost', count: 2 },
+      advice: { id: 'lost' },
+      remedy: undefined,
+    });
+    backend.setStatus({ summary: atRisk(lost, aRisk()) });
+    await waitFor(() => expect(text('household-state')).toContain('2 originals are missing'));
     expect(text('household-risk')).toContain('7 photos are only on this PC');
     await click('risk-remedy');
     expect(await screen.findByTestId('bucket-dialog')).toBeTruthy();
   });
 
-  it.each([
-    { bucket: undefined, advice: 'Set up a backup' },
-    { bucket: { waiting: 3 }, advice: 'They are being backed up' },
-    { bucket: { waiting: 0 }, advice: 'on your other computer too' },
-  ])('in their own folders get the advice "$advice"', async ({ bucket, advice }) => {
-    const backend = await open(counts(7), bucket);
-    backend.setStatus({ in_place: 7, only_here: 0 });
-    await waitFor(() => expect(text('household')).toContain('7 photos in your own folders are not safe yet'));
-    expect(text('household')).toContain(advice);
-  });
-
-  it('in their own folders and in the backup need no warning, and are not called safe', async () => {
-    const backend = await open(counts(7), { waiting: 0 });
-    backend.setStatus({ in_place: 7, in_place_backed_up: 7, only_here: 0 });
-    await waitFor(() => expect(text('ledger-line')).toContain('in your folders and in the backup'));
-    expect(screen.getByTestId('household-state').dataset['tone']).toBe('good');
-  });
-
-  it.each([
-    { other_files: 2, sentence: '5 photos and 2 other files are only on this PC' },
-    { other_files: 7, sentence: '7 files are only on this PC' },
-    {
-      other_files: 3,
-      other_files_in_place: 2,
-      in_place: 3,
-      only_here: 4,
-      sentence: '3 photos and 1 other file are',
-    },
-    {
-      other_files: 1,
-      other_files_in_place: 1,
-      in_place: 7,
-      sentence: '6 photos and 1 other file in your own',
-    },
-  ])('are counted apart from documents: $sentence', async ({ sentence, ...status }) => {
-    const backend = await open(counts(7));
-    backend.setStatus(status);
-    await waitFor(() => expect(text('ledger-line')).toContain(sentence));
-  });
-
-  it('get no number if they are the whole library, which includes the archive and the trash', async () => {
-    await open({ photos: 14, safe: 0, one_copy: 14, lost: 0 });
-    expect(text('ledger-line')).toContain('Your photos are only on this PC');
-  });
-
   it('become safe in the status line without an event', async () => {
     const backend = await open(counts(7));
     await click('page-photos');
-    backend.status.safety = counts(0);
+    backend.status.summary = aSummary('good', ['safe']);
     await waitFor(() => expect(text('ledger-line')).toContain('All photos are safe'));
   });
 
@@ -103,11 +66,14 @@ describe('photos that are not safe', () => {
     const { dataset } = await screen.findByTestId('import-safety');
     expect(dataset['verdict']).toBe('checking');
     ledger.mockRestore();
-    for (const [once, verdict] of [
-      [3, 'unsafe'],
-      [0, 'safe'],
+    for (const [summary, verdict] of [
+      [atRisk(), 'unsafe'],
+      [atRisk(aRisk({ tone: 'waiting', copying: true })), 'copying'],
+      // No copy is being made while the backup disk is in its drawer.
+      [atRisk(aRisk({ tone: 'waiting' })), 'unsafe'],
+      [aSummary('good', ['safe']), 'safe'],
     ] as const) {
-      backend.status.safety = counts(once);
+      backend.status.summary = summary;
       await app.connection.status.refresh();
       await waitFor(() => expect(dataset['verdict']).toBe(verdict));
     }
@@ -119,7 +85,12 @@ describe('the card of the backup', () => {
     await open(counts(12), { on_library_disk: true });
     expect(text('bucket-card')).not.toContain('Up to date');
     expect(text('bucket-same-disk')).toContain('you lose both');
-    expect(text('risk-remedy')).toContain('Move the backup');
+  });
+
+  it('is calm while its disk is not connected', async () => {
+    await open(counts(0), { disconnected: true, refused: 'empty', trouble: 'the folder is empty' });
+    expect(text('bucket-card')).toContain('Not connected');
+    expect(screen.queryByRole('alert')).toBeNull();
   });
 
   it('does not call the changes up to date before the backup was checked', async () => {
@@ -172,7 +143,6 @@ describe('a removed device', () => {
     'leaves changes that a person can %s, also after an error',
     async (answer) => {
       const backend = await open(counts(0), { late });
-      expect(text('ledger-line')).toContain('wait for your decision');
       expect(householdProblems(await backend.ledger(), texts).at(-1)?.body).toContain('Old PC');
       const settle = backend.backup.settleLateChanges.mockClear();
       settle.mockRejectedValueOnce(new BackendError('odd', 'no disk'));

@@ -291,7 +291,6 @@ describe('rotating backup disks', () => {
     await app?.household.settings.load();
     const refused = await screen.findByTestId('disk-refused');
     expect(refused.textContent).toContain('Is the backup disk connected?');
-    expect(screen.getByTestId('household-backup').textContent).toContain('needs attention');
     expect(screen.getByTestId('bucket-card').dataset['standing']).toBe('trouble');
     await fireEvent.click(screen.getByTestId('disk-add'));
     expect(await faults()).toEqual([]);

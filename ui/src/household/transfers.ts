@@ -26,6 +26,3 @@ export function remaining(flow: Flow, words: Texts = texts): string {
   const time = minutes < 120 ? words.unit(minutes, 'minute') : words.unit(Math.round(minutes / 60), 'hour');
   return words.t('transfers.moving', { size, time, speed: speed(flow.bytes_per_second, words) });
 }
-
-/** A device in reach on which copying is paused. */
-export const pausedDevice = ({ members }: Ledger) => members.find(({ behind }) => behind === 'paused');

@@ -2,6 +2,7 @@
   import { getConnection, getImports } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
+  import { otherApps } from './other-apps';
 
   const connection = getConnection();
   const imports = getImports();
@@ -41,6 +42,11 @@
         <button class="button" data-testid="choose-files" onclick={() => void imports.chooseFiles()}
           >{t('empty.files')}</button
         >
+      </div>
+      <div class="doors apps">
+        {#each otherApps(connection.backend, imports) as { label, hint, testid, choose } (testid)}
+          <button data-testid="empty-{testid}" title={hint} onclick={choose}>{label}</button>
+        {/each}
       </div>
     {:else}
       <h2>{t('import.nothing.yet')}</h2>
@@ -130,5 +136,13 @@
 
   .right {
     rotate: 7deg;
+  }
+
+  .apps button {
+    min-height: 32px;
+    padding: 0 var(--space-2);
+    color: var(--ink-soft);
+    text-decoration: underline;
+    text-underline-offset: 3px;
   }
 </style>

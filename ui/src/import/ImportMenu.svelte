@@ -3,6 +3,7 @@
   import Icon from '../design/Icon.svelte';
   import Menu, { type MenuItem } from '../design/Menu.svelte';
   import { t } from '../i18n/i18n';
+  import { otherApps } from './other-apps';
 
   const { backend, may } = getConnection();
   const imports = getImports();
@@ -20,6 +21,7 @@
       testid: 'menu-choose-files',
       choose: () => void imports.chooseFiles(),
     },
+    ...otherApps(backend, imports),
   ];
   if (backend.desktop)
     items.push(

@@ -47,9 +47,6 @@
     const { unit, count } = roughly(imports.secondsLeft);
     return t('import.left', { time: t(`time.${unit}`, { count }) });
   });
-
-  /** The circumference of the progress ring. */
-  const RING = 2 * Math.PI * 25;
 </script>
 
 {#snippet notes(told: NonNullable<ImportJob['notes']>)}
@@ -64,22 +61,7 @@
   {/if}
 {/snippet}
 
-{#if job && imports.minimised}
-  <button
-    class="disc"
-    class:aside
-    data-testid="import-disc"
-    aria-label={t('import.restore', { count: rejected })}
-    onclick={() => (imports.minimised = false)}
-  >
-    <svg viewBox="0 0 56 56" width="56" height="56" aria-hidden="true">
-      <circle class="groove" cx="28" cy="28" r="25" />
-      <circle class="ring" cx="28" cy="28" r="25" stroke-dasharray="{RING * (over ? 1 : part)} {RING}" />
-    </svg>
-    <span class="sign"><Icon name={over ? 'check' : 'import'} size={22} /></span>
-    {#if rejected > 0}<span class="count">{texts.number(rejected)}</span>{/if}
-  </button>
-{:else if job}
+{#if job && !imports.minimised}
   <section
     class="panel"
     class:aside
@@ -237,8 +219,7 @@
     margin-top: var(--space-2);
   }
 
-  .panel,
-  .disc {
+  .panel {
     position: fixed;
     /* Next to the scrubber, which is 64 px wide. */
     right: calc(64px + var(--space-2));
@@ -246,6 +227,11 @@
     background: var(--paper-raised);
     box-shadow: var(--shadow-raised);
     z-index: 50;
+    width: 320px;
+    padding: var(--space-3) var(--space-4) var(--space-4);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-card);
+    animation: rise var(--calm);
   }
 
   a {
@@ -254,14 +240,6 @@
 
   .aside {
     visibility: hidden;
-  }
-
-  .panel {
-    width: 320px;
-    padding: var(--space-3) var(--space-4) var(--space-4);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-card);
-    animation: rise var(--calm);
   }
 
   @keyframes rise {
@@ -357,60 +335,6 @@
 
   .cancel:hover {
     background: var(--hover);
-  }
-
-  .disc {
-    display: grid;
-    place-items: center;
-    width: 56px;
-    height: 56px;
-    border-radius: 50%;
-  }
-
-  .disc > * {
-    grid-area: 1 / 1;
-  }
-
-  .disc svg {
-    rotate: -90deg;
-  }
-
-  circle {
-    fill: none;
-    stroke-width: 4;
-  }
-
-  .groove {
-    stroke: var(--placeholder);
-  }
-
-  .ring {
-    stroke: var(--accent);
-    stroke-linecap: round;
-    transition: stroke-dasharray var(--calm);
-  }
-
-  .sign {
-    display: grid;
-    color: var(--accent);
-  }
-
-  .sign :global(svg) {
-    rotate: none;
-  }
-
-  .count {
-    align-self: start;
-    justify-self: end;
-    min-width: 20px;
-    margin: -4px -4px 0 0;
-    padding: 0 6px;
-    border-radius: 10px;
-    background: var(--danger);
-    color: var(--paper-raised);
-    font-size: 11px;
-    font-weight: 700;
-    line-height: 20px;
   }
 
   @media (max-width: 480px) {

@@ -19,14 +19,12 @@
 
   const isKnown = $derived(connection.status.answered >= firstRequest && Boolean(connection.ledger?.safety));
   /** Missing originals concern this import only if it brought some back. */
-  const risk = $derived(
-    connection.status.risks.findLast(({ query }) => query !== 'is:lost' || job.returned > 0),
-  );
+  const risk = $derived(connection.status.risks.findLast(({ kind }) => kind !== 'lost' || job.returned > 0));
   const verdict = $derived.by(() => {
     if (!isKnown) return 'checking';
     // Photos in the family's folders and in the backup are at no risk, but those folders must stay.
     if (!risk) return connection.ledger?.in_place_backed_up ? 'folders' : 'safe';
-    return risk.tone === 'waiting' ? 'copying' : 'unsafe';
+    return risk.copying ? 'copying' : 'unsafe';
   });
   const ICONS = {
     checking: 'clock',
@@ -45,12 +43,12 @@
 </script>
 
 <div data-testid="import-safety" data-verdict={verdict}>
-  <Icon name={ICONS[verdict]} size={16} />
+  <Icon name={isKnown && risk?.tone === 'waiting' ? 'clock' : ICONS[verdict]} size={16} />
   <p role="status">
     {#if isKnown && risk}{risk.sentence}.{/if}
     {t(job.in_place && verdict !== 'safe' ? 'import.safety.in-place' : `import.safety.${verdict}`)}
     {#if verdict === 'safe' && job.trashed > 0}{t('import.safety.trash')}{/if}
-    {#if verdict === 'unsafe' && connection.may('PATCH /api/v1/household')}
+    {#if verdict === 'unsafe' && risk?.tone !== 'waiting' && connection.may('PATCH /api/v1/household')}
       <button data-testid="import-remedy" onclick={showRemedy}>{t('import.safety.go')}</button>
     {/if}
   </p>

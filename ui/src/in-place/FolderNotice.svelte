@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { getBrowsing, getConnection, getNotices } from '../app/parts';
+  import { sayFolderQuestions } from '../household/status-text';
   import { t, texts } from '../i18n/i18n';
   import { read, write } from '../settings/stored';
-  import { folderStatus } from './folder-status';
 
   /** Whether the person at this window knows of the open questions. The id of the device follows. */
   const TOLD_KEY = 'kinfolio.folders.told';
@@ -27,8 +27,8 @@
 
   /** Returns a function that removes the notice. */
   function tell(): () => void {
-    const status = connection.ledger && folderStatus(connection.ledger, texts);
+    const sentence = connection.ledger && sayFolderQuestions(connection.ledger, texts);
     const answer = { label: t('own.notice.go'), run: () => browsing.show({ name: 'household' }) };
-    return notices.ask(`${status?.sentence}.`, answer, 'folder');
+    return notices.ask(`${sentence}.`, answer, 'folder');
   }
 </script>

@@ -102,6 +102,9 @@ describe('the list of folders', () => {
       ...session,
       may: READING.filter((request) => !request.includes('in-place')),
     });
+    backend.setLine('warning', ['unsure', { id: 'folders_missing', count: 1 }], {
+      advice: { id: 'folders_missing' },
+    });
     await start(backend);
     await click('ledger-line');
     await untilSaid('household-state', 'The app on your PC asks');
@@ -129,10 +132,9 @@ describe('the question', () => {
     expect(text('folder-question')).toContain('Where is this folder now?');
     expect(text('folder-question')).toContain(words);
     expect(answers()).toEqual(offered);
-    expect(screen.getByTestId('ledger-line').dataset['tone']).toBe('warning');
   });
 
-  it('is answered with the suggestion, and the status is green again', async () => {
+  it('is answered with the suggestion', async () => {
     const backend = await open([{ ...GONE, suggestion: BIG }]);
     expect(await faults()).toEqual([]);
     onNext(backend.inPlace.choose, () => backend.setOwnFolders([{ ...HERE, path: BIG }]));
@@ -140,7 +142,6 @@ describe('the question', () => {
     await expectSent(backend.inPlace.choose, GONE.id, BIG, false);
     await untilSaid('notices', '“Photos” is in place again.');
     expect(screen.queryByTestId('folder-question')).toBeNull();
-    expect(screen.getByTestId('ledger-line').dataset['tone']).toBe('good');
   });
 
   it('takes a folder with too few of the files only after a warning, and stays for the rest', async () => {
@@ -198,6 +199,9 @@ describe('the question', () => {
 
   it('is reached from the tray', async () => {
     const backend = withFolders([GONE]);
+    backend.setLine('warning', ['unsure', { id: 'folders_missing', count: 1 }], {
+      advice: { id: 'folders_missing' },
+    });
     await start(backend);
     await vi.advanceTimersByTimeAsync(2000);
     const [face, choose] = backend.shell.showTray.mock.lastCall ?? [];
@@ -228,7 +232,6 @@ describe('getting the photos back', () => {
     await click('get-back-go');
     await expectSent(backend.inPlace.getBack, GONE.id, CHOSEN);
     await untilSaid('folder-coming', '4 of 10 files');
-    await untilSaid('ledger-line', 'Getting 6 files back from the backup');
 
     backend.setOwnFolders([{ ...COMING, to_get_back: 0 }]);
     await vi.advanceTimersByTimeAsync(1000);
@@ -301,7 +304,6 @@ it('a followed folder whose new photos cannot be added is named with the reason'
   ]);
   backend.setStatus({ folders_with_trouble: 1 });
   await untilSaid('folder-trouble', `${HERE.path}, and keeps trying. The reason is: the disk is full`);
-  expect(text('ledger-line')).toContain('cannot be added');
 });
 
 it('a watched folder that is not there is named, with what to do', async () => {

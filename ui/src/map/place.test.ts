@@ -38,6 +38,7 @@ async function ask(chosen: (photo: { position?: number[] | null }, index: number
     await fireEvent.click(tile as HTMLElement, { ctrlKey: true });
   }
   expect(app.browsing.selection.count).toBe(most);
+  await fireEvent.click(screen.getByTestId('bulk-more'));
   await fireEvent.click(screen.getByTestId('bulk-place'));
   const dialog = await screen.findByTestId('ask-place');
   return { backend, photos, dialog };

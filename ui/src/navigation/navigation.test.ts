@@ -40,7 +40,7 @@ describe('the sidebar', () => {
     await open();
     expect(links()).toBe('Photos, Albums, People, Map, Favourites, Tags, Tidy up, More, Household');
     await fireEvent.click(screen.getByTestId('more-links'));
-    expect(links()).toContain('More, Videos, Folders, Archive, Hidden, Trash, Household');
+    expect(links()).toContain('More, Recently added, Videos, Folders, Archive, Hidden, Trash, Household');
   });
 
   it('marks the link of the page that contains a former one', () => {

@@ -115,6 +115,14 @@ export const PAGES = table([
     within: 'tidy',
   },
   {
+    name: 'recent',
+    icon: 'clock',
+    keys: 'g n',
+    load: () => import('../arrivals/Recent.svelte'),
+    needsPhotos: true,
+    group: 'more',
+  },
+  {
     name: 'videos',
     icon: 'play',
     keys: 'g v',

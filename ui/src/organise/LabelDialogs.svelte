@@ -1,7 +1,6 @@
 <script lang="ts">
   import { getEditing } from '../app/parts';
   import LinkDialog from '../links/LinkDialog.svelte';
-  import AddPhotos from './AddPhotos.svelte';
   import AlbumDialog from './AlbumDialog.svelte';
   import type { Ask } from './menu';
   import NameDialog from './NameDialog.svelte';
@@ -24,8 +23,6 @@
   <RemoveLabel list={ask.list} name={ask.name} {onclose} ondone={() => ondone(ask, null)} />
 {:else if ask.what === 'share'}
   {#if album}<LinkDialog {album} {onclose} />{/if}
-{:else if ask.what === 'add'}
-  {#if album}<AddPhotos {album} {onclose} />{/if}
 {:else if ask.what === 'settings'}
   {#if album}<AlbumDialog {album} {onclose} />{/if}
 {:else}

@@ -14,6 +14,7 @@
   import { dropTarget } from '../selection/drag.svelte';
   import { read, write } from '../settings/stored';
   import { Folding } from '../timeline/folding.svelte';
+  import { periodText } from './album-time';
   import AlbumCover from './AlbumCover.svelte';
   import LabelDialogs from './LabelDialogs.svelte';
   import { menuOf, type Ask } from './menu';
@@ -67,9 +68,7 @@
 
   const total = $derived(found.answered === null ? (album?.count ?? 0) : found.total);
   const hasCover = $derived(album !== undefined && total > 0);
-  const addPhotos = $derived(
-    album && may('POST /api/v1/edits') ? () => (asking = { what: 'add', list, name: label }) : undefined,
-  );
+  const addPhotos = $derived(album && may('POST /api/v1/edits') ? () => browsing.pickFor(album) : undefined);
 
   const stops = $derived(
     order === 'oldest' || order === 'newest' ? organise.overviews.at(label)?.value?.stops : undefined,
@@ -138,11 +137,9 @@
     choose: () => void searchWithin(),
   };
 
-  async function play() {
-    const first = await found.grid.outermost(-1);
-    if (!first) return;
-    browsing.viewer.open(first, found.grid);
-    browsing.viewer.startSlideshow();
+  function play() {
+    const subtitle = album && periodText(album, 'long');
+    void browsing.stories.play({ title: name, subtitle, among: { album: label } });
   }
 
   /** Moves the selected photos next to the one on which they are dropped. */

@@ -9,12 +9,11 @@ import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
 import { anAlbum, aPage, aPhoto, DISK_FULL, photoId } from '../testing/fixtures';
 import { EVERYTHING, READING } from '../testing/permissions';
 import { expectSent } from '../testing/requests';
-import { today } from '../timeline/on-this-day.svelte';
+import { today } from '../memories/on-this-day.svelte';
 
 let app: App;
 
 const CRETE: Page = { name: 'album', label: 'Crete' };
-const OTHERS = '-album:"Crete" -is:file';
 const COVER: Card = { ...aPhoto(2), motion: undefined, files: [] };
 
 const during = (name: string, first: string, last = first): Album => ({ ...anAlbum(name), first, last });
@@ -35,7 +34,7 @@ async function open(page: Page, albums = ALBUMS, may = EVERYTHING): Promise<Scri
     const { first, last } = albums.find((album) => album.name === name) ?? {};
     return { count: 3, first, last, cover: COVER, bbox: [35, 24, 35.5, 25] };
   });
-  backend.results = { [OTHERS]: backend.photos.slice(3) };
+  backend.highlights.mockResolvedValue(aPage(backend.photos.slice(1, 3), { limit: 40 }));
   app = new App(backend);
   app.browsing.show(page);
   render(Root, { app });
@@ -70,42 +69,88 @@ describe('the list of albums', () => {
 });
 
 describe('an open album', () => {
-  it('has its period and a map, and plays from its first photo', async () => {
-    await open(CRETE);
+  it('has its period and a map, and plays its highlights', async () => {
+    const backend = await open(CRETE);
     await screen.findByTestId('small-map');
     await screen.findAllByTestId('photo-tile');
     expect(words(screen.getByTestId('album-period'))).toBe('August 3 – 17, 2019 · 3 photos');
     expect(await faults()).toEqual([]);
     await click('album-play');
-    expect((await screen.findByTestId('slideshow')).dataset['photoId']).toBe(photoId(0));
+    expect((await screen.findByTestId('slideshow')).dataset['photoId']).toBe(photoId(1));
+    expect(backend.highlights.mock.lastCall?.[0]).toMatchObject({ album: 'Crete', purpose: 'cover' });
   });
 
   it('gets more photos, and keeps the choice across searches and after an error', async () => {
     const backend = await open(CRETE);
     await click('album-add-photos');
-    const tiles = await screen.findAllByTestId('add-photos-tile');
-    await fireEvent.click(tiles[0] as HTMLElement);
-    await fireEvent.click(tiles[2] as HTMLElement, { shiftKey: true });
+    await screen.findByTestId('timeline');
+    const tiles = await screen.findAllByTestId('photo-tile');
+    await fireEvent.click(tiles[3] as HTMLElement, { detail: 1 });
+    await fireEvent.click(tiles[4] as HTMLElement, { shiftKey: true });
+    await screen.findAllByTestId('add-photos-picked');
     expect(await faults()).toEqual([]);
+    // Neither key may discard the choice or trash it.
+    for (const key of ['Escape', 'Delete']) await fireEvent.keyDown(tiles[4] as HTMLElement, { key });
     await click('add-photos-days');
-    await screen.findByText('No other photos were found.');
-    expect(backend.search.mock.lastCall?.[0]).toBe(`${OTHERS} taken:2019-08-03..2019-08-17`);
+    await screen.findByTestId('search-empty');
+    await click('add-photos-suggest');
+    await waitFor(() => expect(screen.getAllByTestId('add-photos-picked')).toHaveLength(4));
+    expect(backend.highlights.mock.lastCall?.[0].q).toBe('match:unarchived taken:2019-08-03..2019-08-17');
+    expect(backend.editMany).not.toHaveBeenCalled();
     backend.editMany.mockRejectedValueOnce(DISK_FULL);
     await click('add-photos-go');
     await screen.findByText(/The disk is full/);
     await click('add-photos-go');
     await waitFor(() => expect(screen.queryByTestId('add-photos')).toBeNull());
-    await expectSent(backend.editMany, { ids: [3, 4, 5].map(photoId) }, { add_albums: ['Crete'] });
+    await expectSent(backend.editMany, { ids: [3, 4, 1, 2].map(photoId) }, { add_albums: ['Crete'] });
   });
 });
 
-it('“On this day” offers a trip of an earlier year', async () => {
+describe('“On this day”', () => {
   const earlier = (years: number) => `${Number(today().slice(0, 4)) - years}${today().slice(4)}`;
-  await open({ name: 'photos' }, [during('Crete', earlier(4)), during('Garden', earlier(8), earlier(4))]);
-  app.browsing.onThisDay.enable(true);
-  expect((await screen.findAllByTestId('on-this-day-album')).map(words)).toEqual(['Crete 4 years ago']);
-  await click('on-this-day-album');
-  expect(app.browsing.navigation.page).toEqual(CRETE);
+
+  async function openTrip(): Promise<ScriptedBackend> {
+    const backend = await open({ name: 'photos' }, [
+      during('Crete', earlier(4)),
+      during('Garden', earlier(8), earlier(4)),
+    ]);
+    backend.setPhotos([photoId(11)], { taken_at: `${earlier(4)}T10:00:00+02:00` });
+    // The room for the memories is there before they are.
+    await screen.findByTestId('on-this-day');
+    app.browsing.onThisDay.enable(true);
+    expect((await screen.findAllByTestId('on-this-day-album')).map(words)).toEqual(['Crete 4 years ago']);
+    await click('on-this-day-album');
+    await screen.findByTestId('story');
+    return backend;
+  }
+
+  it('plays a trip of an earlier year, which can be saved as an album', async () => {
+    const backend = await openTrip();
+    expect(await faults()).toEqual([]);
+    await click('story-save');
+    await click('story-album-go');
+    await expectSent(backend.editMany, { ids: [1, 2].map(photoId) }, { add_albums: ['Best of Crete'] });
+  });
+
+  it('leaves a day out for good, and the settings take that back', async () => {
+    const backend = await openTrip();
+    const day = aPhoto(1).taken_at.slice(0, 10);
+    backend.highlights.mockResolvedValue(aPage([], { limit: 40 }));
+    await click('story-menu');
+    await click('story-leave-out-0');
+    await expectSent(backend.saveSearch, { name: `Not in memories: ${day}`, query: `taken:${day}` });
+    await waitFor(() => expect(screen.queryByTestId('story')).toBeNull());
+    app.browsing.show({ name: 'settings' });
+    await click('left-out-show');
+    await expectSent(backend.forgetSearch, `Not in memories: ${day}`);
+  });
+
+  it('drops a photo from the story that is hidden on another device meanwhile', async () => {
+    const backend = await openTrip();
+    backend.highlights.mockResolvedValue(aPage(backend.photos.slice(2, 3), { limit: 40 }));
+    backend.emitChange([photoId(1)]);
+    await waitFor(() => expect(screen.getByTestId('slideshow').dataset['photoId']).toBe(photoId(2)));
+  });
 });
 
 it('a caller who can only look gets no control that changes an album or a photo', async () => {

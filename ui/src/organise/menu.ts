@@ -7,7 +7,7 @@ import type { NameList } from './names';
 
 /** A dialog about a label. */
 export interface Ask {
-  what: 'make' | 'rename' | 'remove' | 'share' | 'settings' | 'add';
+  what: 'make' | 'rename' | 'remove' | 'share' | 'settings';
   list: NameList;
   /** The label, or the start of the new name for `make`. */
   name: string;

@@ -52,6 +52,7 @@ it('an edit that changes nothing offers no undo', async () => {
   const { backend } = await openAlbum();
   backend.editMany.mockResolvedValue({ state: 'committed', height: 1, photos: 1, unchanged: true });
   await fireEvent.click(screen.getAllByTestId('tile-tick')[0] as HTMLElement);
+  await fireEvent.click(screen.getByTestId('bulk-more'));
   await fireEvent.click(screen.getByTestId('bulk-take-out'));
   await screen.findByText(/Nothing was removed/);
   expect(screen.queryByTestId('notice-action')).toBeNull();
@@ -68,6 +69,7 @@ it('an undo after reordering does not silently undo an older change', async () =
 it('selected photos get a person', async () => {
   const { backend, ids } = await openAlbum();
   for (const tick of screen.getAllByTestId('tile-tick').slice(0, 2)) await fireEvent.click(tick);
+  await fireEvent.click(screen.getByTestId('bulk-more'));
   await fireEvent.click(screen.getByTestId('bulk-person'));
   await fireEvent.input(await screen.findByTestId('ask-input'), { target: { value: 'Grandma' } });
   await fireEvent.click(screen.getByTestId('ask-go'));

@@ -2,7 +2,7 @@
   import { getConnection } from '../app/parts';
   import FormDialog from '../design/FormDialog.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { today } from '../timeline/on-this-day.svelte';
+  import { today } from '../memories/on-this-day.svelte';
   import { unchanged } from './actions';
 
   interface Props {

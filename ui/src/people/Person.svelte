@@ -9,6 +9,7 @@
   import Menu, { type MenuItem } from '../design/Menu.svelte';
   import Page from '../design/Page.svelte';
   import { t, texts } from '../i18n/i18n';
+  import { ofPerson } from '../memories/subjects';
   import { addressOf } from '../navigation/pages';
   import { tryToDecide } from './actions';
   import AddName from './AddName.svelte';
@@ -156,6 +157,13 @@
               onclick={() => browsing.searchFor(together([name]))}
             >
               <Icon name="photo" size={17} />{t('people.photos')}
+            </button>
+            <button
+              class="button"
+              data-testid="person-story"
+              onclick={() => void browsing.stories.remember(ofPerson(name))}
+            >
+              <Icon name="play" size={17} />{t('story.person.go')}
             </button>
             {#if may('PUT /api/v1/people/{name}/birthday')}
               <button class="button" data-testid="person-birthday" onclick={() => (asking = 'birthday')}>

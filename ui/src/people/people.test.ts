@@ -7,9 +7,9 @@ import { changeLine } from '../history/change-texts';
 import { addressOf, pageOf, pageOfPerson, type Page } from '../navigation/pages';
 import { Root } from '../test-app';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
-import { aRecognition, COMMITTED, idsOf, photoId, somePhotos } from '../testing/fixtures';
+import { aPage, aRecognition, COMMITTED, idsOf, photoId, somePhotos } from '../testing/fixtures';
 import { expectSent, onNext } from '../testing/requests';
-import { bornOn, today } from '../timeline/on-this-day.svelte';
+import { bornOn, today } from '../memories/on-this-day.svelte';
 import { ageText, nameOffers } from './faces';
 
 let app: App | undefined;
@@ -306,11 +306,14 @@ describe('the page of a person', () => {
     await enter(birthday);
     await expectSent(backend.people.setBirthday, 'Anna', birthday);
     await untilCount('birthday-dialog', 0);
-    app.browsing.show({ name: 'photos' });
+    backend.highlights.mockResolvedValue(aPage(backend.photos, { limit: 3 }));
     app.browsing.onThisDay.enable(true);
-    expect(await said('on-this-day-birthday')).toMatch(/Anna’s birthday\s+Born 8 years ago/);
+    await waitFor(() => expect(app.browsing.onThisDay.born).toHaveLength(1));
+    app.browsing.show({ name: 'photos' });
+    expect(await said('on-this-day-birthday')).toMatch(/Anna through the years\s+Born 8 years ago/);
     await click('on-this-day-birthday');
-    expect(app.browsing.navigation.page).toEqual(pageOfPerson('Anna'));
+    await screen.findByTestId('story');
+    expect(backend.highlights.mock.lastCall?.[0]).toMatchObject({ q: 'person:"Anna"', purpose: 'memory' });
   });
 });
 

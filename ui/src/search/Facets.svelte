@@ -2,7 +2,7 @@
   import { getBrowsing } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { iconOf } from './chips';
+  import { iconOf, valueOf } from './chips';
   import { entriesOf, FACET_FIELDS, type FacetEntry } from './facets';
 
   const { search } = getBrowsing();
@@ -29,7 +29,7 @@
     else search.forget(term);
   }
 
-  function nameOf({ name, count, says }: FacetEntry): string {
+  function nameOf(name: string, { count, says }: FacetEntry): string {
     if (says === 'with') return t('facet.included', { name });
     if (says === 'without') return t('facet.excluded', { name });
     return t('facet.add', { name, photos: t('app.photos', { count: count ?? 0 }) });
@@ -66,6 +66,7 @@
       <h2 id="facet-{list}"><Icon name={iconOf(field)} size={14} />{t(`facet.${list}`)}</h2>
       <ul>
         {#each shown as entry (entry.name)}
+          {@const name = valueOf({ field, value: entry.name }, texts)}
           <li class={entry.says}>
             <button
               class="entry"
@@ -73,14 +74,14 @@
               data-field={field}
               data-name={entry.name}
               data-says={entry.says}
-              aria-label={nameOf(entry)}
+              aria-label={nameOf(name, entry)}
               aria-pressed={entry.says !== null}
               aria-keyshortcuts="-"
-              title="{entry.name}&#10;{t('facet.keys')}"
+              title="{name}&#10;{t('facet.keys')}"
               onclick={(event) => choose(field, entry, event.altKey)}
               onkeydown={(event) => onKey(event, field, entry)}
             >
-              <span class="name" dir="auto">{entry.name}</span>
+              <span class="name" dir="auto">{name}</span>
               {#if entry.says}<Icon name="close" size={12} />
               {:else if entry.count !== null}<small>{texts.number(entry.count)}</small>{/if}
             </button>
@@ -90,8 +91,8 @@
                 class="exclude"
                 tabindex="-1"
                 data-testid="facet-exclude"
-                aria-label={t('facet.exclude', { name: entry.name })}
-                title={t('facet.exclude', { name: entry.name })}
+                aria-label={t('facet.exclude', { name })}
+                title={t('facet.exclude', { name })}
                 onclick={() => choose(field, entry, true)}
               >
                 <Icon name="minus" size={14} />

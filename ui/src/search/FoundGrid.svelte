@@ -12,13 +12,15 @@
     /** Owned by the page, with the same lifetime. */
     found: Found;
     query: string;
+    /** The query that selects all these photos, if that is another one. */
+    selecting?: string;
     testid: string;
     label: string;
     /** Shown if there are no results. */
     empty: Snippet;
   }
 
-  const { found, query, testid, label, empty }: Props = $props();
+  const { found, query, selecting = query, testid, label, empty }: Props = $props();
   const connection = getConnection();
   const { selection } = getBrowsing();
 
@@ -45,5 +47,5 @@
 {:else if found.answered !== null && found.total === 0}
   {@render empty()}
 {:else}
-  <Grid grid={found.grid} {testid} {label} {query} total={found.total} />
+  <Grid grid={found.grid} {testid} {label} query={selecting} total={found.total} />
 {/if}

@@ -5,17 +5,18 @@
   import Icon from '../design/Icon.svelte';
   import { phone } from '../design/screen';
   import { sayIndexing } from '../household/status-text';
-  import { t } from '../i18n/i18n';
+  import { t, texts } from '../i18n/i18n';
   import Grid from '../timeline/Grid.svelte';
   import Facets from './Facets.svelte';
   import { FiltersShown } from './filters.svelte';
   import GuessState from './GuessState.svelte';
   import PhraseChips from './PhraseChips.svelte';
   import ShorterQueries from './ShorterQueries.svelte';
+  import { readable } from './suggest';
   import { hasWords, isRanked, normalised } from './tokens';
 
   const connection = getConnection();
-  const { search } = getBrowsing();
+  const { search, stories, selection } = getBrowsing();
   const { found } = search;
   const { guesses } = found;
 
@@ -33,6 +34,10 @@
   const summary = $derived(found.answered === null ? waiting : counted());
   const unmatched = $derived(found.answered !== null && found.total === 0 && !search.fault);
   const nothing = $derived(unmatched && guesses.total === 0);
+  /** Such results match equally well, so they have only one order. */
+  const isOnlyDate = $derived(
+    found.phrases.some(({ text, term }) => term && text === found.answered?.trim()),
+  );
   const impossible = $derived(found.phrases.find(({ term, quoted }) => !term && !quoted));
   /** The filters would be empty: the query was invalid from the start, or nothing was found and no filter is set. */
   const unasked = $derived(search.fault !== null && found.answered === null);
@@ -61,6 +66,11 @@
     results.querySelector<HTMLElement>(`[data-photo-id="${found.grid.focused}"]`)?.focus();
   }
 
+  function play() {
+    const title = texts.capitalised(readable(found.answered ?? '', texts));
+    void stories.play({ title, among: { q: search.selecting } });
+  }
+
   function onKey(event: KeyboardEvent) {
     if (event.key !== 'Escape' || !narrow) return;
     event.preventDefault();
@@ -83,6 +93,11 @@
     >
       {#if !search.fault}{summary}{/if}
     </p>
+    {#if found.archived > 0 && !nothing && !search.fault}
+      <button class="archived" data-testid="search-archived" onclick={() => search.showArchive()}>
+        {t('search.archived', { count: found.archived })}
+      </button>
+    {/if}
     {#if found.alternatives.length > 0 && !search.fault}
       <p class="alternatives" data-testid="did-you-mean">
         {t('search.did.you.mean')}
@@ -93,7 +108,7 @@
     {/if}
     {#if found.describes && !nothing && !search.fault}<GuessState />{/if}
     {#if phone.current}<PhraseChips />{/if}
-    {#if hasWords(search.text) && !isRanked(search.text) && found.total > 1 && !search.fault}
+    {#if hasWords(search.text) && !isOnlyDate && !isRanked(search.text) && found.total > 1 && !search.fault}
       <div class="order" role="group" aria-label={t('search.sort')}>
         {#each ORDERS as order (order)}
           <button
@@ -103,6 +118,11 @@
           >
         {/each}
       </div>
+    {/if}
+    {#if found.total > 1 && !search.fault && !selection.isPicking}
+      <button class="button play" data-testid="search-play" onclick={play}>
+        <Icon name="play" size={14} filled />{t('slideshow.play')}
+      </button>
     {/if}
     <button
       bind:this={toggle}
@@ -129,6 +149,14 @@
       <Icon name="warning" size={36} />
       <p>{t('search.failed', { reason: search.fault.message })}</p>
       <button class="button" onclick={() => void search.run()}>{t('app.retry')}</button>
+    </div>
+  {:else if nothing && found.archived > 0}
+    <div class="message" data-testid="search-empty">
+      <Icon name="box" size={36} />
+      <h2>{t('search.archived.only', { count: found.archived })}</h2>
+      <button class="button" data-testid="search-archived" onclick={() => search.showArchive()}
+        >{t('search.archived.show')}</button
+      >
     </div>
   {:else if nothing && guesses.busy}
     <div class="message" aria-busy="true"></div>
@@ -198,6 +226,24 @@
     padding: 0 var(--gutter);
   }
 
+  .archived {
+    margin-inline-end: auto;
+    color: var(--ink-soft);
+    text-decoration: underline;
+    text-underline-offset: 3px;
+    white-space: nowrap;
+  }
+
+  .summary:has(+ .archived) {
+    flex: 0 1 auto;
+  }
+
+  .play {
+    min-height: 34px;
+    padding: 0 var(--space-3);
+    font-size: 13px;
+  }
+
   .summary {
     flex: 1;
     min-width: 0;
@@ -243,7 +289,13 @@
   /* A narrow window shows the number of results too. */
   @media (max-width: 560px) {
     .bar {
-      gap: var(--space-2);
+      flex-wrap: wrap;
+      gap: var(--space-1) var(--space-2);
+      padding-block: var(--space-1);
+    }
+
+    .summary {
+      min-width: max-content;
     }
 
     .order button {

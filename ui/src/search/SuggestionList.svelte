@@ -44,7 +44,7 @@
   >
     {#if suggestions.open}
       {#each numbered as { key, title, offers, from } (key)}
-        <div role="group" aria-label={title ?? t('suggest.list')}>
+        <div role="group" class:pictures={key === 'starters'} aria-label={title ?? t('suggest.list')}>
           {#if title}<p aria-hidden="true">{title}</p>{/if}
           {#each offers as offer, index (offer.kind + offer.query + offer.label)}
             <!-- The search box above handles the keys, as usual for a combobox. -->
@@ -59,13 +59,18 @@
               data-number={from + index}
               data-kind={offer.kind}
               data-query={offer.query}
-              title={offer.query}
+              title={offer.picture ? offer.label : offer.query}
               onpointerdown={(event) => event.preventDefault()}
               onclick={() => onchoose(offer)}
             >
-              <Icon name={offer.icon} size={16} />
+              {#if offer.picture}
+                <img src={offer.picture} class:face={offer.icon === 'person'} alt="" draggable="false" />
+              {:else}
+                <Icon name={offer.icon} size={16} />
+              {/if}
               <span class="label" dir="auto">{offer.label}</span>
-              <span class="note" class:wide={offer.kind === 'field'}>{offer.note}</span>
+              {#if !offer.picture}<span class="note" class:wide={offer.kind === 'field'}>{offer.note}</span
+                >{/if}
               {#if offer.count !== null}<small>{texts.number(offer.count)}</small>{/if}
               {#if offer.kind === 'recent'}
                 <!-- On the keyboard, Shift+Delete does the same. -->
@@ -106,6 +111,15 @@
     box-shadow: var(--shadow-raised);
   }
 
+  /* The search box is narrower than the list there. */
+  @media (max-width: 560px) {
+    .sheet {
+      position: fixed;
+      top: var(--header);
+      inset-inline: var(--space-2);
+    }
+  }
+
   .sheet.open {
     display: grid;
   }
@@ -135,6 +149,46 @@
     min-height: 34px;
     padding: 0 var(--space-3);
     border-radius: 8px;
+  }
+
+  .pictures {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(96px, 1fr));
+  }
+
+  .pictures p {
+    grid-column: 1 / -1;
+  }
+
+  .pictures .offer {
+    flex-direction: column;
+    gap: var(--space-1);
+    min-width: 0;
+    padding: 6px;
+    font-size: 13px;
+  }
+
+  .pictures .label {
+    display: -webkit-box;
+    max-width: 100%;
+    line-height: 1.25;
+    text-align: center;
+    white-space: normal;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+  }
+
+  img {
+    width: 100%;
+    aspect-ratio: 1;
+    border-radius: var(--radius-control);
+    background: var(--placeholder);
+    object-fit: cover;
+  }
+
+  img.face {
+    border-radius: 50%;
   }
 
   .offer > :global(svg) {

@@ -1,6 +1,7 @@
-/** How a search term is displayed as a chip: an icon and a readable value. Pure. */
+/** How a search term is displayed as a chip: an icon and a readable value. */
 import type { IconName } from '../design/Icon.svelte';
 import type { Key, Texts } from '../i18n/i18n';
+import { shownName } from '../organise/shown-name';
 import { fieldOf, ownFieldOf, type Field } from './language';
 import { termOf, type Term } from './tokens';
 
@@ -41,6 +42,8 @@ const ICONS: Record<Field, IconName> = {
   folder: 'folder',
   path: 'folder',
   device: 'device',
+  added: 'clock',
+  sender: 'phone',
 };
 
 /** Flags that are clear without the name of their field. */
@@ -102,6 +105,9 @@ const TIMES: Record<Exclude<Compare, ''>, Key> = {
 
 const READERS = new Map<string, (value: string, texts: Texts) => string | null>([
   ['taken', timesOf],
+  ['added', (value, texts) => texts.t('value.added', { when: timesOf(value, texts) ?? value })],
+  ['place', shownName],
+  ['album', shownName],
   ['day', daysOf],
   ['rating', starsOf],
   ['iso', isoOf],

@@ -3,9 +3,10 @@ import { scriptedBackend } from '../testing/backend';
 import { SearchState } from './search.svelte';
 
 it.each([
-  ['baby 2019', true, 'match:positions baby 2019'],
-  ['tag:baby', false, 'tag:baby'],
-  ['stored words', false, 'stored words'],
+  ['baby 2019', true, 'match:positions match:unarchived baby 2019'],
+  ['tag:baby', false, 'match:unarchived tag:baby'],
+  ['stored words', false, 'match:unarchived stored words'],
+  ['is:only-copy', false, 'is:only-copy'],
 ])('selecting all results of %s means the photos that are shown', async (query, forms, selecting) => {
   const backend = scriptedBackend({ photos: 1 });
   const ignore = () => undefined;
@@ -14,4 +15,7 @@ it.each([
   await search.run();
   expect(backend.search).toHaveBeenCalledWith(query, expect.objectContaining({ forms }));
   expect(search.selecting).toBe(selecting);
+  search.showsArchive = true;
+  await search.run();
+  expect(search.selecting).not.toContain('unarchived');
 });

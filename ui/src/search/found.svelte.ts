@@ -26,6 +26,8 @@ export class Found {
   /** The query of the current results. Null before the first response. */
   answered = $state<string | null>(null);
   total = $state(0);
+  /** The number of further matches in the archive. */
+  archived = $state(0);
   facets = $state.raw<Facets | null>(null);
   /** The everyday words in that query. */
   phrases = $state.raw<readonly Phrase[]>([]);
@@ -167,6 +169,7 @@ export class Found {
 
   private understand(query: string | null, page: Partial<SearchPage>): void {
     this.names = page.names ?? [];
+    this.archived = page.archived ?? 0;
     this.describes = page.descriptions !== undefined;
     this.hasOnlySmallWords = page.only_small_words ?? false;
     this.shorterForMatches = page.without ?? [];

@@ -27,6 +27,8 @@ export const FIELDS = [
   'folder',
   'path',
   'device',
+  'added',
+  'sender',
   'like',
   'match',
 ] as const;

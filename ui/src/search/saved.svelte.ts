@@ -2,6 +2,7 @@
 import { messageOf, type Backend } from '../backend/backend';
 import type { BackendEvent, SavedSearch } from '../backend/types';
 import { t, texts } from '../i18n/i18n';
+import { isLeftOut } from '../memories/subjects';
 import type { Notice } from '../app/notices.svelte';
 
 /** Blocks arrive in bursts. One request covers them all. */
@@ -14,7 +15,11 @@ export interface SavedSearchesHost {
 
 export class SavedSearches {
   /** Sorted by name. */
-  list = $state.raw<readonly SavedSearch[]>([]);
+  private all = $state.raw<readonly SavedSearch[]>([]);
+  /** Those that people open. */
+  readonly list = $derived(this.all.filter((one) => !isLeftOut(one)));
+  /** Those that keep a day or a person out of memories. */
+  readonly leftOut = $derived(this.all.filter(isLeftOut));
 
   private readonly backend: Backend;
   private readonly around: SavedSearchesHost;
@@ -32,7 +37,7 @@ export class SavedSearches {
     const round = ++this.round;
     try {
       const searches = await this.backend.searches();
-      if (round === this.round) this.list = inOrder(searches);
+      if (round === this.round) this.all = inOrder(searches);
     } catch (error) {
       // Keep the old list. It is loaded again after a reconnect.
       this.around.trouble(error);
@@ -40,13 +45,13 @@ export class SavedSearches {
   }
 
   named(name: string): SavedSearch | null {
-    return this.list.find((one) => one.name === name.trim()) ?? null;
+    return this.all.find((one) => one.name === name.trim()) ?? null;
   }
 
   /** Throws on failure. */
   async save(search: SavedSearch): Promise<void> {
     await this.heard(this.backend.saveSearch(search));
-    this.keep([...this.list.filter(({ name }) => name !== search.name), search]);
+    this.keep([...this.all.filter(({ name }) => name !== search.name), search]);
   }
 
   /** Saves the new name before it removes the old one, so that a failure never loses the search. */
@@ -54,11 +59,11 @@ export class SavedSearches {
     if (name === search.name) return;
     await this.save({ name, query: search.query });
     await this.heard(this.backend.forgetSearch(search.name));
-    this.keep(this.list.filter((one) => one.name !== search.name));
+    this.keep(this.all.filter((one) => one.name !== search.name));
   }
 
-  /** Needs no confirmation, because it can be undone. */
-  async forget(search: SavedSearch): Promise<void> {
+  /** Needs no confirmation, because it can be undone. The notice offers that, unless `isQuiet`. */
+  async forget(search: SavedSearch, isQuiet = false): Promise<void> {
     const name = texts.isolated(search.name);
     try {
       await this.heard(this.backend.forgetSearch(search.name));
@@ -66,7 +71,8 @@ export class SavedSearches {
       this.around.notify(t('saved.failed.forget', { name, reason: messageOf(error) }));
       return;
     }
-    this.keep(this.list.filter((one) => one.name !== search.name));
+    this.keep(this.all.filter((one) => one.name !== search.name));
+    if (isQuiet) return;
     const again = { label: t('command.undo'), run: () => void this.restore(search), undoes: true };
     this.around.notify(t('saved.forgotten', { name }), 'done', again);
   }
@@ -100,7 +106,7 @@ export class SavedSearches {
   /** Ignores a list that was requested before the last edit. */
   private keep(list: readonly SavedSearch[]): void {
     this.round += 1;
-    this.list = inOrder(list);
+    this.all = inOrder(list);
   }
 }
 

@@ -38,6 +38,8 @@ export class SearchState {
   focusRequests = $state(0);
   /** Whether the user has pressed Enter and continues with the results. */
   entered = $state(false);
+  /** Whether the user has unfolded the results in the archive. That lasts until the search ends. */
+  showsArchive = $state(false);
   readonly found: Found;
   readonly recent = new RecentSearches();
 
@@ -48,6 +50,8 @@ export class SearchState {
   private readonly note: (query: string) => void;
   /** Whether the results include other forms of the words. Those of a stored search do not. */
   private hasForms = $state(false);
+  /** Whether the results on the screen include the archive. */
+  private hasArchive = $state(false);
   private readonly isStored: (query: string) => boolean;
 
   /** `note` is called with the current search, and with an empty string when it ends. */
@@ -65,8 +69,11 @@ export class SearchState {
         tokenise(query).some(
           ({ kind, text }) => kind === 'word' || /^(place:[^"]|thing:|person:)/i.test(text),
         );
-      const page = await backend.search(query, { ...options, forms });
-      if (!options.signal?.aborted && !options.cursor && !options.guesses) this.hasForms = forms;
+      const archived =
+        options.cursor || options.guesses ? this.hasArchive : this.showsArchive || isAboutAll(query);
+      const page = await backend.search(query, { ...options, forms, archived });
+      if (!options.signal?.aborted && !options.cursor && !options.guesses)
+        [this.hasForms, this.hasArchive] = [forms, archived];
       return page;
     };
     // The search box shows errors in the query.
@@ -88,7 +95,8 @@ export class SearchState {
 
   /** The query with which an edit or an export gets the photos that are shown. */
   get selecting(): string {
-    return (this.hasForms ? 'match:positions ' : '') + (this.found.answered ?? '');
+    const modes = (this.hasForms ? 'match:positions ' : '') + (this.hasArchive ? '' : 'match:unarchived ');
+    return modes + (this.found.answered ?? '');
   }
 
   /** Whether results replace the page. */
@@ -197,6 +205,7 @@ export class SearchState {
     this.typed = '';
     this.asked = '';
     this.entered = false;
+    this.showsArchive = false;
     this.found.clear();
   }
 
@@ -212,6 +221,11 @@ export class SearchState {
     const { answered, total, guesses } = this.found;
     const isEmpty = answered === query && total + guesses.total === 0 && !guesses.busy;
     if (query !== '' && !isEmpty && !this.found.fault) this.recent.add(query);
+  }
+
+  showArchive(): void {
+    this.showsArchive = true;
+    void this.run();
   }
 
   sort(by: Sort): void {
@@ -257,6 +271,11 @@ export class SearchState {
     if (!this.active) this.clear();
     else this.debounce = setTimeout(() => void this.run(), delay);
   }
+}
+
+/** A person who looks for photos that need attention must see all that the status has counted. */
+function isAboutAll(query: string): boolean {
+  return /\b(is:(only-copy|lost|trashed)|has:conflict)\b/i.test(query);
 }
 
 function isOf(chip: string, term: Term): boolean {

@@ -5,7 +5,7 @@ import { BackendError } from '../backend/backend';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
-import { badQuery, NO_FACETS, somePhotos } from '../testing/fixtures';
+import { aPage, badQuery, NO_FACETS, somePhotos } from '../testing/fixtures';
 
 let app: App;
 
@@ -209,6 +209,7 @@ describe('suggestions', () => {
   it('of an empty box are the last searches, the saved ones and where to begin', async () => {
     const backend = await open();
     backend.searches.mockResolvedValue([{ name: 'Our garden', query: 'tag:garden' }]);
+    backend.highlights.mockResolvedValue(aPage(backend.photos, { limit: 1 }));
     await app.browsing.saved.load();
     box().focus();
     await waitFor(() => expect(offered()).toContain('is:favorite'));
@@ -252,6 +253,7 @@ describe('typed text', () => {
 
   it('shows no error for a partial value until Enter', async () => {
     const backend = await open();
+    box().focus();
     const searched = backend.search.mockClear();
     await type('garden has:conf');
     await waitFor(() => expect(app.browsing.search.found.answered?.trim()).toBe('garden'));
@@ -264,6 +266,7 @@ describe('typed text', () => {
 
   it('is searched at once when Enter is pressed, with nothing chosen', async () => {
     const backend = await open();
+    box().focus();
     const asked = backend.search.mockClear();
     await type('dsc');
     await press('Enter');

@@ -1,7 +1,7 @@
 /** Suggestions for the search box that do not need the library. Pure. */
 import type { IconName } from '../design/Icon.svelte';
 import type { Suggestion } from '../backend/types';
-import type { Key, Texts } from '../i18n/i18n';
+import type { Texts } from '../i18n/i18n';
 import { chipOf, fieldName, iconOf, valueOf } from './chips';
 import { FIELDS, fieldOf, ownFieldOf, VALUES } from './language';
 import { normalised, termOf, tokenise } from './tokens';
@@ -16,6 +16,8 @@ export interface Offer {
   note: string;
   count: number | null;
   query: string;
+  /** The address of a picture that stands for it. */
+  picture?: string;
 }
 
 export interface OfferGroup {
@@ -143,21 +145,6 @@ export function readable(query: string, texts: Texts): string {
     .replace(/ · (OR) · | · (OR) | (OR) · /g, ' OR ')
     .trim()
     .replace(/ ·$/, '');
-}
-
-const STARTERS: { query: string; icon: IconName; text: Key }[] = [
-  { query: 'is:favorite', icon: 'heart', text: 'suggest.favorite' },
-  { query: 'rating:>=4', icon: 'star', text: 'suggest.rated' },
-  { query: 'is:video', icon: 'play', text: 'suggest.video' },
-  { query: '-has:gps', icon: 'pin', text: 'suggest.nowhere' },
-];
-
-/** Suggestions for an empty search box. */
-export function starters(year: number, texts: Texts): Offer[] {
-  const all = [...STARTERS, { query: `taken:${year}`, icon: 'calendar', text: 'suggest.year' } as const];
-  return all.map(({ query, icon, text }) => {
-    return { kind: 'starter', icon, label: texts.t(text), note: query, count: null, query };
-  });
 }
 
 /** Whether the term has already been typed completely. */

@@ -3,11 +3,11 @@ import { isAbort, type Backend } from '../backend/backend';
 import type { SavedSearch, Suggestion } from '../backend/types';
 import { texts } from '../i18n/i18n';
 import type { RecentSearches } from './recent.svelte';
+import { starters } from './starters';
 import {
   typedTermAt,
   fieldOffers,
   searchOffer,
-  starters,
   stillFitting,
   suggestionOffers,
   valueOffers,
@@ -44,6 +44,7 @@ export class Suggestions {
   /** The text that a suggestion replaces. */
   asked: TypedTerm | null = null;
 
+  private starters: readonly Offer[] = [];
   private wanted = $state(false);
   private readonly sources: SuggestionSources;
   private controller: AbortController | null = null;
@@ -67,7 +68,7 @@ export class Suggestions {
     this.wanted = true;
     this.chosen = -1;
     this.asked = typedTermAt(typed, caret);
-    if (chips.length === 0 && typed.trim() === '') this.show(this.begin());
+    if (chips.length === 0 && typed.trim() === '') void this.showStarters();
     else if (!this.asked) this.show([]);
     else {
       const { asked } = this;
@@ -99,17 +100,23 @@ export class Suggestions {
     this.chosen = Math.min(this.chosen, this.offers.length - 1);
   }
 
+  private async showStarters(): Promise<void> {
+    const controller = new AbortController();
+    this.controller = controller;
+    // The pictures of the last time may have been hidden since.
+    this.starters = [];
+    this.show(this.begin());
+    this.starters = await starters(this.sources.backend);
+    if (!controller.signal.aborted) this.show(this.begin());
+  }
+
   private begin(): OfferGroup[] {
     const recent = this.sources.recent.list.map((query) => searchOffer('recent', query, null, texts));
     const saved = this.sources.saved().map(({ name, query }) => searchOffer('saved', query, name, texts));
     return [
       { key: 'recent', title: texts.t('suggest.recent'), offers: recent },
       { key: 'saved', title: texts.t('suggest.saved'), offers: saved.slice(0, SAVED_MAX) },
-      {
-        key: 'starters',
-        title: texts.t('suggest.starters'),
-        offers: starters(new Date().getFullYear(), texts),
-      },
+      { key: 'starters', title: texts.t('suggest.starters'), offers: this.starters },
     ];
   }
 

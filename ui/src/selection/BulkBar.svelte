@@ -2,7 +2,6 @@
   import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import Icon, { type IconName } from '../design/Icon.svelte';
   import Menu, { type MenuItem } from '../design/Menu.svelte';
-  import { phone } from '../design/screen';
   import { visibilityItems } from '../hidden/menu';
   import { t } from '../i18n/i18n';
   import { albumItems } from '../organise/album-items';
@@ -23,7 +22,7 @@
     { question: 'tag', icon: 'tag', label: t('bulk.tag') },
     { question: 'album', icon: 'album', label: t('bulk.album') },
   ];
-  /** A phone has these in the menu. */
+  /** These are in the menu. */
   const LATER: typeof QUESTIONS = [
     { question: 'person', icon: 'person', label: t('bulk.person') },
     { question: 'date', icon: 'calendar', label: t('bulk.date') },
@@ -31,8 +30,16 @@
     { question: 'export', icon: 'export', label: t('bulk.export') },
   ];
 
+  const takeOut = (album: string): MenuItem => ({
+    label: t('bulk.take.out'),
+    icon: 'minus',
+    testid: 'bulk-take-out',
+    choose: () => void actions.takeOut(album),
+  });
+
   const more = $derived<MenuItem[]>([
-    ...(phone.current ? LATER : []).map(({ question, icon, label }) => ({
+    ...(page?.name === 'album' ? [takeOut(page.label)] : []),
+    ...LATER.map(({ question, icon, label }) => ({
       label,
       icon,
       testid: `bulk-${question}`,
@@ -135,24 +142,15 @@
       {/each}
     {:else}
       {#each QUESTIONS as question (question.question)}{@render ask(question)}{/each}
-      <Menu testid="bulk-favorite" label={t('bulk.favorite')} look="tool" items={favorites} disabled={busy}>
-        <Icon name="heart" size={19} /><span class="obvious">{t('bulk.favorite')}</span>
+      <Menu
+        testid="bulk-favorite"
+        label={t('bulk.favorite')}
+        look="tool"
+        items={[...favorites, ...ratings]}
+        disabled={busy}
+      >
+        <Icon name="heart" size={19} /><span>{t('bulk.favorite')}</span>
       </Menu>
-      <Menu testid="bulk-rating" label={t('bulk.rating')} look="tool" items={ratings} disabled={busy}>
-        <Icon name="star" size={19} /><span class="obvious">{t('bulk.rating')}</span>
-      </Menu>
-      {#each phone.current ? [] : LATER as question (question.question)}{@render ask(question)}{/each}
-      {#if page?.name === 'album'}
-        <button
-          class="tool"
-          data-testid="bulk-take-out"
-          disabled={busy}
-          title={t('bulk.take.out')}
-          onclick={() => void actions.takeOut(page.label)}
-        >
-          <Icon name="minus" size={19} /><span class="obvious">{t('bulk.take.out')}</span>
-        </button>
-      {/if}
       <button
         class="tool danger"
         data-testid="bulk-trash"
@@ -160,7 +158,7 @@
         title={t('bulk.trash')}
         onclick={() => void actions.trash()}
       >
-        <Icon name="trash" size={19} /><span class="obvious">{t('bulk.trash')}</span>
+        <Icon name="trash" size={19} /><span>{t('bulk.trash')}</span>
       </button>
       <Menu testid="bulk-more" label={t('page.more')} look="icon-button" items={more} disabled={busy}>
         <Icon name="more" />
@@ -250,18 +248,7 @@
     }
   }
 
-  /* Tools with well-known icons lose their names first. */
-  @media (max-width: 1700px) {
-    .obvious {
-      position: absolute;
-      width: 1px;
-      height: 1px;
-      overflow: hidden;
-      clip-path: inset(50%);
-    }
-  }
-
-  @media (max-width: 1270px) {
+  @media (max-width: 860px) {
     header :global(.tool span) {
       position: absolute;
       width: 1px;

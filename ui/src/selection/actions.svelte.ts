@@ -170,6 +170,19 @@ export class PhotoActions {
     await this.leaving({ trash: true }, 'actions.trashed');
   }
 
+  /** Keeps one shot of a stack and moves the others to the trash. Those that somebody has marked or edited stay. */
+  async keepOnly(kept: Row, stack: readonly Row[]): Promise<void> {
+    const rest = stack.filter(({ id }) => id !== kept.id);
+    const others = rest.filter((row) => !row.favorite && row.rating < 3 && !row.adjusted).map(({ id }) => id);
+    if (others.length === 0) return this.around.notify(t('burst.all.marked'), 'done');
+    const keep = () => this.backend.keepBest(kept.id, others);
+    const done = await this.orNotify(this.once(`keep ${kept.burst}`, others.length, keep));
+    if (!done) return;
+    const count = others.length - (done.stayed?.length ?? 0);
+    const stay = count < rest.length ? ` ${t('burst.stayed', { count: rest.length - count })}` : '';
+    this.around.undoable(t('alike.done', { count }) + stay, done.state);
+  }
+
   async restore(subject = this.subject()): Promise<void> {
     await this.leaving({ trash: false }, 'actions.restored', subject);
   }
@@ -303,7 +316,7 @@ export class PhotoActions {
     return null;
   }
 
-  private async once(name: string, count: number, act: () => Promise<Bulk>): Promise<Bulk | null> {
+  private async once<T>(name: string, count: number, act: () => Promise<T>): Promise<T | null> {
     if (this.underWay.has(name)) return null;
     this.underWay.add(name);
     this.changing += count;

@@ -18,6 +18,9 @@ export class SelectionState {
   /** The photos that Shift+click would add. */
   preview = $state.raw<ReadonlySet<string>>(NOBODY);
 
+  /** While photos are picked for an album, the selection lasts across grids, and nothing but the picker ends it. */
+  isPicking = $state(false);
+
   private rows = $state.raw(NONE);
   private all = $state.raw<All | null>(null);
   private grid: GridState | null = null;
@@ -32,9 +35,19 @@ export class SelectionState {
     return this.all ? Math.max(0, this.all.total - this.all.except.size) : this.rows.size;
   }
 
+  /** Whether a click selects a photo instead of opening it. */
+  get isActive(): boolean {
+    return this.isPicking || this.count > 0;
+  }
+
+  /** The photos that were selected one by one. */
+  get listed(): Row[] {
+    return [...this.rows.values()];
+  }
+
   /** A few of the selected photos, to represent them. */
   get sample(): Row[] {
-    return [...this.rows.values()].slice(0, 3);
+    return this.listed.slice(0, 3);
   }
 
   has(id: string): boolean {
@@ -89,7 +102,7 @@ export class SelectionState {
   }
 
   clear(): void {
-    this.rows = NONE;
+    if (!this.isPicking) this.rows = NONE;
     this.all = null;
     this.anchor = null;
     this.unpreview();
@@ -146,12 +159,14 @@ export class SelectionState {
 
   /** The selection before a rectangle is drawn. */
   drawn(grid: GridState): ReadonlyMap<string, Row> {
-    return this.grid === grid ? this.rows : NONE;
+    return this.grid === grid || this.isPicking ? this.rows : NONE;
   }
 
   /** Guesses are left out, unless there is nothing else. */
   selectAll(grid: GridState, query: string, total: number): void {
     this.enter(grid);
+    // Photos from several searches cannot be named by one query.
+    if (this.isPicking) return this.set(grid.known(), true);
     this.rows = total === 0 ? grid.guessed : NONE;
     this.all = total === 0 ? null : { query, total, except: NOBODY };
     this.unpreview();
@@ -168,7 +183,8 @@ export class SelectionState {
     return this.anchor ? grid.between(this.anchor.id, to.id) : grid.photosOf(to.id);
   }
 
-  private set(photos: readonly Row[], wanted: boolean): void {
+  /** Selects or deselects photos. */
+  set(photos: readonly Row[], wanted: boolean): void {
     // No query finds a guess. Guesses are shown after the last match, so all matches are loaded.
     if (this.all && photos.some(({ id }) => this.grid?.guessed.has(id))) {
       this.rows = new Map(this.loaded().map((row) => [row.id, row]));

@@ -5,6 +5,7 @@
   import { getBrowsing, getConnection, getHousehold, getShell } from '../app/parts';
   import { version } from '../app/version';
   import MovingIn from '../arrivals/MovingIn.svelte';
+  import LeftOut from '../memories/LeftOut.svelte';
   import PhoneSettings from '../arrivals/PhoneSettings.svelte';
   import WatchedSettings from '../arrivals/WatchedSettings.svelte';
   import UpdatedSettings from '../export/UpdatedSettings.svelte';
@@ -38,6 +39,7 @@
 
 <Page testid="settings" title={t('page.settings')} column={760}>
   <DeviceSettings />
+  <LeftOut />
   {#if shell}
     <ShellSettings />
   {/if}

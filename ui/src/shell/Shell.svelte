@@ -83,8 +83,8 @@
   });
 
   $effect(() => {
-    const { day, years, born, checks } = onThisDay;
-    if (checks > 0) untrack(() => void shell.onThisDay(day, years, born));
+    const { day, years, born } = onThisDay;
+    if (day !== '') untrack(() => void shell.onThisDay(day, years, born));
   });
 
   function take() {

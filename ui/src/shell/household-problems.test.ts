@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Ledger, Member } from '../backend/types';
 import { Texts } from '../i18n/i18n';
-import { aLedger, aMember } from '../testing/fixtures';
+import { aLedger, aMember, aSummary } from '../testing/fixtures';
 import { news, householdProblems } from './household-problems';
 
 const english = new Texts(['en-GB']);
@@ -35,10 +35,19 @@ describe('household problems', () => {
     ],
     [
       'a ledger that somebody has to look at',
-      ledger({}, { standing: 'removed' }),
-      [['Your household needs attention', /^This device was removed from the household\. You can still/]],
+      ledger({}, { summary: aSummary('trouble', ['unsure', 'removed'], { advice: { id: 'removed' } }) }),
+      [
+        [
+          'Your household needs attention',
+          /^Photos may be at risk · This PC was removed from the household\. You can still/,
+        ],
+      ],
     ],
-    ['a ledger that repairs itself', ledger({}, { standing: 'healing' }), []],
+    [
+      'a ledger that repairs itself',
+      ledger({}, { summary: aSummary('waiting', ['counting', 'repairing']) }),
+      [],
+    ],
     ['a device that is off', ledger({ reachable: false }), []],
   ];
   for (const [name, given, expected] of cases) {

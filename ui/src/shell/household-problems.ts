@@ -1,9 +1,8 @@
 /** Problems of the household that need attention, as texts. Pure. */
 import type { Ledger, Member } from '../backend/types';
 import { clock, shortName, silence, spoken } from '../household/device';
-import { sayDamage, statusText } from '../household/status-text';
+import { sayFolderQuestions, sentenceText, statusText } from '../household/status-text';
 import type { Texts } from '../i18n/i18n';
-import { folderStatus } from '../in-place/folder-status';
 
 export interface HouseholdProblem {
   /** Stays the same as long as the problem lasts. */
@@ -18,14 +17,22 @@ const NAME_MAX = 40;
 export function householdProblems(ledger: Ledger, words: Texts): HouseholdProblem[] {
   const found = ledger.members.flatMap((member) => ofDevice(member, words));
   const line = statusText(ledger, words);
-  const [tone, title, advice = words.t('own.notice.open')] = sayDamage(ledger, words) ?? [];
-  if (title) found.push({ key: `damage:${tone}`, title, body: advice });
-  if (line.tone === 'trouble' && line.sentence !== title) {
+  const { damage, folder_questions: count } = ledger;
+  if (damage) {
+    const title = sentenceText({ id: 'damage', count: damage.files, name: damage.folder }, words);
+    const body = words.t(damage.many ? 'advice.much_damage' : 'own.notice.open');
+    found.push({ key: `damage:${damage.many ? 'trouble' : 'warning'}`, title, body });
+  }
+  if (line.tone === 'trouble' && !ledger.summary.sentences.some(({ id }) => id === 'damage')) {
     const body = line.advice === null ? line.sentence : `${line.sentence}. ${line.advice}`;
     found.push({ key: `ledger:${ledger.standing}`, title: words.t('notice.ledger'), body });
   }
-  const folders = ledger.folder_questions ? folderStatus(ledger, words) : null;
-  if (folders) found.push({ key: 'folders', title: folders.sentence, body: words.t('own.notice.open') });
+  if (count)
+    found.push({
+      key: 'folders',
+      title: sayFolderQuestions(ledger, words),
+      body: words.t('own.notice.open'),
+    });
   for (const late of ledger.bucket?.late ?? []) {
     const reason = late.reason ?? 'removed';
     const device = spoken(late, words);

@@ -12,7 +12,7 @@ import { isOver } from '../import/progress';
 import { receiptLine } from '../import/receipt';
 import { t, texts } from '../i18n/i18n';
 import { read, write } from '../settings/stored';
-import type { Born, Year } from '../timeline/on-this-day.svelte';
+import type { Born, Year } from '../memories/on-this-day.svelte';
 import { news, type HouseholdProblem } from './household-problems';
 
 const KEPT_KEY = 'kinfolio.shell.kept';
@@ -91,10 +91,7 @@ export class ShellState {
     const count = years.reduce((sum, year) => sum + year.count, 0);
     const photos = t('day.notice', {
       count,
-      years: texts.list(
-        years.map(({ year }) => String(year)),
-        'conjunction',
-      ),
+      years: texts.list([...new Set(years.map(({ year }) => String(year)))], 'conjunction'),
     });
     const birthdays = born.map(({ name }) => t('day.birthday', { name }));
     const body = [...birthdays, ...(count > 0 ? [photos] : [])].join('\n');

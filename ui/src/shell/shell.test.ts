@@ -8,7 +8,7 @@ import type { DesktopIntegration } from '../backend/shell';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
 import { scriptedBackend, type BackendOptions, type ScriptedBackend } from '../testing/backend';
-import { FINISHED_IMPORT, INTEGRATION, RUNNING_IMPORT } from '../testing/fixtures';
+import { atRisk, FINISHED_IMPORT, INTEGRATION, RUNNING_IMPORT } from '../testing/fixtures';
 import { expectSent, onNext } from '../testing/requests';
 import ShellSettings from './ShellSettings.svelte';
 
@@ -191,11 +191,9 @@ describe('the window', () => {
 describe('the tray', () => {
   it('shows the household status', async () => {
     const backend = await open({ devices: 3 });
-    await waitFor(() => expect(said(backend)[0]).toBe('All 3 devices are up to date'));
-    backend.setStatus({ safety: { photos: 7, safe: 0, one_copy: 7, lost: 0 }, only_here: 7, quorum: false });
-    backend.setDevice(1, { reachable: false });
-    backend.setDevice(2, { reachable: false });
-    await waitFor(() => expect(said(backend)[0]).toBe('Your photos are only on this PC'));
+    await waitFor(() => expect(said(backend)[0]).toBe('All photos are safe'));
+    backend.setStatus({ summary: atRisk() });
+    await waitFor(() => expect(said(backend)[0]).toBe('7 photos are only on this PC'));
   });
 
   it('is not shown if the system has no tray', async () => {

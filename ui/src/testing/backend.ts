@@ -15,7 +15,11 @@ import type {
   Member,
   Photo,
   PhotoSelection,
+  Sentence,
+  SentenceId,
+  Summary,
   ThumbnailSize,
+  Tone,
 } from '../backend/types';
 import * as sample from './fixtures';
 import { mockRequests } from './requests';
@@ -109,6 +113,11 @@ class Script {
     this.emit({ type: 'devices', members: members.length, reachable, quorum });
   }
 
+  /** Sets what the status line says. */
+  setLine(tone: Tone, sentences: (Sentence | SentenceId)[], more: Partial<Summary> = {}): void {
+    this.setStatus({ summary: sample.aSummary(tone, sentences, more) });
+  }
+
   setDevice(number: number, fields: Partial<Member>): void {
     const { members } = this.status;
     this.setStatus({
@@ -196,6 +205,7 @@ function libraryRequests(script: Script) {
     restoration: unscripted,
     prepareVideo: 'ready',
     videoSound: 'common',
+    highlights: sample.aPage([], { limit: 1 }),
     suggestions: [],
     searches: [],
     saveSearch: 'committed',
@@ -355,6 +365,8 @@ function settingsRequests({ outage }: Script) {
       deletedFiles: [],
       answerDeletedFiles: { ids: [] },
       cards: [],
+      senders: [],
+      recent: (options) => ({ batches: [], query: '', page: sample.aPage([], options) }),
       phones: { allowed: false, addresses: [], phones: [] },
       allowPhones: unscripted,
       connectPhone: unscripted,

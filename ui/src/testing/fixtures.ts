@@ -22,6 +22,11 @@ import type {
   Undone,
   UndoPreview,
   Uploaded,
+  Risk,
+  Sentence,
+  SentenceId,
+  Summary,
+  Tone,
 } from '../backend/types';
 
 const ADDED_AT = '2024-06-01T12:00:00Z';
@@ -126,6 +131,32 @@ export function aMember(number: number, fields: Partial<Member> = {}): Member {
   };
 }
 
+export function aSummary(tone: Tone, said: (Sentence | SentenceId)[], more: Partial<Summary> = {}): Summary {
+  const sentences = said.map((one) => (typeof one === 'string' ? { id: one } : one));
+  return { tone, sentences, risks: [], tells_risk: false, ...more };
+}
+
+/** Seven photos that are only on this PC, which has no backup. */
+export function aRisk(fields: Partial<Risk> = {}): Risk {
+  const sentence: Sentence = {
+    id: 'only_here',
+    count: 7,
+    name: 'Study PC',
+    what: [{ id: 'photos', count: 7 }],
+  };
+  const remedy = { advice: { id: 'set_up' }, remedy: 'set_up' } as const;
+  return { kind: 'only-copy', tone: 'warning', sentence, copying: false, ...remedy, ...fields };
+}
+
+/** The summary that tells of the first of these risks. */
+export function atRisk(first: Risk = aRisk(), ...more: Risk[]): Summary {
+  return aSummary(first.tone, [first.sentence], {
+    advice: first.advice,
+    risks: [first, ...more],
+    tells_risk: true,
+  });
+}
+
 export function aLedger(fields: Partial<Ledger> = {}): Ledger {
   return {
     ...CHAIN,
@@ -143,6 +174,7 @@ export function aLedger(fields: Partial<Ledger> = {}): Ledger {
     pending: 0,
     quorum: true,
     standing: 'good',
+    summary: aSummary('good', ['safe']),
     ...fields,
   };
 }

@@ -1,11 +1,10 @@
 <script lang="ts">
-  import type { ProposedPhoto } from '../backend/types';
   import Thumbnail from '../design/Thumbnail.svelte';
   import { texts } from '../i18n/i18n';
 
   interface Props {
-    photos: readonly ProposedPhoto[];
-    /** The number of all photos, of which these are the first. */
+    photos: readonly { id: string }[];
+    /** The number of all photos, of which these are a few. */
     count: number;
     /** Whether they get the whole width of the page. */
     large: boolean;

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { getEditing } from '../app/parts';
+  import { getConnection, getEditing } from '../app/parts';
   import type { CardName, ProposedPhoto, TidyAnswer, TidyBody } from '../backend/types';
   import { restoreFocus } from '../design/focus';
   import { t, texts } from '../i18n/i18n';
   import { shownName } from '../organise/shown-name';
   import { periodName } from '../timeline/period';
-  import { isTrip, tripAfter, verbOf, type Line, type TripCorrection } from './lines';
+  import { isTrip, PICTURES, tripAfter, verbOf, type Line, type TripCorrection } from './lines';
   import Pictures from './Pictures.svelte';
   import ProposalPhotos from './ProposalPhotos.svelte';
   import { unitOf, type TidyState } from './tidy-state.svelte';
@@ -23,6 +23,8 @@
 
   const { card, line, lines, isOnly, tidy }: Props = $props();
   const { actions } = getEditing();
+
+  const { backend } = getConnection();
 
   const NAMES_MAX = 3;
 
@@ -56,6 +58,18 @@
   );
   const go = $derived(t(verbOf(card, line)));
 
+  /** An album is shown by its best photos. The other proposals show the photos that they are about. */
+  const album = $derived(card === 'trips' || card === 'folders' ? line.ids[0] : undefined);
+  let best = $state.raw<readonly { id: string }[]>([]);
+
+  $effect(() => {
+    if (album === undefined) return;
+    backend.highlights({ proposal: album, count: PICTURES }).then(
+      ({ photos }) => (best = photos),
+      () => (best = []),
+    );
+  });
+
   const canChange = $derived(isTrip(card, line));
   const nameLabel = $derived.by(() => {
     if (needsName) return t('tidy.name');
@@ -88,7 +102,7 @@
 
 <li data-testid="proposal">
   <button class="look" data-testid="proposal-look" aria-label={t('tidy.look', { title })} onclick={look}>
-    <Pictures photos={line.photos} count={line.count} large={isOnly} />
+    <Pictures photos={best.length > 0 ? best : line.photos} count={line.count} large={isOnly} />
   </button>
   <p><strong dir="auto" {title}>{title}</strong> <span>{facts.join(' · ')}</span></p>
   {#if !isOnly || canChange || needsName || !line.acceptable}
@@ -122,7 +136,7 @@
       {photos}
       {go}
       {nameLabel}
-      areVersions={card === 'twins'}
+      {card}
       act={(ticked, except, name) =>
         line.acceptable ? answer('accept', { ...chosen, except, ...(name && { name }) }) : askForDate(ticked)}
       onclose={() => (opened = null)}

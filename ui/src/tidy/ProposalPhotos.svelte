@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import { SvelteSet } from 'svelte/reactivity';
   import { messageOf } from '../backend/backend';
-  import type { ProposedPhoto } from '../backend/types';
+  import type { CardName, ProposedPhoto } from '../backend/types';
   import FormDialog from '../design/FormDialog.svelte';
   import { t } from '../i18n/i18n';
   import { periodName } from '../timeline/period';
@@ -15,8 +15,7 @@
     go: string;
     /** Set if it asks for the name of the album. */
     nameLabel: string | undefined;
-    /** Whether the photos of each pair become versions of one photo. Otherwise one of them is a copy. */
-    areVersions: boolean;
+    card: CardName;
     /** Gets the ticked photos, the others, and the name that was typed. */
     act: (chosen: string[], except: string[], name: string) => Promise<void>;
     onclose: () => void;
@@ -24,7 +23,7 @@
     children: Snippet;
   }
 
-  const { title, photos, go, nameLabel, areVersions, act, onclose, children }: Props = $props();
+  const { title, photos, go, nameLabel, card, act, onclose, children }: Props = $props();
 
   /** Photos that are shown at first, and with each request for more. */
   const STEP = 120;
@@ -33,6 +32,11 @@
   let limit = $state(STEP);
   let name = $state('');
 
+  /** What the two photos of a pair are called. */
+  const pair = $derived.by(() => {
+    if (card === 'twins') return [t('tidy.later'), t('tidy.earlier')];
+    return [t(card === 'stacks' ? 'tidy.shot' : 'tidy.copy'), t('tidy.kept')];
+  });
   const chosen = $derived(photos.map(({ id }) => id).filter((id) => !except.has(id)));
 </script>
 
@@ -74,9 +78,9 @@
             checked={!except.has(id)}
             onchange={() => except.delete(id) || except.add(id)}
           />
-          {keep ? t(areVersions ? 'tidy.later' : 'tidy.copy') : periodName(taken_at ?? '', 'short')}
+          {keep ? pair[0] : periodName(taken_at ?? '', 'short')}
         </label>
-        {#if keep}<div><Thumbnail id={keep} />{t(areVersions ? 'tidy.earlier' : 'tidy.kept')}</div>{/if}
+        {#if keep}<div><Thumbnail id={keep} />{pair[1]}</div>{/if}
       </li>
     {/each}
   </ul>

@@ -26,6 +26,11 @@ const PAUSE_MS_MAX = 45 * 86_400_000;
 /** The pictures that a line shows. */
 export const PICTURES = 5;
 
+/** There can be thousands of copies and stacks, so only the first are loaded. */
+export function isSampled(card: CardName): boolean {
+  return card === 'copies' || card === 'stacks';
+}
+
 export function linesOf(card: TidyCard): Line[] {
   const groups = new Map<string, [ProposalBody, ...ProposalBody[]]>();
   for (const proposal of card.proposals) {
@@ -35,8 +40,7 @@ export function linesOf(card: TidyCard): Line[] {
     else groups.set(key, [proposal]);
   }
   const lines = [...groups].map(([key, group]) => joined(card.card, key, group));
-  if (card.card !== 'copies') return lines;
-  // There can be thousands of copies, so only the first are loaded.
+  if (!isSampled(card.card)) return lines;
   return lines.map((line) => ({ ...line, ids: [card.version], count: card.photos, names: [], period: [] }));
 }
 

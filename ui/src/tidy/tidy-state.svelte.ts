@@ -5,7 +5,7 @@ import { Live } from '../backend/live.svelte';
 import type { CardName, ProposedPhoto, TidyBody, TidyCard } from '../backend/types';
 import { t } from '../i18n/i18n';
 import { whyUnchanged } from '../selection/actions.svelte';
-import { PICTURES, type Line } from './lines';
+import { isSampled, PICTURES, type Line } from './lines';
 
 /** A limit that no card reaches. */
 const ALL = 2 ** 31 - 1;
@@ -52,7 +52,7 @@ export class TidyState {
 
   /** All photos of a line. There are none if it has changed, or after an error, which a notice shows. */
   async photosOf(card: CardName, { ids, count }: Line): Promise<ProposedPhoto[]> {
-    const only = ids.length === 1 && card !== 'copies' ? { proposal: ids[0] } : { limit: ALL };
+    const only = ids.length === 1 && !isSampled(card) ? { proposal: ids[0] } : { limit: ALL };
     try {
       const [found] = await this.editing.connection.backend.proposals({ card, photos: count, ...only });
       if (!found) return [];
@@ -103,12 +103,12 @@ export class TidyState {
   private async read(): Promise<Progress> {
     const { backend } = this.editing.connection;
     this.isUnasked = this.held !== null && !this.busy;
-    const all = (await backend.proposals({ limit: 0 })).map(({ card }) => card);
+    const all = (await backend.proposals({ limit: 0, stacks: true })).map(({ card }) => card);
     const left = all.filter((name) => !this.skipped.includes(name));
     const name = left.find((one) => one === this.held) ?? left[0];
     if (!name) return { total: all.length, left: 0, card: null };
     this.held = name;
-    const limit = name === 'copies' ? PICTURES : ALL;
+    const limit = isSampled(name) ? PICTURES : ALL;
     const found = await backend.proposals({ card: name, limit, photos: PICTURES });
     const card = found.find((one) => one.card === name);
     // Another device may have answered it between the two requests.

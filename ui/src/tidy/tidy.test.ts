@@ -7,6 +7,7 @@ import Root from '../Root.svelte';
 import { scriptedBackend } from '../testing/backend';
 import { faults } from '../testing/accessibility';
 import { expectSent } from '../testing/requests';
+import { atRisk } from '../testing/fixtures';
 
 let app: App;
 
@@ -81,7 +82,7 @@ it('accepts only the proposals that it has shown, and says so if they have chang
 it('leads to the backup when nothing is left to tidy up and photos are not safe', async () => {
   const backend = scriptedBackend({ photos: 12 });
   backend.proposals.mockResolvedValue([]);
-  backend.setStatus({ safety: { photos: 12, safe: 0, one_copy: 12, lost: 0 }, only_here: 12 });
+  backend.setStatus({ summary: atRisk() });
   app = new App(backend);
   render(Root, { app });
   await app.connection.check();

@@ -47,6 +47,8 @@
   const { may } = getConnection();
   const { actions } = getEditing();
 
+  const mayKeep = $derived(!selection.isActive && may('POST /api/v1/alike/keep'));
+
   let scroller: HTMLElement;
   let space: HTMLElement;
 
@@ -106,7 +108,7 @@
     const command = commandOf(keyName(event), ['grid', 'photo']);
     if (!command || (event.repeat && !(command in MOVES))) return;
     if (command.startsWith('photo.')) {
-      if (isAllowed(command, may) && actions.run(command)) event.preventDefault();
+      if (!selection.isPicking && isAllowed(command, may) && actions.run(command)) event.preventDefault();
       return;
     }
     if (command === 'select.none' && selection.count === 0) return;
@@ -168,13 +170,16 @@
     if (event.shiftKey) void selection.previewTo(grid, row);
   }
 
+  /** A closed stack stands for all its shots, but an album wants only the best one. */
+  const photosOf = (row: Row) => (selection.isPicking ? [row] : grid.photosOf(row.id));
+
   function open(event: MouseEvent, row: Row) {
     if (press.endedDrag()) return;
     grid.focused = row.id;
-    const selecting = selection.count > 0;
+    const selecting = selection.isActive;
     if (event.shiftKey && selecting) void selection.extend(grid, row);
     else if (event.ctrlKey || event.metaKey || event.shiftKey || (selecting && event.detail > 0))
-      selection.toggle(grid, grid.photosOf(row.id));
+      selection.toggle(grid, photosOf(row));
     else viewer.open(row, grid);
   }
 
@@ -182,7 +187,7 @@
     if (press.endedDrag()) return;
     grid.focused = row.id;
     if (event.shiftKey && selection.count > 0) void selection.extend(grid, row);
-    else selection.toggle(grid, grid.photosOf(row.id));
+    else selection.toggle(grid, photosOf(row));
   }
 
   /** Ctrl and the wheel change the size of the photos. */
@@ -246,7 +251,7 @@
   bind:this={scroller}
   class="scroller"
   class:dated
-  class:selecting={selection.count > 0}
+  class:selecting={selection.isActive}
   data-testid={testid}
   id="photos-{testid}"
   role="region"
@@ -300,6 +305,8 @@
               ontick={(event) => tickOff(event, row)}
               onover={(event) => onOver(event, row)}
               ontoggle={() => void toggleBurst(row.id)}
+              onenlarge={selection.isPicking ? () => viewer.open(row, grid) : undefined}
+              onkeep={stack && mayKeep ? () => void actions.keepOnly(row, stack.photos) : undefined}
             />
           {:else}
             <div class="sketch" style={sketch(row, box)}></div>

@@ -4,7 +4,6 @@
   import type { Row } from '../backend/types';
   import { nearViewport } from '../design/near-viewport';
   import { t, texts } from '../i18n/i18n';
-  import { coverOf } from './cover';
   import { periodName } from './period';
   import { colour } from './placeholder';
 
@@ -17,24 +16,28 @@
   const { month, count, onopen }: Props = $props();
   const { backend, trouble } = getConnection();
 
-  /** The cover is the best of this many photos from the middle of the month. */
-  const CANDIDATES = 12;
-
   let wasNear = $state(false);
   let cover = $state.raw<Row | null>(null);
   let failed = $state(false);
 
   /** Derived, so that new counts of other months do not load this cover again. */
-  const from = $derived(Math.max(0, (count - CANDIDATES) >> 1));
-  const own = $derived(month);
+  const q = $derived(month === UNDATED ? '-has:date' : `taken:${month} has:date`);
+  const total = $derived(count);
+  /** Scans of which only the year is known are filed under January. */
+  const name = $derived(
+    cover?.taken_precision === 'year' ? t('date.some.time') : texts.date(month, { month: 'short' }),
+  );
 
   $effect(() => {
-    if (!wasNear) return;
-    backend.month(own, from, CANDIDATES).then(({ rows }) => {
-      cover = coverOf(rows);
-      failed = false;
-    }, trouble);
+    if (!wasNear || total === 0) return;
+    void coverOf(q).then((row) => ([cover, failed] = [row, false]), trouble);
   });
+
+  async function coverOf(q: string): Promise<Row | null> {
+    const { photos } = await backend.highlights({ q, count: 1, purpose: 'cover' });
+    // The search may still be being prepared.
+    return photos[0] ?? (await backend.month(month, count >> 1, 1)).rows[0] ?? null;
+  }
 </script>
 
 <button
@@ -54,7 +57,7 @@
       onerror={() => (failed = true)}
     />
   {/if}
-  {#if month !== UNDATED}<span>{texts.date(month, { month: 'short' })}</span>{/if}
+  {#if month !== UNDATED}<span>{name}</span>{/if}
 </button>
 
 <style>

@@ -1,10 +1,13 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
   import { getBrowsing } from '../app/parts';
+  import { UNDATED } from '../backend/row';
   import { commandOf, isTyping, keyName } from '../commands/keymap';
   import { onMenuCommand } from '../commands/menu-commands';
   import { restoreFocus } from '../design/focus';
+  import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
+  import { ofYear } from '../memories/subjects';
   import MonthCover from './MonthCover.svelte';
   import { yearOf } from './parts';
   import { periodName } from './period';
@@ -12,6 +15,8 @@
 
   const browsing = getBrowsing();
   const { timeline, viewer, zoom } = browsing;
+
+  const STORY_PHOTOS_MIN = 10;
 
   let scroller: HTMLElement;
   let width = $state(0);
@@ -96,7 +101,20 @@
         style:--across={Math.min(columns, months.length)}
         style:--cover-height="{columns === 12 ? 128 : 96}px"
       >
-        <h2>{periodName(year)} <small>{t('app.photos', { count })}</small></h2>
+        <header>
+          <h2>{periodName(year)} <small>{t('app.photos', { count })}</small></h2>
+          {#if year !== UNDATED && count >= STORY_PHOTOS_MIN}
+            {@const subject = ofYear(year)}
+            <button
+              data-testid="year-best"
+              aria-label={subject.title}
+              title={subject.title}
+              onclick={() => void browsing.stories.remember(subject)}
+            >
+              <Icon name="play" size={14} filled />{#if months.length > 2}{subject.title}{/if}
+            </button>
+          {/if}
+        </header>
         {#each months as { month, count } (month)}
           <MonthCover {month} {count} onopen={() => open(month)} />
         {/each}
@@ -129,9 +147,31 @@
     max-width: calc(var(--across) * 220px);
   }
 
-  h2 {
+  header {
+    display: flex;
     grid-column: 1 / -1;
+    align-items: center;
+    gap: var(--space-2);
     padding: var(--space-3) 0 var(--space-1);
+  }
+
+  button {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    min-height: 28px;
+    padding: 0 var(--space-2);
+    border-radius: 14px;
+    background: var(--paper-sunken);
+    font-size: 13px;
+    white-space: nowrap;
+  }
+
+  button:hover {
+    background: var(--accent-soft);
+  }
+
+  h2 {
     font-size: var(--text-title);
     font-weight: 600;
     letter-spacing: -0.015em;

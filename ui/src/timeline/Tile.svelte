@@ -10,6 +10,7 @@
   import { placeholder } from './placeholder';
   import StackBadge from './StackBadge.svelte';
   import type { Stack } from './stacks';
+  import TileAction from './TileAction.svelte';
 
   interface Props {
     row: Row;
@@ -29,15 +30,34 @@
     onover: (event: PointerEvent) => void;
     /** Called to open or close the burst. */
     ontoggle: () => void;
+    /** Called to open the photo while a click picks it. */
+    onenlarge?: () => void;
+    /** Called to keep this photo of its stack, and to trash the others. */
+    onkeep?: () => void;
   }
 
-  const { row, stack, box, fast, reachable, selected, previewed, onopen, ontick, onover, ontoggle }: Props =
-    $props();
+  const {
+    row,
+    stack,
+    box,
+    fast,
+    reachable,
+    selected,
+    previewed,
+    onopen,
+    ontick,
+    onover,
+    ontoggle,
+    onenlarge,
+    onkeep,
+  }: Props = $props();
   const connection = getConnection();
   const { backend } = connection;
 
   /** The small preview is scaled up to this size. Larger tiles load the large preview. */
   const SMALL = 256 * 1.15;
+  /** On a narrower tile, an action has only its icon. */
+  const LABELLED_WIDTH_MIN = 110;
 
   let begun = $state(false);
   let sharpBegun = $state(false);
@@ -76,7 +96,6 @@
     for (const badge of row.badges ?? []) marks.push(t(`badge.${badge}`));
     if (row.favorite) marks.push(t('value.favorite'));
     if (row.rating > 0) marks.push(t('value.stars', { count: row.rating }));
-    if (row.state === 'pending') marks.push(t('tile.waits'));
     return marks.reduce((named, mark) => t('tile.marked', { photo: named, mark }), photo);
   });
   const label = $derived.by(() => {
@@ -200,9 +219,6 @@
     {#if row.favorite}
       <span class="badge heart" title={t('value.favorite')}><Icon name="heart" size={13} filled /></span>
     {/if}
-    {#if row.state === 'pending'}
-      <span class="badge pending" title={t('tile.pending')}><Icon name="clock" size={13} /></span>
-    {/if}
   </button>
   <button
     class="tick"
@@ -214,6 +230,25 @@
   >
     <span><Icon name="check" size={14} /></span>
   </button>
+  {#if onenlarge}
+    <TileAction
+      testid="tile-enlarge"
+      icon="search"
+      label={t('pick.enlarge', { photo })}
+      {reachable}
+      onclick={onenlarge}
+    />
+  {:else if onkeep}
+    <TileAction
+      testid="stack-keep"
+      icon="check"
+      label={t('burst.keep')}
+      showsLabel={box.width >= LABELLED_WIDTH_MIN}
+      onTouch={!closed}
+      {reachable}
+      onclick={onkeep}
+    />
+  {/if}
   {#if stack && (closed || stack.newest.id === row.id)}
     <StackBadge {stack} of={row.id} {reachable} {ontoggle} />
   {:else if stack}
@@ -345,12 +380,6 @@
     font-size: 11px;
     font-weight: 600;
     fill: currentColor;
-  }
-
-  .badge.pending {
-    left: auto;
-    right: 8px;
-    padding: 4px;
   }
 
   .badge.heart {

@@ -1,10 +1,11 @@
 <script lang="ts">
   import { getBrowsing, getConnection } from '../app/parts';
+  import NewsCard from '../arrivals/NewsCard.svelte';
   import { t } from '../i18n/i18n';
+  import OnThisDayStrip from '../memories/OnThisDayStrip.svelte';
   import PlaceReviews from '../places/PlaceReviews.svelte';
   import { Folding } from './folding.svelte';
   import Grid from './Grid.svelte';
-  import OnThisDayStrip from './OnThisDayStrip.svelte';
   import Scrubber from './Scrubber.svelte';
   import ZoomLevels from './ZoomLevels.svelte';
 
@@ -12,12 +13,16 @@
   const browsing = getBrowsing();
   const { timeline, onThisDay, selection } = browsing;
   const folding = new Folding();
+  /** A memory that nobody expected waits for the next visit to this page, because it would move the photos down. */
+  const hadMemories = onThisDay.memories.length > 0;
 </script>
 
 <div class="page">
   <!-- Its request waits until the first photos are shown. -->
   {#if connection.ledger}<PlaceReviews />{/if}
-  {#if onThisDay.visible}<OnThisDayStrip folded={folding.isFolded} />{/if}
+  {#if onThisDay.visible && (hadMemories || onThisDay.isExpected) && !selection.isPicking}<OnThisDayStrip
+      folded={folding.isFolded}
+    />{/if}
   <div class="timeline" onscrollcapture={folding.onScroll}>
     {#if timeline.ready || !timeline.fault}
       <Grid
@@ -31,6 +36,7 @@
         onzoomout={() => browsing.show({ name: 'years' })}
       />
       <Scrubber {timeline} />
+      {#if !selection.isActive && !folding.isFolded}<NewsCard />{/if}
       {#if timeline.total > 1 && selection.count === 0}<ZoomLevels />{/if}
     {:else}
       <p class="fault" role="alert">{t('timeline.failed', { reason: timeline.fault })}</p>

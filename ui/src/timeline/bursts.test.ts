@@ -20,7 +20,8 @@ function month(burst = 'b'): Row[] {
       ...(within && burst !== '' ? { burst } : {}),
       favorite: false,
       kind: 'photo',
-      rating: index === 24 ? 3 : 0,
+      rating: 0,
+      best: index === 24,
       ratio: 1.5,
       state: 'committed',
       taken_at: `2024-06-${28 - Math.floor(index / 4)}T10:00:00Z`,
@@ -115,11 +116,12 @@ describe('a burst on the page', () => {
   beforeEach(async () => {
     const backend = scriptedBackend();
     photos = [2, 3, 4, 5].map(photoId);
-    backend.setPhotos([photoId(4)], { rating: 4 });
     backend.results['dsc'] = backend.photos;
     const rows = backend.photos
       .map(rowOf)
-      .map((row) => (photos.includes(row.id) ? { ...row, burst: photoId(5) } : row));
+      .map((row) =>
+        photos.includes(row.id) ? { ...row, burst: photoId(5), best: row.id === photoId(4) } : row,
+      );
     backend.month.mockResolvedValue({ month: MONTH, height: CHAIN.height, rows });
     app = new App(backend);
     render(Root, { app });
@@ -140,7 +142,7 @@ describe('a burst on the page', () => {
   it('says what it is and how to open it, and is opened and closed by a key', async () => {
     const stack = tileOf(cover());
     expect(photos.length).toBeGreaterThanOrEqual(3);
-    expect(stack.getAttribute('aria-label')).toContain(`A burst of ${photos.length} photos: S opens it`);
+    expect(stack.getAttribute('aria-label')).toContain(`A stack of ${photos.length} photos: S opens it`);
     expect(shown().filter((id) => photos.includes(id))).toEqual([cover()]);
     expect(badge.getAttribute('aria-expanded')).toBe('false');
     expect(await faults()).toEqual([]);

@@ -8,6 +8,8 @@ import {
   type Cell,
   type Measures,
   type SectionLayout,
+  measuresFor,
+  type DayBox,
 } from './layout';
 
 const MEASURES: Measures = {
@@ -171,4 +173,20 @@ describe('layout lookup', () => {
     expect(overlap).toBeLessThan(400);
     expect(neighbourAcross(layout, 0, -1)).toBeNull();
   });
+});
+
+it('the nearest heading above a photo is that of its own day', () => {
+  const lengths = [2, 3, 1, 3, 3, 2, 3, 3, 1, 2, 3, 3];
+  const cells = lengths.flatMap((length, day) =>
+    Array.from({ length }, () => ({ ratio: 1.4, day: String(day), photos: 1 })),
+  );
+  for (const width of [340, 700, 1100]) {
+    let headings: DayBox[] = [];
+    for (const { days, boxes } of layoutSection(cells, { ...measuresFor(width, true, 1), flows: true })
+      .bands) {
+      if (days.length > 0) headings = days;
+      for (const { left, index } of boxes)
+        expect(headings.findLast((day) => day.left <= left)?.day).toBe(cells[index]?.day);
+    }
+  }
 });

@@ -107,7 +107,7 @@ export function layoutSection(cells: readonly Cell[], m: Measures): SectionLayou
   let top = m.sectionHeading;
   for (const block of blocksOf(cells, m)) {
     for (const row of rowsOf(block, m)) {
-      const band = bandOf(row, top, m);
+      const band = bandOf(row, top, m, (bands.at(-1)?.days.length ?? 0) > 1);
       bands.push(band);
       top = band.bottom + m.gap;
     }
@@ -252,13 +252,16 @@ function rowsOf(block: readonly Item[], m: Measures): Item[][] {
   return [...rows, row];
 }
 
-/** Places a row with its headings. It is stretched to the full width if it does not become too high. */
-function bandOf(row: readonly Item[], top: number, m: Measures): Band {
+/**
+ * Places a row with its headings. It is stretched to the full width if it does not become too high. A row that
+ * `followsSeveral` days needs a heading of its own, because the first heading above it is that of another day.
+ */
+function bandOf(row: readonly Item[], top: number, m: Measures, followsSeveral: boolean): Band {
   const ratios = row.reduce((sum, { ratio }) => sum + ratio, 0);
   const gaps = row.slice(1).reduce((sum, item) => sum + gapBefore(item, m), 0);
   const full = (m.width - gaps) / ratios;
   const height = full <= m.rowHeight * STRETCH_MAX ? full : m.rowHeight;
-  const isHeaded = m.dayHeading > 0 && row.some(({ starts }) => starts);
+  const isHeaded = m.dayHeading > 0 && (followsSeveral || row.some(({ starts }) => starts));
   const rowTop = isHeaded ? top + m.dayHeading : top;
   const band: Band = { top, bottom: rowTop + height, boxes: [], days: [] };
   let left = 0;

@@ -12,12 +12,6 @@ export const colour = keeping((bytes) => {
   return `rgb(${[r, g, b].map((part) => Math.round(part * 255)).join(' ')})`;
 });
 
-/** The average of a picture's brightest colour, from 0 to 1. It is 0 if the thumbhash is missing or invalid. */
-export function brightness(thumbhash: string): number {
-  const average = decode(thumbhash, thumbHashToAverageRGBA);
-  return average ? Math.max(average.r, average.g, average.b) : 0;
-}
-
 function keeping(read: (bytes: Uint8Array) => string): (thumbhash: string) => string | null {
   const kept = new Map<string, string>();
   return (thumbhash) => {

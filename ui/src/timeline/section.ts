@@ -32,7 +32,7 @@ export interface Section {
   byMonth?: boolean;
   /** The heading of search results that a model has guessed. The grid's query does not find them. */
   guessed?: string;
-  /** The heading of a stop in an album. */
+  /** The heading of a stop in an album, or of the photos that one sender has added on a day. */
   stop?: { name: string; period: string };
 }
 

@@ -2,16 +2,17 @@ import { describe, expect, it } from 'vitest';
 import type { Row } from '../backend/types';
 import { stack, stackOf, stillOpen, toggled } from './stacks';
 
-/** Parses rows, newest first: the photo's id, its burst after a colon, `!` for a favourite, and its rating. */
+/** Parses rows, newest first: the photo's id, its burst after a colon, and `!` for the best shot. */
 function rows(words: string): Row[] {
   return words.split(' ').map((word) => {
-    const match = /^(\w+?)(?::(\w+))?(!?)(\**)$/.exec(word);
-    const [, id = '', burst, favorite = '', stars = ''] = match ?? [];
+    const match = /^(\w+?)(?::(\w+))?(!?)$/.exec(word);
+    const [, id = '', burst, best = ''] = match ?? [];
     return {
       id,
       ...(burst === undefined ? {} : { burst }),
-      favorite: favorite !== '',
-      rating: stars.length,
+      best: best !== '',
+      favorite: false,
+      rating: 0,
       kind: 'photo',
       ratio: 1.5,
       state: 'committed',
@@ -42,10 +43,7 @@ describe('the tiles of a month', () => {
     ['stand where the newest of a burst does', 'f:a e d:a c b:a a:a', [], '(4×a) e c'],
     ['keep the bursts of two cameras apart', 'f:b e:a d:b c:a b:b a:a', [], '(3×b) (3×a)'],
     ['open one of two that interleave', 'f:b e:a d:b c:a b:b a:a', ['a'], '(3×b) [3×e] [c] [a]'],
-    ['show the best rated', 'd:a**** c:a* b:a a:a**', [], '(4×d)'],
-    ['show the first taken of the best rated', 'd:a*** c:a*** b:a*** a:a', [], '(4×b)'],
-    ['prefer a favourite to any rating', 'd:a***** c:a! b:a a:a', [], '(4×c)'],
-    ['show the best rated favourite', 'd:a! c:a!** b:a! a:a***', [], '(4×c)'],
+    ['show the best shot', 'd:a c:a! b:a a:a', [], '(4×c)'],
     ['may be one stack only', 'c:a b:a a:a', [], '(3×a)'],
     ['take no notice of what is open elsewhere', 'c:a b:a a:a', ['x'], '(3×a)'],
   ];

@@ -13,7 +13,7 @@ export interface Stack {
   open: boolean;
   /** The photo whose position the closed burst takes. For an open burst, the first one shown. */
   newest: Row;
-  /** The photo on a closed burst: a favourite, else the best rated, else the first one taken. */
+  /** The photo on a closed burst: the one that the library finds best. */
   cover: Row;
 }
 
@@ -81,17 +81,11 @@ function gather(rows: readonly Row[], opened: ReadonlySet<string>): Map<string, 
     const known = stacks.get(row.burst);
     if (known) {
       known.photos.push(row);
-      if (!better(known.cover, row)) known.cover = row;
+      if (!known.cover.best) known.cover = row;
     } else {
       const open = opened.has(row.burst);
       stacks.set(row.burst, { id: row.burst, photos: [row], open, newest: row, cover: row });
     }
   }
   return stacks;
-}
-
-/** Whether a photo is a better cover than an earlier one. */
-function better(photo: Row, earlier: Row): boolean {
-  if (photo.favorite !== earlier.favorite) return photo.favorite;
-  return photo.rating > earlier.rating;
 }

@@ -52,39 +52,8 @@
 
 <aside data-testid="info-panel" aria-label={t('info.label')}>
   {#if photo}
-    <div class="head">
-      <h3 data-testid="info-name" title={photo.name} dir="auto">{photo.name}</h3>
-      {#if photo.warning}
-        <p class="warning">
-          <Icon name="warning" size={16} />{texts.messages(photo.warning_said, photo.warning)}
-        </p>
-      {/if}
-      {#if editable}
-        <PhotoText {record} name="title" />
-        <PhotoText {record} name="caption" />
-        <div class="marks">
-          <Stars rating={record.rating} onrate={(rating) => void record.setRating(rating)} />
-          <button
-            class="icon-button"
-            data-testid="info-favorite"
-            aria-label={t('bulk.favorite')}
-            title={t('bulk.favorite')}
-            aria-pressed={record.favorite}
-            onclick={() => void record.setFavorite(!record.favorite)}
-          >
-            <Icon name="heart" size={22} filled={record.favorite} />
-          </button>
-        </div>
-      {:else}
-        {#if photo.title}<p dir="auto"><strong>{photo.title}</strong></p>{/if}
-        {#if photo.caption}<p dir="auto" data-testid="info-caption">{photo.caption}</p>{/if}
-      {/if}
-      {#if record.markFault}<p class="fault small" role="alert">{record.markFault}</p>{/if}
-    </div>
-    {#each editable ? photo.conflicts : [] as conflict (conflict.field)}
-      <Conflict {conflict} fault={record.settleFault} use={(written) => void record.use(written)} />
-    {/each}
-    <dl>
+    <h3 class="visually-hidden">{t('info.label')}</h3>
+    <dl class="first">
       <div>
         <dt>{t('info.date')}</dt>
         <dd data-testid="info-date">
@@ -117,6 +86,42 @@
           {#if placeGuess}<span class="soft line">{t(`info.guess.${placeGuess}`)}</span>{/if}
         </dd>
       </div>
+    </dl>
+    <Labels {record} list="people" except={withFace} note={(name) => ageText(photo.ages?.[name])}>
+      <PhotoFaces {record} {photo} />
+    </Labels>
+    <div class="head">
+      {#if photo.warning}
+        <p class="warning">
+          <Icon name="warning" size={16} />{texts.messages(photo.warning_said, photo.warning)}
+        </p>
+      {/if}
+      {#if editable}
+        <PhotoText {record} name="title" />
+        <PhotoText {record} name="caption" />
+        <div class="marks">
+          <Stars rating={record.rating} onrate={(rating) => void record.setRating(rating)} />
+          <button
+            class="icon-button"
+            data-testid="info-favorite"
+            aria-label={t('bulk.favorite')}
+            title={t('bulk.favorite')}
+            aria-pressed={record.favorite}
+            onclick={() => void record.setFavorite(!record.favorite)}
+          >
+            <Icon name="heart" size={22} filled={record.favorite} />
+          </button>
+        </div>
+      {:else}
+        {#if photo.title}<p dir="auto"><strong>{photo.title}</strong></p>{/if}
+        {#if photo.caption}<p dir="auto" data-testid="info-caption">{photo.caption}</p>{/if}
+      {/if}
+      {#if record.markFault}<p class="fault small" role="alert">{record.markFault}</p>{/if}
+    </div>
+    {#each editable ? photo.conflicts : [] as conflict (conflict.field)}
+      <Conflict {conflict} fault={record.settleFault} use={(written) => void record.use(written)} />
+    {/each}
+    <dl>
       {#if photo.camera_name || settings}
         <div>
           <dt>{t('info.camera')}</dt>
@@ -130,6 +135,7 @@
       <div>
         <dt>{t('info.file')}</dt>
         <dd data-testid="info-file">
+          <span class="name" data-testid="info-name" title={photo.name} dir="auto">{photo.name}</span>
           {typeName(photo.mime, photo.name)} · {texts.bytes(photo.size)}
           {#if photo.width > 0}
             <span class="soft line">{pixels(photo)}</span>
@@ -145,13 +151,9 @@
     {/if}
     {#if photo.files?.length}<OtherFiles {photo} />{/if}
     <OwnFields {record} fields={editable ? viewer.fields : []} />
-    <Labels {record} list="people" except={withFace} note={(name) => ageText(photo.ages?.[name])}>
-      <PhotoFaces {record} {photo} />
-    </Labels>
     <Findings {photo} />
     <Labels {record} list="albums" />
     <StoredOn {photo} />
-    {#if photo.state === 'pending'}<p class="soft">{t('info.pending')}</p>{/if}
     {#if tags.length > 0}
       <details data-testid="exif">
         <summary><Icon name="forward" size={14} />{t('info.exif', { count: tags.length })}</summary>
@@ -197,19 +199,23 @@
   }
 
   .head {
-    padding: var(--space-4) var(--space-4) var(--space-2);
+    padding: var(--space-2) var(--space-4);
   }
 
-  h3 {
-    overflow: hidden;
-    font-size: var(--text-large);
+  .name {
+    display: block;
+  }
+
+  .first > div:first-child {
+    border-top: 0;
+  }
+
+  .first > div:first-child dd {
     font-weight: 600;
-    line-height: 1.3;
-    overflow-wrap: anywhere;
-    display: -webkit-box;
-    -webkit-box-orient: vertical;
-    -webkit-line-clamp: 3;
-    line-clamp: 3;
+  }
+
+  .first .soft {
+    font-weight: 400;
   }
 
   .marks {

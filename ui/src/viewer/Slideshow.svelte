@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { onMount, untrack, type Snippet } from 'svelte';
   import { getConnection } from '../app/parts';
   import { commandOf, keyName, type CommandId } from '../commands/keymap';
   import { withKey } from '../commands/key-labels';
@@ -12,9 +12,11 @@
 
   interface Props {
     show: SlideshowState;
+    /** Shown above the photos. */
+    children?: Snippet;
   }
 
-  const { show }: Props = $props();
+  const { show, children }: Props = $props();
   const connection = getConnection();
   const { backend } = connection;
 
@@ -40,6 +42,12 @@
       if (current && layers.at(-1)?.row.id !== row.id) layers = [...layers.slice(-1), slide];
     });
     return () => (current = false);
+  });
+
+  // A story that was loaded again goes on with a photo that is on the screen already.
+  $effect(() => {
+    const restarted = show;
+    untrack(() => layers.at(-1)?.row.id === restarted.row.id && restarted.onShown(restarted.row.id));
   });
 
   // Preload the next photo.
@@ -71,7 +79,7 @@
 
   /** Escape leaves full screen without a key event. */
   function onFullscreen() {
-    if (full && !document.fullscreenElement) show.end();
+    if (full && !document.fullscreenElement && !document.querySelector('dialog[open]')) show.end();
   }
 
   function onKey(event: KeyboardEvent) {
@@ -126,6 +134,7 @@
   {#each layers as slide (slide.row.id)}
     <Slide {slide} {show} current={slide.row.id === show.row.id} />
   {/each}
+  {@render children?.()}
   <p class="caption">{caption}</p>
   <div class="controls" role="toolbar" aria-label={t('slideshow.controls')}>
     {@render tool('slideshow.previous', t('viewer.previous'), 'slideshow-previous')}

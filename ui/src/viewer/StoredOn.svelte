@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { getConnection } from '../app/parts';
+  import { getBrowsing, getConnection } from '../app/parts';
+  import { senderName } from '../arrivals/news.svelte';
   import type { Photo } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { ago, shortName } from '../household/device';
@@ -12,6 +13,7 @@
 
   const { photo }: Props = $props();
   const connection = getConnection();
+  const { news } = getBrowsing();
 
   const held = $derived(holders(photo.replicas, connection.ledger));
   const here = $derived(connection.ledger?.device);
@@ -29,11 +31,16 @@
     if (held.length === 0) return t('where.lost');
     if (held.length === 1)
       return `${t('where.lone')} ${t(bucket ? 'where.lone.household' : 'where.lone.advice')}`;
-    return bucket?.on_library_disk && held.every(({ is }) => is !== 'device') ? t('bucket.same.disk') : null;
+    return bucket?.on_library_disk && held.every(({ is }) => is !== 'device') ? t('advice.same_disk') : null;
   });
 
   const adder = $derived(nameOf(photo.added_by, connection.ledger));
-  const named = $derived(texts.isolated(shortName(adder, NAME_MAX)));
+  const sender = $derived(news.withId(photo.sender));
+  const isSent = $derived(sender?.kind === 'phone' || sender?.kind === 'guests');
+  const named = $derived(isSent ? senderName(sender) : texts.isolated(shortName(adder, NAME_MAX)));
+  const isCalm = $derived(
+    held.length + inPlace.length > 0 && connection.ledger?.summary.risks.at(-1)?.tone === 'waiting',
+  );
 
   const moment = (at: string) => texts.moment(at, { dateStyle: 'long', timeStyle: 'short' });
 </script>
@@ -84,12 +91,12 @@
     </ul>
     {#if warning}
       <p class="lone" data-testid="where-lone">
-        <Icon name="warning" size={16} />
+        <Icon name={isCalm ? 'clock' : 'warning'} size={16} />
         <span>{warning}</span>
       </p>
     {/if}
   {/if}
-  <p class="soft" data-testid="where-added" title={adder}>
+  <p class="soft" data-testid="where-added" title={isSent ? undefined : adder}>
     {photo.added_at
       ? t('where.added', { device: named, when: moment(photo.added_at) })
       : t('where.added.pending', { device: named })}

@@ -8,6 +8,7 @@
   import { trapFocus } from '../design/focus';
   import InfoPanel from './InfoPanel.svelte';
   import { ScreenPictures } from './screen';
+  import PickButton from '../selection/PickButton.svelte';
   import Slideshow from './Slideshow.svelte';
   import Stage from './Stage.svelte';
   import Toolbar from './Toolbar.svelte';
@@ -16,7 +17,7 @@
   const { backend, may } = connection;
   const notices = getNotices();
   const browsing = getBrowsing();
-  const { viewer } = browsing;
+  const { viewer, selection } = browsing;
   const { actions } = getEditing();
 
   /** Commands that repeat while their key is held. */
@@ -153,6 +154,7 @@
       disabled={!viewer.next}
       onclick={() => viewer.step(1)}><Icon name="forward" size={26} /></button
     >
+    {#if selection.isPicking}<PickButton {row} />{/if}
     {#if viewer.info}
       {#key row.id}
         <InfoPanel record={viewer.record} />

@@ -3,9 +3,13 @@
 //! The photo that is kept gets the best of what is recorded about the others. These go to the trash, except for files
 //! that it has no equivalent of. The decision to keep a photo is also recorded. So if two people keep
 //! different photos of a group without knowing of each other, both photos stay. All of this is one
-//! action and can be undone in one step. The index decides which photos look alike.
+//! action and can be undone in one step.
+//!
+//! Photos look alike if the index finds their pictures nearly equal, or if they are one stack. Documents look alike
+//! only if they are copies of each other.
 
 mod gains;
+mod grouping;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeSet, HashMap};
@@ -44,7 +48,8 @@ pub struct Groups {
 }
 
 /// Groups of photos that look alike: at most `limit`, after skipping the first `skip`. With `of_whole_photos`, files
-/// that belong together count as one, so that a RAW file and its JPEG are no group.
+/// that belong together count as one, so that a RAW file and its JPEG are no group. Archived photos take part only
+/// `with_archived`.
 ///
 /// # Errors
 /// The catalogue or the index cannot be read.
@@ -53,8 +58,10 @@ pub async fn groups(
     skip: usize,
     limit: usize,
     of_whole_photos: bool,
+    with_archived: bool,
 ) -> Result<Groups> {
     library.core().projection().wait_for_initial_index().await?;
+    let stacks = library.tidy().stacked().await?;
     let here = library.clone();
     library
         .core()
@@ -67,33 +74,53 @@ pub async fn groups(
                 .projection()
                 .index
                 .alike(&view, of_whole_photos)?;
-            let some = alike.groups.iter().skip(skip).take(limit.min(GROUPS_MAX));
-            let mut groups = Vec::new();
-            for ids in some {
-                let mut photos = view.photos(ids)?;
+            let mut unchecked = grouping::united(alike.groups.iter().chain(&stacks)).into_iter();
+            // Previews are looked at only up to this page, so `total` can count later groups that will turn out empty.
+            let (mut groups, mut total) = (Vec::new(), 0);
+            while groups.len() < limit.min(GROUPS_MAX)
+                && let Some(ids) = unchecked.next()
+            {
+                let mut photos = view.photos(&ids)?;
                 // The index may not include the latest changes yet.
-                photos.retain(|photo| !photo.trashed && photo.is_current());
-                let mut ranks = HashMap::new();
-                for photo in &photos {
-                    let worth = worth(photo, view.parts(&photo.id)?.len());
-                    ranks.insert(
-                        photo.id,
-                        (
-                            places.is_lost(&view, &photo.id)?,
-                            may_be_damaged(photo),
-                            Reverse(worth),
-                        ),
-                    );
-                }
-                photos.sort_by_key(|photo| &ranks[&photo.id]);
-                if photos.len() > 1 {
-                    groups.push(Group { photos });
+                photos.retain(|photo| {
+                    !photo.trashed && photo.is_current() && (with_archived || !photo.archived)
+                });
+                for photos in grouping::without_different_documents(&here, photos)? {
+                    total += 1;
+                    if total > skip && groups.len() < limit.min(GROUPS_MAX) {
+                        groups.push(ranked(&here, &view, &places, photos)?);
+                    }
                 }
             }
-            let total = alike.groups.len();
+            let total = total + unchecked.len();
             Ok(Groups { total, groups })
         })
         .await
+}
+
+fn ranked(
+    library: &Library,
+    view: &View,
+    places: &CopyHolders,
+    mut photos: Vec<PhotoFile>,
+) -> Result<Group> {
+    let failed = grouping::failed_shots(library, &photos);
+    let mut ranks = HashMap::new();
+    for photo in &photos {
+        let worth = worth(photo, view.parts(&photo.id)?.len());
+        let is_lost = places.is_lost(view, &photo.id)?;
+        ranks.insert(
+            photo.id,
+            (
+                is_lost,
+                may_be_damaged(photo),
+                failed.contains(&photo.id),
+                Reverse(worth),
+            ),
+        );
+    }
+    photos.sort_by_key(|photo| &ranks[&photo.id]);
+    Ok(Group { photos })
 }
 
 /// The order of photos that look alike, the best highest: by pixels, then by the number of other files and

@@ -12,6 +12,7 @@ use kinfolio_core::copies::substitutes;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::services::ByteStream;
 use kinfolio_pixels::playback;
+pub use kinfolio_tidy::stacks::Stack;
 
 use crate::{Library, days};
 
@@ -138,6 +139,23 @@ impl MonthPart {
 /// The catalogue cannot be read.
 pub async fn month(core: &Core, part: MonthPart) -> Result<At<Vec<TimelineRow>>> {
     core.read_at(move |catalog| part.read(catalog)).await
+}
+
+/// The same with their stacks.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn stacked_month(
+    library: &crate::Library,
+    part: MonthPart,
+) -> Result<At<(Vec<TimelineRow>, Vec<Stack>)>> {
+    let previews = library.tidy().previews().clone();
+    let read = move |catalog: &View| {
+        let rows = part.read(catalog)?;
+        let stacks = kinfolio_tidy::stacks::of_rows(&rows, &previews);
+        Ok((rows, stacks))
+    };
+    library.core().read_at(read).await
 }
 
 /// The days of the same photos on which one place dominates, newest first. Reads each photo's

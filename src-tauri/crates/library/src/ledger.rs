@@ -26,6 +26,10 @@ pub use kinfolio_core::copies::copy_counts::Overdue;
 /// Blocks read from disk at a time, so that a long list needs little memory.
 const BLOCKS_PER_READ: usize = 64;
 
+/// New photos may wait this long for a PC that is off, or for a disk that is not connected, before that is a warning.
+/// It covers a long weekend.
+const CALM_MS: i64 = 4 * 86_400_000;
+
 /// This device's view of the household's ledger.
 #[derive(Clone, Debug)]
 pub struct Status {
@@ -77,10 +81,37 @@ pub struct Status {
     pub safety: Option<SafetyCounts>,
     /// The devices and backup disks whose copies no longer count, because they were not seen for too long.
     pub overdue: Vec<Overdue>,
+    /// Which photos have waited for a copy for more than four days.
+    pub waited_long: WaitedLong,
     /// The transfers of this device.
     pub transfers: household::network::Transfers,
     /// Where other machines reach it.
     pub addresses: Vec<Address>,
+}
+
+/// Which photos have waited too long for a copy.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct WaitedLong {
+    /// Some that are not safe.
+    pub for_second_copy: bool,
+    /// Some that the backup lacks.
+    pub for_backup: bool,
+}
+
+impl WaitedLong {
+    fn of(counts: &CopyCounts) -> Self {
+        // A time in the future comes from a wrong clock, and must not keep the status calm until then.
+        let is_long = |since_ms: i64| {
+            kinfolio_environment::now_ms()
+                .saturating_sub(since_ms)
+                .saturating_abs()
+                > CALM_MS
+        };
+        Self {
+            for_second_copy: counts.unsafe_since_ms.is_some_and(is_long),
+            for_backup: counts.not_backed_up_since_ms.is_some_and(is_long),
+        }
+    }
 }
 
 /// This device's view of the household's ledger.
@@ -93,10 +124,14 @@ pub async fn status(library: &Library) -> Result<Status> {
     copy_counts::wait_for_first(library.core()).await;
     copy_counts::refresh(library.core()).await?;
     let photos = library.core().read(|catalog| Ok(catalog.count()?)).await?;
-    let (lost, overdue) = {
+    let (lost, overdue, waited_long) = {
         let counts = library.core().copies().counts.borrow();
         let overdue = counts.as_ref().map(|counts| counts.overdue.clone());
-        (counts.as_ref().map(CopyCounts::lost), overdue)
+        (
+            counts.as_ref().map(CopyCounts::lost),
+            overdue,
+            counts.as_ref().map(WaitedLong::of),
+        )
     };
     Ok(Status {
         node: library.core().node().status(),
@@ -127,6 +162,7 @@ pub async fn status(library: &Library) -> Result<Status> {
             .unwrap_or_default(),
         lost,
         overdue: overdue.unwrap_or_default(),
+        waited_long: waited_long.unwrap_or_default(),
     })
 }
 

@@ -14,7 +14,9 @@
 mod action;
 pub mod albums;
 pub mod alike;
+pub mod arrivals;
 pub mod browse;
+mod choosing;
 pub mod damage;
 mod days;
 pub mod edit;
@@ -23,6 +25,7 @@ mod event;
 pub mod fields;
 pub mod folder_view;
 pub mod held;
+pub mod highlights;
 pub mod household;
 pub mod household_tasks;
 pub mod in_place;

@@ -1,6 +1,7 @@
 //! Accepts and dismisses proposals. However many they are, that is one action with one undo.
 
 use std::collections::{BTreeMap, HashSet};
+use std::sync::Arc;
 
 use kinfolio_catalog::{Answer, FeatureLevel, FileHash, LabelKind, LibraryEdit, PhotoChange, View};
 use kinfolio_core::copies::safety::CopyHolders;
@@ -95,6 +96,26 @@ pub struct Plan {
     photos: HashSet<FileHash>,
 }
 
+/// The proposals of one card, or of all. The card for stacks is among all only `with_stacks`, and follows the copies.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn proposals(
+    library: &Library,
+    card: Option<Card>,
+    with_stacks: bool,
+) -> Result<Arc<Vec<Proposal>>> {
+    if card == Some(Card::Stacks) {
+        return Ok(Arc::new(library.tidy().stack_proposals().await?));
+    }
+    let mut all = library.tidy().proposals().await?;
+    if with_stacks && card.is_none() {
+        let at = all.partition_point(|one| matches!(one.card, Card::Copies | Card::Twins));
+        Arc::make_mut(&mut all).splice(at..at, library.tidy().stack_proposals().await?);
+    }
+    Ok(all)
+}
+
 /// Works out what a decision changes.
 ///
 /// # Errors
@@ -103,7 +124,7 @@ pub async fn plan(library: &Library, mut decision: Decision) -> Result<Plan> {
     let name = decision.name.map(|name| LabelKind::Albums.label(&name));
     decision.name = name.transpose()?;
     feature_level::need(library.core(), FeatureLevel::PROPOSALS).await?;
-    let all = library.tidy().proposals().await?;
+    let all = proposals(library, Some(decision.card), false).await?;
     let mut chosen = chosen(&all, decision.card, decision.seen.as_ref())?;
     let mut cut_off = Vec::new();
     if decision.correction != Correction::default() {
@@ -256,7 +277,8 @@ impl Plan {
                     merged.replaced,
                     PhotoChange {
                         trash: Some(true),
-                        replaced_by: Some(kept),
+                        // Another shot is no copy, so an import of its file must not be taken for the kept one.
+                        replaced_by: (proposal.card == Card::Copies).then_some(kept),
                         ..answered(true)
                     },
                 );

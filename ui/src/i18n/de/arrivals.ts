@@ -82,4 +82,11 @@ export const arrivals: In<typeof english> = {
   'moving.address': 'Adresse von Immich',
   'moving.key': 'API-Schlüssel',
   'moving.key.hint': 'Erstellen Sie ihn in den Kontoeinstellungen von Immich. Kinfolio speichert ihn nicht.',
+  'page.recent': 'Zuletzt hinzugefügt',
+  'news.card': '{count} neu von {from}',
+  'news.from': 'Von {name}',
+  'news.others': 'anderen',
+  'news.removed': 'einem entfernten Gerät',
+  'news.guests': 'den Gästen von „{name}“',
+  'news.empty': 'In letzter Zeit kam nichts hinzu',
 };

@@ -11,12 +11,9 @@ export const bucket: In<typeof english> = {
   'bucket.stands.looking': 'Verbindung wird geprüft',
   'bucket.stands.trouble': 'Es gibt ein Problem',
   'bucket.attention.show': 'Backup anzeigen',
-  'bucket.attention': 'Beim Backup gibt es ein Problem.',
   'bucket.own': 'Dieses Gerät sichert an eine eigene Adresse, nicht an die des Haushalts.',
   'bucket.check.disk': 'Prüfen Sie, ob die Backup-Festplatte angeschlossen ist und noch Platz hat.',
   'bucket.details': 'Genaue Meldung',
-  'bucket.same.disk':
-    'Das Backup liegt auf derselben Festplatte wie Ihre Bibliothek. Geht sie kaputt, verlieren Sie beides. Verlegen Sie das Backup auf eine andere Festplatte oder in eine Cloud.',
   'bucket.waiting': 'Noch zu sichern',
   'bucket.changes': 'Letzte Änderungen',
   'bucket.changes.behind': 'noch nicht gesichert',
@@ -326,4 +323,5 @@ export const bucket: In<typeof english> = {
   'bucket.key': 'Ich habe den Wiederherstellungsschlüssel gesichert',
   'bucket.key.hint': 'Wenn alle Ihre Geräte verloren sind, öffnet nur dieser Schlüssel das Backup.',
   'bucket.key.save': 'Wiederherstellungsschlüssel sichern …',
+  'bucket.stands.away': 'Nicht angeschlossen',
 };

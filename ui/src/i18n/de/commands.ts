@@ -71,7 +71,7 @@ export const commands: In<typeof english> = {
   'command.select.down': 'Auswahl nach unten erweitern',
   'command.select.all': 'Alle auswählen',
   'command.select.none': 'Auswahl aufheben',
-  'command.burst': 'Serie öffnen oder schließen',
+  'command.burst': 'Stapel öffnen oder schließen',
   'command.grid.larger': 'Größere Fotos',
   'command.grid.smaller': 'Kleinere Fotos',
   'command.photo.tag': 'Tag vergeben …',

@@ -186,8 +186,6 @@ export const household: In<typeof english> = {
     other: 'Von {count} Fotos gibt es nur noch die Vorschauen.',
   },
   'damage.names.some': 'Darunter sind {list}.',
-  'damage.many.advice':
-    'Das kann Erpressungssoftware oder eine defekte Festplatte sein. Stecken Sie die Backup-Festplatte ab, und lassen Sie diesen PC prüfen, bevor Sie weitermachen.',
   'damage.stopped':
     'Kinfolio folgt diesem Ordner nicht mehr, weil das Erpressungssoftware oder eine defekte Festplatte sein kann.',
   'damage.back': 'Gute Dateien zurückholen …',

@@ -3,36 +3,6 @@ import type { inPlace as english } from '../en/in-place';
 import type { In } from '../i18n';
 
 export const inPlace: In<typeof english> = {
-  'status.folders.missing': {
-    one: 'Kinfolio findet einen Ihrer Ordner nicht',
-    other: 'Kinfolio findet {count} Ihrer Ordner nicht',
-  },
-  'status.folders.missing.advice':
-    'Kinfolio löscht nichts und wartet, bis Sie sagen, wo die Fotos jetzt sind.',
-  'status.folders.overdue': {
-    one: 'Einer Ihrer Ordner war lange nicht angeschlossen',
-    other: '{count} Ihrer Ordner waren lange nicht angeschlossen',
-  },
-  'status.folders.overdue.advice':
-    'Eine Festplatte in der Schublade kann unbemerkt kaputtgehen. Schließen Sie sie an, oder sagen Sie, wo die Fotos jetzt sind.',
-  'status.folders.remote':
-    'Kinfolio löscht nichts und wartet, bis Sie sagen, wo die Fotos jetzt sind. Die App auf Ihrem PC fragt unter „Haushalt“ danach.',
-  'status.folders.trouble': {
-    one: 'Neue Fotos in einem Ihrer Ordner lassen sich nicht hinzufügen',
-    other: 'Neue Fotos in {count} Ihrer Ordner lassen sich nicht hinzufügen',
-  },
-  'status.folders.trouble.advice': 'Sie sind noch nicht im Backup. Lassen Sie sie deshalb, wo sie sind.',
-  'status.folders.coming': {
-    one: '{count} Datei wird aus dem Backup zurückgeholt',
-    other: '{count} Dateien werden aus dem Backup zurückgeholt',
-  },
-  'status.folders.coming.advice':
-    'Lassen Sie Kinfolio laufen, und lassen Sie das Backup und die Festplatte des Ordners angeschlossen.',
-  'status.folders.away': {
-    one: '{count} Ordner ist nicht angeschlossen',
-    other: '{count} Ordner sind nicht angeschlossen',
-  },
-  'safety.folder.unsettled': 'Das Backup hat sie. Geben Sie gut darauf acht, bis ihr Ordner wieder da ist.',
   'own.notice.go': 'Ort angeben',
   'own.notice.open': 'Öffnen Sie in Kinfolio „Haushalt“, und sagen Sie, wo die Fotos jetzt sind.',
   'own.title': 'Ihre eigenen Ordner',

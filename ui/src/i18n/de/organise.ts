@@ -93,9 +93,7 @@ export const organise: In<typeof english> = {
   'found.failed': 'Die Fotos konnten nicht geladen werden',
   'album.add': 'Fotos hinzufügen',
   'album.add.title': 'Fotos zu „{name}“ hinzufügen',
-  'album.add.search': 'Datum, Ort oder Person suchen',
   'album.add.days': 'Nur von denselben Tagen',
-  'album.add.none': 'Keine weiteren Fotos gefunden.',
   'album.add.go': { one: '{count} Foto hinzufügen', other: '{count} Fotos hinzufügen' },
   'album.share': 'Teilen …',
   'album.settings': 'Ordner und intelligentes Album …',
@@ -131,4 +129,20 @@ export const organise: In<typeof english> = {
   'name.at.sea': 'Auf See',
   'name.birthday': '{person}s {age}. Geburtstag',
   'name.birthday.s': '{person}’ {age}. Geburtstag',
+  'pick.hint':
+    'Klicken Sie auf die Fotos, die Sie möchten, oder suchen Sie zuerst. Ihre Auswahl bleibt beim Suchen erhalten.',
+  'pick.suggest': '{count} vorschlagen',
+  'pick.suggest.hint':
+    'Wählt die besten Fotos, eines von jedem Moment. Suchen Sie zuerst, um Jahr, Reise oder Person festzulegen.',
+  'pick.none': 'Kinfolio hat hier keine weiteren guten Fotos gefunden. Versuchen Sie eine andere Suche.',
+  'pick.enlarge': 'Vergrößern: {photo}',
+  'pick.drop': 'Weglassen: {photo}',
+  'pick.pick': 'Auswählen',
+  'pick.picked': 'Ausgewählt',
+  'pick.leave': {
+    one: 'Beenden, ohne das Foto hinzuzufügen?',
+    other: 'Beenden, ohne {count} Fotos hinzuzufügen?',
+  },
+  'pick.leave.lead': 'Das Album bleibt, wie es ist.',
+  'pick.leave.go': 'Beenden',
 };

@@ -17,7 +17,6 @@ export const selection: In<typeof english> = {
   'bulk.favorite': 'Favorit',
   'bulk.favorite.give': 'Zu Favoriten hinzufügen',
   'bulk.favorite.take': 'Aus Favoriten entfernen',
-  'bulk.rating': 'Bewertung',
   'bulk.rating.none': 'Keine Sterne',
   'bulk.date': 'Datum',
   'bulk.place': 'Ort',
@@ -166,4 +165,5 @@ export const selection: In<typeof english> = {
   'ask.shift.wrong':
     'Geben Sie ganze Zahlen ohne Minus ein, bis zu 20.000 Tage. Für frühere Zeiten ändern Sie die Richtung.',
   'ask.date.wrong': 'Diesen Tag gibt es nicht, oder er ist unvollständig.',
+  'bulk.rating': 'Bewertung',
 };

@@ -84,7 +84,6 @@ export const viewer: In<typeof english> = {
   'info.files': 'Weitere Dateien dieses Fotos',
   'info.separate': 'Einzeln zeigen',
   'info.folder': 'Importiert aus {folder}',
-  'info.pending': 'Wird bestätigt, sobald Ihre Geräte gleichzeitig an sind',
   'info.megapixels': '{count} MP',
 
   'viewer.tools': 'Werkzeuge',

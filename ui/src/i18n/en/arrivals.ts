@@ -73,4 +73,11 @@ export const arrivals = {
   'moving.address': 'Address of Immich',
   'moving.key': 'API key',
   'moving.key.hint': 'Create one in Immich’s account settings. Kinfolio does not keep it.',
+  'page.recent': 'Recently added',
+  'news.card': '{count} new from {from}',
+  'news.from': 'From {name}',
+  'news.others': 'others',
+  'news.removed': 'a removed device',
+  'news.guests': 'the guests of “{name}”',
+  'news.empty': 'Nothing was added recently',
 } as const;

@@ -8,12 +8,9 @@ export const bucket = {
   'bucket.stands.looking': 'Checking the connection',
   'bucket.stands.trouble': 'Needs attention',
   'bucket.attention.show': 'Show the backup',
-  'bucket.attention': 'The backup needs attention.',
   'bucket.own': 'This device backs up to its own address, not to the household’s.',
   'bucket.check.disk': 'Check that the backup disk is connected and has free space.',
   'bucket.details': 'What went wrong',
-  'bucket.same.disk':
-    'The backup is on the same disk as your library. If that disk fails, you lose both. Move the backup to another disk or to a cloud.',
   'bucket.waiting': 'Still to back up',
   'bucket.changes': 'Latest changes',
   'bucket.changes.behind': 'not backed up yet',
@@ -305,4 +302,5 @@ export const bucket = {
   'bucket.key': 'I have saved the recovery key',
   'bucket.key.hint': 'If all your devices are lost, only this key opens the backup.',
   'bucket.key.save': 'Save the recovery key…',
+  'bucket.stands.away': 'Not connected',
 } as const;

@@ -67,7 +67,7 @@ export const commands = {
   'command.select.down': 'Extend the selection downwards',
   'command.select.all': 'Select all',
   'command.select.none': 'Deselect all',
-  'command.burst': 'Open or close a burst',
+  'command.burst': 'Open or close a stack',
   'command.grid.larger': 'Larger photos',
   'command.grid.smaller': 'Smaller photos',
   'command.photo.tag': 'Tag…',

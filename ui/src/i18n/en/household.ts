@@ -178,8 +178,6 @@ export const household = {
     other: 'For {count} photos, only the previews are left.',
   },
   'damage.names.some': 'Among them are {list}.',
-  'damage.many.advice':
-    'This can be ransomware or a failing disk. Unplug your backup disk, and have this PC checked before you go on.',
   'damage.stopped':
     'Kinfolio has stopped following this folder, because this can be ransomware or a failing disk.',
   'damage.back': 'Get the good files back…',

@@ -1,34 +1,5 @@
 /** Texts about folders whose photos are left in place, in English. */
 export const inPlace = {
-  'status.folders.missing': {
-    one: 'Kinfolio cannot find one of your folders',
-    other: 'Kinfolio cannot find {count} of your folders',
-  },
-  'status.folders.missing.advice':
-    'Kinfolio deletes nothing, and waits until you say where the photos are now.',
-  'status.folders.overdue': {
-    one: 'One of your folders has not been connected for a long time',
-    other: '{count} of your folders have not been connected for a long time',
-  },
-  'status.folders.overdue.advice':
-    'A disk in a drawer can break unnoticed. Connect it, or say where the photos are now.',
-  'status.folders.remote':
-    'Kinfolio deletes nothing, and waits until you say where the photos are now. The app on your PC asks for that under “Household”.',
-  'status.folders.trouble': {
-    one: 'New photos in one of your folders cannot be added',
-    other: 'New photos in {count} of your folders cannot be added',
-  },
-  'status.folders.trouble.advice': 'They are not in the backup yet, so keep them where they are.',
-  'status.folders.coming': {
-    one: 'Getting {count} file back from the backup',
-    other: 'Getting {count} files back from the backup',
-  },
-  'status.folders.coming.advice': 'Keep Kinfolio running, with the backup and the folder’s disk connected.',
-  'status.folders.away': {
-    one: '{count} folder is not connected',
-    other: '{count} folders are not connected',
-  },
-  'safety.folder.unsettled': 'The backup has them, so take good care of it until their folder is back.',
   'own.notice.go': 'Say where it is',
   'own.notice.open': 'Open “Household” in Kinfolio to say where the photos are now.',
   'own.title': 'Your own folders',

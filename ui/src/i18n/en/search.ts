@@ -152,9 +152,6 @@ export const search = {
   'suggest.starters': 'Try',
   'suggest.favorite': 'Favourites',
   'suggest.video': 'Videos',
-  'suggest.nowhere': 'Without a place',
-  'suggest.rated': 'Rated 4 stars or more',
-  'suggest.year': 'This year',
   'suggest.count': { one: '{count} suggestion', other: '{count} suggestions' },
 
   'facet.tags': 'Tags',
@@ -188,4 +185,17 @@ export const search = {
   'saved.forgotten': 'The search “{name}” was removed',
   'saved.failed': 'The search could not be saved: {reason}',
   'saved.failed.forget': 'The search “{name}” could not be removed: {reason}',
+  'suggest.documents': 'Documents',
+  'suggest.summer': 'Last summer',
+  'search.archived': '{count} more in the archive',
+  'search.archived.only': {
+    one: '{count} photo is in the archive',
+    other: '{count} photos are in the archive',
+  },
+  'search.archived.show': 'Show',
+  'field.name.added': 'Added',
+  'field.name.sender': 'Sender',
+  'value.added': 'Added: {when}',
+  'field.hint.added': 'When it came into the library, such as 2026-03',
+  'field.hint.sender': 'The phone or PC that it came from',
 } as const;

@@ -14,7 +14,6 @@ export const selection = {
   'bulk.favorite': 'Favourite',
   'bulk.favorite.give': 'Add to favourites',
   'bulk.favorite.take': 'Remove from favourites',
-  'bulk.rating': 'Rating',
   'bulk.rating.none': 'No stars',
   'bulk.date': 'Date',
   'bulk.place': 'Place',
@@ -153,4 +152,5 @@ export const selection = {
   'ask.shift.wrong':
     'Enter whole numbers without a minus, up to 20,000 days. For earlier times, change the direction.',
   'ask.date.wrong': 'This day does not exist, or is not complete.',
+  'bulk.rating': 'Rating',
 } as const;

@@ -111,4 +111,11 @@ export const tidy = {
   'tidy.reason.busy_day': 'A day with many photos',
   'tidy.reason.trip_area': 'Get the region or country of this trip',
   'tidy.reason.camera_text': 'Written by the camera',
+  'tidy.stacks': 'Several shots of one moment',
+  'tidy.stacks.go': 'Keep the best shots',
+  'tidy.stacks.go.all': 'Keep the best shots',
+  'tidy.stacks.effect':
+    'The best shot of each moment stays, and so do favourites and rated or edited shots. These others go to the trash. Emptying the trash then frees {size}.',
+  'tidy.reason.same_moment': 'Further shots of the same moments',
+  'tidy.shot': 'Other shot',
 } as const;

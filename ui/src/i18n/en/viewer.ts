@@ -80,7 +80,6 @@ export const viewer = {
   'info.files': 'Other files of this photo',
   'info.separate': 'Show separately',
   'info.folder': 'Imported from {folder}',
-  'info.pending': 'Confirmed once your devices are on together',
   'info.megapixels': '{count} MP',
 
   'viewer.tools': 'Tools',

@@ -126,6 +126,7 @@ async fn search(
     limit: usize,
 ) -> Result<Found, Box<dyn Error>> {
     let wanted = Wanted {
+        without_archive: false,
         forms: true,
         of_whole_photos: false,
         query: text.to_owned(),

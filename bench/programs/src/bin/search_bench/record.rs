@@ -256,6 +256,7 @@ impl World {
             id: FileHash(id),
             import: ImportId((n / 5_000).to_be_bytes()),
             uploader: None,
+            sender: None,
             name: self.name(n, at, &mut prng, kind),
             folder: format!("{}/{}", at.month().year, n / OCCASION_PHOTOS),
             size: 4_000_000,

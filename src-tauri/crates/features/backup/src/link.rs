@@ -204,6 +204,7 @@ impl Link {
         state.status.bucket = Some(address_of(&bucket.local_name()).to_owned());
         self.remember_folder(found, &bucket);
         (state.status.refused, state.status.is_other_disk) = (None, false);
+        state.status.is_disconnected = false;
         state.status.encrypted = bucket.is_encrypted();
         // The bucket is used as it is. The environment variable applies only to new buckets.
         if let Some(wrong) = wrong.filter(|_| self.environment.is_none()) {

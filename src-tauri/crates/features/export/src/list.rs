@@ -188,6 +188,7 @@ impl Listing {
                 cursor,
             } => {
                 let wanted = Wanted {
+                    without_archive: false,
                     query: query.clone(),
                     limit,
                     cursor: cursor.take(),

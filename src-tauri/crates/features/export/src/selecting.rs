@@ -85,6 +85,7 @@ async fn found_by(
     let mut cursor = None;
     loop {
         let wanted = Wanted {
+            without_archive: false,
             query: query.clone(),
             limit: PAGE,
             cursor,

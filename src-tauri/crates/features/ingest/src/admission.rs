@@ -206,6 +206,10 @@ impl Admission {
         let source = ImportSource {
             import: self.import,
             uploader: self.origin.uploader(),
+            sender: self
+                .origin
+                .sender()
+                .filter(|_| self.origin.uploader().is_none()),
             name: prepared.name,
             folder: self.folder.map_or(prepared.folder, str::to_owned),
             tags: &self.tags,

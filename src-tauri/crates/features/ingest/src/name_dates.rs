@@ -1,8 +1,8 @@
 //! Dates the photos from WhatsApp that versions before 0.5 have left under *No date*.
 //!
 //! `IMG-20200220-WA0001.jpg` has its day in its name. If the file's time was from that day too, those versions recorded
-//! it as the source, which counts as no date. The records have all that is needed, so no original is read. This looks at
-//! the undated photos once after each start, because a PC with an earlier version may have added more.
+//! it as the source, which counts as no date. The records have all that is needed, so no original is read. This looks
+//! at the undated photos once after each start, because a PC with an earlier version may have added more.
 
 use std::time::Duration;
 

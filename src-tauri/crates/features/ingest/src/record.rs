@@ -19,6 +19,8 @@ pub(crate) struct ImportSource<'a> {
     pub(crate) import: ImportId,
     /// [`PhotoAdded::uploader`]
     pub(crate) uploader: Option<kinfolio_catalog::SenderId>,
+    /// [`PhotoAdded::sender`]
+    pub(crate) sender: Option<kinfolio_catalog::SenderId>,
     /// The file's name, escaped.
     pub(crate) name: String,
     /// Its folder, relative to what was imported, escaped.
@@ -63,6 +65,7 @@ pub(crate) fn added(
         id,
         import: origin.import,
         uploader: origin.uploader,
+        sender: origin.sender,
         name: origin.name,
         folder: origin.folder,
         size,

@@ -100,16 +100,33 @@ impl Findings for Recognizer {
                 .and_then(|all| all.get(&photo))
                 .is_some_and(|one| !one.found.faces.is_empty())
         };
-        let look = |(photo, found): (FileHash, &Found)| {
-            let shows = |thing: &str| found.things.iter().any(|id| id == thing);
-            let look = shows("screenshot").then_some(Look::Screenshot);
-            Some((photo, look.or(shows("document").then_some(Look::Document))?))
-        };
+        let look = |(photo, found)| Some((photo, look_of(found)?));
         Ok(records(contents.of(Job::Scenes, ModelId::built_in()))
             .filter_map(look)
             .filter(|(photo, _)| !has_faces(*photo))
             .collect())
     }
+
+    fn subjects(&self, photos: &[FileHash]) -> Result<Vec<(bool, Option<Look>)>> {
+        let contents = self.state.store.contents()?;
+        let faces = contents.current(Job::Faces).map(|(_, results)| results);
+        let scenes = contents.of(Job::Scenes, ModelId::built_in());
+        let subject = |photo: &FileHash| {
+            let has_faces = faces
+                .and_then(|all| all.get(photo))
+                .is_some_and(|one| !one.found.faces.is_empty());
+            let look = scenes.and_then(|all| look_of(&all.get(photo)?.found));
+            (has_faces, look.filter(|_| !has_faces))
+        };
+        Ok(photos.iter().map(subject).collect())
+    }
+}
+
+fn look_of(found: &Found) -> Option<Look> {
+    let shows = |thing: &str| found.things.iter().any(|id| id == thing);
+    shows("screenshot")
+        .then_some(Look::Screenshot)
+        .or(shows("document").then_some(Look::Document))
 }
 
 fn names(thing: &Thing) -> impl Iterator<Item = &'static str> {

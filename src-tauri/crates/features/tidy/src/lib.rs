@@ -23,11 +23,14 @@ mod events;
 mod folders;
 mod hashing;
 mod hemispheres;
+pub mod highlights;
 mod holidays;
 mod moments;
+mod pictures;
 mod places;
 mod proposal;
 mod shot;
+pub mod stacks;
 mod tracks;
 mod trips;
 mod twins;
@@ -52,6 +55,7 @@ pub use clutter::is_clutter;
 pub use correction::Days;
 pub use folders::Folder;
 use hashing::{HashMap, HashSet};
+pub use pictures::Previews;
 pub use proposal::{Card, Proposal, Reason, Step, version};
 use shot::Shot;
 use tracks::Track;
@@ -67,6 +71,7 @@ pub struct Tidy {
     core: Core,
     findings: Arc<dyn Findings>,
     state: Arc<Mutex<State>>,
+    previews: Previews,
 }
 
 #[derive(Default)]
@@ -97,7 +102,43 @@ impl Tidy {
             core: core.showing_hidden(false),
             findings,
             state: Arc::default(),
+            previews: Previews::new(core.stores().previews.clone()),
         }
+    }
+
+    /// What the previews show.
+    pub fn previews(&self) -> &Previews {
+        &self.previews
+    }
+
+    /// What was recognised in photos.
+    pub fn findings(&self) -> &dyn Findings {
+        &*self.findings
+    }
+
+    /// The proposals of [`Card::Stacks`].
+    ///
+    /// # Errors
+    /// The catalogue cannot be read.
+    pub async fn stack_proposals(&self) -> Result<Vec<Proposal>> {
+        let previews = self.previews.clone();
+        self.with_state(move |state| stacks::propose(&state.shots, &previews))
+            .await
+    }
+
+    /// The photos of each stack. Documents are still among them, because no preview is looked at.
+    ///
+    /// # Errors
+    /// The catalogue cannot be read.
+    pub async fn stacked(&self) -> Result<Vec<Vec<FileHash>>> {
+        self.with_state(|state| {
+            let ids = |stack: Vec<usize>| stack.into_iter().map(|at| state.shots[at].id).collect();
+            stacks::unchecked(&state.shots)
+                .into_iter()
+                .map(ids)
+                .collect()
+        })
+        .await
     }
 
     /// All proposals, card by card.
@@ -281,8 +322,9 @@ fn read(view: &View, ids: &[FileHash]) -> Result<(Vec<Shot>, Vec<FileHash>)> {
     Ok((shots, tracks))
 }
 
-/// `None` while a preview is missing on this device.
-fn compare_previews(core: &Core, copy: &FileHash, original: &FileHash) -> Option<bool> {
+/// Whether a photo shows the same as a larger one, also in small areas. `None` while a preview is missing on this
+/// device.
+pub fn compare_previews(core: &Core, copy: &FileHash, original: &FileHash) -> Option<bool> {
     let preview = |id| core.stores().previews.get(id, PreviewSize::Large).ok()?;
     is_scaled_copy(&preview(copy)?, &preview(original)?)
 }

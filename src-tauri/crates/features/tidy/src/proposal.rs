@@ -26,6 +26,9 @@ pub enum Card {
     Captions = 7,
     /// A photo that was saved over another one becomes a version of that.
     Twins = 8,
+    /// The best shot of a moment stays, and the others go to the trash. It is listed only on request, because a program
+    /// that accepts all cards does not expect to lose pictures.
+    Stacks = 9,
 }
 
 impl Card {
@@ -84,6 +87,8 @@ pub enum Reason {
     SavedOver,
     /// Their files do not say north or south, or east or west, and other photos of that hour are in the other half.
     Hemisphere,
+    /// They are further shots of one moment.
+    SameMoment,
 }
 
 /// What accepting does to one photo.

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use kinfolio_catalog::burst::{self, Exposure};
 use kinfolio_catalog::{
     Answer, FileHash, GuessSource, Kind, PhotoFile, Picture, Position, Precision, TakenSource,
     WallTime,
@@ -12,6 +13,7 @@ use kinfolio_environment::now_ms;
 use kinfolio_formats::folder_name;
 
 use crate::devices::{self, Device};
+use crate::highlights::liking;
 
 pub(crate) const MINUTE_MS: i64 = 60_000;
 pub(crate) const HOUR_MS: i64 = 60 * MINUTE_MS;
@@ -71,6 +73,9 @@ pub(crate) struct Shot {
     /// Its caption, if that is still the description in its EXIF.
     pub(crate) exif_caption: Option<String>,
     pub(crate) likeness: Option<u64>,
+    pub(crate) exposure: Exposure,
+    /// See [`liking`].
+    pub(crate) liking: f32,
     pub(crate) picture: Option<Picture>,
     pub(crate) thumbhash: Vec<u8>,
     pub(crate) albums: Vec<String>,
@@ -107,6 +112,7 @@ impl Shot {
         let is_caption = |(name, value): &(String, String)| {
             name == "ImageDescription" && *value == photo.caption
         };
+        let device = Device::of(&photo);
         Self {
             id: photo.id,
             block: photo.block,
@@ -116,7 +122,7 @@ impl Shot {
             bytes: photo.size,
             size: (metadata.width, metadata.height),
             camera: metadata.camera_name(),
-            device: Device::of(&photo),
+            device,
             taken: photo.taken_at,
             recorded_ms: (!is_estimate(metadata.taken.source)
                 && metadata.taken.source != TakenSource::FileName)
@@ -141,6 +147,17 @@ impl Shot {
             exif_caption: (has_caption && metadata.exif.iter().any(is_caption))
                 .then(|| photo.caption.clone()),
             likeness: metadata.likeness,
+            exposure: Exposure {
+                camera: if has_moment(&photo, device) {
+                    burst::camera(metadata)
+                } else {
+                    0
+                },
+                wall_ms: photo.taken_at.wall_ms,
+                likeness: metadata.likeness,
+                is_in_burst: !metadata.grouping.burst.is_empty(),
+            },
+            liking: liking(photo.favorite, photo.rating, !photo.adjustments.is_none()),
             picture: metadata.picture().cloned(),
             is_valued: photo.favorite
                 || photo.rating > 0
@@ -238,6 +255,12 @@ impl Shot {
             .find(|answer| answer.topic == topic)
             .map(|answer| answer.accepted)
     }
+}
+
+/// Whether a photo can be in a stack. The prints in a scanner follow each other within seconds too.
+fn has_moment(photo: &PhotoFile, device: Device) -> bool {
+    let is_timed = photo.has_date && photo.taken_at.precision == Precision::Time;
+    is_timed && photo.is_picture() && device != Device::Scanner
 }
 
 fn dating(photo: &PhotoFile) -> Dating {

@@ -76,6 +76,13 @@ fn shot(path: &str, camera: &str, ms: i64, position: Option<Position>) -> Shot {
         lacks_place: position.is_none(),
         exif_caption: None,
         likeness: None,
+        exposure: kinfolio_catalog::burst::Exposure {
+            camera: 0,
+            wall_ms: ms,
+            likeness: None,
+            is_in_burst: false,
+        },
+        liking: 0.0,
         picture: None,
         thumbhash: vec![0; 20],
         albums: Vec::new(),

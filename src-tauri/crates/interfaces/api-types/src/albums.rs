@@ -81,7 +81,7 @@ pub struct AlbumOverview {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub cover: Option<PhotoCard>,
-    /// `[south, west, north, east]` of up to 200 of its photos, in degrees.
+    /// `[south, west, north, east]` of a sample of its photos, in degrees.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub bbox: Option<[f64; 4]>,

@@ -20,13 +20,16 @@ pub struct AlikeParams {
     /// `true`: files that belong together count as one, so that a RAW file and its JPEG are no group.
     #[serde(default)]
     pub group: bool,
+    /// `false`: archived photos take no part.
+    pub archived: Option<bool>,
 }
 
 /// Groups of photos that look alike.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct AlikeBody {
-    /// Number of groups on all pages.
+    /// Number of groups on all pages. It can be too high until the last page, because groups of different documents are
+    /// noticed only when their page is read.
     pub total: u64,
     /// The groups on this page, largest first.
     pub groups: Vec<GroupBody>,

@@ -1,5 +1,7 @@
 //! The status of the chain and its members.
 
+pub mod summary;
+
 use kinfolio_library::household::Device;
 use kinfolio_library::ledger::Status;
 use kinfolio_library::messages::of_devices;
@@ -14,6 +16,7 @@ use super::safety::{OverdueBody, SafetyBody};
 use super::said::SaidBody;
 use super::tasks::BucketBody;
 use super::transfers::{BehindBody, TransfersBody};
+use summary::Summary;
 
 /// This device's view of the household's chain.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -67,6 +70,16 @@ pub struct LedgerStatus {
     /// How many photos are safe; `null` until they are counted.
     #[serde(default)]
     pub safety: Option<SafetyBody>,
+    /// What the app's status line says, decided from the other fields.
+    #[serde(default)]
+    #[cfg_attr(feature = "openapi", schema(required = true))]
+    pub summary: Summary,
+    /// Whether some of the photos that are not safe were added more than four days ago.
+    #[serde(default)]
+    pub unsafe_for_days: bool,
+    /// The same for the photos that the backup lacks.
+    #[serde(default)]
+    pub not_backed_up_for_days: bool,
     /// The devices and backup disks that were not seen for 90 days. Their copies make no photo safe until they are.
     #[serde(default)]
     pub overdue: Vec<OverdueBody>,
@@ -302,7 +315,10 @@ impl LedgerStatus {
     /// Converts the status.
     pub fn new(status: &Status) -> Self {
         let node = &status.node;
-        Self {
+        let facts = Self {
+            summary: Summary::default(),
+            unsafe_for_days: status.waited_long.for_second_copy,
+            not_backed_up_for_days: status.waited_long.for_backup,
             household: node.household.clone(),
             device: DeviceBody {
                 id: node.device.id.to_string(),
@@ -363,6 +379,10 @@ impl LedgerStatus {
             transfers: status.transfers.into(),
             addresses: status.addresses.iter().map(ToString::to_string).collect(),
             members: status.devices.iter().map(MemberBody::new).collect(),
+        };
+        Self {
+            summary: Summary::of(&facts),
+            ..facts
         }
     }
 }

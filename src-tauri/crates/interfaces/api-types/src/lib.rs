@@ -29,6 +29,7 @@ pub mod access;
 pub mod adjustments;
 pub mod albums;
 pub mod alike;
+pub mod arrivals;
 pub mod backup;
 pub mod blocks;
 pub mod change;

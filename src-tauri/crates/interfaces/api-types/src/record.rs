@@ -155,6 +155,9 @@ pub struct PhotoRecord {
     pub in_place_on: Vec<String>,
     /// The device that added it.
     pub added_by: String,
+    /// The phone, program, link or device that it came from, as an id of `GET /api/v1/senders`.
+    #[serde(default)]
+    pub sender: String,
     /// When it was added, by the block's time; `null` while that edit is pending.
     pub added_at: Option<String>,
     /// The height of the block that added it; `null` while that edit is pending.
@@ -288,6 +291,9 @@ impl PhotoRecord {
             in_place_on: Vec::new(),
             replicas: replicas.iter().map(Replica::new).collect(),
             added_by: photo.added_by.to_string(),
+            sender: super::arrivals::sender_id(kinfolio_library::catalog::senders::sender_key_of(
+                photo,
+            )),
             added_at: photo.added_ms.map(moment),
             block: photo.block,
             warning: united(&metadata.warnings),

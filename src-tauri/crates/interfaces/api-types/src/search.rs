@@ -40,6 +40,10 @@ pub struct SearchParams {
     /// first.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub guesses: bool,
+    /// `false`: archived photos are only counted, unless the query has `is:archived`. In a query that edits or exports,
+    /// `match:unarchived` leaves out the same.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub archived: Option<bool>,
 }
 
 /// The order of results.
@@ -89,6 +93,9 @@ pub struct SearchResults {
     /// If nothing matches: the parts of the query without which something would.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub without: Vec<ShorterQuery>,
+    /// With `archived=false`, on the first page: the number of further matches in the archive, if there are any.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub archived: Option<u64>,
 }
 
 /// A query without one of its parts.
@@ -150,6 +157,7 @@ impl SearchResults {
             descriptions: found.understood.descriptions,
             only_small_words: found.understood.has_only_small_words,
             without: Vec::new(),
+            archived: None,
             facets: found.facets.map(Into::into),
             phrases: found.phrases.into_iter().map(Into::into).collect(),
         }

@@ -104,6 +104,9 @@ pub struct BucketBody {
     /// household's backup, `add_disk` or `replace_disk` in `PATCH /api/v1/household` starts a backup on it.
     #[serde(default)]
     pub other_disk: bool,
+    /// Whether it is a folder whose disk is not connected. `trouble` says so too, but that is normal for a backup disk.
+    #[serde(default)]
+    pub disconnected: bool,
     /// The disks used in rotation at its address, if that is a folder.
     #[serde(default)]
     pub disks: Vec<DiskBody>,
@@ -179,6 +182,7 @@ impl From<Status> for BucketBody {
             rehearsed_at: status.rehearsed_ms.map(moment),
             refused: status.refused.map(Into::into),
             other_disk: status.is_other_disk,
+            disconnected: status.is_disconnected,
             disks: status.disks.into_iter().map(Into::into).collect(),
         }
     }

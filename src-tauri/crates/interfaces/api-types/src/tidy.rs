@@ -30,14 +30,14 @@ macro_rules! same_values {
 
 same_values! {
     /// A kind of proposal.
-    CardName = Card: Copies, Clutter, Clocks, Dates, Places, Folders, Trips, Captions, Twins
+    CardName = Card: Copies, Clutter, Clocks, Dates, Places, Folders, Trips, Captions, Twins, Stacks
 }
 
 same_values! {
     /// Why something is proposed.
     ProposalReason = Reason: Copy, Screenshot, Document, Tiny, Forwarded, ClockReset, ClockOff, FolderName, Neighbours,
         Track, Undated, NewAlbum, ExistingAlbum, BeforeCamera, OutOfOrder, OtherYear, Scanned, Zone, BusyDay, TripArea,
-        CameraText, SavedOver, Hemisphere
+        CameraText, SavedOver, Hemisphere, SameMoment
 }
 
 same_values! {

@@ -71,6 +71,9 @@ pub struct MonthParams {
     /// time zones. Otherwise they are ordered by `taken_at` without its offset.
     #[serde(default)]
     pub by_instant: bool,
+    /// `true`: `burst` names a stack, which has the similar shots that one camera took within half a minute.
+    #[serde(default)]
+    pub stacks: bool,
 }
 
 /// Photos of one month.
@@ -156,6 +159,9 @@ pub struct Row {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub burst: Option<String>,
+    /// With `stacks`: set for the best shot of each.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub best: bool,
     /// What it has besides its picture.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub badges: Vec<Badge>,
@@ -176,6 +182,19 @@ impl Row {
         rows.map(|(row, burst)| Row::new(row, burst)).collect()
     }
 
+    /// The same with stacks in place of bursts.
+    pub fn stacked(rows: &[catalog::TimelineRow], stacks: &[browse::Stack]) -> Vec<Row> {
+        let mut all = Vec::from_iter(rows.iter().map(|row| Row::new(row, None)));
+        for stack in stacks {
+            let earliest = stack.shots.last().map(|&at| all[at].id.clone());
+            for &at in &stack.shots {
+                all[at].burst.clone_from(&earliest);
+            }
+            all[stack.best].best = true;
+        }
+        all
+    }
+
     /// Converts one row, which may be part of a burst.
     pub fn new(row: &catalog::TimelineRow, burst: Option<catalog::FileHash>) -> Self {
         let whole_photo = WholePhotoFacts::new(row.id, row.kind, row.has_motion, &row.parts);
@@ -193,6 +212,7 @@ impl Row {
             rating: row.rating,
             state: State::of(row.pending),
             burst: burst.map(|id| id.to_string()),
+            best: false,
             badges: whole_photo.badges,
             motion: whole_photo.motion,
             files: whole_photo.files,

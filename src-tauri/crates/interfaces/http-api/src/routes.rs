@@ -4,6 +4,7 @@
 mod albums;
 mod alike;
 mod archives;
+mod arrivals;
 pub mod backup;
 mod changes;
 mod checks;
@@ -18,6 +19,7 @@ mod files;
 mod health;
 mod held;
 mod hidden;
+mod highlights;
 mod household;
 mod imports;
 mod in_place;
@@ -173,6 +175,9 @@ api! {
         GET "/api/v1/cameras" => map::cameras,
 
         GET "/api/v1/place-tree" => places::place_tree,
+        GET "/api/v1/highlights" => highlights::highlights,
+        GET "/api/v1/senders" => arrivals::senders,
+        GET "/api/v1/recently-added" => arrivals::recently_added,
         GET "/api/v1/place-offers" => places::place_offers,
         GET "/api/v1/place-reviews" => places::place_reviews,
         GET "/api/v1/own-places" => places::own_places,

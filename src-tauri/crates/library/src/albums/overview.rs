@@ -1,24 +1,13 @@
 //! What an album shows of itself: its period, its area, its stops, and a cover that is worth looking at.
 
-use std::cmp::Reverse;
 use std::ops::RangeInclusive;
 
-use kinfolio_catalog::{FileHash, Kind, PhotoFile, Precision, View, WallTime};
-use kinfolio_core::Core;
+use kinfolio_catalog::{FileHash, PhotoFile, Precision, View, WallTime};
 use kinfolio_core::error::Result;
-use kinfolio_pixels::preview::is_clear;
 use kinfolio_search::journey::{Journey, Stop};
-use kinfolio_stores::PreviewSize;
-use kinfolio_tidy::is_clutter;
 
 use super::{known, members, settings};
-use crate::Library;
-
-/// The records of this many photos are read for the area and the cover. They are spread over a larger album.
-const SAMPLE_MAX: usize = 200;
-
-/// The previews of this many of them are looked at.
-const LOOKED_AT_MAX: usize = 24;
+use crate::{Library, choosing};
 
 /// The records of this many photos are read for the stops.
 const JOURNEY_SAMPLE_MAX: usize = 2_000;
@@ -52,13 +41,14 @@ pub async fn overview(library: &Library, name: &str) -> Result<Overview> {
     let name = known(library, name).await?;
     let all = members(library, &name).await?.all;
     let chosen = settings(library)?.get(&name).and_then(|album| album.cover);
-    let core = library.core().clone();
+    let sample = choosing::sample(&library.without_hidden(), &all, 1).await?;
+    let here = library.clone();
     let read = move |view: &View| {
-        let step = all.len().div_ceil(SAMPLE_MAX).max(1);
-        let sample = view.photos(&Vec::from_iter(all.iter().copied().step_by(step)))?;
-        let chosen = chosen
-            .filter(|id| all.contains(id))
-            .map(|id| view.photo(&id));
+        let sample = view.photos(&sample)?;
+        let cover = match chosen.filter(|id| all.contains(id)) {
+            Some(chosen) => Some(chosen),
+            None => choosing::best(&here, &sample, 1)?.pop(),
+        };
         let days = days(view, &all)?;
         Ok(Overview {
             count: all.len(),
@@ -68,10 +58,7 @@ pub async fn overview(library: &Library, name: &str) -> Result<Overview> {
                 .map(|(first, last)| *first..=*last),
             stops: stops(view, &all, &days)?,
             area: area(&sample),
-            cover: chosen
-                .transpose()?
-                .flatten()
-                .or_else(|| best(&core, sample)),
+            cover: cover.map(|id| view.photo(&id)).transpose()?.flatten(),
         })
     };
     library.core().read(read).await
@@ -120,38 +107,4 @@ fn area(photos: &[PhotoFile]) -> Option<[f64; 4]> {
                 one[3].max(other[3]),
             ]
         })
-}
-
-/// What people have marked comes first, then wide photos from the middle of the album, when a trip has arrived.
-fn best(core: &Core, photos: Vec<PhotoFile>) -> Option<PhotoFile> {
-    let middle = photos.len() / 2;
-    let mut ranked = Vec::from_iter(photos.into_iter().enumerate());
-    ranked.retain(|(_, photo)| {
-        photo.metadata.kind != Kind::File && !photo.archived && !is_clutter(photo.clone())
-    });
-    ranked.sort_by_key(|(at, photo)| {
-        let metadata = &photo.metadata;
-        let is_wide = (metadata.height..=2 * metadata.height).contains(&metadata.width);
-        let merits = (
-            photo.favorite,
-            photo.rating,
-            metadata.kind == Kind::Photo,
-            is_wide,
-        );
-        (Reverse(merits), at.abs_diff(middle))
-    });
-    let looks_good = |photo: &PhotoFile| {
-        let preview = core.stores().previews.get(&photo.id, PreviewSize::Small);
-        // A preview may still be on its way to this device. A picture of one colour has no likeness.
-        let is_clear = preview
-            .ok()
-            .flatten()
-            .and_then(|preview| is_clear(&preview));
-        is_clear.unwrap_or(photo.metadata.likeness.is_some())
-    };
-    ranked
-        .into_iter()
-        .map(|(_, photo)| photo)
-        .take(LOOKED_AT_MAX)
-        .find(looks_good)
 }

@@ -77,6 +77,7 @@ impl Converting {
         let mut cursor = None;
         loop {
             let wanted = Wanted {
+                without_archive: false,
                 forms: false,
                 query: "is:video".to_owned(),
                 limit: PAGE,

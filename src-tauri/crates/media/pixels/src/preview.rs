@@ -23,7 +23,7 @@ mod video;
 use std::fmt::Display;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-pub use clarity::is_clear;
+pub use clarity::{Clarity, clarity};
 pub(crate) use comparison::decode_rgb;
 pub use comparison::is_scaled_copy;
 pub use heif::hevc_size;

@@ -106,7 +106,6 @@ pub fn dated_by_name(name: &str, known: &Metadata) -> Option<Metadata> {
         known.taken.source == TakenSource::FileTime && now.source == TakenSource::FileName;
     (is_dated && now.at.wall_ms == at.wall_ms).then(|| Metadata {
         taken: Taken { at, ..now },
-        exif: Vec::new(),
         ..known.clone()
     })
 }

@@ -23,6 +23,7 @@ mod pending_rights;
 mod photo_rows;
 mod replay;
 mod row;
+pub mod senders;
 mod snapshot;
 mod state;
 mod storage;

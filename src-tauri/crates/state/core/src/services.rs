@@ -221,6 +221,12 @@ pub trait Findings: Send + Sync {
     /// # Errors
     /// The findings cannot be read.
     fn looks(&self) -> Result<BTreeMap<FileHash, Look>>;
+
+    /// For each of these photos: whether it has a face, and what it looks like if it is hardly a photo. It blocks.
+    ///
+    /// # Errors
+    /// The findings cannot be read.
+    fn subjects(&self, photos: &[FileHash]) -> Result<Vec<(bool, Option<Look>)>>;
 }
 
 /// What a picture looks like that is hardly a photo.

@@ -1,4 +1,5 @@
-//! Bursts: photos that one camera took in quick succession, detected from the rows of a month.
+//! Bursts and stacks: photos that one camera took in quick succession. The app shows stacks. Commands and routes have
+//! the stricter bursts, unless they are asked for stacks.
 //!
 //! Bursts follow from times, cameras and perceptual hashes, so a corrected time or a photo moved to the trash changes
 //! them at once. Only those of other programs are stored. This module does not depend on how bursts are shown.
@@ -61,6 +62,76 @@ pub fn of(rows: &[TimelineRow]) -> Vec<Option<FileHash>> {
     }
     running.values().for_each(|burst| close(burst));
     bursts
+}
+
+/// Longest pause within a stack in milliseconds.
+pub const STACK_PAUSE_MAX_MS: i64 = 30_000;
+
+/// A shot is compared with this many before it, because one of them can be black or have moved too far.
+const COMPARED_MAX: usize = 4;
+
+/// What tells whether two photos are from one moment.
+#[derive(Clone, Copy, Debug)]
+pub struct Exposure {
+    /// See [`camera`]. It is 0 also for what is no still picture, or has no time of day.
+    pub camera: u32,
+    /// The local time in milliseconds.
+    pub wall_ms: i64,
+    /// Its perceptual hash.
+    pub likeness: Option<u64>,
+    /// Whether another program had it in a burst.
+    pub is_in_burst: bool,
+}
+
+impl From<&TimelineRow> for Exposure {
+    fn from(row: &TimelineRow) -> Self {
+        let counts = row.taken_at.precision == Precision::Time
+            && matches!(row.kind, Kind::Photo | Kind::Raw);
+        Self {
+            camera: if counts { row.camera } else { 0 },
+            wall_ms: row.taken_at.wall_ms,
+            likeness: row.likeness,
+            is_in_burst: row.is_in_burst,
+        }
+    }
+}
+
+impl Exposure {
+    /// Whether both show about the same scene. That is so for nine in ten pairs that were taken by hand, and for one in
+    /// 300 pairs of unrelated photos.
+    pub fn is_similar_to(&self, other: &Self) -> bool {
+        let pair = self.likeness.zip(other.likeness);
+        pair.is_some_and(|(one, other)| (one ^ other).count_ones() <= DISTANCE_MAX)
+    }
+}
+
+/// The stacks among photos in the order of time, as lists of at least two indexes. A stack has the similar shots that
+/// one camera took within half a minute of each other. Every burst is in one.
+pub fn stacks(photos: &[Exposure]) -> Vec<Vec<usize>> {
+    let mut stacks = Vec::<Vec<usize>>::new();
+    // For each camera: its last photos, each with the number of its stack.
+    let mut recent = HashMap::<u32, Vec<(Exposure, usize)>>::new();
+    for (at, photo) in photos
+        .iter()
+        .enumerate()
+        .filter(|(_, photo)| photo.camera != 0)
+    {
+        let before = recent.entry(photo.camera).or_default();
+        let belongs = |(other, _): &&(Exposure, usize)| {
+            let is_soon = (photo.wall_ms - other.wall_ms).abs() <= STACK_PAUSE_MAX_MS;
+            photo.is_in_burst && other.is_in_burst || is_soon && photo.is_similar_to(other)
+        };
+        let stack = before
+            .iter()
+            .rfind(belongs)
+            .map_or(stacks.len(), |(_, stack)| *stack);
+        stacks.resize_with(stacks.len().max(stack + 1), Vec::new);
+        stacks[stack].push(at);
+        before.push((*photo, stack));
+        before.drain(..before.len().saturating_sub(COMPARED_MAX));
+    }
+    stacks.retain(|stack| stack.len() > 1);
+    stacks
 }
 
 /// Whether one photo was taken right after another and looks similar.
@@ -152,6 +223,21 @@ mod tests {
             ],
             &[Some(1), Some(1), Some(1), Some(4), Some(4), Some(4)],
         );
+    }
+
+    #[test]
+    fn a_stack_goes_on_after_a_black_shot_and_ends_after_half_a_minute() {
+        let shots = [
+            (0, Some(0)),
+            (20, None),
+            (25, Some(7)),
+            (26, Some(u64::MAX)),
+            (50, Some(1)),
+            (81, Some(1)),
+        ];
+        let shots =
+            shots.map(|(second, likeness)| Exposure::from(&row(0, second * 1_000, 7, likeness)));
+        assert_eq!(stacks(&shots), [[0, 2, 4]]);
     }
 
     #[test]

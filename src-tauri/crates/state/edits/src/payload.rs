@@ -312,6 +312,8 @@ pub struct PhotoAdded {
     pub import: ImportId,
     /// The token or link that added it, if that may not change the household's photos.
     pub uploader: Option<SenderId>,
+    /// The phone that sent it, if that is no `uploader` because it may edit too.
+    pub sender: Option<SenderId>,
     /// The file's name, escaped if it was not Unicode.
     pub name: String,
     /// Its folder, relative to the imported path; only for display.

@@ -93,6 +93,10 @@ pub struct PhotoFile {
     pub conflicts: Vec<Conflict>,
     /// The device that first added it.
     pub added_by: DeviceId,
+    /// The phone, program or link that sent it to that device. `None` if it was imported there.
+    pub sender: Option<crate::SenderId>,
+    /// When it came into the library, in Unix milliseconds. Its block can be weeks later, while another PC is off.
+    pub arrived_ms: Option<i64>,
     /// The height of the block that first added it; `None` while that edit is pending.
     pub block: Option<Height>,
     /// That block's time, in Unix milliseconds; `None` while that edit is pending.

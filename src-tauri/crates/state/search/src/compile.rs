@@ -17,6 +17,8 @@ use crate::filter::Filter;
 use crate::fold;
 use crate::geo::{self, Circle, Rectangle};
 use crate::homes::{AWAY_KM, HOME_KM, Homes};
+use kinfolio_catalog::senders::NamedSender;
+
 use crate::label_parts::{self, LabelNames};
 use crate::marks::Bit;
 use crate::own;
@@ -35,6 +37,8 @@ const RANKED_TOGETHER: usize = 50;
 pub(crate) struct Compiler<'a> {
     pub(crate) fields: &'a Fields,
     pub(crate) devices: &'a [(DeviceId, String)],
+    /// Empty unless the query asks for one.
+    pub(crate) senders: &'a [NamedSender],
     pub(crate) query: &'a Query,
     pub(crate) vocabulary: &'a Vocabulary,
     /// Photos that look alike, if the query asks for them.
@@ -60,6 +64,7 @@ impl Compiler<'_> {
             .into_iter()
             .chain(query.of_whole_photos.then_some(Bit::Part));
         let excluded = excluded.chain(self.withholds_hidden.then_some(Bit::Hidden));
+        let excluded = excluded.chain(query.excludes_archive().then_some(Bit::Archived));
         let excluded = excluded.map(|bit| Filter::Not(Box::new(Filter::Bit(bit))));
         let root = query.root.as_ref();
         Filter::all(excluded.chain([root.map_or(Filter::EVERYTHING, |root| self.node(root))]))
@@ -166,6 +171,8 @@ impl Compiler<'_> {
             ]),
             Node::Type(kind) => token(self.fields.kind, kind),
             Node::Device(device) => self.device(device),
+            Node::Added(period) => self.added(period),
+            Node::Sender(sender) => self.sender(sender),
         }
     }
 
@@ -246,6 +253,46 @@ impl Compiler<'_> {
         Filter::Any(
             wanted
                 .map(|(id, _)| token(self.fields.device, &id.to_string()))
+                .collect(),
+        )
+    }
+
+    /// A photo whose time of arrival is not known yet counts as added today.
+    fn added(&self, period: &std::ops::Range<i64>) -> Filter {
+        let [start, end] = [period.start, period.end]
+            .map(|ms| i64_to_u64(ms.saturating_sub(self.query.offset_ms)));
+        let decided = range(
+            self.fields.added,
+            (
+                Bound::Included(start),
+                Bound::Excluded(end.min(u64::MAX - 1)),
+            ),
+        );
+        let pending = self
+            .query
+            .is_today_in(period)
+            .then_some(Filter::Range(self.fields.added, u64::MAX..=u64::MAX));
+        Filter::Any([decided].into_iter().chain(pending).collect())
+    }
+
+    /// Photos from the sender with this key, or from those whose names contain its words.
+    fn sender(&self, wanted: &str) -> Filter {
+        let words = fold::tokens(wanted);
+        let is_named = |sender: &&NamedSender| {
+            let name = fold::tokens(&sender.name);
+            !words.is_empty() && words.iter().all(|word| name.contains(word))
+        };
+        let by_key = u64::from_str_radix(wanted, 16)
+            .ok()
+            .filter(|_| wanted.len() == 16);
+        let keys = self
+            .senders
+            .iter()
+            .filter(is_named)
+            .map(|sender| sender.key)
+            .chain(by_key);
+        Filter::Any(
+            keys.map(|key| Filter::Range(self.fields.sender, key..=key))
                 .collect(),
         )
     }

@@ -11,6 +11,7 @@ mod directory;
 mod follow;
 mod merging;
 mod naming;
+mod overviews;
 mod spelling;
 mod stale_results;
 pub mod stored;
@@ -51,7 +52,6 @@ use crate::place_terms::{self, PlaceNode};
 use crate::query::{Flag, Node, Query, Sort};
 use crate::rows::{self, Rows};
 use crate::schema::{Fields, PLACE_LEAF};
-use crate::spots::{self, Spot};
 use crate::vocabulary::Vocabulary;
 use commit::Commit;
 use directory::IndexDirectory;
@@ -301,17 +301,6 @@ impl Index {
         Ok(place_terms::tree(&leaves))
     }
 
-    /// At most `limit` spots with many photos that are in no own place.
-    ///
-    /// # Errors
-    /// If the index cannot be read.
-    pub fn unnamed_spots(&self, view: &View, limit: usize) -> Result<Vec<Spot>, IndexError> {
-        let mut dated = Query::all().of_whole_photos();
-        dated.root = Some(Node::Flag(Flag::Date));
-        let photos = self.collect(view, &dated, &VisitsCollector)?;
-        Ok(spots::unnamed(&photos, &view.own_places()?, limit))
-    }
-
     /// The normalised names of all custom fields for which photos have or had values.
     ///
     /// # Errors
@@ -400,6 +389,11 @@ impl Index {
         let compiler = Compiler {
             fields: &self.inner.fields,
             devices: &view.devices()?,
+            senders: &if query.names_sender() {
+                view.senders()?
+            } else {
+                Vec::new()
+            },
             query,
             vocabulary: vocabulary.as_deref().unwrap_or(&unused),
             alike: &alike,

@@ -1,7 +1,7 @@
 //! The stops of a journey, and its name.
 //!
-//! Days count here, not photos. A family that takes fifty photos while it changes planes in Doha, and five on each day in
-//! Thailand, has been to Thailand.
+//! Days count here, not photos. A family that takes fifty photos while it changes planes in Doha, and five on each day
+//! in Thailand, has been to Thailand.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};

@@ -4,6 +4,7 @@
 //! but not on blocks, files, previews or the network.
 
 pub mod alike;
+pub mod arrivals;
 pub mod calendar;
 mod cameras;
 mod compile;

@@ -4,6 +4,7 @@
 //! The same text on the same day always gives the same tree.
 
 mod amount;
+mod arrivals;
 pub mod messages;
 mod parser;
 mod phrases;
@@ -26,6 +27,7 @@ use crate::known_words::KnownWord;
 use crate::own::Between;
 use crate::place_names::NAME_WORDS_MAX;
 use crate::typed_word::{TypedWord, tokens_of};
+pub use arrivals::with_arrivals_spelled_out;
 pub use phrases::Meaning;
 pub use recognised::{Asked, Pattern, Searchable};
 pub use sentence::Understood;
@@ -51,6 +53,10 @@ pub struct Query {
     understood: Understood,
     /// Whether it is from [`Query::guesses`].
     is_guessing: bool,
+    /// Whether archived photos are left out, unless it mentions them.
+    leaves_out_archive: bool,
+    /// By how much the local time is ahead of UTC.
+    pub(crate) offset_ms: i64,
 }
 
 /// How much the words of a query mean. Each way includes those before it. A stored search names its way, so
@@ -138,6 +144,10 @@ pub(crate) enum Node {
     Type(String),
     /// A device's id or its prefix, or words of its name.
     Device(String),
+    /// Added in this span of local milliseconds.
+    Added(Range<i64>),
+    /// Sent by the phone or device with this normalised name, or with this key in hex.
+    Sender(String),
     /// A recognised thing. This and the next three match nothing until [`Query::recognise`] replaces them.
     Thing(Words),
     /// Words in the picture.
@@ -286,6 +296,32 @@ impl Query {
             matching: self.matching.or(Some(Matching::Positions)),
             ..self
         }
+    }
+
+    /// The same query without archived photos, unless it has `is:archived`.
+    pub fn without_archive(self) -> Query {
+        Query {
+            leaves_out_archive: true,
+            ..self
+        }
+    }
+
+    /// The same query for somebody whose local time is this far ahead of UTC. Only `added:` depends on that.
+    pub fn at_offset(self, offset_ms: i64) -> Query {
+        Query { offset_ms, ..self }
+    }
+
+    /// Whether archived photos are left out.
+    pub(crate) fn excludes_archive(&self) -> bool {
+        let archived = |node: &Node| *node == Node::Flag(Flag::Archived);
+        self.leaves_out_archive && !self.root.as_ref().is_some_and(|root| root.any(&archived))
+    }
+
+    /// Whether it has `sender:`.
+    pub(crate) fn names_sender(&self) -> bool {
+        self.root
+            .as_ref()
+            .is_some_and(|root| root.any(&|node| matches!(node, Node::Sender(_))))
     }
 
     /// Takes every word for a possible typo, as versions before bbfd3aa did.

@@ -16,7 +16,7 @@ use crate::query::Flag;
 use crate::rows;
 
 /// Version of the schema, of [`crate::fold`] and of the ids of areas. An index with another version is rebuilt.
-pub(crate) const FORMAT: u64 = 20 << 32 | kinfolio_places::DATA_VERSION as u64;
+pub(crate) const FORMAT: u64 = 21 << 32 | kinfolio_places::DATA_VERSION as u64;
 
 /// Names of columns.
 pub(crate) const TAKEN: &str = "taken";
@@ -28,6 +28,8 @@ pub(crate) const LON: &str = "lon";
 pub(crate) const CAMERA_NAME: &str = "camera_name";
 pub(crate) const PLACE_NAME: &str = "place_name";
 pub(crate) const PLACE_LEAF: &str = "place_leaf";
+pub(crate) const ADDED: &str = "added";
+pub(crate) const SENDER: &str = "sender";
 pub(crate) const YEAR: &str = "year";
 
 /// Ids are hashes, so half their length is unique. Each further byte makes the dictionary larger and slower to build.
@@ -81,6 +83,10 @@ pub(crate) struct Fields {
     pub(crate) kind_of_parts: Field,
     /// The hex id of the device that added the photo.
     pub(crate) device: Field,
+    /// When it was added, in Unix milliseconds; `i64::MAX` if that is not known yet.
+    pub(crate) added: Field,
+    /// See [`kinfolio_catalog::senders::sender_key_of`].
+    pub(crate) sender: Field,
     pub(crate) taken: Field,
     /// The last moment at which it may have been taken; later than `taken` if only the day, month or year is known.
     pub(crate) taken_last: Field,
@@ -137,6 +143,8 @@ impl Fields {
             kind: schema.add_text_field("kind", STRING),
             kind_of_parts: schema.add_text_field("kind_of_parts", STRING),
             device: schema.add_text_field("device", STRING),
+            added: schema.add_i64_field(ADDED, FAST),
+            sender: schema.add_u64_field(SENDER, FAST),
             taken: schema.add_i64_field(TAKEN, FAST),
             taken_last: schema.add_i64_field(TAKEN_LAST, FAST),
             day: schema.add_u64_field("day", FAST),

@@ -11,7 +11,7 @@ use kinfolio_environment::threads::block_in_place;
 
 use super::Link;
 use crate::local::{FoundFolder, folder_of, same_folder_elsewhere};
-use crate::marker::{DiskError, Setting, placeholder};
+use crate::marker::{DiskError, Refused, Setting, placeholder};
 
 /// A bucket, and what is wrong with its encryption.
 type Opened = (Bucket, Option<BucketError>);
@@ -77,10 +77,18 @@ impl Link {
             error = DiskError::NewDisk { bucket }.into();
         }
         let refused = error.of_feature().and_then(DiskError::refused);
+        let is_folder = self
+            .address()
+            .is_some_and(|address| folder_of(&address).is_some());
+        let is_disconnected = is_folder
+            && is_absent(&error)
+            && !is_other_disk
+            && matches!(refused, None | Some(Refused::Empty));
         let mut state = self.lock();
         // Another call may have opened the backup meanwhile. Nothing would take the refusal back then.
         if state.opened.is_none() {
             (state.status.refused, state.status.is_other_disk) = (refused, is_other_disk);
+            state.status.is_disconnected = is_disconnected;
         }
         error
     }

@@ -45,6 +45,8 @@ pub struct Status {
     pub refused: Option<Refused>,
     /// Whether `refused` is about a disk that is connected, and not about an empty mount point.
     pub is_other_disk: bool,
+    /// Whether it is a folder whose disk is not connected.
+    pub is_disconnected: bool,
     /// The backup disks that alternate in its folder.
     pub disks: Vec<Disk>,
     /// Number of pending changes on this device that it does not hold yet.

@@ -16,6 +16,7 @@ async fn an_upload_is_waited_for_without_filling_the_ledger() {
         id,
         import: ImportId([0; 8]),
         uploader: None,
+        sender: None,
         name: "one".to_owned(),
         folder: String::new(),
         size: 3,

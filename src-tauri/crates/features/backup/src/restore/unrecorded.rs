@@ -147,6 +147,7 @@ pub(super) fn record(
         id,
         import,
         uploader: None,
+        sender: None,
         name: format!("{:.12}.{ending}", id.to_string()),
         folder: FOLDER.to_owned(),
         size,

@@ -6,8 +6,8 @@
 //! | the satellites' time | That differs from its clock by an offset which the phone has had before. |
 //! | neither | Its days are shifted into the night, and are not if its clock is read as the time of home. |
 //!
-//! One photo proves nothing: the satellites' time may be from an old fix, and a phone that has just landed has not found
-//! a network yet. So several photos of more than an hour have to agree.
+//! One photo proves nothing: the satellites' time may be from an old fix, and a phone that has just landed has not
+//! found a network yet. So several photos of more than an hour have to agree.
 
 use std::collections::BTreeSet;
 

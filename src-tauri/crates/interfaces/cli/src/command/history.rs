@@ -131,11 +131,19 @@ pub(super) fn changed(change: &ChangeBody) -> Vec<String> {
         (remove_people, "without ", ""),
     ];
     for (labels, before, behind) in lists {
+        const NAMED_MAX: usize = 5;
         parts.extend(
             labels
                 .iter()
+                .take(NAMED_MAX)
                 .map(|label| format!("{before}{label}{behind}")),
         );
+        if labels.len() > NAMED_MAX {
+            parts.push(format!(
+                "and {} more",
+                crate::output::grouped((labels.len() - NAMED_MAX) as u64)
+            ));
+        }
     }
     parts.extend(fields.iter().map(|(name, value)| match value {
         Some(value) => format!("{name} “{value}”"),

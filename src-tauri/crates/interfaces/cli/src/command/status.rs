@@ -1,8 +1,10 @@
 //! `kinfolio status`.
 
+mod line;
 pub(super) mod safety;
 
 use kinfolio_api_types::import::Imports;
+use kinfolio_api_types::ledger::summary::Summary;
 use kinfolio_api_types::ledger::{LedgerStatus, MemberBody, ReportBody};
 use kinfolio_api_types::safety::WaitReasonBody;
 use kinfolio_api_types::tasks::BucketBody;
@@ -71,7 +73,10 @@ fn describe(status: &LedgerStatus) -> String {
         grouped(status.pending),
         grouped(status.photos),
     );
-    text.push_str(&safety::describe(status));
+    // A server of an older version sends no summary.
+    let summary = Summary::of(status);
+    text.push_str(&line::describe(&summary));
+    text.push_str(&safety::describe(status, &summary));
     text.push_str(&safety::describe_folders(status));
     if let Some(damage) = &status.damage {
         let count = counted(damage.files, "file", "files");

@@ -15,7 +15,8 @@ use crate::output::{Output, bytes, counted, grouped, push_line, safe};
     reason = "they are the flags of a command"
 )]
 pub(crate) struct TidyArgs {
-    /// List all proposals of one card: copies, twins, clutter, clocks, dates, places, folders, trips or captions
+    /// List all proposals of one card: copies, twins, stacks, clutter, clocks, dates, places, folders, trips or
+    /// captions
     #[arg(value_name = "CARD", value_parser = card_named)]
     card: Option<CardName>,
     /// The proposals to accept or dismiss [default: all of the card]
@@ -165,6 +166,9 @@ fn effect(card: CardName, proposal: &ProposalBody) -> String {
     match proposal.reason {
         ProposalReason::Copy => {
             format!("in “{title}”: move to the trash, and keep the better photo")
+        }
+        ProposalReason::SameMoment => {
+            format!("{period}: keep the best shot, and move these to the trash")
         }
         ProposalReason::Screenshot => "screenshots: archive".to_owned(),
         ProposalReason::Document => "documents: archive".to_owned(),

@@ -51,6 +51,7 @@ fn parameter(route: &str, name: &str) -> Option<Value> {
         ("name", _) => "Holidays".into(),
         ("height", _) if route.ends_with("/proof") => return None,
         ("height" | "from" | "Upload-Offset", _) => 0.into(),
+        ("proposals", _) => DEVICE[..16].into(),
         ("month", _) => "2019-07".into(),
         ("area", _) => "4000,2000,6000,5000".into(),
         ("bbox", _) => "47,5,55,15".into(),

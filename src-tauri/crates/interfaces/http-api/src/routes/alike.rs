@@ -29,7 +29,14 @@ pub(crate) async fn groups(
 ) -> Result<Json<AlikeBody>, Problem> {
     let limit = bounded(params.limit, LIMIT_DEFAULT, GROUPS_MAX as u32)?;
     let skip = params.skip.unwrap_or(0) as usize;
-    let found = alike::groups(&library, skip, limit, params.group).await?;
+    let found = alike::groups(
+        &library,
+        skip,
+        limit,
+        params.group,
+        params.archived != Some(false),
+    )
+    .await?;
     Ok(Json(AlikeBody {
         total: found.total as u64,
         groups: found.groups.iter().map(GroupBody::from).collect(),

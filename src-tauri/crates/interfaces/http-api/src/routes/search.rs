@@ -34,6 +34,7 @@ pub(crate) async fn search(
         cursor: params.cursor,
         of_whole_photos: params.group,
         forms: params.forms.unwrap_or(true),
+        without_archive: params.archived == Some(false),
         sort: params.sort.map(|sort| match sort {
             SortBy::Newest => Sort::Newest,
             SortBy::Oldest => Sort::Oldest,
@@ -55,8 +56,22 @@ pub(crate) async fn search(
     } else {
         Vec::new()
     };
+    let mut archived = 0;
+    if wanted.without_archive && wanted.cursor.is_none() && !params.guesses {
+        let all = Wanted {
+            limit: 1,
+            without_archive: false,
+            sort: Some(Sort::Newest),
+            ..wanted
+        };
+        archived = query::search(searcher, all)
+            .await?
+            .total
+            .saturating_sub(found.total);
+    }
     Ok(Json(SearchResults {
         without,
+        archived: (archived > 0).then_some(archived),
         ..SearchResults::new(found, begun)
     }))
 }

@@ -30,6 +30,9 @@ pub(crate) struct TidyParams {
     limit: Option<u32>,
     /// Most photos of each proposal; 6 by default.
     photos: Option<u32>,
+    /// `true`: the card `stacks` is listed with the others.
+    #[serde(default)]
+    stacks: bool,
 }
 
 /// Lists proposals for sorting the library
@@ -46,7 +49,7 @@ pub(crate) async fn proposals(
     State(library): State<Library>,
     Query(params): Query<TidyParams>,
 ) -> Result<Json<TidyCards>, Problem> {
-    let all = library.tidy().proposals().await?;
+    let all = tidy::proposals(&library, params.card.map(Into::into), params.stacks).await?;
     let cards = all
         .chunk_by(|one, other| one.card == other.card)
         .filter(|all| params.card.is_none_or(|card| card == all[0].card.into()));
@@ -90,7 +93,10 @@ pub(crate) struct TripParams {
     path = "/api/v1/tidy/trip",
     tag = "organise",
     params(TripParams),
-    responses((status = 200, body = ProposalBody))
+    responses(
+        (status = 200, body = ProposalBody),
+        (status = 409, description = "The proposals have changed since they were listed: `proposals_changed`")
+    )
 ))]
 pub(crate) async fn corrected_trip(
     State(library): State<Library>,

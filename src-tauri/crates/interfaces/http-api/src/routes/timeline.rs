@@ -98,11 +98,18 @@ pub(crate) async fn month(
     Segment(month): Segment<YearMonth>,
     Query(params): Query<MonthParams>,
 ) -> Result<Json<Month>, Problem> {
-    let at = browse::month(library.core(), part(month, &params)?).await?;
+    let part = part(month, &params)?;
+    let (height, rows) = if params.stacks {
+        let at = browse::stacked_month(&library, part).await?;
+        (at.height, Row::stacked(&at.value.0, &at.value.1))
+    } else {
+        let at = browse::month(library.core(), part).await?;
+        (at.height, Row::all(&at.value))
+    };
     Ok(Json(Month {
         month: month.to_string(),
-        height: at.height,
-        rows: Row::all(&at.value),
+        height,
+        rows,
     }))
 }
 

@@ -6,12 +6,13 @@ use kinfolio_formats::messages;
 
 use super::Reason;
 use super::canvas::Canvas;
+use super::clarity::is_black;
 use super::ffmpeg::{CHANNELS, Ffmpeg, Input, Part};
 use super::pixels::Pixels;
 use crate::budget::Budget;
 use crate::colours::Colours;
 
-/// A frame at about one second, or earlier in shorter videos.
+/// A frame at about one second, or earlier in shorter videos. A film that begins with black gets a later one.
 pub(super) fn frame<'a>(
     ffmpeg: Option<&Path>,
     path: &Path,
@@ -25,11 +26,40 @@ pub(super) fn frame<'a>(
     let mut reason = Reason::from(messages::FFMPEG_DAMAGED);
     for at_ms in times {
         match read(program, Input::File { path, at_ms }, budget)? {
+            Ok(pixels) if is_black(&pixels.data, pixels.channels) => {
+                // Two frames at once could wait for each other's memory.
+                drop(pixels);
+                return first_lit(program, path, (at_ms, duration_ms), budget);
+            }
             Ok(pixels) => return Ok(pixels),
             Err(nothing) => reason = nothing,
         }
     }
     Err(reason)
+}
+
+/// The first of some later frames that is not black, or else the black one at `black_ms`.
+fn first_lit<'a>(
+    program: &Path,
+    path: &Path,
+    (black_ms, duration_ms): (u64, Option<u64>),
+    budget: &'a Budget,
+) -> Result<Pixels<'a>, Reason> {
+    let later = duration_ms.map_or([4_000, 15_000], |all| [all / 4, all / 2]);
+    for at_ms in later {
+        match read(program, Input::File { path, at_ms }, budget) {
+            Ok(Ok(pixels)) if !is_black(&pixels.data, pixels.channels) => return Ok(pixels),
+            _ => {}
+        }
+    }
+    read(
+        program,
+        Input::File {
+            path,
+            at_ms: black_ms,
+        },
+        budget,
+    )?
 }
 
 /// The frame at a time. `None` if the video has none there.

@@ -20,9 +20,16 @@ pub(super) fn record(
     visibility: Visibility,
     places: &[OwnPlace],
 ) -> Result<PhotoFile, CatalogError> {
-    let Ok(LibraryEdit::PhotoAdded(facts)) = LibraryEdit::decode(facts) else {
+    let decoded = LibraryEdit::decode_with(facts).map(|one| (one.edit, one.context.written_ms));
+    let Ok((LibraryEdit::PhotoAdded(facts), written_ms)) = decoded else {
         return Err(CatalogError::Row("edits"));
     };
+    // A later version of a file is no new photo. A clock can be ahead, but no photo comes after its block.
+    let written_ms = written_ms.filter(|_| row.lineage.first.is_none());
+    let arrived_ms = written_ms
+        .into_iter()
+        .chain(row.arrival().block_time_ms)
+        .min();
     let mut facts = *facts;
     if let Some(words) = reread {
         let mut metadata = reread_metadata(words)?;
@@ -96,8 +103,10 @@ pub(super) fn record(
         purged: row.purged.is_some(),
         conflicts: annotations.conflicts(),
         added_by: row.added.edit().device,
+        sender: facts.uploader.or(facts.sender),
         block: row.added.block(),
         added_ms: row.arrival().block_time_ms,
+        arrived_ms,
         changed: (row.changed < PENDING).then_some(row.changed),
         pending: row.changed >= PENDING,
     })

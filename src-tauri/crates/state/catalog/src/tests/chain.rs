@@ -132,6 +132,7 @@ pub(super) fn tagged(n: u8, taken: &str, tags: &[&str]) -> LibraryEdit {
         id: FileHash([n; 32]),
         import: ImportId([n; 8]),
         uploader: None,
+        sender: None,
         name: format!("{n}.jpg"),
         folder: "holiday".to_owned(),
         size: 1_000,

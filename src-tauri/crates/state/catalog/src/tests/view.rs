@@ -70,7 +70,7 @@ fn annotations(view: &View) -> impl PartialEq + std::fmt::Debug + use<> {
     let blockless = |photo: &PhotoFile| {
         let mut photo = photo.clone();
         (photo.block, photo.added_ms, photo.changed) = (None, None, None);
-        photo.pending = false;
+        (photo.pending, photo.arrived_ms) = (false, None);
         for conflict in &mut photo.conflicts {
             conflict.kept.height = None;
             for replaced in &mut conflict.replaced {

@@ -42,6 +42,10 @@ const FIRST_WAIT_MAX: Duration = Duration::from_millis(300);
 /// A request waits for a new count if the last one took less than this.
 const QUICK: Duration = Duration::from_millis(50);
 
+/// The records of this many originals are read to tell since when they wait for a copy. The originals come in the order
+/// of their hashes, so these are a random sample.
+const WAITING_SAMPLE: usize = 50;
+
 /// How many originals each place is known to hold.
 #[derive(Clone, Debug, Default)]
 pub struct CopyCounts {
@@ -53,6 +57,10 @@ pub struct CopyCounts {
     pub disks: BTreeMap<String, OnDisk>,
     /// The places whose copies no longer count, because they were not seen for too long.
     pub overdue: Vec<Overdue>,
+    /// When the oldest of the photos that are at risk was added, in Unix milliseconds.
+    pub unsafe_since_ms: Option<i64>,
+    /// The same for the photos that the bucket lacks.
+    pub not_backed_up_since_ms: Option<i64>,
     /// The newest verification of a copy in each place.
     pub(crate) verified: Sightings,
     /// Neither on a device nor in the bucket.
@@ -129,6 +137,7 @@ impl CopyCounts {
         let mut counts = empty.clone();
         let mut safety = SafetyCounter::default();
         let folders = FoldersInPlace::of(places, view)?;
+        let (mut at_risk, mut not_backed_up) = (Vec::new(), Vec::new());
         places.visit(view, |original, copies| {
             let is_backed_up = folders.is_backed_up(places, &original.id, &copies);
             safety.add(original, &copies, here, is_backed_up);
@@ -137,8 +146,19 @@ impl CopyCounts {
                 let is_unsafe = !original.is_trashed && copies.safety != Safety::Safe;
                 counts.add_overdue(absent, is_unsafe);
             }
+            let is_at_risk = copies.safety == Safety::OneCopy && !is_backed_up;
+            for (sample, waits) in [
+                (&mut at_risk, is_at_risk),
+                (&mut not_backed_up, copies.backups.is_empty()),
+            ] {
+                if waits && !original.is_trashed && sample.len() < WAITING_SAMPLE {
+                    sample.push(original.id);
+                }
+            }
             counts.add(original.id, copies);
         })?;
+        counts.unsafe_since_ms = first_arrival(view, &at_risk)?;
+        counts.not_backed_up_since_ms = first_arrival(view, &not_backed_up)?;
         counts.safety = safety.finish();
         Ok(counts)
     }
@@ -219,6 +239,15 @@ impl CopyCounts {
         let counted = self.bucket.as_ref();
         counted.and_then(|(bucket, count)| (bucket == address).then_some(*count))
     }
+}
+
+/// A photo of which nobody knows when it came counts as very old, so that its warning is not put off for ever.
+fn first_arrival(view: &View, ids: &[FileHash]) -> Result<Option<i64>> {
+    let photos = view.photos(ids)?;
+    Ok(photos
+        .iter()
+        .map(|photo| photo.arrived_ms.unwrap_or(0))
+        .min())
 }
 
 /// Waits a short time for the first count of the originals and the first search for missing ones.

@@ -59,6 +59,8 @@ pub struct Wanted {
     pub of_whole_photos: bool,
     /// Whether other forms of words count, unless the query says so itself.
     pub forms: bool,
+    /// Whether archived photos are left out, unless the query asks for them.
+    pub without_archive: bool,
 }
 
 /// One page of results.
@@ -88,7 +90,8 @@ pub struct Found {
 ///
 /// # Errors
 /// The query is invalid ([`LibraryError::BadQuery`] says where and why), or the index fails.
-pub async fn search(searcher: &Searcher, wanted: Wanted) -> Result<Found> {
+pub async fn search(searcher: &Searcher, mut wanted: Wanted) -> Result<Found> {
+    wanted.query = spelled_out(searcher, &wanted.query, wanted.forms);
     let query = read_wanted(searcher, &wanted).await?;
     let query = resolve(searcher, query, &wanted.query).await?;
     page(searcher, query, wanted).await
@@ -101,6 +104,7 @@ pub async fn search(searcher: &Searcher, wanted: Wanted) -> Result<Found> {
 /// As [`search`], and there may be no model.
 pub async fn guesses(searcher: &Searcher, mut wanted: Wanted) -> Result<Found> {
     wanted.forms = true;
+    wanted.query = spelled_out(searcher, &wanted.query, true);
     let text = &wanted.query;
     let query = read_wanted(searcher, &wanted).await?;
     let Some(guesses) = query.guesses(text) else {
@@ -141,8 +145,35 @@ pub async fn shorter(
     Ok(helpful)
 }
 
+/// A query as the search box means it, in which "added this week" and a phone's name stand for fields.
+fn spelled_out(core: &Core, text: &str, has_forms: bool) -> String {
+    let is_of_box = text.starts_with("match:positions ") || has_forms && !text.contains("match:");
+    if !is_of_box {
+        return text.to_owned();
+    }
+    let phones = || {
+        settings(core)
+            .tokens
+            .into_values()
+            .filter(|one| one.scope.is_phone())
+            .map(|one| one.name)
+            .collect()
+    };
+    kinfolio_search::query::with_arrivals_spelled_out(text, local_now(core).date(), phones)
+}
+
+/// The time at which a query is typed.
+pub fn local_now(core: &Core) -> jiff::Zoned {
+    kinfolio_environment::now().to_zoned(settings::zone(core, None))
+}
+
 async fn read_wanted(searcher: &Searcher, wanted: &Wanted) -> Result<Query> {
     let query = parse(searcher, &wanted.query)?;
+    let query = if wanted.without_archive {
+        query.without_archive()
+    } else {
+        query
+    };
     let query = if wanted.forms {
         query.with_forms()
     } else {
@@ -197,10 +228,9 @@ pub fn term(field: &str, value: &str) -> String {
 
 /// Parses a query. Custom fields in it must be defined and have a matching type.
 pub fn parse(core: &Core, text: &str) -> Result<Query> {
-    let today = kinfolio_environment::now()
-        .to_zoned(settings::zone(core, None))
-        .date();
-    let query = Query::typed(text, today).map_err(LibraryError::BadQuery)?;
+    let now = local_now(core);
+    let query = Query::typed(text, now.date()).map_err(LibraryError::BadQuery)?;
+    let query = query.at_offset(1_000 * i64::from(now.offset().seconds()));
     let wrong = |at, said| Err(LibraryError::BadQuery(QueryError { at, said }));
     let fields = settings(core).fields;
     for (at, key, asked) in query.own_fields() {
@@ -346,7 +376,8 @@ async fn resolve(searcher: &Searcher, query: Query, text: &str) -> Result<Query>
     let text = text
         .trim_start_matches("match:forms ")
         .trim_start_matches("match:trips ")
-        .trim_start_matches("match:positions ");
+        .trim_start_matches("match:positions ")
+        .trim_start_matches("match:unarchived ");
     searcher.findings.add_to(query, text).await
 }
 
@@ -356,6 +387,7 @@ async fn prepare(
     of_whole_photos: bool,
     naming: Naming,
 ) -> Result<Query> {
+    let text = &spelled_out(searcher, text, false);
     let mut query = read(searcher, parse(searcher, text)?, text, of_whole_photos).await?;
     if naming != Naming::Current {
         query.allow_all_typos();
@@ -397,6 +429,7 @@ pub async fn count(searcher: &Searcher, query: &str) -> Result<u64> {
         sort: Some(Sort::Newest),
         of_whole_photos: false,
         forms: false,
+        without_archive: false,
     };
     Ok(search(searcher, wanted).await?.total)
 }

@@ -42,6 +42,7 @@ impl File {
             id: FileHash([0; 32]),
             import: ImportId([7; 8]),
             uploader: None,
+            sender: None,
             name: name.to_owned(),
             folder: folder.to_owned(),
             size: 1,

@@ -356,7 +356,9 @@ impl Parser<'_, '_> {
                 let value = self.value(&text)?;
                 self.count(start)?;
                 let node = value::field(start, &text, &value)?;
-                if let Node::Forms(matching) = node {
+                if matches!(node, Node::Forms(_)) && value.text.eq_ignore_ascii_case("unarchived") {
+                    self.query.leaves_out_archive = true;
+                } else if let Node::Forms(matching) = node {
                     self.query.matching = Some(matching);
                 } else if text.eq_ignore_ascii_case("place") && !value.quoted {
                     self.note_word(start, &value.text);

@@ -40,7 +40,7 @@ pub(super) fn field(start: usize, name: &str, value: &Value) -> Result<Node, Que
             "positions" => Ok(Node::Forms(Matching::Positions)),
             "trips" => Ok(Node::Forms(Matching::Trips)),
             "forms" => Ok(Node::Forms(Matching::Forms)),
-            "words" => Ok(Node::Forms(Matching::Words)),
+            "words" | "unarchived" => Ok(Node::Forms(Matching::Words)),
             _ => Err(wrong(value.at, messages::MATCH)),
         },
         "place" if value.text.starts_with('/') => {
@@ -65,6 +65,8 @@ pub(super) fn field(start: usize, name: &str, value: &Value) -> Result<Node, Que
         "about" => |value: &Value| Ok(Node::About(value.text.trim().to_owned())),
         "day" => taken::days,
         "taken" => |value: &Value| taken::range(value).map(Node::Taken),
+        "added" => |value: &Value| taken::range(value).map(Node::Added),
+        "sender" => |value: &Value| Ok(Node::Sender(fold::fold(value.text.trim()))),
         "near" => near,
         "in" => rectangle,
         "has" => has,

@@ -68,6 +68,8 @@ impl Fields {
             document.add_text(self.kind, kind);
         }
         document.add_text(self.device, photo.added_by.to_string());
+        document.add_i64(self.added, photo.arrived_ms.unwrap_or(i64::MAX));
+        document.add_u64(self.sender, kinfolio_catalog::senders::sender_key_of(photo));
         document.add_i64(self.taken, photo.taken_at.wall_ms);
         document.add_i64(self.taken_last, photo.taken_at.possible_ms().end - 1);
         document.add_i64(self.year, photo.taken_at.month().year.into());

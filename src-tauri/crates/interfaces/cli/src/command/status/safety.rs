@@ -1,12 +1,13 @@
 //! What `kinfolio status` says about the copies of photos.
 
 use kinfolio_api_types::ledger::LedgerStatus;
+use kinfolio_api_types::ledger::summary::{AdviceId, Summary};
 use kinfolio_api_types::safety::{AbsentBody, PlaceKind};
 
 use crate::output::{counted, grouped, safe};
 
 /// How many photos are safe, and what to do about the others.
-pub(super) fn describe(status: &LedgerStatus) -> String {
+pub(super) fn describe(status: &LedgerStatus, summary: &Summary) -> String {
     let Some(safety) = status
         .safety
         .filter(|safety| safety.photos > 0 && status.standing != "removed")
@@ -51,22 +52,26 @@ pub(super) fn describe(status: &LedgerStatus) -> String {
         "in one place"
     };
     let is_overdue = status.overdue.iter().any(|one| one.unsafe_originals > 0);
-    let remedy = match &status.bucket {
+    let remedy = match summary.risks.last().map(|risk| risk.advice.id) {
         _ if is_overdue => "their other copies were not seen for too long",
-        None if status.members.len() == 1 => {
-            "set up a backup with `kinfolio household --bucket FOLDER`"
-        }
-        None => {
+        Some(AdviceId::SetUp) => "set up a backup with `kinfolio household --bucket FOLDER`",
+        Some(AdviceId::SetUpOrTurnOn) => {
             "set up a backup with `kinfolio household --bucket FOLDER`, or switch on another device"
         }
-        Some(bucket) if bucket.on_library_disk => {
+        Some(AdviceId::TurnOn | AdviceId::WaitForDevice) => "switch on the other device",
+        Some(AdviceId::SameDisk) => {
             "the backup is on the library's own disk, so move it to another one"
         }
-        Some(bucket) if bucket.waiting == Some(0) => {
+        Some(AdviceId::KeepOriginals | AdviceId::AwaitFolder) => {
             "they need a copy on a device as well as in the backup"
         }
-        Some(bucket) if bucket.trouble.is_some() => "correct the problem with the backup below",
-        Some(_) => {
+        Some(AdviceId::ConnectDisk | AdviceId::WaitForDisk) => "connect the backup disk",
+        Some(AdviceId::Repair | AdviceId::NewDisk) => "correct the problem with the backup below",
+        Some(AdviceId::Resume) => "run `kinfolio transfers --resume` on the device that is paused",
+        Some(AdviceId::CopyingToDevice) => {
+            "keep the app or `kinfolio serve` running until they are copied"
+        }
+        _ => {
             "keep the app or `kinfolio serve` running on the device that has them, with the backup connected"
         }
     };

@@ -396,8 +396,8 @@ impl InPlace {
 
     /// What `other` is worth now that `absent`, a file of the same original, is gone.
     ///
-    /// A copy of a followed folder counts as away, even if it is connected. The old photo disk still has every file, but
-    /// the family puts new photos into the folder that has just moved, so a person must be asked where that is.
+    /// A copy of a followed folder counts as away, even if it is connected. The old photo disk still has every file,
+    /// but the family puts new photos into the folder that has just moved, so a person must be asked where that is.
     fn worth_for(&self, absent: &ListedFile, other: &ListedFile) -> OtherFile {
         let worth = self.as_other_file(other);
         let table = self.table.lock();

@@ -15,6 +15,7 @@ pub(super) fn added_to_wire(added: &PhotoAdded) -> proto::PhotoAdded {
     proto::PhotoAdded {
         id: added.id.0.to_vec(),
         import: added.import.0.to_vec(),
+        sender: added.sender.map(|id| id.0.to_vec()).unwrap_or_default(),
         uploader: added.uploader.map(|id| id.0.to_vec()).unwrap_or_default(),
         name: added.name.clone(),
         folder: added.folder.clone(),
@@ -127,6 +128,7 @@ pub(super) fn added_from_wire(added: proto::PhotoAdded) -> Result<PhotoAdded, De
     Ok(PhotoAdded {
         id,
         import: ImportId(added.import.as_slice().try_into().unwrap_or_default()),
+        sender: array(&added.sender).map(crate::SenderId),
         uploader: array(&added.uploader).map(crate::SenderId),
         name: added.name,
         folder: added.folder,

@@ -17,6 +17,7 @@ pub(super) fn to_wire(
             id: FileHash([0; 32]),
             import: ImportId([0; 8]),
             uploader: None,
+            sender: None,
             name: String::new(),
             folder: String::new(),
             size: 0,

@@ -206,6 +206,7 @@ pub(super) fn photo(name: &str, taken: &str) -> PhotoAdded {
         id: FileHash(id),
         import: ImportId::default(),
         uploader: None,
+        sender: None,
         name: name.to_owned(),
         folder: String::new(),
         size: 1,

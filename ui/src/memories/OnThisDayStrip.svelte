@@ -1,0 +1,124 @@
+<script lang="ts">
+  import { SvelteSet } from 'svelte/reactivity';
+  import { getBrowsing, getConnection } from '../app/parts';
+  import Icon from '../design/Icon.svelte';
+  import { t } from '../i18n/i18n';
+
+  const { folded }: { folded: boolean } = $props();
+  const { backend } = getConnection();
+  const { onThisDay, stories } = getBrowsing();
+  /** Photos without a preview. */
+  const unshown = new SvelteSet<string>();
+</script>
+
+<!-- One row of low cards, so that the photos below it fill the first screen. -->
+<section class:folded inert={folded} data-testid="on-this-day" aria-label={t('day.title')}>
+  <ul>
+    {#each onThisDay.memories as { kind, subject, cover } (JSON.stringify(subject.among))}
+      <li>
+        <button data-testid="on-this-day-{kind}" onclick={() => void stories.remember(subject)}>
+          <img
+            src={backend.thumbnailUrl(cover.id, 1080, cover.adjusted)}
+            alt=""
+            draggable="false"
+            style:visibility={unshown.has(cover.id) ? 'hidden' : null}
+            onerror={() => unshown.add(cover.id)}
+          />
+          <span>
+            <strong dir="auto">{subject.title}</strong>
+            {#if subject.subtitle}<small>{subject.subtitle}</small>{/if}
+          </span>
+        </button>
+      </li>
+    {:else}
+      <li class="coming" aria-hidden="true"></li>
+    {/each}
+  </ul>
+  <button
+    class="icon-button"
+    data-testid="on-this-day-hide"
+    aria-label={t('day.hide')}
+    title={t('day.hide')}
+    onclick={() => onThisDay.hideForToday()}><Icon name="close" size={18} /></button
+  >
+</section>
+
+<style>
+  section {
+    --card: clamp(72px, 14vh, 140px);
+    display: flex;
+    flex: none;
+    align-items: start;
+    gap: var(--space-1);
+    height: calc(var(--card) + var(--space-4));
+    padding-inline: var(--gutter);
+    overflow: hidden;
+    transition: height var(--calm);
+  }
+
+  .folded {
+    height: 0;
+  }
+
+  ul {
+    display: flex;
+    gap: var(--space-2);
+    margin: var(--space-2) -4px 0;
+    padding: 4px;
+    overflow-x: auto;
+  }
+
+  .icon-button {
+    flex: none;
+    margin-top: var(--space-3);
+  }
+
+  li button {
+    position: relative;
+    display: block;
+    width: min(280px, 70vw);
+    height: var(--card);
+    overflow: hidden;
+    border-radius: var(--radius-card);
+    background: var(--badge-strong);
+    color: var(--badge-ink);
+    text-align: start;
+    white-space: nowrap;
+  }
+
+  li button:hover img {
+    filter: brightness(0.92);
+  }
+
+  img {
+    width: 100%;
+    height: 100%;
+    object-fit: cover;
+  }
+
+  .coming {
+    width: min(280px, 70vw);
+    height: var(--card);
+    border-radius: var(--radius-card);
+    background: var(--placeholder);
+  }
+
+  li span:last-child {
+    position: absolute;
+    inset: auto 0 0;
+    padding: var(--space-5) var(--space-3) var(--space-2);
+    background: linear-gradient(transparent, var(--badge) 35%, var(--badge-strong));
+  }
+
+  strong,
+  small {
+    display: block;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+
+  strong {
+    font-size: var(--text-large);
+    font-weight: 600;
+  }
+</style>
