@@ -36,7 +36,10 @@ class Trip:
 
 # For each library: its length in days, and its trips. The other moments are at home.
 LIBRARIES = {
-    "a year": (365, [Trip(95, 4, 0.1, (48.86, 2.35)), Trip(200, 12, 0.4, (35.34, 25.13)), Trip(290, 2, 0.05, (54.9, 8.3))]),
+    "a year": (
+        365,
+        [Trip(95, 4, 0.1, (48.86, 2.35)), Trip(200, 12, 0.4, (35.34, 25.13)), Trip(290, 2, 0.05, (54.9, 8.3))],
+    ),
     "a summer": (90, [Trip(20, 21, 0.8, (43.77, 11.25)), Trip(70, 1, 0.03, (52.52, 13.4))]),
     "ten years": (3650, [Trip(300 + 400 * year, 5, 0.08, (40 + 2 * year, 3 * year)) for year in range(8)]),
 }
@@ -105,7 +108,9 @@ def write_library(folder: Path, days: int, trips: list[Trip], dice: random.Rando
         for outcome in outcomes(dice, is_first_of_trip=trip is not None and stays.index(trip) == moment):
             name = f"IMG_{len(labels):04}.JPG"
             time += timedelta(seconds=dice.randint(1, 6))
-            take(picture, outcome, dice).save(folder / name, quality=88, exif=exif(time, trip.position if trip else HOME))
+            take(picture, outcome, dice).save(
+                folder / name, quality=88, exif=exif(time, trip.position if trip else HOME)
+            )
             labels[name] = Label(moment, day, trip, outcome if kind == "good" else kind)
     return labels
 

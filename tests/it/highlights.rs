@@ -1,11 +1,14 @@
 //! Highlights, stacks, and searches without the archive.
 
+use std::io::Cursor;
+
 use harness::house;
 use harness::http::Client;
 use harness::library::Household;
 use harness::pictures::small;
 use harness::prng::Prng;
 use harness::scenes::{Outcome, series, shot};
+use image::ImageFormat;
 use serde_json::{Value, json};
 
 use crate::adjustments::{change, upload};
@@ -155,5 +158,33 @@ fn an_edit_of_all_results_leaves_the_archive_that_was_not_shown() {
     assert_eq!(
         client.send("POST", "/api/v1/edits", &edit).is(200).json()["photos"],
         1
+    );
+}
+
+#[test]
+fn a_smaller_export_is_no_further_shot_of_its_original() {
+    let home = Household::found();
+    let node = home.serve();
+    let client = node.client();
+    let original = shot(1, 0, Outcome::Good, "2019:07:20 10:00:00");
+    let picture = image::load_from_memory(&original).unwrap();
+    let mut smaller = Cursor::new(Vec::new());
+    picture
+        .thumbnail(360, 270)
+        .write_to(&mut smaller, ImageFormat::Jpeg)
+        .unwrap();
+    let exif_end = 4 + usize::from(u16::from_be_bytes([original[4], original[5]]));
+    upload(&client, "original.jpg", &original);
+    let export = upload(
+        &client,
+        "export.jpg",
+        &[&original[..exif_end], &smaller.get_ref()[2..]].concat(),
+    );
+    let _ = change(&client, &export, &json!({ "favorite": true })).is(200);
+    assert_eq!(get(&client, "tidy?card=stacks")["cards"], json!([]));
+    assert!(
+        !get(&client, "timeline/2019-07?stacks=true")
+            .to_string()
+            .contains("burst")
     );
 }

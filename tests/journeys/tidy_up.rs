@@ -57,7 +57,10 @@ pub(crate) fn answer_all_cards(session: &UiSession, name: &str) -> Result<(), Fa
         )?;
         // That accepts all, or keeps all as it is where only a person can tell the date.
         let card = format!("[data-version='{}']", page.attribute(&top, "data-version")?);
-        page.click(&page.wait(&format!("{card} header .button:last-child:enabled"))?)?;
+        // The family keeps all its shots, so that a check of the folder finds each of them afterwards.
+        let is_stacks = page.attribute(&top, "data-card")? == "stacks";
+        let button = if is_stacks { "first" } else { "last" };
+        page.click(&page.wait(&format!("{card} header .button:{button}-child:enabled"))?)?;
         page.wait(&format!("[data-testid=tidy]:not(:has({card}))"))?;
     }
 }

@@ -15,9 +15,9 @@
   const lines = $derived.by(() => {
     const { width, size, rating, tags } = facts;
     const all: [Fact, string][] = [
+      ['taken', texts.taken(facts, { dateStyle: 'medium', timeStyle: 'medium' })],
       ['pixels', width > 0 ? pixels(facts) : t('alike.unknown')],
       ['size', size === null ? '…' : texts.bytes(size)],
-      ['taken', texts.taken(facts, { dateStyle: 'medium', timeStyle: 'medium' })],
       ['rating', rating > 0 ? t('value.stars', { count: rating }) : t('bulk.rating.none')],
       ['tags', t('alike.tags', { count: tags })],
     ];

@@ -2,7 +2,7 @@
   import { SvelteSet } from 'svelte/reactivity';
   import { getConnection } from '../app/parts';
   import { messageOf } from '../backend/backend';
-  import type { Bulk } from '../backend/types';
+  import type { Bulk, Card } from '../backend/types';
   import { nearViewport } from '../design/near-viewport';
   import { t, texts } from '../i18n/i18n';
   import { placeholder } from '../timeline/placeholder';
@@ -23,9 +23,13 @@
   const connection = getConnection();
   const { backend } = connection;
 
+  /** Photos that are shown at first, and with each request for more. A group can have thousands. */
+  const STEP = 24;
+
+  let limit = $state(STEP);
   const loaded = new SvelteSet<string>();
   let seen = $state(false);
-  /** The photos that the user has ticked. Until then, the best one is. */
+  /** The photos that the user has ticked. Until then, the best one and the favourites are. */
   let ticked = $state.raw<readonly string[] | null>(null);
   let busy = $state(false);
   let fault = $state<string | null>(null);
@@ -33,16 +37,19 @@
   let comparing = $state<string | null>(null);
 
   const photos = $derived(group.photos);
-  const staying = $derived(photos.filter(({ id }, at) => (ticked ? ticked.includes(id) : at === 0)));
+  const staying = $derived(
+    photos.filter((photo, at) => ticked?.includes(photo.id) ?? (at === 0 || isOwnFavourite(photo))),
+  );
   /** The photo that gets what people have recorded about the others. */
   const kept = $derived(staying[0]?.id);
   const merged = $derived(photos.filter((photo) => !staying.includes(photo)));
-  const records = $derived(photos.map((photo) => alike.records.at(photo.id)));
-  const facts = $derived(photos.map((photo, index) => factsOf(photo, records[index]?.value ?? null)));
+  const shown = $derived(photos.slice(0, limit));
+  const records = $derived(shown.map((photo) => alike.records.at(photo.id)));
+  const facts = $derived(shown.map((photo, index) => factsOf(photo, records[index]?.value ?? null)));
   const standing = $derived(standings(facts));
 
   $effect(() => {
-    const wanted = photos.map((photo) => photo.id);
+    const wanted = shown.map((photo) => photo.id);
     if (seen && connection.online)
       for (const [index, photo] of wanted.entries())
         if (!records[index] || records[index].stale) alike.records.want(photo);
@@ -50,6 +57,11 @@
       for (const photo of wanted) alike.records.forgo(photo);
     };
   });
+
+  /** The copy of a favourite passes its heart on. A favourite from another second is a shot of its own. */
+  function isOwnFavourite({ favorite, taken_at }: Card): boolean {
+    return favorite && taken_at !== photos[0]?.taken_at;
+  }
 
   function tick(photo: string, stays: boolean, instead = photo) {
     const others = staying.map(({ id }) => id).filter((id) => id !== photo && id !== instead);
@@ -80,7 +92,7 @@
   use:nearViewport={(now) => (seen = now)}
 >
   <ul>
-    {#each photos as photo, index (photo.id)}
+    {#each shown as photo, index (photo.id)}
       {@const blurred = placeholder(photo.thumbhash)}
       {@const stays = staying.includes(photo)}
       <li class:stays data-testid="alike-photo" data-photo-id={photo.id} data-plan={stays ? 'keep' : 'trash'}>
@@ -120,6 +132,11 @@
   </ul>
   {#if fault}<p class="fault" role="alert" data-testid="alike-fault">{fault}</p>{/if}
   <div class="answers">
+    {#if photos.length > limit}
+      <button class="button" data-testid="alike-more-photos" onclick={() => (limit += STEP)}
+        >{t('tidy.more', { count: Math.min(STEP, photos.length - limit) })}</button
+      >
+    {/if}
     <button class="button" data-testid="alike-hide" title={t('alike.hide.hint')} onclick={onhide}>
       {t('alike.hide')}
     </button>
@@ -208,7 +225,13 @@
     accent-color: var(--accent);
   }
 
+  /* A large group is longer than the screen. */
   .answers {
+    position: sticky;
+    bottom: 0;
+    padding-block: var(--space-2);
+    background: var(--paper);
+    z-index: 2;
     display: flex;
     justify-content: end;
     gap: var(--space-2);

@@ -41,11 +41,11 @@ export class Browsing {
   /** Whether the page Hidden shows its photos that are in the trash. */
   showsHiddenTrash = $state(false);
 
-  constructor({ backend, trouble }: Connection, notices: Notices) {
+  constructor({ backend, trouble, phone }: Connection, notices: Notices) {
     this.timeline = new TimelineState(backend, trouble);
     this.onThisDay = new OnThisDay(backend, () => this.timeline.months);
     this.stories = new Stories(backend, notices);
-    this.news = new News(backend);
+    this.news = new News(backend, () => phone.about?.name);
     this.search = new SearchState(
       backend,
       trouble,

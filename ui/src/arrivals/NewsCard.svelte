@@ -1,40 +1,52 @@
 <script lang="ts">
   import { getBrowsing, getConnection } from '../app/parts';
-  import type { SenderBody } from '../backend/types';
+  import type { Row } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
   import { senderName } from './news.svelte';
 
-  const connection = getConnection();
+  /** Without a row of cards to stand in, it floats, so that it moves no photo when it comes. */
+  const { floats = false }: { floats?: boolean } = $props();
+  const { backend } = getConnection();
   const browsing = getBrowsing();
   const { news } = browsing;
 
   const NAMED_MAX = 2;
 
-  /** What people have added themselves is no news to them. A browser's uploads count as those of its PC. */
-  const isOwn = ({ kind, name }: SenderBody) =>
-    connection.phone.about
-      ? kind === 'phone' && name === connection.phone.about.name
-      : kind === 'this_device';
+  let picture = $state.raw<Row>();
 
-  const unseen = $derived(news.unseen.filter(({ sender }) => !isOwn(sender)));
+  const unseen = $derived(news.unseen);
+  const first = $derived(unseen[0]?.sender.id);
   const count = $derived(unseen.reduce((sum, one) => sum + one.count, 0));
   const from = $derived.by(() => {
     const names = unseen.slice(0, NAMED_MAX).map(({ sender }) => senderName(sender));
     return texts.list(unseen.length > NAMED_MAX ? [...names, t('news.others')] : names, 'conjunction');
   });
+
+  $effect(() => {
+    void news.senders;
+    if (first === undefined) return;
+    const newest = backend.search(`sender:${first} -is:file`, { limit: 1, archived: false });
+    newest.then(
+      ({ photos }) => (picture = photos[0]),
+      () => (picture = undefined),
+    );
+  });
 </script>
 
-<!-- It floats, so that it moves no photo when it comes. -->
 {#if count > 0}
-  <div role="status">
+  <div class:floats role="status">
     <button
       class="open"
       data-testid="news"
       data-count={count}
       onclick={() => browsing.show({ name: 'recent' })}
     >
-      <Icon name={unseen[0]?.sender.kind === 'phone' ? 'phone' : 'photo'} size={18} />
+      {#if picture}<img
+          src={backend.thumbnailUrl(picture.id, 256, picture.adjusted)}
+          alt=""
+          draggable="false"
+        />{/if}
       <span>{t('news.card', { count, from })}</span>
     </button>
     <button
@@ -51,50 +63,51 @@
 
 <style>
   div {
-    position: absolute;
-    top: 6px;
-    inset-inline-end: 72px;
     display: flex;
+    flex: none;
+    align-items: start;
+    width: min(320px, 80vw);
+    height: var(--card, 56px);
+    overflow: hidden;
+    border-radius: var(--radius-card);
+    background: var(--accent-soft);
+  }
+
+  .floats {
+    position: absolute;
+    bottom: 64px;
+    left: 50%;
     align-items: center;
-    max-width: calc(100% - 88px);
-    border-radius: 20px;
-    background: var(--accent);
-    color: var(--accent-ink);
-    box-shadow: var(--shadow-near);
+    box-shadow: var(--shadow-raised);
+    translate: -50%;
     z-index: 3;
   }
 
   .open {
     display: flex;
+    flex: 1;
     align-items: center;
-    gap: var(--space-2);
     min-width: 0;
-    min-height: 36px;
-    padding-inline-start: var(--space-3);
+    height: 100%;
     border-radius: inherit;
     font-weight: 600;
+    text-align: start;
+    outline-offset: -2px;
   }
 
-  .open :global(svg) {
+  img {
     flex: none;
+    height: 100%;
+    aspect-ratio: 1;
+    object-fit: cover;
   }
 
   span {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    padding-inline-start: var(--space-3);
+    overflow-wrap: anywhere;
   }
 
   .icon-button {
     flex: none;
-    border-radius: inherit;
-    color: inherit;
-  }
-
-  @media (max-width: 699px) {
-    div {
-      inset-inline-end: 28px;
-      max-width: calc(100% - 40px);
-    }
   }
 </style>

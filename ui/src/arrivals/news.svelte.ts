@@ -23,16 +23,24 @@ export class News {
 
   private seen = $state.raw<Seen>({});
   private readonly backend: Backend;
+  private readonly ownPhone: () => string | undefined;
   private soon: ReturnType<typeof setTimeout> | undefined;
   private hasAsked = false;
 
-  constructor(backend: Backend) {
+  /** `ownPhone` returns the name of this phone, if the page is on one. */
+  constructor(backend: Backend, ownPhone: () => string | undefined) {
     this.backend = backend;
+    this.ownPhone = ownPhone;
   }
 
   /** The senders that have photos which this person has not seen, the one with the most first. */
   get unseen(): { sender: SenderBody; count: number }[] {
+    const phone = this.ownPhone();
+    // What people have added themselves is no news to them. A browser's uploads count as those of its PC.
+    const isOwn = ({ kind, name }: SenderBody) =>
+      phone ? kind === 'phone' && name === phone : kind === 'this_device';
     return this.senders
+      .filter((sender) => !isOwn(sender))
       .map((sender) => ({ sender, count: sender.total - (this.seen[sender.id] ?? sender.total) }))
       .filter(({ count }) => count > 0)
       .sort((a, b) => b.count - a.count);

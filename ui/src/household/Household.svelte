@@ -155,7 +155,8 @@
         <Icon name={TONE_ICONS[line.tone]} size={24} />
       </span>
       <div role="status">
-        <h3>{line.sentence}</h3>
+        <h3>{line.lead}</h3>
+        {#if line.rest}<p>{line.rest}</p>{/if}
         {#if line.advice}<p class="advice">{line.advice}</p>{/if}
         {#if ledger.restored && !ledger.read_only}<p class="advice">{t('restored.note')}</p>{/if}
       </div>

@@ -41,7 +41,9 @@
       onclick={() => browsing.show({ name: 'household' })}
     >
       <Icon name={TONE_ICONS[line.tone]} size={16} />
-      <span>{line.sentence}</span>
+      <span
+        >{line.lead}{#if line.rest}<span class="rest">{` · ${line.rest}`}</span>{/if}</span
+      >
     </button>
   {/if}
 </footer>
@@ -110,8 +112,12 @@
     color: var(--danger);
   }
 
-  /* On a phone, anything but a good status needs the whole line. */
+  /* On a phone, a good status is short, and any other needs the whole line. */
   @media (max-width: 699px) {
+    .good .rest {
+      display: none;
+    }
+
     footer:has(.waiting, .warning, .trouble) > span {
       position: absolute;
       clip-path: inset(50%);

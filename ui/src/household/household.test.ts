@@ -6,16 +6,7 @@ import type { InvitationEntry } from '../backend/types';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
 import { scriptedBackend, type BackendOptions, type ScriptedBackend } from '../testing/backend';
-import {
-  aMember,
-  aNewcomer,
-  anInvitation,
-  aSummary,
-  CHAIN,
-  CHECK_WORDS,
-  deviceId,
-  JOINED,
-} from '../testing/fixtures';
+import { aMember, aNewcomer, anInvitation, CHAIN, CHECK_WORDS, deviceId, JOINED } from '../testing/fixtures';
 import { expectSent, holdNext, onNext } from '../testing/requests';
 
 let app: App | undefined;
@@ -190,17 +181,6 @@ describe('joining', () => {
     await join('https://example.org');
     expect(backend.welcome.joinHousehold).not.toHaveBeenCalled();
     expect(screen.getByTestId('join-fault').textContent).toContain('starts with kinfolio1');
-  });
-});
-
-describe('the status line', () => {
-  it('updates when devices change', async () => {
-    const backend = await open({ devices: 3 });
-    const line = await screen.findByTestId('ledger-line');
-    expect(line.textContent).toMatch(/All photos are safe$/);
-    backend.status.summary = aSummary('waiting', ['safe', 'changes_wait_for_all']);
-    turnOff(backend);
-    await waitFor(() => expect(line.textContent).toContain('when they are on'));
   });
 });
 

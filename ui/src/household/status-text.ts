@@ -18,7 +18,11 @@ export interface RiskText extends Pick<Risk, 'kind' | 'tone' | 'copying' | 'reme
 
 export interface StatusText {
   tone: Tone;
+  /** The whole line. */
   sentence: string;
+  /** Its first words, which say whether any photo is at risk, and what follows them. */
+  lead: string;
+  rest: string;
   /** What to do about it. Null if there is nothing to do. */
   advice: string | null;
   /** Set if the sentence is about photos that are not safe. */
@@ -28,9 +32,12 @@ export interface StatusText {
 /** `isRemote`: the page is in a browser, where "this PC" could mean another one. */
 export function statusText(ledger: Ledger, words: Texts = texts, isRemote = false): StatusText {
   const { tone, sentences, advice, tells_risk } = ledger.summary;
+  const [lead = '', ...rest] = sentences.map((one) => sentenceText(one, words, isRemote));
   return {
     tone,
-    sentence: sentences.map((one) => sentenceText(one, words, isRemote)).join(' · '),
+    sentence: [lead, ...rest].join(' · '),
+    lead,
+    rest: rest.join(' · '),
     advice: advice ? adviceText(advice, words, isRemote) : null,
     risk: (tells_risk && risks(ledger, words, isRemote)[0]) || null,
   };

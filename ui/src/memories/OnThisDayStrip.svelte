@@ -1,12 +1,13 @@
 <script lang="ts">
   import { SvelteSet } from 'svelte/reactivity';
   import { getBrowsing, getConnection } from '../app/parts';
+  import NewsCard from '../arrivals/NewsCard.svelte';
   import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
 
   const { folded }: { folded: boolean } = $props();
   const { backend } = getConnection();
-  const { onThisDay, stories } = getBrowsing();
+  const { onThisDay, stories, news } = getBrowsing();
   /** Photos without a preview. */
   const unshown = new SvelteSet<string>();
 </script>
@@ -14,6 +15,7 @@
 <!-- One row of low cards, so that the photos below it fill the first screen. -->
 <section class:folded inert={folded} data-testid="on-this-day" aria-label={t('day.title')}>
   <ul>
+    {#if news.unseen.length > 0}<li><NewsCard /></li>{/if}
     {#each onThisDay.memories as { kind, subject, cover } (JSON.stringify(subject.among))}
       <li>
         <button data-testid="on-this-day-{kind}" onclick={() => void stories.remember(subject)}>
@@ -94,6 +96,8 @@
     width: 100%;
     height: 100%;
     object-fit: cover;
+    /* Heads are in the upper half of most photos. */
+    object-position: 50% 25%;
   }
 
   .coming {

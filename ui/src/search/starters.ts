@@ -19,15 +19,15 @@ export async function starters(backend: Backend): Promise<Offer[]> {
     pictureOf((await backend.highlights({ ...among, count: 1, purpose: 'cover' })).photos);
 
   const people = async () => {
-    const named = (await backend.people.groups()).filter(({ name, hidden }) => name && !hidden);
-    return named.slice(0, PEOPLE_MAX).flatMap(({ name, cover }) => {
-      return offer(
-        'person',
-        name ?? '',
-        `person:${quoted(name ?? '')}`,
-        cover ? backend.people.faceUrl(cover) : undefined,
-      );
-    });
+    const [names, groups] = await Promise.all([backend.labels('people'), backend.people.groups()]);
+    const offers = names
+      .toSorted((a, b) => b.count - a.count)
+      .slice(0, PEOPLE_MAX)
+      .map(async ({ name }) => {
+        const [q, face] = [`person:${quoted(name)}`, groups.find((group) => group.name === name)?.cover];
+        return offer('person', name, q, face ? backend.people.faceUrl(face) : await cover({ q }));
+      });
+    return (await Promise.all(offers)).flat();
   };
   const trips = async () => {
     const latest = (await backend.albums.list(true)).filter(daysOf).sort(newestFirst).slice(0, TRIPS_MAX);

@@ -22,6 +22,7 @@
   const SHOWN_MAX = 200;
 
   const acting = new AsyncAction();
+  let hasFoundNone = $state(false);
   let asksToLeave = $state(false);
 
   const days = $derived(daysOf(album));
@@ -29,13 +30,13 @@
 
   /** Suggests from the results on the screen, or else from the album's own days or the whole library. */
   async function suggest() {
-    const own = queryOf({ name: 'album', label: album.name });
-    const everything = `${days ? `taken:${days.join('..')} ` : ''}-${own}`;
-    const { photos } = await backend.highlights({
-      q: search.active ? search.selecting : everything,
-      count: SUGGESTED,
-    });
-    if (photos.length === 0) editing.notices.notify(t('pick.none'), 'done');
+    const bestOf = async (q: string) => (await backend.highlights({ q, count: SUGGESTED })).photos;
+    const others = `-${queryOf({ name: 'album', label: album.name })}`;
+    let photos = await bestOf(
+      search.active ? search.selecting : `${days ? `taken:${days.join('..')} ` : ''}${others}`,
+    );
+    if (photos.length === 0 && days && !search.active) photos = await bestOf(others);
+    hasFoundNone = photos.length === 0;
     selection.set(photos, true);
   }
 
@@ -89,6 +90,7 @@
       </button>
     </div>
   </div>
+  {#if hasFoundNone}<p role="status">{t('pick.none')}</p>{/if}
   {#if acting.fault}<p class="fault" role="alert">{acting.fault}</p>{/if}
   <ul>
     {#each picked.slice(0, SHOWN_MAX) as row (row.id)}

@@ -173,7 +173,9 @@ export class PhotoActions {
   /** Keeps one shot of a stack and moves the others to the trash. Those that somebody has marked or edited stay. */
   async keepOnly(kept: Row, stack: readonly Row[]): Promise<void> {
     const rest = stack.filter(({ id }) => id !== kept.id);
-    const others = rest.filter((row) => !row.favorite && row.rating < 3 && !row.adjusted).map(({ id }) => id);
+    const others = rest
+      .filter((row) => !row.favorite && row.rating === 0 && !row.adjusted)
+      .map(({ id }) => id);
     if (others.length === 0) return this.around.notify(t('burst.all.marked'), 'done');
     const keep = () => this.backend.keepBest(kept.id, others);
     const done = await this.orNotify(this.once(`keep ${kept.burst}`, others.length, keep));

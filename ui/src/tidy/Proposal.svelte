@@ -70,6 +70,9 @@
     );
   });
 
+  /** People agree to trash shots when they see those that stay. */
+  const kept = $derived(card === 'stacks' ? [...new Set(line.photos.flatMap(({ keep }) => keep ?? []))] : []);
+
   const canChange = $derived(isTrip(card, line));
   const nameLabel = $derived.by(() => {
     if (needsName) return t('tidy.name');
@@ -102,9 +105,17 @@
 
 <li data-testid="proposal">
   <button class="look" data-testid="proposal-look" aria-label={t('tidy.look', { title })} onclick={look}>
-    <Pictures photos={best.length > 0 ? best : line.photos} count={line.count} large={isOnly} />
+    {#if kept.length > 0}
+      <Pictures photos={kept.map((id) => ({ id }))} count={kept.length} large={isOnly} />
+    {:else}
+      <Pictures photos={best.length > 0 ? best : line.photos} count={line.count} large={isOnly} />
+    {/if}
   </button>
-  <p><strong dir="auto" {title}>{title}</strong> <span>{facts.join(' · ')}</span></p>
+  {#if kept.length > 0}
+    <p><span>{t('tidy.stacks.shown')}</span></p>
+  {:else}
+    <p><strong dir="auto" {title}>{title}</strong> <span>{facts.join(' · ')}</span></p>
+  {/if}
   {#if !isOnly || canChange || needsName || !line.acceptable}
     <div>
       {#if canChange && !needsName}

@@ -18,7 +18,7 @@
 
   let wasNear = $state(false);
   let cover = $state.raw<Row | null>(null);
-  let failed = $state(false);
+  let isPlain = $state(false);
 
   /** Derived, so that new counts of other months do not load this cover again. */
   const q = $derived(month === UNDATED ? '-has:date' : `taken:${month} has:date`);
@@ -30,13 +30,15 @@
 
   $effect(() => {
     if (!wasNear || total === 0) return;
-    void coverOf(q).then((row) => ([cover, failed] = [row, false]), trouble);
+    load(q).catch(trouble);
   });
 
-  async function coverOf(q: string): Promise<Row | null> {
-    const { photos } = await backend.highlights({ q, count: 1, purpose: 'cover' });
-    // The search may still be being prepared.
-    return photos[0] ?? (await backend.month(month, count >> 1, 1)).rows[0] ?? null;
+  /** A month that has only failed shots or screenshots gets the colour of one, and no picture. */
+  async function load(q: string) {
+    const { photos, total } = await backend.highlights({ q, count: 1 });
+    cover = photos[0] ?? (await backend.month(month, count >> 1, 1)).rows[0] ?? null;
+    // The total is 0 while the search is being prepared.
+    isPlain = total > 0 && photos.length === 0;
   }
 </script>
 
@@ -49,12 +51,12 @@
   use:nearViewport={(near) => (wasNear ||= near)}
   onclick={onopen}
 >
-  {#if cover && !failed}
+  {#if cover && !isPlain}
     <img
       src={backend.thumbnailUrl(cover.id, 256, cover.adjusted)}
       alt=""
       draggable="false"
-      onerror={() => (failed = true)}
+      onerror={() => (isPlain = true)}
     />
   {/if}
   {#if month !== UNDATED}<span>{name}</span>{/if}

@@ -15,14 +15,15 @@
   const folding = new Folding();
   /** A memory that nobody expected waits for the next visit to this page, because it would move the photos down. */
   const hadMemories = onThisDay.memories.length > 0;
+  const hasCards = $derived(
+    onThisDay.visible && (hadMemories || onThisDay.isExpected) && !selection.isPicking,
+  );
 </script>
 
 <div class="page">
   <!-- Its request waits until the first photos are shown. -->
   {#if connection.ledger}<PlaceReviews />{/if}
-  {#if onThisDay.visible && (hadMemories || onThisDay.isExpected) && !selection.isPicking}<OnThisDayStrip
-      folded={folding.isFolded}
-    />{/if}
+  {#if hasCards}<OnThisDayStrip folded={folding.isFolded} />{/if}
   <div class="timeline" onscrollcapture={folding.onScroll}>
     {#if timeline.ready || !timeline.fault}
       <Grid
@@ -36,7 +37,7 @@
         onzoomout={() => browsing.show({ name: 'years' })}
       />
       <Scrubber {timeline} />
-      {#if !selection.isActive && !folding.isFolded}<NewsCard />{/if}
+      {#if !hasCards && !selection.isActive && !folding.isFolded}<NewsCard floats />{/if}
       {#if timeline.total > 1 && selection.count === 0}<ZoomLevels />{/if}
     {:else}
       <p class="fault" role="alert">{t('timeline.failed', { reason: timeline.fault })}</p>

@@ -152,7 +152,14 @@ pub async fn stacked_month(
     let previews = library.tidy().previews().clone();
     let read = move |catalog: &View| {
         let rows = part.read(catalog)?;
-        let stacks = kinfolio_tidy::stacks::of_rows(&rows, &previews);
+        // A photo whose record cannot be read counts as tiny, and so is in no stack with the others.
+        let pixels = |id: &FileHash| {
+            let photo = catalog.photo(id).ok().flatten();
+            photo.map_or(0, |photo| {
+                u64::from(photo.metadata.width) * u64::from(photo.metadata.height)
+            })
+        };
+        let stacks = kinfolio_tidy::stacks::of_rows(&rows, pixels, &previews);
         Ok((rows, stacks))
     };
     library.core().read_at(read).await

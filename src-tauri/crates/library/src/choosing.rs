@@ -35,6 +35,7 @@ pub(crate) fn best(library: &Library, photos: &[PhotoFile], count: usize) -> Res
             is_clear: photo.metadata.likeness.is_some(),
             quality: 0.0,
             is_paper: false,
+            may_be_paper: false,
         };
         (!is_clutter(photo.clone())).then(|| tidy.previews().clarity(id).unwrap_or(unseen))
     };

@@ -70,7 +70,7 @@ pub async fn of(library: &Library, among: Among, count: usize, purpose: Purpose)
             chosen.extend(
                 records
                     .iter()
-                    .filter(|one| !one.archived)
+                    .filter(|one| !one.archived && !one.trashed)
                     .take(count)
                     .map(|one| one.id),
             );

@@ -34,6 +34,7 @@ pub async fn list(core: &Core) -> Result<Vec<OwnPlace>> {
 /// The index cannot be read.
 pub async fn offers(core: &Core) -> Result<Vec<Spot>> {
     const OFFERS_MAX: usize = 12;
+    let core = &core.showing_hidden(false);
     core.projection().wait_until_indexed().await?;
     let index = core.projection().index.clone();
     core.read(move |view| Ok(index.unnamed_spots(view, OFFERS_MAX)?))

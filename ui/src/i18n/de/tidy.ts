@@ -122,10 +122,11 @@ export const tidy: In<typeof english> = {
   'tidy.reason.trip_area': 'Erhalten die Region oder das Land dieser Reise',
   'tidy.reason.camera_text': 'Von der Kamera geschrieben',
   'tidy.stacks': 'Mehrere Aufnahmen eines Moments',
-  'tidy.stacks.go': 'Die besten Aufnahmen behalten',
-  'tidy.stacks.go.all': 'Die besten Aufnahmen behalten',
-  'tidy.stacks.effect':
-    'Die beste Aufnahme jedes Moments bleibt, ebenso Favoriten und bewertete oder bearbeitete Aufnahmen. Diese anderen kommen in den Papierkorb. Ihn zu leeren, schafft dann {size} Platz.',
   'tidy.reason.same_moment': 'Weitere Aufnahmen derselben Momente',
   'tidy.shot': 'Andere Aufnahme',
+  'tidy.stacks.go': 'Die besten behalten, Rest in den Papierkorb',
+  'tidy.stacks.go.all': 'Die besten behalten, Rest in den Papierkorb',
+  'tidy.stacks.effect':
+    'Die beste Aufnahme jedes Moments bleibt, ebenso Favoriten und bewertete oder bearbeitete Aufnahmen. Die anderen kommen in den Papierkorb. Ihn zu leeren, schafft dann {size} Platz.',
+  'tidy.stacks.shown': 'Diese Aufnahmen bleiben. Klicken Sie darauf, um sie mit den anderen zu vergleichen.',
 };

@@ -112,10 +112,11 @@ export const tidy = {
   'tidy.reason.trip_area': 'Get the region or country of this trip',
   'tidy.reason.camera_text': 'Written by the camera',
   'tidy.stacks': 'Several shots of one moment',
-  'tidy.stacks.go': 'Keep the best shots',
-  'tidy.stacks.go.all': 'Keep the best shots',
-  'tidy.stacks.effect':
-    'The best shot of each moment stays, and so do favourites and rated or edited shots. These others go to the trash. Emptying the trash then frees {size}.',
   'tidy.reason.same_moment': 'Further shots of the same moments',
   'tidy.shot': 'Other shot',
+  'tidy.stacks.go': 'Keep the best, trash the rest',
+  'tidy.stacks.go.all': 'Keep the best, trash the rest',
+  'tidy.stacks.effect':
+    'The best shot of each moment stays, and so do favourites and rated or edited shots. The others go to the trash. Emptying the trash then frees {size}.',
+  'tidy.stacks.shown': 'These shots stay. Click them to compare them with the others.',
 } as const;

@@ -9,6 +9,7 @@ use kinfolio_catalog::{FileHash, Kind, PhotoFile, Precision};
 use kinfolio_pixels::preview::Clarity;
 
 use crate::hashing::{HashMap, HashSet};
+use crate::liking::liking;
 use crate::shot::{DAY_MS, MINUTE_MS};
 
 /// Photos that follow each other this quickly are one moment even if they differ, and similar ones within the second.
@@ -21,11 +22,8 @@ const COPY_BITS_MAX: u32 = 8;
 /// The shots of one moment whose previews are looked at.
 const LOOKED_AT_MAX: usize = 8;
 
-/// What a moment is worth. A pick from the same day takes away more than a favourite adds, so that every day with a
-/// favourite comes before the second favourite of any day.
-const FAVOURITE: f32 = 4.0;
-const STAR: f32 = 0.8;
-const EDITED: f32 = 1.0;
+/// What a moment is worth besides its [`liking`]. A pick from the same day takes away more than a favourite adds, so
+/// that every day with a favourite comes before the second favourite of any day.
 const IN_ALBUM: f32 = 1.0;
 const QUALITY: f32 = 0.9;
 const FACES: f32 = 0.5;
@@ -51,17 +49,6 @@ pub struct Candidate {
     people: Vec<String>,
     /// What its record says about its worth.
     merit: f32,
-}
-
-/// What people have done with a photo, as a number.
-pub(crate) fn liking(is_favourite: bool, rating: u8, is_edited: bool) -> f32 {
-    // One or two stars are no praise.
-    let stars = if rating == 0 {
-        0.0
-    } else {
-        f32::from(rating) - 2.0
-    };
-    FAVOURITE * f32::from(is_favourite) + STAR * stars + EDITED * f32::from(is_edited)
 }
 
 impl Candidate {

@@ -25,6 +25,7 @@ mod hashing;
 mod hemispheres;
 pub mod highlights;
 mod holidays;
+mod liking;
 mod moments;
 mod pictures;
 mod places;
@@ -126,7 +127,7 @@ impl Tidy {
             .await
     }
 
-    /// The photos of each stack. Documents are still among them, because no preview is looked at.
+    /// The photos of each stack that is no time-lapse. Documents are still among them, because no preview is looked at.
     ///
     /// # Errors
     /// The catalogue cannot be read.

@@ -42,9 +42,10 @@ impl Previews {
         Some(found)
     }
 
-    /// Whether a photo shows a sheet of paper. Two of those look alike whatever is written on them.
-    pub fn is_paper(&self, photo: &FileHash) -> bool {
-        self.clarity(photo).is_some_and(|clarity| clarity.is_paper)
+    /// Whether a photo may show a sheet of paper. Two of those look alike whatever is written on them.
+    pub fn may_be_paper(&self, photo: &FileHash) -> bool {
+        self.clarity(photo)
+            .is_some_and(|clarity| clarity.may_be_paper)
     }
 
     /// The size of its preview. Of two shots of one scene, the blurred or darker one compresses better.

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use kinfolio_catalog::burst::{self, Exposure};
+use kinfolio_catalog::senders::sender_key;
 use kinfolio_catalog::{
     Answer, FileHash, GuessSource, Kind, PhotoFile, Picture, Position, Precision, TakenSource,
     WallTime,
@@ -13,7 +14,7 @@ use kinfolio_environment::now_ms;
 use kinfolio_formats::folder_name;
 
 use crate::devices::{self, Device};
-use crate::highlights::liking;
+use crate::liking::liking;
 
 pub(crate) const MINUTE_MS: i64 = 60_000;
 pub(crate) const HOUR_MS: i64 = 60 * MINUTE_MS;
@@ -76,6 +77,8 @@ pub(crate) struct Shot {
     pub(crate) exposure: Exposure,
     /// See [`liking`].
     pub(crate) liking: f32,
+    /// Whether it is a favourite, rated or edited.
+    pub(crate) is_marked: bool,
     pub(crate) picture: Option<Picture>,
     pub(crate) thumbhash: Vec<u8>,
     pub(crate) albums: Vec<String>,
@@ -149,7 +152,7 @@ impl Shot {
             likeness: metadata.likeness,
             exposure: Exposure {
                 camera: if has_moment(&photo, device) {
-                    burst::camera(metadata)
+                    own_camera(&photo)
                 } else {
                     0
                 },
@@ -158,6 +161,7 @@ impl Shot {
                 is_in_burst: !metadata.grouping.burst.is_empty(),
             },
             liking: liking(photo.favorite, photo.rating, !photo.adjustments.is_none()),
+            is_marked: photo.favorite || photo.rating > 0 || !photo.adjustments.is_none(),
             picture: metadata.picture().cloned(),
             is_valued: photo.favorite
                 || photo.rating > 0
@@ -254,6 +258,15 @@ impl Shot {
             .iter()
             .find(|answer| answer.topic == topic)
             .map(|answer| answer.accepted)
+    }
+}
+
+/// Two phones of one model are two cameras, so that nobody's shot is trashed for that of the person beside them.
+fn own_camera(photo: &PhotoFile) -> u32 {
+    let sender = photo.sender.map_or(0, |sender| sender_key(&sender.0));
+    match burst::camera(&photo.metadata) {
+        0 => 0,
+        camera => (camera ^ sender as u32).max(1),
     }
 }
 

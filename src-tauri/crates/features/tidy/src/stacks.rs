@@ -3,7 +3,7 @@
 use kinfolio_catalog::burst::{self, Exposure};
 use kinfolio_catalog::{FileHash, TimelineRow};
 
-use crate::highlights::liking;
+use crate::liking::liking;
 use crate::pictures::Previews;
 use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{MINUTE_MS, Shot};
@@ -20,58 +20,89 @@ pub struct Stack {
     pub best: usize,
 }
 
-/// The stacks among rows of the timeline. It blocks.
-pub fn of_rows(rows: &[TimelineRow], previews: &Previews) -> Vec<Stack> {
+/// What decides between the shots of a stack.
+struct Merits {
+    id: FileHash,
+    liking: f32,
+    pixels: u64,
+}
+
+/// The stacks among rows of the timeline. `pixels` returns the size of a photo's original. It blocks.
+pub fn of_rows(
+    rows: &[TimelineRow],
+    pixels: impl Fn(&FileHash) -> u64,
+    previews: &Previews,
+) -> Vec<Stack> {
     let exposures = Vec::from_iter(rows.iter().map(Exposure::from));
-    let facts = |at: usize| {
+    let merits = |at: usize| {
         let row = &rows[at];
-        (
-            row.id,
-            liking(row.favorite, row.rating, !row.adjustments.is_none()),
-        )
+        let liking = liking(row.favorite, row.rating, !row.adjustments.is_none());
+        Merits {
+            id: row.id,
+            liking,
+            pixels: pixels(&row.id),
+        }
     };
     let stacks = burst::stacks(&exposures).into_iter();
     stacks
-        .filter_map(|shots| with_best(shots, facts, previews))
+        .filter_map(|shots| with_best(shots, merits, previews))
         .collect()
 }
 
 /// `None` for documents: a parent who photographs five receipts on one table has five different papers.
 fn with_best(
     shots: Vec<usize>,
-    facts: impl Fn(usize) -> (FileHash, f32),
+    merits: impl Fn(usize) -> Merits,
     previews: &Previews,
 ) -> Option<Stack> {
-    let ranked = shots.iter().map(|&at| {
-        let (id, liking) = facts(at);
-        (liking, previews.detail(&id), id, at)
-    });
+    let mut shots = Vec::from_iter(shots.into_iter().map(|at| (at, merits(at))));
+    // A smaller export has the time and camera of its original, and its preview can look sharper. It is no further
+    // shot, and must never be kept in place of the original.
+    let largest = shots.iter().map(|(_, shot)| shot.pixels).max()?;
+    shots.retain(|(_, shot)| 5 * shot.pixels >= 4 * largest);
+    let ranked = shots
+        .iter()
+        .map(|(at, shot)| (shot.liking, previews.detail(&shot.id), shot.id, *at));
     let (.., id, best) = ranked.max_by(|one, other| {
         one.0
             .total_cmp(&other.0)
             .then((one.1, one.2).cmp(&(other.1, other.2)))
     })?;
-    (!previews.is_paper(&id)).then_some(Stack { shots, best })
+    let shots = Vec::from_iter(shots.into_iter().map(|(at, _)| at));
+    (shots.len() > 1 && !previews.may_be_paper(&id)).then_some(Stack { shots, best })
 }
 
-/// The shots of each stack, before their previews have told whether they are documents.
+/// The shots of each stack that may be thinned out, before their previews have told whether they are documents.
 pub(crate) fn unchecked(shots: &[Shot]) -> Vec<Vec<usize>> {
-    burst::stacks(&Vec::from_iter(shots.iter().map(|shot| shot.exposure)))
+    let mut stacks = burst::stacks(&Vec::from_iter(shots.iter().map(|shot| shot.exposure)));
+    stacks.retain(|stack| !is_time_lapse(&Vec::from_iter(stack.iter().map(|&at| shots[at].ms()))));
+    stacks
 }
 
-/// For each stack, the latest first: its other shots go to the trash. Those that people have worked on stay.
+/// No hand presses the button a dozen times at even pauses of five seconds or more.
+fn is_time_lapse(times_ms: &[i64]) -> bool {
+    let pauses = Vec::from_iter(times_ms.windows(2).map(|pair| pair[1] - pair[0]));
+    let is_even = |pause: &i64| *pause >= 5_000 && pause.abs_diff(pauses[0]) <= 1_000;
+    pauses.iter().sum::<i64>() > PROPOSED_MS_MAX || pauses.len() >= 11 && pauses.iter().all(is_even)
+}
+
+/// For each stack, the latest first: its other shots go to the trash. Favourites and rated or edited shots stay.
 pub(crate) fn propose(shots: &[Shot], previews: &Previews) -> Vec<Proposal> {
     let topic = Card::Stacks.topic("");
     let propose = |mut members: Vec<usize>| {
-        let lasts_ms = shots[*members.last()?].ms() - shots[members[0]].ms();
         members.retain(|&at| {
             !shots[at].is_archived && !shots[at].is_from_guest && shots[at].look.is_none()
         });
-        let is_open = |shot: &&Shot| shot.liking <= 0.0 && shot.answer(topic).is_none();
-        if lasts_ms > PROPOSED_MS_MAX || !members.iter().any(|&at| is_open(&&shots[at])) {
+        let is_open = |shot: &&Shot| !shot.is_marked && shot.answer(topic).is_none();
+        if !members.iter().any(|&at| is_open(&&shots[at])) {
             return None;
         }
-        let stack = with_best(members, |at| (shots[at].id, shots[at].liking), previews)?;
+        let merits = |at: usize| Merits {
+            id: shots[at].id,
+            liking: shots[at].liking,
+            pixels: u64::from(shots[at].size.0) * u64::from(shots[at].size.1),
+        };
+        let stack = with_best(members, merits, previews)?;
         let best = &shots[stack.best];
         // Without the previews, neither the best shot nor a document can be told.
         let others = stack
@@ -91,4 +122,23 @@ pub(crate) fn propose(shots: &[Shot], previews: &Previews) -> Vec<Proposal> {
         .rev()
         .filter_map(propose)
         .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_time_lapse_is_long_or_has_even_pauses() {
+        let times = |count: i64, second: fn(i64) -> i64| {
+            Vec::from_iter((0..count).map(|n| 1_000 * second(n)))
+        };
+        assert!(is_time_lapse(&times(25, |n| 10 * n)));
+        assert!(is_time_lapse(&times(400, |n| n)));
+        assert!(
+            !is_time_lapse(&times(25, |n| 10 * n + n % 2 * 3)),
+            "by hand"
+        );
+        assert!(!is_time_lapse(&times(25, |n| n)), "a burst");
+    }
 }

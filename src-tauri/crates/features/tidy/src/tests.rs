@@ -83,6 +83,7 @@ fn shot(path: &str, camera: &str, ms: i64, position: Option<Position>) -> Shot {
             is_in_burst: false,
         },
         liking: 0.0,
+        is_marked: false,
         picture: None,
         thumbhash: vec![0; 20],
         albums: Vec::new(),

@@ -47,7 +47,9 @@ pub async fn overview(library: &Library, name: &str) -> Result<Overview> {
         let sample = view.photos(&sample)?;
         let cover = match chosen.filter(|id| all.contains(id)) {
             Some(chosen) => Some(chosen),
-            None => choosing::best(&here, &sample, 1)?.pop(),
+            None => choosing::best(&here, &sample, 1)?
+                .pop()
+                .or_else(|| first_clear(&here, &sample)),
         };
         let days = days(view, &all)?;
         Ok(Overview {
@@ -107,4 +109,23 @@ fn area(photos: &[PhotoFile]) -> Option<[f64; 4]> {
                 one[3].max(other[3]),
             ]
         })
+}
+
+/// An album of screenshots or documents has no highlight, but still needs a picture.
+fn first_clear(library: &Library, photos: &[PhotoFile]) -> Option<FileHash> {
+    const LOOKED_AT_MAX: usize = 24;
+    let shown = photos
+        .iter()
+        .filter(|photo| !photo.archived && !photo.hidden);
+    let is_clear = |id: &FileHash| {
+        library
+            .tidy()
+            .previews()
+            .clarity(id)
+            .is_some_and(|one| one.is_clear)
+    };
+    shown
+        .map(|photo| photo.id)
+        .take(LOOKED_AT_MAX)
+        .find(is_clear)
 }

@@ -50,7 +50,7 @@ pub(super) fn without_different_documents(
         || photos
             .iter()
             .take(COMPARED_MAX)
-            .any(|photo| tidy.previews().is_paper(&photo.id));
+            .any(|photo| tidy.previews().may_be_paper(&photo.id));
     let mut groups = if has_documents {
         copies(library, photos)
     } else {
@@ -88,6 +88,10 @@ fn copies(library: &Library, mut photos: Vec<PhotoFile>) -> Vec<Vec<PhotoFile>> 
 /// sharper than its original, which must still be the one that is kept.
 pub(super) fn failed_shots(library: &Library, photos: &[PhotoFile]) -> BTreeSet<FileHash> {
     const FAR_BETTER: f32 = 0.25;
+    // A group of thousands would take seconds to decode.
+    if photos.len() > 200 {
+        return BTreeSet::new();
+    }
     let pixels =
         |photo: &PhotoFile| u64::from(photo.metadata.width) * u64::from(photo.metadata.height);
     let largest = photos.iter().map(pixels).max().unwrap_or(0);

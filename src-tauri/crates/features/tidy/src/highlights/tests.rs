@@ -8,6 +8,7 @@ const GOOD: Clarity = Clarity {
     is_clear: true,
     quality: 0.8,
     is_paper: false,
+    may_be_paper: false,
 };
 
 /// Photos with different numbers have different pictures.
@@ -66,14 +67,17 @@ fn every_day_with_a_favourite_comes_before_a_second_favourite() {
     let mut photos =
         Vec::from_iter((0..60).map(|n| photo(n, i64::from(n / 6) * 9, i64::from(n % 6) * 7_000)));
     for at in [0, 1, 2, 3, 20, 50] {
-        photos[at].merit = FAVOURITE;
+        photos[at].merit = liking(true, 0, false);
     }
     let days = Vec::from_iter(
         chosen(&photos, 3)
             .iter()
             .map(|photo| (photo.day, photo.merit)),
     );
-    assert_eq!(days, [0, 27, 72].map(|day| (Some(day), FAVOURITE)));
+    assert_eq!(
+        days,
+        [0, 27, 72].map(|day| (Some(day), liking(true, 0, false)))
+    );
 }
 
 #[test]

@@ -44,6 +44,16 @@ fn a_journey_of_six_months_is_one_album() {
 }
 
 #[test]
+fn a_phone_without_a_position_extends_the_first_and_the_last_day() {
+    let place = |day: i64| (1..6).contains(&day).then_some(CHANIA);
+    let mut shots = [at_home(), days("Phone", "2019-01-10", 7, place)].concat();
+    for shot in &mut shots {
+        (shot.device, shot.taken.offset_minutes) = (Device::Phone, None);
+    }
+    assert_eq!(titles(Card::Trips, &shots), ["Chania, January 2019: 21"]);
+}
+
+#[test]
 fn a_weekly_commute_is_no_trip() {
     let place = |day: i64| Some(if day % 7 < 4 { MUNICH } else { BERLIN });
     let shots = [at_home(), days("Phone", "2019-01-07", 77, place)].concat();

@@ -93,6 +93,9 @@ impl Summary {
         } else {
             Tone::Good
         };
+        // Work that ends a risk is no warning, but nothing makes lost photos less urgent.
+        let lost = risks.first().filter(|risk| risk.kind == RiskKind::Lost);
+        let least = lost.map_or(least, |risk| risk.tone);
         let tone = concern.as_ref().map_or(least, |one| one.tone.max(least));
         let (sentence, advice) = concern.map(|one| (one.sentence, one.advice)).unzip();
         // "All changes saved" says nothing beside another sentence, and there is no photo to speak of.

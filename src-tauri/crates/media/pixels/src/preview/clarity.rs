@@ -32,6 +32,8 @@ pub struct Clarity {
     pub quality: f32,
     /// Whether much of it is white paper with print, as in the photo of a receipt.
     pub is_paper: bool,
+    /// The same for paper in any light. More photos are taken for documents by this, so it is for what could trash one.
+    pub may_be_paper: bool,
 }
 
 /// `None` if the preview cannot be decoded.
@@ -62,6 +64,37 @@ fn of_pixels(data: &[u8], channels: usize, width: usize) -> Clarity {
     let bright = share(grey.iter().filter(|level| **level >= BRIGHT_MIN).count());
     let well_lit = share(grey.iter().filter(|level| WELL_LIT.contains(level)).count());
     let edges = share(count_edges(&grey, width));
+    let is_paper = is_white_paper(data, channels, width);
+    Clarity {
+        is_clear: bright >= 0.05 && edges >= EDGES_OF_CLEAR,
+        quality: 0.6 * (edges / EDGES_OF_SHARP).min(1.0) + 0.4 * well_lit,
+        is_paper,
+        may_be_paper: is_paper
+            || in_daylight(data, channels).is_some_and(|lit| is_white_paper(&lit, channels, width)),
+    }
+}
+
+/// The pixels as if the brightest tenth of them were white, as paper under a lamp or in a dim room is. `None` for a
+/// dark picture, whose noise would look like print.
+fn in_daylight(data: &[u8], channels: usize) -> Option<Vec<u8>> {
+    const WHITE: usize = 235;
+    let mut sample = Vec::from_iter(data.chunks_exact(channels).step_by(7));
+    let rank = sample.len().checked_sub(1)? * 9 / 10;
+    let light = *sample
+        .select_nth_unstable_by_key(rank, |pixel| green(pixel))
+        .1;
+    let gain = |level: &u8| -> [u8; 256] {
+        std::array::from_fn(|old| (old * WHITE / usize::from(*level).max(1)).min(255) as u8)
+    };
+    let gains = Vec::from_iter(light.iter().map(gain));
+    let lit = data
+        .iter()
+        .zip(gains.iter().cycle())
+        .map(|(level, gain)| gain[usize::from(*level)]);
+    (green(light) >= BRIGHT_MIN).then(|| lit.collect())
+}
+
+fn is_white_paper(data: &[u8], channels: usize, width: usize) -> bool {
     let is_white = |pixel: &[u8]| {
         let colours = pixel.iter().take(3);
         let (least, most) = colours.fold((u8::MAX, 0), |(least, most), one| {
@@ -69,12 +102,12 @@ fn of_pixels(data: &[u8], channels: usize, width: usize) -> Clarity {
         });
         least >= PAPER_MIN && most - least <= PAPER_TINT_MAX
     };
-    let white = Vec::from_iter(data.chunks_exact(channels).map(is_white));
-    Clarity {
-        is_clear: bright >= 0.05 && edges >= EDGES_OF_CLEAR,
-        quality: 0.6 * (edges / EDGES_OF_SHARP).min(1.0) + 0.4 * well_lit,
-        is_paper: is_paper(&grey, &white, width),
-    }
+    let pixels = || data.chunks_exact(channels);
+    has_print(
+        &Vec::from_iter(pixels().map(green)),
+        &Vec::from_iter(pixels().map(is_white)),
+        width,
+    )
 }
 
 /// The number of edges in the direction that has the fewest.
@@ -100,7 +133,7 @@ fn count_edges(grey: &[u8], width: usize) -> usize {
 
 /// Snow and a pale sky are white too, but have no lines all over them. Twigs before a sky have no white around them
 /// for the most part.
-fn is_paper(grey: &[u8], white: &[bool], width: usize) -> bool {
+fn has_print(grey: &[u8], white: &[bool], width: usize) -> bool {
     let paper = white.iter().filter(|is_white| **is_white).count();
     if 8 * paper <= grey.len() {
         return false;
@@ -173,6 +206,10 @@ mod tests {
     fn paper_is_white_with_thin_lines_in_either_direction() {
         assert!(of(|_, y| if y % 10 < 2 { 170 } else { 240 }).is_paper);
         assert!(of(|x, _| if x % 10 < 2 { 170 } else { 240 }).is_paper);
+        assert!(
+            of(|_, y| if y % 10 < 2 { 90 } else { 135 }).may_be_paper,
+            "in a dim room"
+        );
         assert!(
             !of(|_, y| if y < 40 { 240 } else { 90 }).is_paper,
             "a pale sky"

@@ -18,6 +18,7 @@ const ADDED: [&str; 6] = [
     "importiert",
     "hochgeladen",
 ];
+const RECENTLY: [&str; 3] = ["recently", "kurzlich", "zuletzt"];
 const FROM: [&str; 3] = ["from", "von", "vom"];
 
 /// The text with `added:` and `sender:` in place of such words. The fields follow at the end and the words become
@@ -58,6 +59,15 @@ fn period(words: &[String], today: Date) -> Option<(Range<usize>, String)> {
     let at = words
         .iter()
         .position(|word| ADDED.contains(&fold::fold(word).as_str()))?;
+    let is_recently = |at: &usize| {
+        words
+            .get(*at)
+            .is_some_and(|word| RECENTLY.contains(&fold::fold(word).as_str()))
+    };
+    if let Some(other) = [at.saturating_sub(1), at + 1].into_iter().find(is_recently) {
+        let since = today.saturating_sub(jiff::Span::new().days(30));
+        return Some((at.min(other)..at.max(other) + 1, format!("added:>={since}")));
+    }
     let read = |span: Range<usize>| match phrases::read(&words[span], today)? {
         (length, Meaning::Term(term)) => {
             Some((length, format!("added:{}", term.strip_prefix("taken:")?)))
@@ -118,6 +128,7 @@ mod tests {
         };
         assert_eq!(spelled("dog added yesterday"), "dog added:2026-03-10");
         assert_eq!(spelled("gestern hinzugefügt"), "added:2026-03-10");
+        assert_eq!(spelled("recently added"), "added:>=2026-02-09");
         assert!(spelled("videos from dad's phone").starts_with("videos (sender:"));
         assert_eq!(spelled("from Anna"), "(sender:\"anna\" OR \"anna\")");
         for text in [

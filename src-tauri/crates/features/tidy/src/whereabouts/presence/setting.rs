@@ -311,8 +311,7 @@ impl<'a, 's> Setting<'a, 's> {
                 // On the first or the last day of a longer trip, perhaps nobody took a photo with a position.
                 let is_likely = outside == 1
                     && days.end - days.start > 1
-                    && is_beside
-                    && shot.device != Device::Phone
+                    && (weight >= BY_OWN_FIX || is_beside && shot.device != Device::Phone)
                     && !self.around.iter().any(|fix| fix.day() == day);
                 // The first or the last photos of a camera may be from home, where its clock was right.
                 let is_near =

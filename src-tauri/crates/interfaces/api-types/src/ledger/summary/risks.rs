@@ -244,6 +244,7 @@ fn for_absent(status: &LedgerStatus, device: &MemberBody, after_days: AdviceId) 
 fn for_stopped_backup(status: &LedgerStatus, bucket: &BucketBody) -> Option<Advice> {
     let has_failed = bucket.failed > 0 && Some(bucket.failed) == bucket.waiting;
     Some(Advice::from(match bucket.disconnected {
+        true if bucket.on_library_disk => AdviceId::SameDisk,
         true if status.unsafe_for_days => AdviceId::ConnectDisk,
         true => AdviceId::WaitForDisk,
         false if is_new_disk(bucket) => AdviceId::NewDisk,

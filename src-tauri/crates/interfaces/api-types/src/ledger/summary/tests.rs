@@ -163,6 +163,10 @@ fn photos_that_nothing_will_copy_are_a_warning_at_once() {
         ),
         (json!({ "waiting": 12, "failed": 12 }), Do::Repair),
         (json!({ "on_library_disk": true }), Do::SameDisk),
+        (
+            json!({ "on_library_disk": true, "disconnected": true }),
+            Do::SameDisk,
+        ),
     ] {
         assert_advice(&off(), &[here.clone(), backup(&bucket)], Warning, advice);
     }
