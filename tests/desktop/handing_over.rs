@@ -55,7 +55,12 @@ fn a_photo_is_dragged_and_pasted_into_another_program() -> Result<(), Failure> {
 #[test]
 fn the_window_follows_the_dark_theme_and_sends_an_on_this_day_notification() -> Result<(), Failure>
 {
-    let home = with_photos(2);
+    let home = Household::found();
+    let folder = home.folder("photos");
+    for (take, bytes) in harness::scenes::series(1, 2, "2020:01:01 10:00").enumerate() {
+        harness::pictures::put(&folder.join(format!("{take}.jpg")), &bytes);
+    }
+    home.json(["import".as_ref(), folder.as_os_str()]);
     let desktop = Desktop::start()?;
     // The notification waits for the morning, so the window gets a time zone in which it is noon.
     let now = jiff::Timestamp::now();

@@ -64,6 +64,8 @@ const TRY: &str = "
             else layer.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', bubbles: true }));
             await settle();
         }
+        document.querySelector('[data-testid=add-photos-cancel]')?.click();
+        await settle();
         location.hash = address;
         await settle();
     }

@@ -75,7 +75,7 @@ fn two_proposals_become_one_album_with_stops(kind: Kind) -> Result<(), Failure> 
     click(page, "album-stops")?;
     until_gone(page, "stop-heading")?;
 
-    open_page(page, "places")?;
+    page.eval("location.hash = '#/places'")?;
     until_said(
         page,
         "place-offer",

@@ -53,6 +53,9 @@
 <aside data-testid="info-panel" aria-label={t('info.label')}>
   {#if photo}
     <h3 class="visually-hidden">{t('info.label')}</h3>
+    {#each editable ? photo.conflicts : [] as conflict (conflict.field)}
+      <Conflict {conflict} fault={record.settleFault} use={(written) => void record.use(written)} />
+    {/each}
     <dl class="first">
       <div>
         <dt>{t('info.date')}</dt>
@@ -118,9 +121,6 @@
       {/if}
       {#if record.markFault}<p class="fault small" role="alert">{record.markFault}</p>{/if}
     </div>
-    {#each editable ? photo.conflicts : [] as conflict (conflict.field)}
-      <Conflict {conflict} fault={record.settleFault} use={(written) => void record.use(written)} />
-    {/each}
     <dl>
       {#if photo.camera_name || settings}
         <div>

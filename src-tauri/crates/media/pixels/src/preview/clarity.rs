@@ -4,13 +4,13 @@ use super::jpeg::decode_tile;
 
 /// In a clear picture, one pixel in twenty is at least this bright, of 255,
 const BRIGHT_MIN: u8 = 70;
-/// and in every direction, a good one in a hundred stands out this much from its two neighbours. A blurred picture has
-/// no such edges, and a shaken one has none in the direction of the movement.
-const EDGE_MIN: u16 = 16;
-const EDGES_OF_CLEAR: f32 = 0.012;
+/// and in every direction, a few dozen stand out this much from their two neighbours. A blurred picture has no such
+/// edges, and a shaken one has none in the direction of the movement. A sunset over the sea has only a few.
+const EDGE_MIN: u16 = 32;
+const EDGES_OF_CLEAR: f32 = 0.000_4;
 
 /// A picture in which this share of the pixels are edges is as sharp as any.
-const EDGES_OF_SHARP: f32 = 0.1;
+const EDGES_OF_SHARP: f32 = 0.03;
 
 /// Pixels outside these levels have lost their details to darkness or to light.
 const WELL_LIT: std::ops::RangeInclusive<u8> = 25..=248;
