@@ -228,7 +228,8 @@
   /* A large group is longer than the screen. */
   .answers {
     position: sticky;
-    bottom: 0;
+    /* The page has this much padding. */
+    bottom: calc(-1 * var(--space-7));
     padding-block: var(--space-2);
     background: var(--paper);
     z-index: 2;
