@@ -32,6 +32,7 @@ PARTS = {
     "edits": "edits:measure",
     "upload": "upload:measure",
     "phones": "phones:measure",
+    "offline": "offline:measure",
     "faces": "faces:measure",
     "descriptions": "descriptions:measure",
     "ui": "ui:measure",

@@ -83,6 +83,10 @@ def slowest_heic(part: Json) -> Figure:
     return beside(part["heic"]["max_ms"], "JPEG", part["jpeg"]["max_ms"])
 
 
+def first_offline(part: Json) -> Figure:
+    return beside(part["offline_s"], "from the PC", part["online_s"])
+
+
 # The first column in the documentation, the part that measures it, and where its figure is in that part's result.
 GOALS: list[tuple[str, str, Callable[[Json], Figure | None]]] = [
     ("ledger with 256 clients, × etcd", "ledger", lambda part: writes(part, 256)),
@@ -110,10 +114,13 @@ GOALS: list[tuple[str, str, Callable[[Json], Figure | None]]] = [
     ("one of three idle devices, % of a core", "idle", lambda part: idle(part, "cpu_percent")),
     ("one of three idle devices, wake-ups a second", "idle", lambda part: idle(part, "wakeups_per_s")),
     ("originals at 1 and 10 Mbit/s, × plain TCP", "network", slowest_network),
+    ("slowest edit meanwhile, s", "network", lambda part: Figure(max(row["edit_s"] for row in part))),
     ("start of a ZIP of 5 GB, s", "copies", lambda part: Figure(part["zip"]["start_s"])),
     ("more memory for that ZIP, MB", "copies", lambda part: Figure(part["zip"]["more_mb"])),
     ("slowest HEIC photo until it is sharp, ms", "copies", slowest_heic),
-    ("slowest edit meanwhile, s", "network", lambda part: Figure(max(row["edit_s"] for row in part))),
+    ("phone with 20,000 photos and no PC until the first thumbnail, s", "offline", first_offline),
+    ("its storage, share of the chosen size", "offline", lambda part: ratio(part["used_mb"], part["chosen_mb"], "MB")),
+    ("its contact without changes, kB", "offline", lambda part: Figure(part["contact_kb"])),
 ]
 
 

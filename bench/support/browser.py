@@ -52,8 +52,9 @@ class Page:
         screen = {"width": width, "height": height, "deviceScaleFactor": PIXEL_RATIO, "mobile": False}
         self.call("Emulation.setDeviceMetricsOverride", **screen)
 
-    def sign_in(self, server: Server) -> None:
-        self.call("Page.navigate", url=f"http://{server.address}")
+    def sign_in(self, server: Server, address: str | None = None) -> None:
+        """`address` is another one that leads to the server."""
+        self.call("Page.navigate", url=f"http://{address or server.address}")
         self.wait_for_element("[data-testid=sign-in]")
         self.evaluate(f"({SIGN_IN})({json.dumps(server.token)})")
         self.call("Page.reload")

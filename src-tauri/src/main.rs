@@ -14,6 +14,7 @@ mod drag_out;
 mod events;
 mod home;
 mod library_folder;
+mod mail;
 mod media;
 mod open_with;
 mod opened_files;

@@ -84,6 +84,7 @@ fn build(
         first_start: home.welcome(),
         shell: desktop_integration::router(Arc::clone(desktop))
             .merge(drag_out::router(Arc::clone(&drag)))
+            .merge(crate::mail::router(Arc::clone(&home)))
             .merge(library_folder::router(Arc::clone(&home)))
             .merge(opening_progress(Arc::clone(&home)))
             .merge(media::router(Arc::clone(&playing))),

@@ -101,6 +101,18 @@ impl Desktop {
         Ok(App { page, driver })
     }
 
+    /// Starts WebKitGTK's own browser, on an empty page.
+    ///
+    /// # Errors
+    /// The driver or the browser does not start.
+    pub fn browser(&self) -> Result<App, Failure> {
+        let port = free_port();
+        let mut command = self.display.command("WebKitWebDriver");
+        let mut driver = Group::spawn(command.arg(format!("--port={port}")))?;
+        let page = Page::open(port, &json!({}), || driver.has_ended())?;
+        Ok(App { page, driver })
+    }
+
     /// Starts the app on the library in `data`, without a driver.
     ///
     /// # Errors

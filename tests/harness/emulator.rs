@@ -1,4 +1,4 @@
-//! Services that stand for the clouds: Azurite for Azure Blob Storage, moto for S3. Each listens
+//! Services that stand for the clouds: Azurite for Azure Blob Storage, moto or MinIO for S3. Each listens
 //! on a free port of loopback, keeps what it is given in a folder of its own, and ends with the
 //! test. Where they are not installed a test fails and says so.
 
@@ -9,19 +9,21 @@
 
 use std::ffi::OsStr;
 use std::io::{BufRead, BufReader, Read};
+use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use hmac::{Hmac, Mac};
+use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
-use sha2::Sha256;
+use sha2::{Digest, Sha256};
 use tempfile::TempDir;
 use ureq::Agent;
 
 use crate::library::eventually;
-use crate::tools::free_port;
+use crate::tools::{free_address, free_port};
 
 /// Azurite's account, and its key, which is public.
 const ACCOUNT: &str = "devstoreaccount1";
@@ -44,7 +46,7 @@ pub struct Emulator {
     /// Its address, as `127.0.0.1:1234`.
     pub address: String,
     said: Arc<Mutex<Vec<String>>>,
-    _dir: TempDir,
+    dir: TempDir,
 }
 
 impl Emulator {
@@ -57,7 +59,7 @@ impl Emulator {
         let dir = TempDir::new().expect("a temporary folder");
         // Tests rely on nothing answering there after the emulator has ended.
         let port = free_port().to_string();
-        let mut command = match cloud {
+        let command = match cloud {
             Cloud::Azure => {
                 let mut command = installed("azurite-3.35.0/node_modules/.bin/azurite-blob");
                 command.args(["--blobPort", &port, "--skipApiVersionCheck"]);
@@ -72,6 +74,36 @@ impl Emulator {
                 command
             }
         };
+        let emulator = Self::run(cloud, command, dir);
+        emulator.make("photos");
+        emulator
+    }
+
+    /// Starts MinIO with the private bucket `photos`. Unlike moto, it checks signatures, so it takes only
+    /// [`Self::credentials`]. `None` if it is not installed.
+    ///
+    /// # Panics
+    /// It does not start.
+    #[must_use]
+    pub fn minio() -> Option<Self> {
+        let program = crate::tools::in_cache("tools/minio-2025.01.20/bin/minio");
+        if !program.exists() {
+            return crate::skip::none("MinIO is not installed: that needs micromamba");
+        }
+        let dir = TempDir::new().expect("a temporary folder");
+        std::fs::create_dir_all(dir.path().join("data/photos")).expect("a folder");
+        let mut command = Command::new(program);
+        command.args(["server", "data", "--address", &free_address()]);
+        command.env("HOME", dir.path()).envs([
+            ("MINIO_ROOT_USER", "household"),
+            ("MINIO_ROOT_PASSWORD", KEY),
+            ("MINIO_BROWSER", "off"),
+            ("MINIO_UPDATE", "off"),
+        ]);
+        Some(Self::run(Cloud::S3, command, dir))
+    }
+
+    fn run(cloud: Cloud, mut command: Command, dir: TempDir) -> Self {
         let mut child = command
             .current_dir(dir.path())
             .stdin(Stdio::null())
@@ -85,17 +117,63 @@ impl Emulator {
         let address = eventually("the emulator says where it listens", || {
             let said = said.lock().unwrap_or_else(PoisonError::into_inner);
             let line = said.iter().find_map(|line| line.split_once("http://"));
-            line.map(|(_, address)| address.trim_end_matches('/').to_owned())
+            line.map(|(_, address)| address.trim().trim_end_matches('/').to_owned())
         });
-        let emulator = Self {
+        Self {
             cloud,
             child,
             address,
             said,
-            _dir: dir,
-        };
-        emulator.make("photos");
-        emulator
+            dir,
+        }
+    }
+
+    /// The folder with all that it stores. moto has that in its memory.
+    #[must_use]
+    pub fn folder(&self) -> &Path {
+        self.dir.path()
+    }
+
+    /// The address of the object at `url` with a right signature for a week that began at this time.
+    ///
+    /// # Panics
+    /// The address is not one of this service.
+    #[must_use]
+    pub fn signed_for_a_week(&self, url: &str, began: Timestamp) -> String {
+        const WEEK_S: i64 = 7 * 86_400;
+        let object = url.split('?').next().unwrap_or_default();
+        if self.cloud == Cloud::Azure {
+            let end = began + SignedDuration::from_secs(WEEK_S);
+            return format!("{object}?{}", token(&end.strftime("%FT%TZ").to_string()));
+        }
+        // Amazon, "Authenticating Requests: Using Query Parameters (AWS Signature Version 4)".
+        let path = object
+            .split_once(&self.address)
+            .expect("an address of this service")
+            .1;
+        let time = began.strftime("%Y%m%dT%H%M%SZ").to_string();
+        let scope = format!("{}/us-east-1/s3/aws4_request", &time[..8]);
+        let query = format!(
+            "X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Credential=household%2F{}&X-Amz-Date={time}&\
+            X-Amz-Expires={WEEK_S}&X-Amz-SignedHeaders=host",
+            scope.replace('/', "%2F")
+        );
+        let request = format!(
+            "GET\n{path}\n{query}\nhost:{}\n\nhost\nUNSIGNED-PAYLOAD",
+            self.address
+        );
+        let signed = format!(
+            "AWS4-HMAC-SHA256\n{time}\n{scope}\n{}",
+            hex::encode(Sha256::digest(request))
+        );
+        let steps = scope.split('/').chain([signed.as_str()]);
+        let signature = steps.fold(format!("AWS4{KEY}").into_bytes(), |key, text| {
+            mac(&key, text)
+        });
+        format!(
+            "{object}?{query}&X-Amz-Signature={}",
+            hex::encode(signature)
+        )
     }
 
     /// The address of a bucket in the container `photos`.
@@ -246,13 +324,17 @@ fn token(expires: &str) -> String {
     let version = "2021-12-02";
     let signed = format!("{ACCOUNT}\nrwdlac\nb\nsco\n\n{expires}\n\n\n{version}\n\n");
     let key = STANDARD.decode(KEY).expect("base64");
-    let mut hmac = Hmac::<Sha256>::new_from_slice(&key).expect("any length will do");
-    hmac.update(signed.as_bytes());
-    let signature = STANDARD.encode(hmac.finalize().into_bytes());
+    let signature = STANDARD.encode(mac(&key, &signed));
     let signature = signature
         .replace('+', "%2B")
         .replace('/', "%2F")
         .replace('=', "%3D");
     let expires = expires.replace(':', "%3A");
     format!("sv={version}&ss=b&srt=sco&sp=rwdlac&se={expires}&sig={signature}")
+}
+
+fn mac(key: &[u8], text: &str) -> Vec<u8> {
+    let mut hmac = Hmac::<Sha256>::new_from_slice(key).expect("any length will do");
+    hmac.update(text.as_bytes());
+    hmac.finalize().into_bytes().to_vec()
 }

@@ -1,5 +1,6 @@
 //! What the tests share: the devices of a household, as real programs or in the test's own process.
 
+pub mod cloud_store;
 #[cfg(unix)]
 pub mod desktop;
 pub mod disk;
@@ -14,6 +15,7 @@ pub mod http;
 pub mod hub;
 pub mod ledger;
 pub mod library;
+pub mod link_visitor;
 pub mod network;
 pub mod pictures;
 pub mod prng;

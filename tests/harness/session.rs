@@ -8,7 +8,7 @@ use std::time::Duration;
 use serde_json::json;
 use tempfile::TempDir;
 
-use crate::desktop::{App, Desktop, Failure, Group, Page};
+use crate::desktop::{App, Desktop, Failure, Group, Page, run, wait_for};
 use crate::library::{Household, Node, TIMEOUT, state};
 use crate::tools::free_port;
 
@@ -274,7 +274,8 @@ pub fn sign_in(page: &Page, token: &str) -> Result<(), Failure> {
 /// Chromium without a screen, with a profile of its own.
 pub struct Chromium {
     _driver: Group,
-    _profile: TempDir,
+    /// `None` if the profile outlasts the browser.
+    _profile: Option<TempDir>,
 }
 
 impl Chromium {
@@ -292,12 +293,55 @@ impl Chromium {
         node: Option<&Node>,
     ) -> Result<(Page, Self), Failure> {
         let profile = TempDir::new()?;
+        let (page, driver) = Self::start_in(profile.path(), kind, preferences, node)?;
+        let chromium = Self {
+            _driver: driver,
+            _profile: Some(profile),
+        };
+        Ok((page, chromium))
+    }
+
+    /// Starts the complete Chromium with a touch screen, and with what it has stored in this folder before.
+    ///
+    /// # Errors
+    /// It is not installed, or does not start.
+    pub fn on_phone(profile: &Path, preferences: Preferences) -> Result<(Page, Self), Failure> {
+        let (page, driver) = Self::start_in(profile, Kind::FullBrowser, preferences, None)?;
+        touch_screen(&page, 390, 844)?;
+        let chromium = Self {
+            _driver: driver,
+            _profile: None,
+        };
+        Ok((page, chromium))
+    }
+
+    /// Closes it as a person does, so that it writes its cookies into this profile first.
+    ///
+    /// # Errors
+    /// It does not end.
+    pub fn close(self, page: &Page, profile: &Path) -> Result<(), Failure> {
+        // The browser may end before it has answered.
+        let _ = devtools(page, "Browser.close", &json!({}));
+        let lock = profile.join("SingletonLock");
+        wait_for("the end of Chromium", TIMEOUT, || {
+            Ok((!lock.is_symlink()).then_some(()))
+        })
+    }
+
+    fn start_in(
+        profile: &Path,
+        kind: Kind,
+        preferences: Preferences,
+        node: Option<&Node>,
+    ) -> Result<(Page, Group), Failure> {
         let port = free_port();
         let mut command = Command::new("chromedriver");
         // Chromium is killed, so it does not remove its temporary files.
-        command
-            .arg(format!("--port={port}"))
-            .env("TMPDIR", profile.path());
+        command.arg(format!("--port={port}")).env("TMPDIR", profile);
+        if kind == Kind::FullBrowser {
+            // The certificates that it trusts are in the home folder.
+            command.env("HOME", profile);
+        }
         let mut driver = Group::spawn(&mut command)?;
         let language = if preferences.german { "de" } else { "en" };
         let mut args = vec![
@@ -311,7 +355,7 @@ impl Chromium {
 "--disable-features=PreloadTopChromeWebUI,WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,WebUIReloadButton,SpareRendererForSitePerProcess".to_owned(),
             "--window-size=1280,800".to_owned(),
             format!("--lang={language}"),
-            format!("--user-data-dir={}", profile.path().display()),
+            format!("--user-data-dir={}", profile.display()),
         ];
         args.extend(node.map(|node| {
             format!(
@@ -342,10 +386,6 @@ impl Chromium {
         options["args"] = json!(args);
         let request = json!({ "browserName": browser, "goog:chromeOptions": options });
         let page = Page::open(port, &request, || driver.has_ended())?;
-        let chromium = Self {
-            _driver: driver,
-            _profile: profile,
-        };
         resize(&page, 1280, 800)?;
         if preferences.dark {
             let dark = json!({ "name": "prefers-color-scheme", "value": "dark" });
@@ -355,8 +395,21 @@ impl Chromium {
                 &json!({ "features": [dark] }),
             )?;
         }
-        Ok((page, chromium))
+        Ok((page, driver))
     }
+}
+
+/// Installs a root certificate for the complete Chromium with this profile, as a person does in a phone's settings.
+///
+/// # Errors
+/// `certutil` is not installed, or refuses the file.
+pub fn trust(profile: &Path, certificate: &Path) -> Result<(), Failure> {
+    let store = profile.join(".pki/nssdb");
+    std::fs::create_dir_all(&store)?;
+    let mut add = Command::new("certutil");
+    add.args(["-A", "-n", "Kinfolio", "-t", "C,,", "-i"])
+        .arg(certificate);
+    run(add.arg("-d").arg(format!("sql:{}", store.display()))).map(drop)
 }
 
 fn headless_shell() -> Option<std::path::PathBuf> {
@@ -434,7 +487,10 @@ pub fn installation_errors(page: &Page) -> Result<Vec<String>, Failure> {
 }
 
 /// A command of the DevTools protocol.
-fn devtools(
+///
+/// # Errors
+/// It is no Chromium, or it refuses.
+pub fn devtools(
     page: &Page,
     command: &str,
     parameters: &serde_json::Value,

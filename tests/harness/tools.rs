@@ -38,6 +38,17 @@ pub fn tool(path: &str) -> PathBuf {
 /// It is not installed.
 #[must_use]
 pub fn installed(path: &str) -> PathBuf {
+    let tool = in_cache(path);
+    assert!(
+        tool.exists(),
+        "{} is missing: run scripts/install test-system",
+        tool.display()
+    );
+    tool
+}
+
+/// Where a file is in the cache, if it is installed.
+pub(crate) fn in_cache(path: &str) -> PathBuf {
     let home = || env::home_dir().unwrap_or_default().join(".cache");
     let usual = || {
         env::var_os("XDG_CACHE_HOME")
@@ -45,13 +56,7 @@ pub fn installed(path: &str) -> PathBuf {
             .join("kinfolio")
     };
     let cache = env::var_os("KINFOLIO_CACHE").map_or_else(usual, PathBuf::from);
-    let tool = cache.join(path);
-    assert!(
-        tool.exists(),
-        "{} is missing: run scripts/install test-system",
-        tool.display()
-    );
-    tool
+    cache.join(path)
 }
 
 /// An address on loopback with a port from [`free_port`].

@@ -1,15 +1,12 @@
 //! Clouds as they are: they count requests, archive files, keep deleted ones, refuse deletions and have caps.
 
-mod store;
-
 use std::collections::BTreeMap;
 use std::fs;
 
+use harness::cloud_store::{JUST_NOW, Provider, Store, Upload};
 use harness::house::{self, days, hours, minutes, seconds};
 use harness::library::{Household, Node};
 use serde_json::{Value, json};
-
-use store::{JUST_NOW, Provider, Store, Upload};
 
 /// Saves the credentials on a device, and returns what the test of the cloud has found.
 fn sign_in(node: &Node, store: &Store, secret: &str) -> Value {

@@ -74,6 +74,9 @@ fn search_for_the_video(page: &Page) -> Result<(), Failure> {
 fn play(page: &Page) -> Result<(), Failure> {
     page.click(&page.wait(TILES)?)?;
     page.wait(&named("viewer-video"))?;
+    page.until("the video starts by itself", || {
+        Ok((page.eval("return document.querySelector('video')?.paused")? == false).then_some(()))
+    })?;
     moves(page)?;
     page.press(&[ESCAPE])?;
     until_gone(page, "viewer")
@@ -89,9 +92,11 @@ fn add_photo(page: &Page, home: &Household, count: u64) -> Result<(), Failure> {
         &file.display().to_string(),
     )?;
     until_attribute(page, &named("phone-summary"), "data-sent", "1")?;
+    page.wait(&named("phone-safety"))?;
+    page.wait(&named("phone-item-safe"))?;
+    look(page, &format!("sent-{count}"))?;
     click(page, "phone-icon")?;
     until_said(page, "certificate-risk", "Android")?;
-    look(page, &format!("sent-{count}"))?;
     click(page, "phone-library")?;
     until_count(page, count)
 }
@@ -139,6 +144,7 @@ fn one_code_opens_the_app_at_whichever_pc_is_on_until_it_is_revoked() -> Result<
     window.picture("family-choice")?;
     click(window, "phone-family")?;
     window.wait(&named("phone-text"))?;
+    window.wait(&named("phone-at-login"))?;
     window.picture("family-code")?;
     let link = window.eval("return document.querySelector('[data-testid=phone-text]').value")?;
     let link = link.as_str().unwrap_or_default();

@@ -74,6 +74,17 @@ fn every_page_is_reachable_by_touch() -> Result<(), Failure> {
     Ok(())
 }
 
+/// Waits until the first tile is a square at the left edge, of which this many fill the screen.
+fn expect_columns(page: &Page, count: u32) -> Result<(), Failure> {
+    let script = format!(
+        "const box = document.querySelector({TILES:?})?.getBoundingClientRect();
+        return box?.left === 0 && Math.abs(box.width - box.height) < 1 && Math.round(innerWidth / (box.width + 1))"
+    );
+    page.until(&format!("{count} columns"), || {
+        Ok((page.eval(&script)? == count).then_some(()))
+    })
+}
+
 #[test]
 fn touch_gestures_swipe_pinch_and_select() -> Result<(), Failure> {
     let session = UiSession::at(
@@ -90,6 +101,26 @@ fn touch_gestures_swipe_pinch_and_select() -> Result<(), Failure> {
     until_drawn(page)?;
     let tile = |n: usize| page.middle(&page.all(TILES)?[n]);
     let first = page.attribute(&page.wait(TILES)?, "data-photo-id")?;
+
+    expect_columns(page, 3)?;
+    let together: [&[_]; 2] = [
+        &[(60.0, 400.0), (170.0, 400.0)],
+        &[(330.0, 400.0), (220.0, 400.0)],
+    ];
+    let apart: [&[_]; 2] = [
+        &[(170.0, 400.0), (60.0, 400.0)],
+        &[(220.0, 400.0), (330.0, 400.0)],
+    ];
+    page.touch(&together)?;
+    expect_columns(page, 5)?;
+    page.touch(&together)?;
+    page.wait(&named("years"))?;
+    page.touch(&apart)?;
+    expect_columns(page, 5)?;
+    page.touch(&apart)?;
+    expect_columns(page, 3)?;
+    assert_eq!(page.eval("return visualViewport.scale")?, 1);
+    page.eval("document.querySelector('[data-testid=timeline]').scrollTop = 0")?;
 
     page.touch(&[&[tile(0)?]])?;
     page.wait("[data-testid=viewer-image][data-loaded=true]")?;
@@ -113,7 +144,12 @@ fn touch_gestures_swipe_pinch_and_select() -> Result<(), Failure> {
         &[(330.0, 400.0), (205.0, 400.0)],
     ])?;
     page.wait(&format!("[data-photo-id='{first}'] .stage:not(.zoomed)"))?;
-    page.touch(&[&[(200.0, 300.0), (200.0, 400.0), (205.0, 550.0)]])?;
+    page.touch(&[&[(200.0, 400.0), (200.0, 300.0), (205.0, 200.0)]])?;
+    page.wait(&named("info-date"))?;
+    let down: [&[_]; 1] = [&[(200.0, 150.0), (200.0, 250.0), (205.0, 350.0)]];
+    page.touch(&down)?;
+    until_gone(page, "info-panel")?;
+    page.touch(&down)?;
     until_gone(page, "viewer")?;
 
     long_press(page, tile(0)?, || {
@@ -121,6 +157,12 @@ fn touch_gestures_swipe_pinch_and_select() -> Result<(), Failure> {
     })?;
     page.touch(&[&[tile(1)?]])?;
     until_attribute(page, &named("bulk-count"), "data-count", "2")?;
+    let at_the_bottom = "return [...document.querySelectorAll('[data-testid=bulk-bar] .tool')]
+        .filter((tool) => tool.getBoundingClientRect().bottom > innerHeight - 2).map((tool) => tool.innerText.trim())";
+    assert_eq!(
+        page.eval(at_the_bottom)?,
+        serde_json::json!(["Share", "Album", "Favourite", "Trash"])
+    );
     click(page, "bulk-favorite")?;
     expect_in_reach(page, "selection-light-390")?;
     click(page, "bulk-favorite-give")?;

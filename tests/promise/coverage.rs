@@ -36,6 +36,7 @@ const COVERED: &[(Kind, &str)] = &[
     (Kind::Sharing(Deed::ChangeFile), "change_held"),
     (Kind::Sharing(Deed::AnswerHeld), "held_changes_answered"),
     (Kind::Sharing(Deed::Theft), "device_reported"),
+    (Kind::Sharing(Deed::Link), "cloud_link_changed"),
     (Kind::Trash, "trash"),
     (Kind::Purge, "photos_purged originals_deleted"),
     (Kind::Undo, "action_undone"),

@@ -1,7 +1,7 @@
 //! A family that shares albums, hides and purges photos, and has a laptop stolen.
 //!
 //! After every step two promises are checked:
-//! - A visitor or token never gets a picture, caption, name or position that no person agreed to.
+//! - A visitor, TV or token never gets a picture, caption, name or position that no person agreed to.
 //! - After a theft is reported, nothing that the stolen device does destroys a photo or gains access.
 //!
 //! The check knows nothing of the gate. It notes what the family was asked and has answered, downloads what each caller
@@ -10,12 +10,14 @@
 mod checks;
 mod outsiders;
 mod people;
+mod snapshots;
 mod theft;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::PathBuf;
 
+use harness::cloud_store::{Provider, Store};
 use harness::house::{self, seconds};
 use harness::http::{Answer, Client};
 use harness::library::{Household, Node, ran};
@@ -27,6 +29,7 @@ use crate::folders::one_of;
 use crate::history::Scene;
 use crate::step::{Deed, Kind, PlannedStep};
 use crate::world::{sha256, text};
+use snapshots::Snapshot;
 use theft::Others;
 
 /// An album that people put photos into, and one that finds the photos with five stars.
@@ -41,6 +44,9 @@ pub struct SharingFamily {
     backup: PathBuf,
     pictures: Vec<Picture>,
     links: Vec<Link>,
+    /// The cloud for links. The backup is not in it.
+    cloud: Store,
+    snapshots: Vec<Snapshot>,
     /// Tokens by their scope.
     tokens: BTreeMap<&'static str, String>,
     /// How many files and texts were named so far.
@@ -114,6 +120,8 @@ impl Scene for SharingFamily {
             home,
             pictures: Vec::new(),
             links: Vec::new(),
+            cloud: Store::start(Provider::Amazon),
+            snapshots: Vec::new(),
             named: 0,
         };
         for album in ["Lake", "Lake", "Home", "Home"] {
@@ -123,6 +131,9 @@ impl Scene for SharingFamily {
         for album in ALBUMS {
             family.link(album);
         }
+        family.use_cloud();
+        family.link_in_cloud("Lake").unwrap();
+        family.play_on_tv("Lake").unwrap();
         family.check();
         family
     }
@@ -144,7 +155,15 @@ impl Scene for SharingFamily {
             Deed::ImportAgain => self.import_again(picture),
             Deed::ChangeFile => self.change_file(picture, prng),
             Deed::SendCopy => self.send_copy(picture, prng),
-            Deed::Link => self.link(one_of(prng, ALBUMS)?),
+            Deed::Link => {
+                let album = one_of(prng, ALBUMS)?;
+                match prng.below(3) {
+                    0 => self.link(album),
+                    1 => self.link_in_cloud(album),
+                    _ => self.play_on_tv(album),
+                }
+            }
+            Deed::Revoke if step.photo.is_multiple_of(2) => self.end_snapshot(prng),
             Deed::Revoke => self.revoke(prng),
             Deed::AnswerHeld => self.answer_held(prng),
             Deed::Restart => {
@@ -162,6 +181,7 @@ impl Scene for SharingFamily {
         house::settle();
         self.renew_tokens();
         self.check_links();
+        self.check_snapshots();
         self.check_tokens();
         self.check_originals();
         self.check_thief();

@@ -37,7 +37,7 @@
   </h1>
   <SearchBox />
   <div class="tools">
-    {#if connection.phone.about}
+    {#if connection.phone.about && !connection.isAway}
       <button
         class="button"
         data-testid="phone-add"

@@ -16,6 +16,8 @@
   import { addressOf, linkOf, PAGES } from './navigation/pages';
   import Sidebar from './navigation/Sidebar.svelte';
   import SkipLink from './navigation/SkipLink.svelte';
+  import AwayLine from './offline/AwayLine.svelte';
+  import NeedsPc from './offline/NeedsPc.svelte';
   import { lazyPages, preloaded } from './lazy-pages';
   import BulkBar from './selection/BulkBar.svelte';
   import DragPreview from './selection/DragPreview.svelte';
@@ -31,13 +33,14 @@
 
   const ready = $derived(connection.phase === 'ready');
   /** Other requests wait until the first photos are shown. */
-  const settled = $derived(ready && connection.ledger !== null);
+  const settled = $derived(ready && (connection.ledger !== null || connection.offline.isRead));
   const page = $derived(navigation.page);
   /** The other pages also show archived photos. */
   const empty = $derived(
     timeline.ready && timeline.total === 0 && (linkOf(page) === 'photos' || !connection.ledger?.photos),
   );
   const plain = $derived(PAGES.find(({ name }) => name === page.name));
+  const needsPc = $derived(connection.isAway && (search.active || !(plain?.inCopy || page.name === 'album')));
   /** Photos in the trash cannot be added to albums. */
   const shelved = $derived(
     drag.carried !== null && !selection.isPicking && !browsing.showsTrash && may('POST /api/v1/edits'),
@@ -73,7 +76,8 @@
     <Header />
   {/if}
   {#if phone.current}
-    <BottomBar />
+    <!-- The actions for selected photos take its place. -->
+    {#if selection.count === 0 || selection.isPicking}<BottomBar />{/if}
   {:else}
     <Sidebar />
   {/if}
@@ -81,6 +85,8 @@
   <main id="content" tabindex="-1">
     {#if !ready && page.name !== 'photos'}
       <!-- The other pages query the library. -->
+    {:else if needsPc}
+      <NeedsPc />
     {:else if search.active}
       <Lazy component={lazyPages.results} props={{}} />
     {:else if 'label' in page}
@@ -105,7 +111,7 @@
   {#if browsing.pickingFor}
     <div class="picks"><Lazy component={lazyPages.pickBar} props={{ album: browsing.pickingFor }} /></div>
   {/if}
-  <StatusLine />
+  {#if connection.isAway}<AwayLine />{:else}<StatusLine />{/if}
 </div>
 {#if ready && stories.current}
   <Lazy component={lazyPages.story} props={{ story: stories.current }} withdraw={leaveStory} />

@@ -59,7 +59,7 @@
   {:else}
     <Failed />
   {/if}
-  {#if !connection.online}
+  {#if !connection.canRead}
     <OfflineBanner />
   {/if}
   <Notices />

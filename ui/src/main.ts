@@ -17,7 +17,9 @@
  * - `tidy/`, `folders/`, `hidden/`: the pages Tidy up, Folders, Other files, Hidden and Archive
  * - `people/`: the People page, faces in the viewer, and the switches for recognition
  * - `import/`, `export/`: files in and out
- * - `links/`, `visit/`: links to albums, and the page for their visitors, which is built from `ui/share.html`
+ * - `links/`, `visit/`: links, and the page for their visitors, which is built from `ui/share.html` and `ui/cloud.html`
+ * - `tv/`: playing on a TV, and the TV's page, which is built from `ui/tv.html`
+ * - `offline/`: the copy of the library on a phone, and the service worker
  * - `arrivals/`: the settings for watched folders, phones and moving in
  * - `in-place/`: the family's own folders on the page Household, and the question where a missing one is now
  * - `phone/`: the page on which a phone uploads, which is built from `ui/phone.html`

@@ -259,7 +259,11 @@ impl Page {
             }
             answer => answer,
         };
-        wait_for(what, TIMEOUT, ask).inspect_err(|failure| {
+        // Somebody who works on a journey need not wait five minutes for each failure.
+        let limit = std::env::var("KINFOLIO_WAIT_SECONDS")
+            .ok()
+            .and_then(|seconds| seconds.parse().ok());
+        wait_for(what, limit.map_or(TIMEOUT, Duration::from_secs), ask).inspect_err(|failure| {
             let alerts =
                 "return [...document.querySelectorAll('[role=alert]')].map(one => one.innerText)";
             if let Ok(alerts) = self.eval(alerts) {

@@ -172,6 +172,7 @@ impl SharingFamily {
         others.nas = std::mem::replace(&mut self.home, new);
         wait();
         self.renew_tokens();
+        self.use_cloud();
         wait();
         // A purge that was still pending is lost with its PC, and leaves its photo in the trash.
         for at in 0..self.pictures.len() {

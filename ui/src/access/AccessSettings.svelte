@@ -11,7 +11,8 @@
   import { reason } from './reason';
   import SecretDialog from './SecretDialog.svelte';
 
-  const { backend, trouble, phone, may } = getConnection();
+  const connection = getConnection();
+  const { backend, trouble, phone, may } = connection;
   const notices = getNotices();
   const { access, desktop } = backend;
 
@@ -38,7 +39,7 @@
   /** Nothing of the library stays in the page. */
   async function signOut() {
     await access.signOut();
-    location.reload();
+    await connection.offline.wipe().finally(() => location.reload());
   }
 </script>
 

@@ -7,7 +7,8 @@
   import { reason } from './reason';
   import SecretDialog from './SecretDialog.svelte';
 
-  const { access, desktop } = getConnection().backend;
+  const connection = getConnection();
+  const { access, desktop } = connection.backend;
   const notices = getNotices();
   const household = getHousehold();
 
@@ -20,7 +21,7 @@
   async function signOutAll() {
     await access.signOutAll();
     if (desktop) notices.notify(t('access.everywhere.done'), 'done');
-    else location.reload();
+    else await connection.offline.wipe().finally(() => location.reload());
   }
 
   async function renew() {

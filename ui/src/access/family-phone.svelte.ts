@@ -2,8 +2,11 @@
 import type { Backend } from '../backend/backend';
 import type { ThisPhone } from '../backend/types';
 
-/** The page on which the phone adds photos and gets the certificate. */
+/** The page on which the phone adds photos. */
 export const SEND_PAGE = '/phone?send';
+
+/** The steps with which the phone trusts the household's certificate, so that it can keep photos. */
+export const KEEP_PAGE = '/phone?send&keep';
 
 /** A computer that goes to sleep closes no connection, so requests to it would wait for minutes. */
 const ASK_EVERY_MS = 10_000;

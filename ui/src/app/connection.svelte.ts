@@ -9,12 +9,15 @@ import type { BackendEvent, Ledger } from '../backend/types';
 import { outdated } from '../design/version';
 import { LedgerState } from '../household/ledger.svelte';
 import { t } from '../i18n/i18n';
+import { Offline } from '../offline/offline.svelte';
 import type { Notices } from './notices.svelte';
 
 export type Phase = 'loading' | 'sign-in' | 'first-start' | 'ready' | 'failed';
 
 const RETRY_FIRST_MS = 700;
 const RETRY_MAX_MS = 5000;
+/** After this time in the background, the app starts from its copy again. */
+const DOUBT_AFTER_MS = 30_000;
 
 interface ConnectionHost {
   /** Loads the first photos. Calls `open` as soon as the library can be shown. */
@@ -33,6 +36,7 @@ export class Connection {
   readonly backend: Backend;
   readonly status: LedgerState;
   readonly phone: FamilyPhone;
+  readonly offline = new Offline();
   /** Whether the caller may send a request. A control that needs one is shown only then. */
   readonly may: Permissions['may'];
 
@@ -52,6 +56,7 @@ export class Connection {
   private retry: ReturnType<typeof setTimeout> | undefined;
   private retryMs = RETRY_FIRST_MS;
   private missesEvents = false;
+  private hiddenAt = 0;
 
   constructor(backend: Backend, notices: Notices, host: ConnectionHost) {
     this.backend = backend;
@@ -59,13 +64,24 @@ export class Connection {
     this.host = host;
     const { trouble } = this;
     this.permissions = new Permissions(backend);
-    this.may = this.permissions.may;
+    this.may = (request) => !this.isAway && this.permissions.may(request);
     this.status = new LedgerState(backend, { trouble, changed: host.onLedger });
     this.phone = new FamilyPhone(backend, { trouble, answered: () => void (this.online || this.check()) });
+    document.addEventListener('visibilitychange', this.onShown);
   }
 
   get ledger(): Ledger | null {
     return this.status.ledger;
+  }
+
+  /** Whether no PC answers, and the app shows this browser's copy. Nothing can be changed then. */
+  get isAway(): boolean {
+    return !this.online && this.offline.isRead;
+  }
+
+  /** Whether a PC or the copy answers requests for photos and albums. */
+  get canRead(): boolean {
+    return this.online || this.offline.isRead;
   }
 
   /** Reads the status of the library and opens the matching page. */
@@ -73,9 +89,14 @@ export class Connection {
     clearTimeout(this.retry);
     this.retry = undefined;
     try {
-      if (this.phase === 'loading') await this.host.loadFirst(() => this.openFirst());
+      if (this.phase === 'loading') {
+        if (this.offline.mayHaveCopy) await this.openCopy();
+        await this.host.loadFirst(() => this.openFirst());
+      }
+      const wasRead = this.offline.isRead;
+      if (wasRead) await this.offline.reach();
       await this.status.load();
-      await this.enter();
+      await this.enter(wasRead);
     } catch (error) {
       this.turnedAway(error);
     }
@@ -96,9 +117,9 @@ export class Connection {
   /** Handles errors that concern the whole app: no connection, or an expired session. */
   readonly trouble = (error: unknown): void => {
     const code = codeOf(error);
-    if (code === 'unauthorized') this.phase = 'sign-in';
+    if (code === 'unauthorized') void this.signOut();
     if (code !== 'unreachable' || this.retry !== undefined) return;
-    this.online = false;
+    this.goOffline();
     this.retryMs = RETRY_FIRST_MS;
     this.retry = setTimeout(() => void this.check(), this.retryMs);
   };
@@ -120,6 +141,34 @@ export class Connection {
     clearTimeout(this.retry);
     this.status.stop();
     this.phone.stop();
+    this.offline.stop();
+    document.removeEventListener('visibilitychange', this.onShown);
+  }
+
+  private async openCopy(): Promise<void> {
+    await this.offline.open();
+    if (this.offline.wasCleared) this.notices.notify(t('offline.cleared'), 'warning');
+  }
+
+  /** The phone may have left the house while the app was in the background, and requests would then wait for minutes. */
+  private readonly onShown = (): void => {
+    if (document.hidden) return void (this.hiddenAt = Date.now());
+    if (Date.now() - this.hiddenAt < DOUBT_AFTER_MS || this.phase !== 'ready' || !this.offline.mayHaveCopy)
+      return;
+    void this.offline.open().then(() => this.check());
+  };
+
+  private goOffline(): void {
+    const wasOnline = this.online;
+    this.online = false;
+    // What has just failed can be read from the copy. An older PC may have dropped photos from it.
+    if (this.offline.leave() && (wasOnline || this.offline.isPcOlder)) this.host.catchUp();
+  }
+
+  /** A browser that may not use the library keeps none of its photos. */
+  private async signOut(): Promise<void> {
+    if (this.offline.asOf !== null || this.offline.keeps) await this.offline.wipe().catch(() => undefined);
+    this.phase = 'sign-in';
   }
 
   private openFirst(): void {
@@ -134,20 +183,24 @@ export class Connection {
     this.host.opened();
   }
 
-  private async enter(): Promise<void> {
-    const returning = !this.online || this.phase !== 'ready' || this.unsubscribe === null;
+  private async enter(wasRead: boolean): Promise<void> {
+    const returning = wasRead || !this.online || this.phase !== 'ready' || this.unsubscribe === null;
     const again = !this.online && this.phase === 'ready' && this.unsubscribe !== null;
     this.online = true;
     this.failure = null;
     this.retryMs = RETRY_FIRST_MS;
     if (!returning) return;
-    void this.permissions.load().then(async (scope) => scope === 'family' && this.phone.start());
+    void this.permissions.load().then((scope) => {
+      if (scope === 'family') void this.phone.start();
+      if (scope !== null && !this.backend.desktop) void this.offline.start(scope === 'family');
+    });
     this.unsubscribe?.();
     this.unsubscribe = this.backend.subscribe((event) => this.onEvent(event));
     await this.host.loadAll(() => {
       if (this.online) this.open();
     });
-    if (again) await this.askVersion();
+    // With a copy, the service worker brings the new version.
+    if (again && !this.offline.mayHaveCopy) await this.askVersion();
   }
 
   /** Kinfolio may have been updated while it was offline. This page is then out of date. */
@@ -158,14 +211,14 @@ export class Connection {
 
   private turnedAway(error: unknown): void {
     const code = codeOf(error);
-    if (code === 'unreachable') {
-      this.online = false;
+    if (code === 'unreachable' || code === 'needs_pc') {
+      this.goOffline();
       this.retry = setTimeout(() => void this.check(), this.retryMs);
       this.retryMs = Math.min(RETRY_MAX_MS, this.retryMs * 1.6);
       return;
     }
     this.online = true;
-    if (code === 'unauthorized') this.phase = 'sign-in';
+    if (code === 'unauthorized') void this.signOut();
     else if (code === 'no_library') {
       this.suggestedDevice = error instanceof BackendError ? error.device : null;
       this.halfRestored = error instanceof BackendError && error.restoring;
@@ -184,6 +237,7 @@ export class Connection {
     if (event.type === 'block' || event.type === 'photos' || event.type === 'changing')
       this.status.refreshSoon();
     if (event.type === 'devices') this.status.refreshSoon();
+    if (event.type === 'block' || event.type === 'photos') this.offline.updateSoon();
     this.host.onEvent(event);
     if (event.type === 'connection') this.onConnection(event.open);
   }
@@ -196,6 +250,7 @@ export class Connection {
     } else if (this.missesEvents) {
       this.missesEvents = false;
       this.host.catchUp();
+      this.offline.updateSoon();
       void this.status.refresh();
     }
   }

@@ -1,5 +1,8 @@
 <script lang="ts">
+  import { getShell } from '../app/parts';
+  import { messageOf } from '../backend/backend';
   import type { PhoneConnected } from '../backend/types';
+  import { AsyncAction } from '../design/async-action.svelte';
   import CopyField from '../design/CopyField.svelte';
   import { pictureUrl } from '../household/invitation';
   import { t } from '../i18n/i18n';
@@ -13,9 +16,20 @@
 
   const { connected, family, onclose }: Props = $props();
 
+  const shell = getShell();
+  const acting = new AsyncAction();
+  /** A phone reaches this PC only while Kinfolio runs. The offer stays after it was taken. */
+  const offersLogin = shell?.integration?.at_login === false;
+
   let byAddress = $state(false);
 
   const link = $derived(connected.links[Number(byAddress)]);
+
+  async function openAtLogin(box: HTMLInputElement) {
+    const change = async () => void (await shell?.update({ at_login: box.checked }));
+    await acting.run(change, (error) => t('desktop.failed', { reason: messageOf(error) }));
+    box.checked = shell?.integration?.at_login ?? false;
+  }
 </script>
 
 {#if link}
@@ -29,6 +43,18 @@
   {/if}
 {:else}
   <p class="fault">{t('phones.no.address')}</p>
+{/if}
+{#if offersLogin}
+  <label class="choice">
+    <input
+      type="checkbox"
+      data-testid="phone-at-login"
+      disabled={acting.busy}
+      onchange={({ currentTarget }) => void openAtLogin(currentTarget)}
+    />
+    <span>{t('desktop.login')}<small>{t('phones.at.login')}</small></span>
+  </label>
+  {#if acting.fault}<p class="fault" role="alert">{acting.fault}</p>{/if}
 {/if}
 <Fold testid="phone-link" title={t('phones.link')} open={!link}>
   <CopyField name="phone" label={t('link.label')} text={link?.url ?? connected.token} rows={3} />

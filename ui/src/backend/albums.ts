@@ -1,7 +1,7 @@
-/** The calls about the settings of albums, and about the links that share them. */
+/** The calls about the settings of albums, and about the links and TVs that show them. */
 import { withConsent } from './consent.svelte';
-import { api, at, data, pageOf, state } from './http';
-import type { AlbumChange, NewLinkBody, SearchOptions } from './types';
+import { api, at, bearer, data, pageOf, state } from './http';
+import type { AlbumChange, NewLinkBody, SearchOptions, Showing } from './types';
 
 export const albums = {
   /** With `periods`, each album has the times of its first and last photo. */
@@ -34,8 +34,24 @@ export const links = {
   create: (body: NewLinkBody) => data(api.POST('/api/v1/links', { body })),
   revoke: (id: string) => state(api.DELETE('/api/v1/links/{id}', at({ id }))),
 
+  estimate: (body: Showing) => data(api.POST('/api/v1/cloud-links/estimate', { body })),
+  /** Starts the upload. `list` has its progress, and finally the link. */
+  upload: (body: Showing) => data(api.POST('/api/v1/cloud-links', { body })),
+  /** With null, links go to the backup's cloud. */
+  nameBucket: (bucket: string | null, token?: string) =>
+    data(api.PUT('/api/v1/cloud-links/bucket', { body: { bucket }, headers: bearer(token) })),
+
   /** The changes that wait because a link would show more. Only the first are described. */
   held: () => data(api.GET('/api/v1/held-changes', { params: { query: { limit: 20 } } })),
   answerHeld: (ids: string[], apply: boolean) =>
     data(api.POST('/api/v1/held-changes', { body: { ids, apply } })),
+};
+
+export const tv = {
+  shows: () => data(api.GET('/api/v1/tv-shows')),
+  play: (code: string, showing: Showing, title: string) =>
+    data(api.POST('/api/v1/tv-shows', { body: { ...showing, code, title } })),
+  stop: async (id: string): Promise<void> => {
+    await api.DELETE('/api/v1/tv-shows/{id}', at({ id }));
+  },
 };

@@ -13,7 +13,10 @@ export interface Backend extends Pick<HttpClient, keyof HttpClient> {
   subscribe(listener: (event: BackendEvent) => void): () => void;
 }
 
-/** `unreachable` means no response. Other codes come from the problem document, or are `http_<status>` without one. */
+/**
+ * `unreachable` means no response, and `needs_pc` that this browser's copy lacks the answer. Other codes come from the
+ * problem document, or are `http_<status>` without one.
+ */
 export class BackendError extends Error {
   readonly code: string;
   readonly status: number;

@@ -72,6 +72,9 @@ export class DesktopClient {
   dragOut = async (ids: string[]) =>
     (await request<{ paths: string[] }>('POST', '/shell/drag', { ids })).paths;
 
+  /** Opens the draft of an e-mail in the mail program. */
+  openMail = (draft: string) => request<undefined>('POST', '/shell/mail', draft);
+
   /** The share of the catalogue that is built, from 0 to 1. Null if opening need not build it. */
   opening = () => request<number | null>('GET', '/shell/opening');
 

@@ -6,7 +6,7 @@ import createClient from 'openapi-fetch';
 import type { paths } from '../generated/api';
 import { t, texts, type LibraryMessage } from '../i18n/i18n';
 import { access } from './access';
-import { albums, links } from './albums';
+import { albums, links, tv } from './albums';
 import { BackendError, isAbort, messageOf } from './backend';
 import { withConsent } from './consent.svelte';
 import { rowOf, UNDATED } from './row';
@@ -17,6 +17,7 @@ import { welcome } from './welcome';
 import { addKey, withKey } from './hidden';
 import { inPlace } from './in-place';
 import { people } from './people';
+import { shownPreview } from './previews.svelte';
 import { streets } from './streets';
 import type {
   AboutUpload,
@@ -39,15 +40,11 @@ import type {
   SearchOptions,
   SearchPage,
   SearchResults,
-  ThumbnailSize,
   TidyBody,
 } from './types';
 
 export const api = createClient<paths>({ baseUrl: new URL('/', document.baseURI).href, fetch: answered });
 api.use(addKey);
-
-/** Part of the addresses of previews, which browsers keep for a year. A test compares it with that of the library. */
-const PREVIEW_REVISION = 3;
 
 /** Files that belong together are one photo in the UI: a Live Photo and its video, a RAW file and its JPEG. */
 const group = true;
@@ -77,14 +74,7 @@ export class HttpClient {
 
   photo = (id: string) => data(api.GET('/api/v1/photos/{id}', at({ id })));
 
-  /**
-   * `adjusted` is that of the photo's row or record. It is in the address, so that an edit shows at once. A
-   * `placeholder` may be sent instead of a preview that is not drawn yet.
-   */
-  thumbnailUrl = (id: string, size: ThumbnailSize, adjusted?: string, placeholder = false) => {
-    const more = (adjusted ? `&adjust=${adjusted}` : '') + (placeholder ? '&placeholder=true' : '');
-    return withKey(`/api/v1/photos/${id}/thumbnail?size=${size}&revision=${PREVIEW_REVISION}${more}`);
-  };
+  thumbnailUrl = (...preview: Parameters<typeof shownPreview>) => withKey(shownPreview(...preview));
 
   originalUrl = (id: string) => withKey(`/api/v1/photos/${id}/original`);
 
@@ -404,6 +394,7 @@ export class HttpClient {
   readonly access = access;
   readonly albums = albums;
   readonly links = links;
+  readonly tv = tv;
   readonly streets = streets;
   readonly arrivals = arrivals;
   readonly inPlace = inPlace;

@@ -93,6 +93,9 @@ export interface ExportDetails {
 /** Photos to change: a list of ids, or the results of a query with exceptions. */
 export type PhotoSelection = { ids: string[] } | { query: string; except?: string[] };
 
+/** What is shown to other people, through a link in the cloud or on a TV. */
+export type Showing = { album: string } | PhotoSelection;
+
 /** `[south, west, north, east]` in degrees. West is greater than east if the box crosses the date line. */
 export type Bounds = [number, number, number, number];
 

@@ -2,3 +2,6 @@
 import { MediaQuery } from 'svelte/reactivity';
 
 export const phone = new MediaQuery('(max-width: 699px)');
+
+/** Whether people use their fingers. */
+export const touch = new MediaQuery('(pointer: coarse)');

@@ -1,14 +1,16 @@
 <script lang="ts">
-  import { onDestroy } from 'svelte';
-  import { getConnection, getEditing, getExports, getNotices } from '../app/parts';
+  import { onDestroy, onMount } from 'svelte';
+  import { getConnection, getEditing, getExports } from '../app/parts';
   import { isAbort, messageOf } from '../backend/backend';
   import type { FileFormat } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
   import Choices from '../design/Choices.svelte';
   import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
+  import CloudLink from '../links/CloudLink.svelte';
   import type { Subject } from '../selection/actions.svelte';
-  import { canCopy, canSend, copyPicture, print } from './hand-over';
+  import { canSend, MAILED_MAX, print } from './hand-over';
+  import MailOrCopy from './MailOrCopy.svelte';
 
   interface Props {
     subject: Subject;
@@ -17,8 +19,8 @@
   }
 
   const { subject, onsave }: Props = $props();
-  const { backend } = getConnection();
-  const notices = getNotices();
+  const connection = getConnection();
+  const { backend } = connection;
   const { actions } = getEditing();
   const exports = getExports();
 
@@ -34,6 +36,9 @@
   /** Copies that took too long for the browser to send them without another click. */
   let ready = $state.raw<{ of: FileFormat; files: File[] } | null>(null);
 
+  let hasCloud = $state(false);
+  let isLinking = $state(false);
+
   const format = $derived<FileFormat>({
     format: 'jpeg',
     size: SIZES[size],
@@ -43,27 +48,29 @@
   });
   const isFew = $derived(subject.count <= HELD_MAX);
 
+  const isMailable = $derived(subject.count <= MAILED_MAX && !connection.isAway);
+
+  onMount(async () => {
+    if (!connection.may('POST /api/v1/cloud-links')) return;
+    // Without an answer, the other ways of sharing still work.
+    hasCloud = Boolean((await backend.links.list().catch(() => null))?.cloud.bucket);
+  });
   onDestroy(() => leaving.abort());
 
-  async function copies(kinds?: readonly string[]): Promise<File[]> {
+  async function copies(kinds?: readonly string[], size?: Pick<FileFormat, 'size'>): Promise<File[]> {
     const files: File[] = [];
     for (const id of (await exports.named(subject.which, leaving.signal)) ?? []) {
-      if (kinds && !kinds.includes((await backend.photo(id)).kind)) continue;
-      files.push(await backend.exported(id, format, leaving.signal));
+      // The copy on a phone has only pictures.
+      if (kinds && !connection.isAway && !kinds.includes((await backend.photo(id)).kind)) continue;
+      files.push(await backend.exported(id, { ...format, ...size }, leaving.signal));
     }
     return files;
   }
 
-  async function pictures(): Promise<[File, ...File[]]> {
-    const [first, ...rest] = await copies(['photo', 'raw']);
+  async function pictures(size?: Pick<FileFormat, 'size'>): Promise<[File, ...File[]]> {
+    const [first, ...rest] = await copies(['photo', 'raw'], size);
     if (!first) throw new Error(t('share.no.picture'));
     return [first, ...rest];
-  }
-
-  async function copy() {
-    await copyPicture(pictures().then(([first]) => first));
-    notices.notify(t('share.copied'), 'done');
-    actions.dismiss();
   }
 
   async function send() {
@@ -82,64 +89,86 @@
     void acting.run(what, (error) => t('share.failed', { reason: messageOf(error) }));
 </script>
 
-<div class="share" aria-busy={acting.busy}>
-  <p class="soft">{t('share.lead')}</p>
-  <div class="field">
-    <span>{t('share.size')}</span>
-    <Choices
-      testid="share-size"
-      label={t('share.size')}
-      options={(Object.keys(SIZES) as (keyof typeof SIZES)[]).map((value) => ({
-        value,
-        text: t(`share.size.${value}`),
-      }))}
-      chosen={size}
-      onchoose={(value) => (size = value)}
-    />
-  </div>
-  <label class="choice"
-    ><input type="checkbox" data-testid="share-place" bind:checked={place} /><span>{t('share.place')}</span
-    ></label
-  >
-  <label class="choice"
-    ><input type="checkbox" data-testid="share-people" bind:checked={people} /><span>{t('share.people')}</span
-    ></label
-  >
-  <fieldset disabled={acting.busy}>
-    {#if isFew && canSend()}
-      <button class="button primary" data-testid="share-send" onclick={() => act(send)}>
-        <Icon name="share" size={18} />{t(ready?.of === format ? 'share.send.now' : 'share.send')}
-      </button>
-    {/if}
-    <button
-      class="button"
-      class:primary={!isFew || !canSend()}
-      data-testid="share-save"
-      onclick={() => onsave(format)}
-    >
-      <Icon name="import" size={18} />{t(backend.desktop ? 'share.save' : 'export.download')}
-    </button>
-    {#if subject.count === 1 && canCopy()}
-      <button class="button" data-testid="share-copy" onclick={() => act(copy)}
-        ><Icon name="copy" size={18} />{t('share.copy')}</button
+{#if isLinking}
+  <CloudLink showing={subject.which} onclose={() => actions.dismiss()} />
+{:else}
+  <div class="share" aria-busy={acting.busy}>
+    {#if connection.isAway}
+      <p class="soft" data-testid="share-away">{t('offline.share')}</p>
+    {:else}
+      <p class="soft">{t('share.lead')}</p>
+      <div class="field">
+        <span>{t('share.size')}</span>
+        <Choices
+          testid="share-size"
+          label={t('share.size')}
+          options={(Object.keys(SIZES) as (keyof typeof SIZES)[]).map((value) => ({
+            value,
+            text: t(`share.size.${value}`),
+          }))}
+          chosen={size}
+          onchoose={(value) => (size = value)}
+        />
+      </div>
+      <label class="choice"
+        ><input type="checkbox" data-testid="share-place" bind:checked={place} /><span
+          >{t('share.place')}</span
+        ></label
+      >
+      <label class="choice"
+        ><input type="checkbox" data-testid="share-people" bind:checked={people} /><span
+          >{t('share.people')}</span
+        ></label
       >
     {/if}
-    {#if isFew}
+    <fieldset disabled={acting.busy}>
+      {#if isFew && canSend()}
+        <button class="button primary" data-testid="share-send" onclick={() => act(send)}>
+          <Icon name="share" size={18} />{t(ready?.of === format ? 'share.send.now' : 'share.send')}
+        </button>
+      {/if}
+      {#if isMailable}
+        <MailOrCopy
+          subject={t('share.mail.subject')}
+          count={subject.count}
+          {pictures}
+          leads={!canSend()}
+          {act}
+          ondone={() => actions.dismiss()}
+        />
+      {/if}
       <button
         class="button"
-        data-testid="share-print"
-        onclick={() => act(async () => print(await pictures()))}
+        class:primary={canSend() ? !isFew : !isMailable}
+        data-testid="share-save"
+        onclick={() => onsave(format)}
       >
-        <Icon name="print" size={18} />{t('share.print')}
+        <Icon name="import" size={18} />{t(backend.desktop ? 'share.save' : 'export.download')}
       </button>
+      {#if isFew}
+        <button
+          class="button"
+          data-testid="share-print"
+          onclick={() => act(async () => print(await pictures()))}
+        >
+          <Icon name="print" size={18} />{t('share.print')}
+        </button>
+      {/if}
+      {#if hasCloud}
+        <button class="button" data-testid="share-link" onclick={() => (isLinking = true)}>
+          <Icon name="link" size={18} />{t('cloud.offer')}
+        </button>
+      {/if}
+    </fieldset>
+    {#if acting.busy}<p class="soft" role="status">{t('share.preparing')}</p>{/if}
+    {#if acting.fault}<p class="fault" role="alert" data-testid="share-fault">{acting.fault}</p>{/if}
+    {#if !connection.isAway}
+      <button class="button other" data-testid="share-export" onclick={() => actions.ask('export', subject)}
+        >{t('share.export')}</button
+      >
     {/if}
-  </fieldset>
-  {#if acting.busy}<p class="soft" role="status">{t('share.preparing')}</p>{/if}
-  {#if acting.fault}<p class="fault" role="alert" data-testid="share-fault">{acting.fault}</p>{/if}
-  <button class="button other" data-testid="share-export" onclick={() => actions.ask('export', subject)}
-    >{t('share.export')}</button
-  >
-</div>
+  </div>
+{/if}
 
 <style>
   .share {
@@ -161,7 +190,7 @@
     border: 0;
   }
 
-  fieldset > * {
+  fieldset > :global(*) {
     flex: 1 1 auto;
   }
 

@@ -1,8 +1,26 @@
 /** Passes JPEG copies to the clipboard, the printer, or another app. */
+import type { Backend } from '../backend/backend';
+import { save } from './download';
+import { asHtml, draftWith } from './mail';
+
+/** Mail servers take about 25 MB, which this many small copies stay below. */
+export const MAILED_MAX = 40;
 
 /** Clipboards take only PNG. Safari wants the call within the click, so it gets a promise. */
 export function copyPicture(jpeg: Promise<Blob>): Promise<void> {
   return navigator.clipboard.write([new ClipboardItem({ 'image/png': jpeg.then(asPng) })]);
+}
+
+/** A clipboard holds only one picture, so several go there as a document. */
+export function copyPictures(jpegs: Promise<File[]>): Promise<void> {
+  return navigator.clipboard.write([new ClipboardItem({ 'text/html': jpegs.then(asHtml) })]);
+}
+
+/** Opens an e-mail with the pictures in the mail program. A browser can only download it. */
+export async function mail(backend: Backend, subject: string, pictures: readonly File[]): Promise<void> {
+  const draft = await draftWith(subject, pictures);
+  if (backend.desktop) await backend.desktop.openMail(draft);
+  else save(new Blob([draft], { type: 'message/rfc822' }), `${subject}.eml`);
 }
 
 /** Browsers offer the clipboard only on secure pages. */

@@ -413,6 +413,64 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/cloud-links": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Creates a link for a week in the cloud
+         * @description It shows the photos as they are now, and works while all devices are off. The answer comes once the cloud is known
+         *     to allow links. `GET /api/v1/links` has the progress of the upload, and finally the address.
+         */
+        post: operations["create_cloud_link"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/cloud-links/bucket": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Names the bucket for links in the cloud
+         * @description Each device needs credentials for it, which `POST /api/v1/backup/prepare` saves. Existing links stay where they are.
+         */
+        put: operations["name_link_bucket"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/cloud-links/estimate": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Says how much a link in the cloud would upload */
+        post: operations["estimate_cloud_link"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/damaged-files": {
         parameters: {
             query?: never;
@@ -1488,7 +1546,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists the links to albums */
+        /** Lists the links to albums, and those in the cloud */
         get: operations["list_links"];
         put?: never;
         /**
@@ -1512,7 +1570,10 @@ export interface paths {
         get?: never;
         put?: never;
         post?: never;
-        /** Revokes a link */
+        /**
+         * Revokes a link
+         * @description A link in the cloud works until its files are deleted. If that is not possible at once, it stays in the list.
+         */
         delete: operations["revoke_link"];
         options?: never;
         head?: never;
@@ -1551,6 +1612,26 @@ export interface paths {
          *     others that match its words. Changes nothing.
          */
         post: operations["names"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/offline": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists the months and albums with tags that change with them
+         * @description A client that keeps a copy sends the `ETag` in `If-None-Match`, and fetches the parts whose tags have changed.
+         */
+        get: operations["offline_index"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -1680,6 +1761,24 @@ export interface paths {
         put?: never;
         /** Says which files need not be sent */
         post: operations["known_photos"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/phone/safety": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Says how safe the uploads of this token are */
+        get: operations["own_safety"];
+        put?: never;
+        /** Says which of these photos are safe */
+        post: operations["safe_photos"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2757,6 +2856,86 @@ export interface paths {
         patch: operations["change_transfers"];
         trace?: never;
     };
+    "/api/v1/tv": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Tells a TV what it plays */
+        get: operations["tv_status"];
+        put?: never;
+        /**
+         * Gives a TV a code to show
+         * @description Sets a cookie for the other routes of a TV. The code can be entered for five minutes, at this device.
+         */
+        post: operations["tv_code"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/tv-shows": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists what the TVs at this device play */
+        get: operations["tv_shows"];
+        put?: never;
+        /**
+         * Plays an album or some photos on the TV that shows a code
+         * @description The TV can see these photos for six hours, or until the caller's credentials end. Wrong codes count as wrong
+         *     passwords do.
+         */
+        post: operations["play_on_tv"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/tv-shows/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /** Ends what a TV plays */
+        delete: operations["stop_tv"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/tv/photos/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns a photo or video that a TV plays
+         * @description It is the picture for a whole screen or the video that the visitor of a link gets.
+         */
+        get: operations["tv_photo"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/undo": {
         parameters: {
             query?: never;
@@ -3176,7 +3355,7 @@ export interface components {
          * @description Identifies a piece of advice.
          * @enum {string}
          */
-        AdviceId: "lost" | "update" | "repairing" | "copied" | "superseded" | "removed" | "disagree" | "left_out" | "read_only" | "much_damage" | "new_versions" | "new_disk" | "device_overdue" | "disk_overdue" | "cloud_overdue" | "folders_missing" | "folders_overdue" | "folders_trouble" | "folders_coming" | "set_up" | "set_up_or_turn_on" | "turn_on" | "wait_for_device" | "wait_for_disk" | "connect_disk" | "repair" | "same_disk" | "keep_originals" | "resume" | "copying_to_device" | "copying_to_backup" | "set_up_for_folders" | "backing_up_folders" | "folders_and_one_pc" | "folders_and_other_pc" | "await_folder";
+        AdviceId: "lost" | "update" | "repairing" | "copied" | "superseded" | "removed" | "disagree" | "left_out" | "read_only" | "links_to_clean" | "much_damage" | "new_versions" | "new_disk" | "device_overdue" | "disk_overdue" | "cloud_overdue" | "folders_missing" | "folders_overdue" | "folders_trouble" | "folders_coming" | "set_up" | "set_up_or_turn_on" | "turn_on" | "wait_for_device" | "wait_for_disk" | "connect_disk" | "repair" | "same_disk" | "keep_originals" | "resume" | "copying_to_device" | "copying_to_backup" | "set_up_for_folders" | "backing_up_folders" | "folders_and_one_pc" | "folders_and_other_pc" | "await_folder";
         /** @description How old a person was. */
         Age: {
             /**
@@ -3636,6 +3815,45 @@ export interface components {
             region?: string;
             /** @description The secret access key of S3; an account key or a SAS token of Azure. */
             secret: string;
+        };
+        /** @description A link in a cloud, without its address. */
+        CloudLinkBody: {
+            /** @description When it was created. */
+            created_at: string;
+            /** @description When the cloud ends it. */
+            expires_at: string;
+            /** @description Sixteen hex digits. */
+            id: string;
+            /**
+             * Format: int64
+             * @description How many photos it was made with, without those whose files are deleted.
+             */
+            photos: number;
+            /**
+             * Format: int64
+             * @description How many of its photos were hidden, trashed or purged, and can be seen until a device has deleted their files.
+             */
+            photos_to_remove: number;
+            /** @description Where it is in its life. */
+            state: components["schemas"]["CloudLinkState"];
+            /** @description The name that its album had, or empty for a selection. */
+            title: string;
+        };
+        /**
+         * @description Where a link in a cloud is in its life.
+         * @enum {string}
+         */
+        CloudLinkState: "uploading" | "open" | "revoking" | "ended";
+        /** @description The household's cloud for links, and the links in it. */
+        CloudLinks: {
+            /** @description The address of the bucket for new links. Without one, no such link can be created. */
+            bucket?: string | null;
+            /** @description The links that may still have files in the cloud, the oldest first. */
+            links: components["schemas"]["CloudLinkBody"][];
+            /** @description Whether that bucket was named for links. Otherwise it is the backup. */
+            named: boolean;
+            /** @description The latest uploads that were started with the caller's credentials since this device was started. */
+            uploads: components["schemas"]["LinkUpload"][];
         };
         /** @description Photos that are close together at this zoom level. */
         ClusterBody: {
@@ -5055,6 +5273,12 @@ export interface components {
             indexing?: null | components["schemas"]["ProgressBody"];
             /**
              * Format: int64
+             * @description How many links in a cloud were revoked or have hidden, trashed or purged photos, and show them until a device
+             *     has deleted the files. See `GET /api/v1/links`.
+             */
+            links_to_clean?: number;
+            /**
+             * Format: int64
              * @description Originals that are not known to be on any device or in the bucket; `null` until they are counted.
              */
             lost?: number | null;
@@ -5153,6 +5377,11 @@ export interface components {
             /** @description Whether visitors may add photos. */
             uploads: boolean;
         };
+        /** @description Names the bucket for links. */
+        LinkBucket: {
+            /** @description `s3://…` or `az://…`. With `null`, links go to the backup's cloud. */
+            bucket?: string | null;
+        };
         /** @description A new link. */
         LinkCreated: {
             /** @description The link. */
@@ -5162,8 +5391,56 @@ export interface components {
             /** @description The address to send. It is not shown again. */
             url: string;
         };
+        /** @description What a link would upload. */
+        LinkEstimate: {
+            /**
+             * Format: int64
+             * @description About how many bytes.
+             */
+            bytes: number;
+            /**
+             * Format: int64
+             * @description How many videos are left out, because they are too large.
+             */
+            large_videos: number;
+            /**
+             * Format: int64
+             * @description The number of photos and videos.
+             */
+            photos: number;
+            /**
+             * Format: int64
+             * @description The size of the largest video that a link takes, in bytes.
+             */
+            video_bytes_max: number;
+        };
+        /** @description The upload of a link. It runs until it has `url` or `error`. */
+        LinkUpload: {
+            /** @description Why there is no link. */
+            error?: string | null;
+            /** @description The stable code of that error. */
+            error_code?: string | null;
+            /** @description What it uploads. */
+            estimate: components["schemas"]["LinkEstimate"];
+            /** @description The id of its link. */
+            id: string;
+            /**
+             * Format: int64
+             * @description The photos that could not be read, or were hidden or trashed meanwhile.
+             */
+            left_out: number;
+            /**
+             * Format: int64
+             * @description The photos that are in the cloud.
+             */
+            uploaded: number;
+            /** @description The address to send. No device stores it. */
+            url?: string | null;
+        };
         /** @description The household's links. */
         Links: {
+            /** @description The links whose files are in a cloud. */
+            cloud: components["schemas"]["CloudLinks"];
             /** @description By album, including expired ones. */
             links: components["schemas"]["LinkBody"][];
             /** @description Where visitors from outside reach a device. Without one, no link can be created. */
@@ -5424,6 +5701,17 @@ export interface components {
             /** @description One result for each name, in the same order. */
             names: components["schemas"]["NameFound"][];
         };
+        /** @description What to show to other people: an album, or photos that are selected by ids or by a query. */
+        NewCloudLink: {
+            /** @description The album's name; either this, `ids` or `query`. */
+            album?: string | null;
+            /** @description Photos to leave out even if `query` finds them; cannot be combined with `ids`. */
+            except?: string[] | null;
+            /** @description Photo ids; either these or `query`. */
+            ids?: string[] | null;
+            /** @description A search; either this or `ids`. An empty one finds every photo that is not in the trash. */
+            query?: string | null;
+        };
         /** @description The photos to download, selected by ids or by a query. */
         NewDownload: {
             /** @description Photos to leave out even if `query` finds them; cannot be combined with `ids`. */
@@ -5486,6 +5774,21 @@ export interface components {
             /** @description What it allows. */
             scope: components["schemas"]["ScopeBody"];
         };
+        /** @description What a TV is to play: an album, or photos that are selected by ids or by a query. */
+        NewTvShow: {
+            /** @description The album's name; either this, `ids` or `query`. */
+            album?: string | null;
+            /** @description The code that the TV shows. */
+            code: string;
+            /** @description Photos to leave out even if `query` finds them; cannot be combined with `ids`. */
+            except?: string[] | null;
+            /** @description Photo ids; either these or `query`. */
+            ids?: string[] | null;
+            /** @description A search; either this or `ids`. An empty one finds every photo that is not in the trash. */
+            query?: string | null;
+            /** @description What the TV shows first, up to 200 characters. By default it is the album's name. */
+            title?: string | null;
+        };
         /** @description A folder to keep up to date. */
         NewUpdatedFolder: {
             /** @description Its absolute path. It is created if it is missing. */
@@ -5538,6 +5841,20 @@ export interface components {
             /** @description In English. */
             text: string;
         };
+        /** @description The parts of the library, without hidden photos. A part has changed if it has another tag. */
+        OfflineIndex: {
+            /** @description The albums by name. */
+            albums: components["schemas"]["OfflinePart"][];
+            /** @description The months of the timeline as `yyyy-mm`, the newest first, and then `undated`. */
+            months: components["schemas"]["OfflinePart"][];
+        };
+        /** @description A month or an album. */
+        OfflinePart: {
+            /** @description Its name. */
+            name: string;
+            /** @description Changes with its photos. */
+            tag: string;
+        };
         /**
          * @description The order of an album's photos.
          * @enum {string}
@@ -5583,6 +5900,21 @@ export interface components {
         OwnPlaces: {
             /** @description All of them, by name. */
             places: components["schemas"]["OwnPlaceBody"][];
+        };
+        /** @description How safe a token's uploads are. Those that are hidden or in the trash are left out. */
+        OwnSafety: {
+            /**
+             * Format: int64
+             * @description How many are safe.
+             */
+            safe: number;
+            /**
+             * Format: int64
+             * @description How many are not safe yet.
+             */
+            waiting: number;
+            /** @description The names of up to 50 of those. */
+            waiting_names: string[];
         };
         /** @description A file that a token has uploaded. */
         OwnUpload: {
@@ -6391,6 +6723,11 @@ export interface components {
             /** @description Set in the list of undated photos, where `taken_at` is only the time of the file. */
             undated?: boolean;
         };
+        /** @description The answer for each id. */
+        SafePhotos: {
+            /** @description Whether the household has that photo outside the trash, and it is safe. */
+            safe: boolean[];
+        };
         /** @description How many of the photos outside the trash are safe. Files that belong together count once, as the least safe of them. */
         SafetyBody: {
             /**
@@ -6567,7 +6904,7 @@ export interface components {
          * @description Identifies a sentence of the status line.
          * @enum {string}
          */
-        SentenceId: "empty" | "counting" | "safe" | "backed_up" | "in_folders" | "in_backup" | "not_safe" | "unsure" | "lost" | "only_here" | "only_on" | "one_copy" | "only_in_folders" | "all_only_in_folders" | "all_photos" | "photos" | "files" | "other_files" | "saving" | "changes_wait" | "changes_wait_for_all" | "catching_up" | "indexing" | "downloading" | "paused" | "restored" | "read_only" | "update" | "repairing" | "copied" | "superseded" | "removed" | "disagree" | "left_out" | "damage" | "file_lost" | "access_paused" | "decide" | "deleted" | "new_versions" | "new_disk" | "backing_up" | "checking_backup" | "check_backup" | "disk_away" | "disk_away_behind" | "connect_disk" | "connect_other_disk" | "turn_on" | "folders_missing" | "folders_overdue" | "folders_trouble" | "folders_coming" | "folders_away";
+        SentenceId: "empty" | "counting" | "safe" | "backed_up" | "in_folders" | "in_backup" | "not_safe" | "unsure" | "lost" | "only_here" | "only_on" | "one_copy" | "only_in_folders" | "all_only_in_folders" | "all_photos" | "photos" | "files" | "other_files" | "saving" | "changes_wait" | "changes_wait_for_all" | "catching_up" | "indexing" | "downloading" | "paused" | "restored" | "read_only" | "update" | "repairing" | "copied" | "superseded" | "removed" | "disagree" | "left_out" | "damage" | "file_lost" | "access_paused" | "links_to_clean" | "decide" | "deleted" | "new_versions" | "new_disk" | "backing_up" | "checking_backup" | "check_backup" | "disk_away" | "disk_away_behind" | "connect_disk" | "connect_other_disk" | "turn_on" | "folders_missing" | "folders_overdue" | "folders_trouble" | "folders_coming" | "folders_away";
         /** @description The credentials for signing in. If a person typed one text, it can be given as both `token` and `password`. */
         SessionBody: {
             /** @description A sign-in code. */
@@ -7036,6 +7373,30 @@ export interface components {
              */
             upload_limit?: number | null;
         };
+        /** @description What a TV plays. */
+        TvShow: {
+            /** @description When it ends. */
+            ends_at: string;
+            /** @description Sixteen hex digits. */
+            id: string;
+            /** @description The name of the album or memory. */
+            title: string;
+        };
+        /** @description The TVs at this device. */
+        TvShows: {
+            /** @description The addresses that a TV can open on the port for phones. Empty while that is closed. */
+            addresses: string[];
+            /** @description What they play. */
+            shows: components["schemas"]["TvShow"][];
+        };
+        /** @description What a TV's browser does. It has either `code` or `show`. */
+        TvStatus: {
+            /** @description The six digits that it shows while it waits. */
+            code?: string | null;
+            /** @description The photos of that show, in their order. */
+            photos: components["schemas"]["SharedPhoto"][];
+            show?: null | components["schemas"]["TvShow"];
+        };
         /** @description Result of an undo. */
         UndoDone: {
             /** @description When the undone action took place, by that device's clock. */
@@ -7456,6 +7817,9 @@ export type CheckBody = components['schemas']['CheckBody'];
 export type CheckJob = components['schemas']['CheckJob'];
 export type CheckedFiles = components['schemas']['CheckedFiles'];
 export type CloudCredentials = components['schemas']['CloudCredentials'];
+export type CloudLinkBody = components['schemas']['CloudLinkBody'];
+export type CloudLinkState = components['schemas']['CloudLinkState'];
+export type CloudLinks = components['schemas']['CloudLinks'];
 export type ClusterBody = components['schemas']['ClusterBody'];
 export type ConflictBody = components['schemas']['ConflictBody'];
 export type Counted = components['schemas']['Counted'];
@@ -7552,7 +7916,10 @@ export type LateChangesBody = components['schemas']['LateChangesBody'];
 export type LedgerStatus = components['schemas']['LedgerStatus'];
 export type LetIn = components['schemas']['LetIn'];
 export type LinkBody = components['schemas']['LinkBody'];
+export type LinkBucket = components['schemas']['LinkBucket'];
 export type LinkCreated = components['schemas']['LinkCreated'];
+export type LinkEstimate = components['schemas']['LinkEstimate'];
+export type LinkUpload = components['schemas']['LinkUpload'];
 export type Links = components['schemas']['Links'];
 export type ListBody = components['schemas']['ListBody'];
 export type ListName = components['schemas']['ListName'];
@@ -7570,6 +7937,7 @@ export type NameFound = components['schemas']['NameFound'];
 export type NamedPhoto = components['schemas']['NamedPhoto'];
 export type NamesBody = components['schemas']['NamesBody'];
 export type NamesFound = components['schemas']['NamesFound'];
+export type NewCloudLink = components['schemas']['NewCloudLink'];
 export type NewDownload = components['schemas']['NewDownload'];
 export type NewLabel = components['schemas']['NewLabel'];
 export type NewLinkBody = components['schemas']['NewLinkBody'];
@@ -7577,17 +7945,21 @@ export type NewPassword = components['schemas']['NewPassword'];
 export type NewPhone = components['schemas']['NewPhone'];
 export type NewSignInCode = components['schemas']['NewSignInCode'];
 export type NewToken = components['schemas']['NewToken'];
+export type NewTvShow = components['schemas']['NewTvShow'];
 export type NewUpdatedFolder = components['schemas']['NewUpdatedFolder'];
 export type NewVisit = components['schemas']['NewVisit'];
 export type NewWatched = components['schemas']['NewWatched'];
 export type NewWebhook = components['schemas']['NewWebhook'];
 export type NotExported = components['schemas']['NotExported'];
 export type Note = components['schemas']['Note'];
+export type OfflineIndex = components['schemas']['OfflineIndex'];
+export type OfflinePart = components['schemas']['OfflinePart'];
 export type OrderBody = components['schemas']['OrderBody'];
 export type OtherFile = components['schemas']['OtherFile'];
 export type OverdueBody = components['schemas']['OverdueBody'];
 export type OwnPlaceBody = components['schemas']['OwnPlaceBody'];
 export type OwnPlaces = components['schemas']['OwnPlaces'];
+export type OwnSafety = components['schemas']['OwnSafety'];
 export type OwnUpload = components['schemas']['OwnUpload'];
 export type OwnUploads = components['schemas']['OwnUploads'];
 export type PartBody = components['schemas']['PartBody'];
@@ -7647,6 +8019,7 @@ export type RiskKind = components['schemas']['RiskKind'];
 export type RoleBody = components['schemas']['RoleBody'];
 export type RotateBody = components['schemas']['RotateBody'];
 export type Row = components['schemas']['Row'];
+export type SafePhotos = components['schemas']['SafePhotos'];
 export type SafetyBody = components['schemas']['SafetyBody'];
 export type SaidBody = components['schemas']['SaidBody'];
 export type SavedKey = components['schemas']['SavedKey'];
@@ -7701,6 +8074,9 @@ export type Tone = components['schemas']['Tone'];
 export type ToneBody = components['schemas']['ToneBody'];
 export type TransfersBody = components['schemas']['TransfersBody'];
 export type TransfersChange = components['schemas']['TransfersChange'];
+export type TvShow = components['schemas']['TvShow'];
+export type TvShows = components['schemas']['TvShows'];
+export type TvStatus = components['schemas']['TvStatus'];
 export type UndoDone = components['schemas']['UndoDone'];
 export type UndoForeseen = components['schemas']['UndoForeseen'];
 export type UndoneWhat = components['schemas']['UndoneWhat'];
@@ -8627,6 +9003,126 @@ export interface operations {
             403: components["responses"]["Problem"];
             404: components["responses"]["Problem"];
             409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    create_cloud_link: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "album": "Holidays"
+                 *     }
+                 */
+                "application/json": components["schemas"]["NewCloudLink"];
+            };
+        };
+        responses: {
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LinkUpload"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    name_link_bucket: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "bucket": "s3://family-links"
+                 *     }
+                 */
+                "application/json": components["schemas"]["LinkBucket"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CloudLinks"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    estimate_cloud_link: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "album": "Holidays"
+                 *     }
+                 */
+                "application/json": components["schemas"]["NewCloudLink"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LinkEstimate"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
             507: components["responses"]["Problem"];
@@ -11313,6 +11809,38 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    offline_index: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OfflineIndex"];
+                };
+            };
+            /** @description Nothing has changed */
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
     own_places: {
         parameters: {
             query?: never;
@@ -11727,6 +12255,73 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["KnownPhotos"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    own_safety: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnSafety"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    safe_photos: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "ids": [
+                 *         "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
+                 *       ]
+                 *     }
+                 */
+                "application/json": components["schemas"]["PhotoIds"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SafePhotos"];
                 };
             };
             400: components["responses"]["Problem"];
@@ -14376,6 +14971,207 @@ export interface operations {
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
             507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    tv_status: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TvStatus"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    tv_code: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TvStatus"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    tv_shows: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TvShows"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    play_on_tv: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "album": "Holidays",
+                 *       "code": "481 207"
+                 *     }
+                 */
+                "application/json": components["schemas"]["NewTvShow"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TvShow"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
+            429: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    stop_tv: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description The show's id
+                 * @example 5d41402abc4b2a76
+                 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description It has ended */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    tv_photo: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description One range of bytes */
+                Range?: string | null;
+            };
+            path: {
+                /**
+                 * @description The photo's id
+                 * @example 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+                 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description All of it */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "*/*": string;
+                };
+            };
+            /** @description The range asked for */
+            206: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "*/*": string;
+                };
+            };
+            /** @description You have it */
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            416: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };

@@ -6,7 +6,13 @@
   const connection = getConnection();
 </script>
 
-<div class="banner" class:phone={connection.phone.about} role="status" data-testid="offline-banner">
+<div
+  class="banner"
+  class:phone={connection.phone.about}
+  role="status"
+  data-testid="offline-banner"
+  data-needs-footer
+>
   <Icon name="warning" size={16} />
   <p>{t(connection.phone.about ? 'phones.offline' : 'app.offline')}</p>
   {#each connection.phone.others as { url, device } (device)}

@@ -15,13 +15,14 @@
     const { one_copy = 0, photos = 0 } = connection.ledger?.safety ?? {};
     return Boolean(line?.risk) && one_copy > browsing.timeline.total && one_copy < photos;
   });
+  const isUrgent = $derived(line?.tone === 'warning' || line?.tone === 'trouble');
   /** Other pages count their own photos. */
   const isAboutAll = $derived(
     !browsing.search.active && ['photos', 'household'].includes(linkOf(browsing.navigation.page)),
   );
 </script>
 
-<footer>
+<footer data-needs-footer={isUrgent || undefined}>
   <span
     class:unseen={isOutnumbered || !isAboutAll}
     data-testid="photo-count"
@@ -112,13 +113,17 @@
     color: var(--danger);
   }
 
-  /* On a phone, a good status is short, and any other needs the whole line. */
+  /* A phone shows only a warning, which needs the whole line, and a folded import. */
   @media (max-width: 699px) {
-    .good .rest {
+    footer:not([data-needs-footer], :has(:global([data-needs-footer]))) {
       display: none;
     }
 
-    footer:has(.waiting, .warning, .trouble) > span {
+    footer:not([data-needs-footer]) .ledger {
+      display: none;
+    }
+
+    footer > span {
       position: absolute;
       clip-path: inset(50%);
     }

@@ -17,6 +17,7 @@ import { inPlace } from './de/in-place';
 import { invite } from './de/invite';
 import { status } from './de/status';
 import { map } from './de/map';
+import { offline } from './de/offline';
 import { organise } from './de/organise';
 import { people } from './de/people';
 import { places } from './de/places';
@@ -69,4 +70,5 @@ export const de: Catalogue = {
   ...people,
   ...places,
   ...tidy,
+  ...offline,
 };

@@ -17,6 +17,7 @@ import { inPlace } from './en/in-place';
 import { invite } from './en/invite';
 import { status } from './en/status';
 import { map } from './en/map';
+import { offline } from './en/offline';
 import { organise } from './en/organise';
 import { people } from './en/people';
 import { places } from './en/places';
@@ -67,4 +68,5 @@ export const en = {
   ...people,
   ...places,
   ...tidy,
+  ...offline,
 } as const;

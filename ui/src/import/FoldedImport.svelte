@@ -14,6 +14,7 @@
   {@const rejected = job.rejected_count ?? 0}
   <button
     data-testid="import-disc"
+    data-needs-footer
     aria-label={t('import.restore', { count: rejected })}
     onclick={() => (imports.minimised = false)}
   >

@@ -9,6 +9,9 @@
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
   import { shownName } from '../organise/shown-name';
+  import AlbumByMail from './AlbumByMail.svelte';
+  import CloudLink from './CloudLink.svelte';
+  import CloudLinkList from './CloudLinkList.svelte';
   import LinkList from './LinkList.svelte';
 
   interface Props {
@@ -31,10 +34,14 @@
   let uploads = $state(false);
   let originals = $state(false);
   let address = $state('');
+  let total = $state(0);
+  /** With a cloud and a public address, the link through the cloud comes first, because it works with all PCs off. */
+  let wantsLasting = $state(false);
+  let isUploading = $state(false);
 
   const links = $derived(known?.links.filter((link) => link.album === album.name) ?? []);
 
-  onMount(() => act(() => Promise.resolve()));
+  onMount(() => act(async () => ({ total } = await backend.albums.photos(album.name, { limit: 1 }))));
 
   /** Runs a change, and shows the links afterwards. */
   function act(change: () => Promise<unknown>) {
@@ -61,18 +68,15 @@
     });
   }
 
-  async function sendFiles() {
-    const { query, name } = album;
-    const { total } = await backend.albums.photos(name, { limit: 1 });
+  function sendFiles() {
+    const { query } = album;
     onclose();
     actions.ask('share', { which: { query }, count: total, row: null });
   }
 </script>
 
-{#snippet files(primary: boolean)}
-  <button class="button" class:primary type="button" data-testid="link-files" onclick={() => act(sendFiles)}
-    >{t('link.files')}</button
-  >
+{#snippet files()}
+  <button class="button" type="button" data-testid="link-files" onclick={sendFiles}>{t('link.files')}</button>
 {/snippet}
 
 <Dialog
@@ -89,6 +93,15 @@
       <div class="end">
         <button class="button primary" data-testid="link-done" onclick={onclose}>{t('app.close')}</button>
       </div>
+    {:else if known?.cloud.bucket && !wantsLasting}
+      <CloudLink showing={{ album: album.name }} onbegin={() => (isUploading = true)} {onclose}>
+        {@render files()}
+        {#if known.public_address}
+          <button class="button" data-testid="link-lasting" onclick={() => (wantsLasting = true)}
+            >{t('link.lasting')}</button
+          >
+        {/if}
+      </CloudLink>
     {:else if known?.public_address}
       <form class="parts" onsubmit={create}>
         <p class="soft">{t(album.search ? 'link.lead.smart' : 'link.lead')}</p>
@@ -122,18 +135,23 @@
           <span>{t('link.originals')}<small>{t('link.originals.hint')}</small></span>
         </label>
         <div class="buttons">
-          {@render files(false)}
+          {@render files()}
           <button class="button primary" data-testid="link-create" disabled={acting.busy}
             >{t('link.create')}</button
           >
         </div>
       </form>
     {:else if known}
-      <p data-testid="link-unreachable">{t('link.unreachable')}</p>
-      <div class="buttons">{@render files(true)}</div>
+      <AlbumByMail {album} {total} {onclose}>{@render files()}</AlbumByMail>
+      <p class="soft" data-testid="link-unreachable">{t('link.unreachable')}</p>
     {/if}
     {#if acting.fault}<p class="fault" role="alert" data-testid="link-fault">{acting.fault}</p>{/if}
-    {#if known && !created}
+    {#if known && !created && !isUploading}
+      <CloudLinkList
+        links={known.cloud.links.filter(({ title }) => title === album.name)}
+        uploads={known.cloud.uploads}
+        onrevoke={(id) => act(() => backend.links.revoke(id))}
+      />
       <LinkList {links} onrevoke={(id) => act(() => backend.links.revoke(id))} />
       {#if may('PATCH /api/v1/household')}
         <details>

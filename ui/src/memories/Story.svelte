@@ -8,6 +8,7 @@
   import { changedLine } from '../history/change-texts';
   import { t, texts } from '../i18n/i18n';
   import { whyUnchanged } from '../selection/actions.svelte';
+  import TvDialog from '../tv/TvDialog.svelte';
   import Slideshow from '../viewer/Slideshow.svelte';
   import type { Story } from './stories.svelte';
   import { leftOutName, withoutDay, withoutPerson } from './subjects';
@@ -19,6 +20,7 @@
 
   /** The name in the dialog that saves the story. Null while that is closed. */
   let albumName = $state<string | null>(null);
+  let isOnTv = $state(false);
   let people = $state.raw<readonly string[]>([]);
 
   const show = $derived(story.show);
@@ -83,6 +85,15 @@
     <p>{[story.subtitle, t('app.photos', { count: story.rows.length })].filter(Boolean).join(' · ')}</p>
   </hgroup>
   <div class="actions dark" class:still={show.still && show.playing} onclickcapture={pause}>
+    {#if may('POST /api/v1/tv-shows')}
+      <button
+        class="icon-button"
+        data-testid="story-tv"
+        aria-label={t('tv.play')}
+        title={t('tv.play')}
+        onclick={() => (isOnTv = true)}><Icon name="tv" /></button
+      >
+    {/if}
     {#if (story.isMemory || story.among.album === undefined) && may('POST /api/v1/edits')}
       <button
         class="button"
@@ -97,6 +108,13 @@
     {/if}
   </div>
 </Slideshow>
+{#if isOnTv}
+  <TvDialog
+    showing={{ ids: story.rows.map(({ id }) => id) }}
+    title={story.title}
+    onclose={() => (isOnTv = false)}
+  />
+{/if}
 {#if albumName !== null}
   <FormDialog
     name="story-album"

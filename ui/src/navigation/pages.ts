@@ -22,6 +22,8 @@ interface Entry<Name extends string> {
   needsPhotos?: true;
   /** The request without which the page is of no use. Callers who may not send it get no link and no shortcut. */
   needs?: Request;
+  /** Whether the page works with a phone's copy, while no PC answers. */
+  inCopy?: true;
   group?: LinkGroup;
   /** The page that links to this one, instead of the sidebar. */
   within?: NoInfer<Name>;
@@ -38,6 +40,7 @@ export const PAGES = table([
     name: 'photos',
     icon: 'photo',
     keys: 'g p',
+    inCopy: true,
     needsPhotos: true,
     group: 'look',
   },
@@ -45,6 +48,7 @@ export const PAGES = table([
     name: 'years',
     icon: 'calendar',
     keys: 'g y',
+    inCopy: true,
     load: () => import('../timeline/Overview.svelte'),
     needsPhotos: true,
     within: 'photos',
@@ -53,6 +57,7 @@ export const PAGES = table([
     name: 'albums',
     icon: 'album',
     keys: 'g a',
+    inCopy: true,
     load: () => import('../organise/Albums.svelte'),
     group: 'look',
   },
@@ -85,6 +90,7 @@ export const PAGES = table([
     name: 'favorites',
     icon: 'heart',
     keys: 'g f',
+    inCopy: true,
     load: () => import('../organise/Favorites.svelte'),
     needsPhotos: true,
     group: 'look',
@@ -181,6 +187,7 @@ export const PAGES = table([
     name: 'settings',
     icon: 'settings',
     keys: 'g s',
+    inCopy: true,
     load: () => import('../settings/Settings.svelte'),
     group: 'header',
   },

@@ -44,7 +44,7 @@
   $effect(() => {
     const { name } = album;
     const isNeeded = !!album.search || (album.count > 0 && !album.cover);
-    if (seen && connection.online && isNeeded && (known === null || known.stale)) overviews.want(name);
+    if (seen && connection.canRead && isNeeded && (known === null || known.stale)) overviews.want(name);
     return () => overviews.forgo(name);
   });
 

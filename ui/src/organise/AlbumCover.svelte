@@ -39,7 +39,7 @@
   const facts = $derived([periodText(overview ?? album, 'long'), t('app.photos', { count: total })]);
 
   $effect(() => {
-    if (connection.online && (known === null || known.stale)) overviews.want(album.name);
+    if (connection.canRead && (known === null || known.stale)) overviews.want(album.name);
   });
 
   // A photo may have got another place.
@@ -74,7 +74,7 @@
       </div>
     </div>
   </div>
-  {#if position}<div class="map"><SmallMap {position} {area} /></div>{/if}
+  {#if position && !connection.isAway}<div class="map"><SmallMap {position} {area} /></div>{/if}
 </div>
 
 <style>

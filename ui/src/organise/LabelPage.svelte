@@ -14,6 +14,7 @@
   import { dropTarget } from '../selection/drag.svelte';
   import { read, write } from '../settings/stored';
   import { Folding } from '../timeline/folding.svelte';
+  import TvDialog from '../tv/TvDialog.svelte';
   import { periodText } from './album-time';
   import AlbumCover from './AlbumCover.svelte';
   import LabelDialogs from './LabelDialogs.svelte';
@@ -42,6 +43,7 @@
   let showsStops = $state(read(STOPS_KEY, true));
   const found = new Found({ search }, connection.trouble);
   let asking = $state.raw<Ask | null>(null);
+  let isOnTv = $state(false);
   const folding = new Folding();
 
   const list = $derived(page.name === 'album' ? 'albums' : 'tags');
@@ -137,6 +139,12 @@
     choose: () => void searchWithin(),
   };
 
+  const onTv = $derived<MenuItem[]>(
+    album && total > 0 && may('POST /api/v1/tv-shows')
+      ? [{ label: t('tv.play'), icon: 'tv', testid: 'album-tv', choose: () => (isOnTv = true) }]
+      : [],
+  );
+
   function play() {
     const subtitle = album && periodText(album, 'long');
     void browsing.stories.play({ title: name, subtitle, among: { album: label } });
@@ -220,12 +228,12 @@
       items={stops ? [...orders, stopsItem] : orders}><Icon name="sort" /></Menu
     >
   {/if}
-  {#if known}
+  {#if known && !connection.isAway}
     <Menu
       testid="label-menu"
       label={t('organise.menu', { name })}
       look="icon-button"
-      items={[within, exportAll, ...menuOf(list, label, (ask) => (asking = ask), may)]}
+      items={[...onTv, within, exportAll, ...menuOf(list, label, (ask) => (asking = ask), may)]}
     >
       <Icon name="more" />
     </Menu>
@@ -294,6 +302,7 @@
     </div>
   </Page>
 </div>
+{#if isOnTv}<TvDialog showing={{ album: label }} title={name} onclose={() => (isOnTv = false)} />{/if}
 {#if asking}
   <LabelDialogs ask={asking} onclose={() => (asking = null)} ondone={onDone} />
 {/if}

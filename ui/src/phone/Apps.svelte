@@ -25,6 +25,7 @@
 
 <!-- What an app on this phone has to know. -->
 <div class="apps">
+  <p>{t('certificate.how')}</p>
   <Certificate />
   {#each values as { name, value } (name)}
     <div class="value">

@@ -3,7 +3,6 @@
 </script>
 
 <!-- The household's root certificate is never offered without what it means. -->
-<p>{t('certificate.how')}</p>
 <p class="risk" data-testid="certificate-risk">
   <strong>{t('certificate.before')}</strong>
   {t('certificate.risk')}
@@ -11,10 +10,6 @@
 <a class="button" href="/kinfolio-ca.crt">{t('certificate.download')}</a>
 
 <style>
-  p {
-    color: var(--ink-soft);
-  }
-
   .risk {
     padding: var(--space-3);
     border-radius: var(--radius-control);

@@ -1,15 +1,19 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import Icon from '../design/Icon.svelte';
   import Apps from './Apps.svelte';
-  import Certificate from './Certificate.svelte';
+  import Safety from './Safety.svelte';
   import type { Item, Sending } from './sending.svelte';
   import { t } from './texts';
+  import TrustGuide from './TrustGuide.svelte';
 
   interface Props {
     sending: Sending;
+    /** Whether the page begins with the steps for keeping photos. */
+    guides: boolean;
   }
 
-  const { sending }: Props = $props();
+  const { sending, guides }: Props = $props();
 
   const { items, phase } = $derived(sending);
   const count = (...states: Item['state'][]) => items.filter(({ state }) => states.includes(state)).length;
@@ -26,7 +30,20 @@
   );
   const others = $derived(sending.addresses.filter(({ url }) => url !== location.origin));
 
+  /** Photos become safe without anything that the phone does. */
+  const SAFETY_EVERY_MS = 5000;
+
   let pasted = $state('');
+  // svelte-ignore state_referenced_locally
+  let isGuiding = $state(guides);
+
+  $effect(() => {
+    if (phase !== 'open' || sending.isBusy) return;
+    const ask = () => document.hidden || void sending.askSafety();
+    const asking = setInterval(ask, SAFETY_EVERY_MS);
+    untrack(ask);
+    return () => clearInterval(asking);
+  });
 
   /** An icon on the home screen can have its own cookies, and a scanned code does not open it. */
   function connect(event: SubmitEvent) {
@@ -42,12 +59,13 @@
 </script>
 
 <main data-testid="phone" data-phase={phase}>
-  {#if phase === 'open' && sending.about}
-    {#if sending.isFamily}
-      <a class="other back" href="/" data-testid="phone-library"
-        ><Icon name="back" size={16} />{t('library')}</a
-      >
-    {/if}
+  {#if phase === 'open' && sending.isFamily}
+    <a class="other back" href="/" data-testid="phone-library"><Icon name="back" size={16} />{t('library')}</a
+    >
+  {/if}
+  {#if phase === 'open' && sending.isFamily && isGuiding}
+    <TrustGuide />
+  {:else if phase === 'open' && sending.about}
     <header>
       <h1 dir="auto">{t('title', { household: sending.about.household })}</h1>
       <p class="soft" dir="auto">{sending.about.name}</p>
@@ -89,6 +107,7 @@
         <p class="soft" id="paste-hint">{t('unknown.paste.hint')}</p>
         <button class="button" data-testid="phone-connect">{t('unknown.connect')}</button>
       </form>
+      <a class="other" href="/tv" data-testid="phone-tv">{t('unknown.tv')}</a>
     {/if}
   {:else}
     <h1>{t('loading')}</h1>
@@ -105,7 +124,7 @@
       {/if}
     </div>
   {/if}
-  {#if items.length > 0}
+  {#if items.length > 0 && !isGuiding}
     <div role="status" data-testid="phone-summary" data-sent={counts.sent} data-known={counts.known}>
       {#if sending.isBusy}
         <progress value={done} max={items.length} aria-label={t('progress', { done, all: items.length })}
@@ -113,10 +132,11 @@
         <p>{t('progress', { done, all: items.length })} · {t('stay')}</p>
       {/if}
       <p><strong>{summary.join(' · ')}</strong></p>
-      {#if counts.sent + counts.known > 0}<p class="soft">{t('keep')}</p>{/if}
+      {#if counts.sent + counts.known > 0 && !sending.safety}<p class="soft">{t('keep')}</p>{/if}
     </div>
   {/if}
-  {#if phase === 'open'}
+  {#if phase === 'open' && !isGuiding}
+    {#if sending.safety && !sending.isBusy}<Safety safety={sending.safety} />{/if}
     <details open={sending.unplaced > 0} data-testid="phone-places">
       <summary
         ><Icon name="forward" size={14} />{sending.unplaced > 0
@@ -126,13 +146,9 @@
       <p class="soft">{t('places.how')}</p>
     </details>
     {#if sending.isFamily}
-      <details>
-        <summary data-testid="phone-icon"><Icon name="forward" size={14} />{t('icon')}</summary>
-        <div class="choose">
-          <Certificate />
-          <p class="soft">{t('icon.how')}</p>
-        </div>
-      </details>
+      <button class="fold" data-testid="phone-icon" onclick={() => (isGuiding = true)}
+        ><Icon name="forward" size={14} />{t('trust')}</button
+      >
     {/if}
     <details>
       <summary data-testid="phone-apps"><Icon name="forward" size={14} />{t('apps')}</summary>
@@ -140,11 +156,15 @@
     </details>
   {/if}
   <ul>
-    {#each items as item (item)}
+    {#each isGuiding ? [] : items as item (item)}
       <li>
         <span class="name" dir="auto">{item.file.name}</span>
         {#if item.state === 'sending'}
           <progress value={item.offset} max={item.file.size} aria-label={item.file.name}></progress>
+        {:else if item.isSafe !== null}
+          <span class="soft" data-testid="phone-item-safe" data-safe={item.isSafe}
+            >{t(`state.${item.state}`)} · {t(item.isSafe ? 'state.safe' : 'state.not.safe')}</span
+          >
         {:else}
           <span class={['sent', 'known', 'waiting'].includes(item.state) ? 'soft' : 'fault'}
             >{t(`state.${item.state}`)}</span
@@ -197,7 +217,8 @@
     accent-color: var(--accent);
   }
 
-  summary {
+  summary,
+  .fold {
     display: flex;
     align-items: center;
     gap: var(--space-2);
@@ -213,6 +234,7 @@
   }
 
   summary,
+  .fold,
   .other {
     padding-block: 12px;
     cursor: pointer;

@@ -1,11 +1,13 @@
 /**
  * Entry point of a phone's page. Its address ends with `#TOKEN,ADDRESS,ADDRESS…`. The phone of a family member gets its
- * cookie here and goes on to the app, to the page in `?at=`. With `?send` it stays.
+ * cookie here and goes on to the app, to the page in `?at=`. With `?send` it stays, and with `&keep` it
+ * shows how the phone can keep photos.
  */
 import '../design/tokens.css';
 import '../design/base.css';
 import { mount } from 'svelte';
 import { language } from '../i18n/small-page';
+import { wipe } from '../offline/registration';
 import { read, write } from '../settings/stored';
 import Phone from './Phone.svelte';
 import { Sending } from './sending.svelte';
@@ -25,7 +27,8 @@ const sending = new Sending(token, hosts);
 
 async function open(): Promise<void> {
   await sending.open();
-  if (sending.phase === 'unknown') return;
+  // A phone that was removed keeps no photos. A wrong link says nothing about the phone.
+  if (sending.phase === 'unknown') return given ? undefined : wipe();
   write(LINK_KEY, sending.isFamily ? '' : link);
   if (!sending.isFamily) return;
   if (query.has('send')) history.replaceState(null, '', location.search);
@@ -35,4 +38,4 @@ async function open(): Promise<void> {
 const target = document.getElementById('app');
 addEventListener('beforeunload', (event) => sending.isBusy && event.preventDefault());
 void open();
-if (target) mount(Phone, { target, props: { sending } });
+if (target) mount(Phone, { target, props: { sending, guides: query.has('keep') } });

@@ -1,5 +1,5 @@
 /** Sends a phone's files with tus. It asks first which are there already, and continues after a lost connection. */
-import type { ThisPhone } from '../backend/types';
+import type { OwnSafety, SafePhotos, ThisPhone } from '../backend/types';
 import { read, write } from '../settings/stored';
 import { lacksPosition } from './position';
 
@@ -8,6 +8,7 @@ const PIECE_BYTES = 4 << 20;
 /** The browser hashes only what is in its memory. Larger files are sent without asking. */
 const HASHED_BYTES_MAX = 100 << 20;
 const HEAD_BYTES = 128 << 10;
+const ASKED_IDS_MAX = 1000;
 const TIMEOUT_MS = 60_000;
 const RETRY_MS = 1500;
 /** The unfinished uploads by file, so that they continue when the same files are chosen again. */
@@ -20,6 +21,10 @@ const REFUSALS: Record<number, Outcome> = { 413: 'large', 507: 'full' };
 export class Item {
   state = $state<Outcome | 'waiting' | 'sending'>('waiting');
   offset = $state(0);
+  /** The photo that the household has for it. */
+  id: string | null = null;
+  /** Null until a PC has said it. */
+  isSafe = $state<boolean | null>(null);
   readonly file: File;
 
   constructor(file: File) {
@@ -40,10 +45,13 @@ export class Sending {
   isOffline = $state(false);
   /** The number of photos from a camera that have no position. */
   unplaced = $state(0);
+  /** Of all that this phone has ever sent. Null if the PC does not say it. */
+  safety = $state.raw<OwnSafety | null>(null);
 
   /** The token of the link. Empty if the phone has only its cookie. */
   private readonly given: string;
   private running = $state(0);
+  private isAskingSafety = false;
   private readonly hosts: readonly string[];
 
   constructor(token: string, hosts: readonly string[]) {
@@ -79,9 +87,30 @@ export class Sending {
   async add(files: readonly File[]): Promise<void> {
     this.items = [...(this.isBusy ? this.items : []), ...files.map((file) => new Item(file))];
     if (!this.isBusy) this.unplaced = 0;
+    this.safety = null;
     const awake = 'wakeLock' in navigator ? navigator.wakeLock.request().catch(() => null) : null;
     await Promise.all(Array.from({ length: PARALLEL - this.running }, () => this.work()));
     await (await awake)?.release();
+  }
+
+  /** A PC with version 0.4 does not know these routes. The page then says nothing about safety. */
+  async askSafety(): Promise<void> {
+    if (this.isAskingSafety) return;
+    this.isAskingSafety = true;
+    const there = this.items.filter(({ id }) => id !== null);
+    for (let from = 0; from < there.length; from += ASKED_IDS_MAX) {
+      const items = there.slice(from, from + ASKED_IDS_MAX);
+      const answer = await this.ask<SafePhotos>(
+        'safety',
+        items.map(({ id }) => id),
+      );
+      items.forEach((item, at) => (item.isSafe = answer?.safe[at] ?? null));
+    }
+    const safety = await this.ask<OwnSafety>('safety');
+    // More photos may have been chosen meanwhile, which this answer does not count.
+    this.safety =
+      this.items.filter(({ id }) => id !== null).length === there.length && !this.isBusy ? safety : null;
+    this.isAskingSafety = false;
   }
 
   private async work(): Promise<void> {
@@ -99,7 +128,7 @@ export class Sending {
     if (file.size === 0) return 'empty';
     // Browsers know no type for many raw files.
     if (!/^(image\/|video\/|application\/octet-stream$|$)/.test(file.type)) return 'other';
-    if (await this.isKnown(file)) return 'known';
+    if (await this.isKnown(item)) return 'known';
     if (lacksPosition(await file.slice(0, HEAD_BYTES).arrayBuffer())) this.unplaced += 1;
     const key = `${file.name} ${file.size} ${file.lastModified}`;
     const remember = (url?: string) => write(UPLOADS_KEY, { ...unfinished(), [key]: url });
@@ -114,7 +143,8 @@ export class Sending {
       }
       if (!response.ok) return REFUSALS[response.status] ?? 'refused';
       item.offset = Number(response.headers.get('upload-offset'));
-      if (response.headers.has('kinfolio-photo')) break;
+      item.id = response.headers.get('kinfolio-photo');
+      if (item.id !== null) break;
       const body = await file.slice(item.offset, item.offset + PIECE_BYTES).arrayBuffer();
       const headers = {
         'upload-offset': String(item.offset),
@@ -128,19 +158,25 @@ export class Sending {
     return 'sent';
   }
 
-  private async isKnown(file: File): Promise<boolean> {
+  private async isKnown(item: Item): Promise<boolean> {
+    const { file } = item;
     if (file.size > HASHED_BYTES_MAX || !isSecureContext) return false;
     const hash = new Uint8Array(await crypto.subtle.digest('SHA-256', await file.arrayBuffer()));
-    const body = JSON.stringify({
-      ids: [[...hash].map((byte) => byte.toString(16).padStart(2, '0')).join('')],
-    });
-    const response = await this.request('/api/v1/phone/known', {
+    const id = [...hash].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+    const isKnown = (await this.ask<{ known: boolean[] }>('known', [id]))?.known[0] === true;
+    if (isKnown) item.id = id;
+    return isKnown;
+  }
+
+  /** Asks about this phone, or about some photos. Null if the PC refuses. */
+  private async ask<T>(route: string, ids?: readonly (string | null)[]): Promise<T | null> {
+    const post = {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
-      body,
-    });
-    const answer = (await response.json().catch(() => ({}))) as { known?: boolean[] };
-    return answer.known?.[0] === true;
+      body: JSON.stringify({ ids }),
+    };
+    const response = await this.request(`/api/v1/phone/${route}`, ids && post);
+    return response.ok ? ((await response.json().catch(() => null)) as T | null) : null;
   }
 
   private async create(file: File): Promise<Response> {

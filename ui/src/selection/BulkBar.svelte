@@ -2,12 +2,14 @@
   import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import Icon, { type IconName } from '../design/Icon.svelte';
   import Menu, { type MenuItem } from '../design/Menu.svelte';
+  import { phone } from '../design/screen';
   import { visibilityItems } from '../hidden/menu';
   import { t } from '../i18n/i18n';
   import { albumItems } from '../organise/album-items';
   import { requestOf, type Question } from './actions.svelte';
 
-  const { may } = getConnection();
+  const connection = getConnection();
+  const { may } = connection;
   const browsing = getBrowsing();
   const { selection } = browsing;
   const editing = getEditing();
@@ -30,6 +32,9 @@
     { question: 'export', icon: 'export', label: t('bulk.export') },
   ];
 
+  /** A phone has room for four actions with their names, so its menu also has the tags. */
+  const isInBar = ({ question }: (typeof QUESTIONS)[number]) => !phone.current || question !== 'tag';
+
   const takeOut = (album: string): MenuItem => ({
     label: t('bulk.take.out'),
     icon: 'minus',
@@ -39,7 +44,7 @@
 
   const more = $derived<MenuItem[]>([
     ...(page?.name === 'album' ? [takeOut(page.label)] : []),
-    ...LATER.map(({ question, icon, label }) => ({
+    ...[...QUESTIONS.filter((one) => !isInBar(one)), ...LATER].map(({ question, icon, label }) => ({
       label,
       icon,
       testid: `bulk-${question}`,
@@ -136,17 +141,20 @@
           <Icon name="trash" size={19} /><span>{t('bulk.purge')}</span>
         </button>
       {/if}
+    {:else if connection.isAway}
+      {#each QUESTIONS.slice(0, 1) as question (question.question)}{@render ask(question)}{/each}
     {:else if !mayEdit}
       {#each [...QUESTIONS, ...LATER] as question (question.question)}
         {#if may(requestOf(question.question))}{@render ask(question)}{/if}
       {/each}
     {:else}
-      {#each QUESTIONS as question (question.question)}{@render ask(question)}{/each}
+      {#each QUESTIONS.filter(isInBar) as question (question.question)}{@render ask(question)}{/each}
       <Menu
         testid="bulk-favorite"
         label={t('bulk.favorite')}
         look="tool"
         items={[...favorites, ...ratings]}
+        above={phone.current}
         disabled={busy}
       >
         <Icon name="heart" size={19} /><span>{t('bulk.favorite')}</span>
@@ -160,11 +168,13 @@
       >
         <Icon name="trash" size={19} /><span>{t('bulk.trash')}</span>
       </button>
-      <Menu testid="bulk-more" label={t('page.more')} look="icon-button" items={more} disabled={busy}>
-        <Icon name="more" />
-      </Menu>
     {/if}
   </div>
+  {#if mayEdit && !browsing.showsTrash}
+    <Menu testid="bulk-more" label={t('page.more')} look="icon-button" items={more} disabled={busy}>
+      <Icon name="more" />
+    </Menu>
+  {/if}
   {#if busy}<div
       class="progress"
       role="progressbar"
@@ -248,7 +258,7 @@
     }
   }
 
-  @media (max-width: 860px) {
+  @media (min-width: 700px) and (max-width: 860px) {
     header :global(.tool span) {
       position: absolute;
       width: 1px;
@@ -272,19 +282,33 @@
     }
   }
 
-  /* A phone has the tools in a row of their own. */
+  /* On a phone, the actions cover the bar with the pages, where the thumb reaches them. */
   @media (max-width: 699px) {
     header {
-      flex-wrap: wrap;
-      gap: 0 var(--space-1);
-      padding: var(--space-1) 0;
+      gap: var(--space-1);
+      padding: 0 var(--space-1);
     }
 
     .tools {
-      flex: 1 0 100%;
-      flex-wrap: wrap;
-      justify-content: space-around;
+      position: fixed;
+      inset: auto 0 0;
+      display: grid;
+      grid-auto-columns: minmax(0, 1fr);
+      grid-auto-flow: column;
       gap: 0;
+      height: var(--bottom-bar);
+      border-top: 1px solid var(--line);
+      background: var(--paper-raised);
+    }
+
+    .tools :global(.tool) {
+      flex-direction: column;
+      justify-content: center;
+      gap: 2px;
+      width: 100%;
+      height: 100%;
+      padding: 0;
+      font-size: 12px;
     }
   }
 </style>

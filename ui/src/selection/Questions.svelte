@@ -6,13 +6,17 @@
   import ConsentDialog from '../links/ConsentDialog.svelte';
   import { requestOf } from './actions.svelte';
 
-  const { may } = getConnection();
+  const connection = getConnection();
   const notices = getNotices();
   const { actions } = getEditing();
 
   const question = $derived(actions.asking?.question);
   const subject = $derived(actions.asked);
-  const isAllowed = $derived(question !== undefined && may(requestOf(question)));
+  /** Without a PC, a phone can still send its own copies. */
+  const isAllowed = $derived(
+    question !== undefined &&
+      (connection.isAway ? question === 'share' : connection.may(requestOf(question))),
+  );
 
   // A key can lead to a question that has no button, as Delete does in the trash.
   $effect(() => {

@@ -14,6 +14,8 @@
   import StartOverSettings from '../household/StartOverSettings.svelte';
   import TokenDialog from '../household/TokenDialog.svelte';
   import { t } from '../i18n/i18n';
+  import CloudLinkSettings from '../links/CloudLinkSettings.svelte';
+  import OfflineSettings from '../offline/OfflineSettings.svelte';
   import RecognitionSettings from '../people/RecognitionSettings.svelte';
   import ShellSettings from '../shell/ShellSettings.svelte';
   import DeviceSettings from './DeviceSettings.svelte';
@@ -24,7 +26,8 @@
   import Section from './Section.svelte';
   import StreetSettings from './StreetSettings.svelte';
 
-  const { backend, may } = getConnection();
+  const connection = getConnection();
+  const { backend, may } = connection;
   const { token } = getHousehold();
   const browsing = getBrowsing();
   const shell = getShell();
@@ -38,20 +41,25 @@
 </script>
 
 <Page testid="settings" title={t('page.settings')} column={760}>
+  {#if connection.phone.about || connection.isAway}<OfflineSettings />{/if}
   <DeviceSettings />
   <LeftOut />
   {#if shell}
     <ShellSettings />
   {/if}
-  <PhoneSettings />
+  {#if !connection.isAway}<PhoneSettings />{/if}
   {#if backend.desktop}
     <WatchedSettings />
     <UpdatedSettings />
     <MovingIn />
   {/if}
-  <RecognitionSettings />
-  <StreetSettings />
-  <AccessSettings />
+  {#if !connection.isAway}
+    {#if may('POST /api/v1/cloud-links')}<CloudLinkSettings />{/if}
+    <RecognitionSettings />
+    <StreetSettings />
+    <AccessSettings />
+    {#if !backend.desktop && !connection.phone.about}<OfflineSettings />{/if}
+  {/if}
   {#if backend.desktop || may('POST /api/v1/fields')}
     <Fold testid="settings-advanced" title={t('prefs.advanced')} large>
       {#if backend.desktop}<LibraryFolderSettings desktop={backend.desktop} />{/if}

@@ -304,9 +304,21 @@ function collectionRequests(script: Script) {
     links: mockRequests<Backend['links']>(outage, {
       held: { ids: [], changes: [], hidden: 0 },
       answerHeld: { changes: 1, state: 'committed' },
-      list: { public_address: null, links: [] },
+      list: {
+        public_address: null,
+        links: [],
+        cloud: { bucket: null, named: false, links: [], uploads: [] },
+      },
       create: unscripted,
       revoke: 'committed',
+      estimate: unscripted,
+      upload: unscripted,
+      nameBucket: unscripted,
+    }),
+    tv: mockRequests<Backend['tv']>(outage, {
+      shows: { addresses: [], shows: [] },
+      play: unscripted,
+      stop: undefined,
     }),
     people: {
       faceUrl: ({ photo }: { photo: string }) => `/${photo}/face`,
@@ -446,6 +458,7 @@ function desktopRequests({ outage }: Script) {
         url: `http://127.0.0.1:1/${photo}${converted ? '/converted' : motion ? '/motion' : ''}`,
       }),
       closeVideo: undefined,
+      openMail: undefined,
       dragOut: [],
       opening: null,
       startOver: unscripted,

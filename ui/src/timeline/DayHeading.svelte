@@ -25,6 +25,9 @@
   /** A narrower heading would show only the first letters of the place. */
   const PLACE_WIDTH_MIN = 170;
 
+  /** The first heading of a row begins further in on a phone. */
+  const MARGIN = 12;
+
   /** The widest that a letter is on average, in pixels. */
   const letterWidth = $derived(phone.current ? 7.6 : 8.5);
 
@@ -35,7 +38,10 @@
     const names = [day.day, ...(isDay(day.day) ? [day.day.slice(0, 7), day.day.slice(0, 4)] : [])].map(
       (period) => periodName(period, 'short'),
     );
-    return names.find((name) => name.length * letterWidth <= day.width) ?? names.at(-1);
+    return (
+      names.find((name) => name.length * letterWidth + (phone.current ? MARGIN : 0) <= day.width) ??
+      names.at(-1)
+    );
   });
   const full = $derived(isDay(day.day) ? texts.date(day.day, { dateStyle: 'full' }) : periodName(day.day));
   const where = $derived(place === null ? null : shownName(place));
@@ -51,6 +57,7 @@
   this={gathered ? 'h2' : 'h3'}
   class="heading"
   class:gathered
+  class:first={day.left === 0}
   data-testid="day-heading"
   style:left="{day.left}px"
   style:top="{day.top}px"
@@ -96,6 +103,13 @@
   @media (max-width: 699px) {
     .gathered {
       font-size: var(--text-small);
+    }
+  }
+
+  /* The photos go from edge to edge. */
+  @media (max-width: 499px) {
+    .first {
+      padding-inline-start: var(--gutter);
     }
   }
 

@@ -11,6 +11,7 @@
   import type { GridState } from './grid-state.svelte';
   import type { Box } from './layout';
   import { periodName } from './period';
+  import { pinch } from './pinch';
   import { colour } from './placeholder';
   import { Press } from './press.svelte';
   import Tile from './Tile.svelte';
@@ -136,6 +137,11 @@
     else if (selection.count === 0) onzoomout?.();
   }
 
+  function onPinch(step: -1 | 1) {
+    press.leave();
+    if (!zoom.pinch(step) && step === -1 && selection.count === 0) onzoomout?.();
+  }
+
   $effect(() => selection.offerAll(grid, () => selection.selectAll(grid, query, total)));
 
   async function step(from: string, move: { step: -1 | 1; across: boolean; extend?: boolean }) {
@@ -257,6 +263,7 @@
   role="region"
   aria-label={label}
   onscroll={(event) => grid.scrolled(event.currentTarget.scrollTop)}
+  {@attach pinch(onPinch)}
   onkeydown={onKey}
   onpointerdown={(event) => press.down(event, { scroller, space })}
 >
@@ -338,6 +345,7 @@
     overflow-anchor: none;
     overscroll-behavior: contain;
     scrollbar-gutter: stable;
+    touch-action: pan-y;
   }
 
   .scroller.dated {
@@ -411,6 +419,26 @@
   @media (max-width: 699px) {
     .passing {
       right: 24px;
+    }
+  }
+
+  /* The photos go from edge to edge, and only the headings keep their margin. */
+  @media (max-width: 499px) {
+    .scroller {
+      --radius-tile: 0px;
+      scrollbar-width: none;
+      scrollbar-gutter: auto;
+    }
+
+    .space,
+    .dated .space {
+      margin: 0;
+    }
+
+    h2,
+    .passing {
+      inset-inline: 0;
+      padding-inline: var(--gutter);
     }
   }
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
-  import { getBrowsing } from '../app/parts';
+  import { getBrowsing, getConnection } from '../app/parts';
   import { UNDATED } from '../backend/row';
   import { commandOf, isTyping, keyName } from '../commands/keymap';
   import { onMenuCommand } from '../commands/menu-commands';
@@ -11,8 +11,10 @@
   import MonthCover from './MonthCover.svelte';
   import { yearOf } from './parts';
   import { periodName } from './period';
+  import { pinch } from './pinch';
   import ZoomLevels from './ZoomLevels.svelte';
 
+  const connection = getConnection();
   const browsing = getBrowsing();
   const { timeline, viewer, zoom } = browsing;
 
@@ -92,6 +94,7 @@
   data-testid="years"
   role="region"
   aria-label={t('page.years')}
+  {@attach pinch((step, at) => step === 1 && void zoomIn(at))}
 >
   <div class="years" style:--columns={columns}>
     {#each years as { year, months, count } (year)}
@@ -103,7 +106,7 @@
       >
         <header>
           <h2>{periodName(year)} <small>{t('app.photos', { count })}</small></h2>
-          {#if year !== UNDATED && count >= STORY_PHOTOS_MIN}
+          {#if year !== UNDATED && count >= STORY_PHOTOS_MIN && !connection.isAway}
             {@const subject = ofYear(year)}
             <button
               data-testid="year-best"
@@ -130,6 +133,7 @@
     inset: 0;
     padding: 0 var(--gutter) 64px;
     overflow-y: scroll;
+    touch-action: pan-y;
   }
 
   .years {

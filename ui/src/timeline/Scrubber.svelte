@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
   import { periodName } from './period';
   import { Track } from './scrubber';
@@ -13,10 +14,14 @@
   /** Space above and below the track for the first and last label. */
   const MARGIN = 14;
 
+  /** How long the handle stays on a phone after the photos have stopped moving. */
+  const HANDLE_MS = 1500;
+
   let element: HTMLElement;
   let height = $state(0);
   let pointer = $state<number | null>(null);
   let dragging = $state(false);
+  let hasMoved = $state(false);
   let asked = 0;
 
   const track = $derived(new Track(timeline.groups));
@@ -27,6 +32,12 @@
   const years = $derived(months.years(room, 22));
   const ticks = $derived(months.ticks(room));
   const here = $derived(monthName(position));
+
+  $effect(() => {
+    hasMoved = position > 0;
+    const wait = setTimeout(() => (hasMoved = false), HANDLE_MS);
+    return () => clearTimeout(wait);
+  });
 
   function monthName(fraction: number): string {
     const month = months.monthAt(fraction);
@@ -93,6 +104,7 @@
   bind:clientHeight={height}
   class="scrubber"
   class:dragging
+  class:moved={hasMoved}
   data-testid="scrubber"
   role="scrollbar"
   tabindex="0"
@@ -116,7 +128,7 @@
   {#each years as { year, at } (year)}
     <span class="year" style:top="{MARGIN + at * room}px">{year}</span>
   {/each}
-  <div class="thumb" style:top="{MARGIN + position * room}px"></div>
+  <div class="thumb" style:top="{MARGIN + position * room}px"><Icon name="sort" size={18} /></div>
   {#if pointer !== null && track.total > 0}
     <div class="label" style:top="{MARGIN + pointer * room}px">{monthName(pointer)}</div>
   {/if}
@@ -177,6 +189,10 @@
     background: var(--accent);
   }
 
+  .thumb > :global(svg) {
+    display: none;
+  }
+
   .label {
     position: absolute;
     right: 26px;
@@ -216,6 +232,49 @@
       height: 28px;
       margin-top: -12px;
       border-radius: 4px;
+    }
+  }
+
+  /* The track lies over the photos, so only its handle takes a finger, and only while the photos move. */
+  @media (max-width: 499px) {
+    .scrubber {
+      pointer-events: none;
+    }
+
+    i {
+      display: none;
+    }
+
+    .thumb {
+      right: 0;
+      display: grid;
+      place-items: center;
+      width: 36px;
+      height: 48px;
+      margin-top: -14px;
+      border-radius: 24px 0 0 24px;
+      background: var(--paper-raised);
+      box-shadow: var(--shadow-raised);
+      opacity: 0;
+      touch-action: none;
+      transition: opacity var(--calm);
+    }
+
+    .thumb > :global(svg) {
+      display: block;
+    }
+
+    .scrubber:is(.moved, .dragging, :focus-visible) .thumb {
+      opacity: 1;
+      pointer-events: auto;
+    }
+
+    .year {
+      right: 44px;
+    }
+
+    .label {
+      right: 88px;
     }
   }
 

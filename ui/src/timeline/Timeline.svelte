@@ -3,6 +3,7 @@
   import NewsCard from '../arrivals/NewsCard.svelte';
   import { t } from '../i18n/i18n';
   import OnThisDayStrip from '../memories/OnThisDayStrip.svelte';
+  import OfflineOffer from '../offline/OfflineOffer.svelte';
   import PlaceReviews from '../places/PlaceReviews.svelte';
   import { Folding } from './folding.svelte';
   import Grid from './Grid.svelte';
@@ -16,13 +17,15 @@
   /** A memory that nobody expected waits for the next visit to this page, because it would move the photos down. */
   const hadMemories = onThisDay.memories.length > 0;
   const hasCards = $derived(
-    onThisDay.visible && (hadMemories || onThisDay.isExpected) && !selection.isPicking,
+    onThisDay.visible && (hadMemories || onThisDay.isExpected) && !selection.isPicking && !connection.isAway,
   );
 </script>
 
 <div class="page">
   <!-- Its request waits until the first photos are shown. -->
   {#if connection.ledger}<PlaceReviews />{/if}
+  {#if connection.phone.about && connection.offline.keeps && connection.offline.isRefused}<OfflineOffer
+    />{/if}
   {#if hasCards}<OnThisDayStrip folded={folding.isFolded} />{/if}
   <div class="timeline" onscrollcapture={folding.onScroll}>
     {#if timeline.ready || !timeline.fault}

@@ -190,3 +190,26 @@ it('the nearest heading above a photo is that of its own day', () => {
     }
   }
 });
+
+describe('the layout on a phone', () => {
+  const cellsOf = (days: string) => [...days].map((day, at) => ({ ratio: 0.5 + at / 3, day, photos: 1 }));
+  const rowsOf = (days: string, scale = 1) =>
+    layoutSection(cellsOf(days), measuresFor(390, true, scale)).bands;
+
+  it('has three squares from edge to edge, and more for months', () => {
+    const boxes = rowsOf('aaaa').flatMap((band) => band.boxes);
+    expect(boxes.every(({ width, height }) => width === height && width === boxes[0]?.width)).toBe(true);
+    expect(boxes.map(({ left, width }) => Math.round(left + width))).toEqual([129, 259, 390, 129]);
+    expect(rowsOf('aaaaaa', 0.55).map(({ boxes }) => boxes.length)).toEqual([5, 1]);
+  });
+
+  it('lets short days share a row, and divides none of them', () => {
+    expect(rowsOf('abbccddddef').map(({ days }) => days.map(({ day }) => day).join(''))).toEqual([
+      'ab',
+      'c',
+      'd',
+      '',
+      'ef',
+    ]);
+  });
+});

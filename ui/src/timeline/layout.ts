@@ -1,7 +1,7 @@
 /**
  * Justified layout of a section (a month, several short months, or search results). Pure: it calculates in CSS pixels
  * without the DOM. Photos are arranged in rows of about the desired height. Days that do not fill a row follow each
- * other like the words of a text.
+ * other like the words of a text. On a phone, the photos are squares in columns.
  */
 
 /** The dimensions of a grid in CSS pixels. */
@@ -22,6 +22,8 @@ export interface Measures {
   sectionGap: number;
   /** Whether long days share rows with their neighbours too. */
   flows?: boolean;
+  /** The number of square tiles in a row. Without it, photos keep their shapes. */
+  columns?: number;
 }
 
 export interface Rect {
@@ -81,8 +83,6 @@ const STRETCH_MAX = 1.35;
 const BALANCED_ROWS = 3;
 /** A single photo under a heading is cropped to at least this width, so that the date can be read. */
 const HEADED_WIDTH_MIN = 120;
-/** On a phone that width is less: the width of a row, divided by this. */
-const HEADED_PER_ROW = 3.7;
 /** Used until the real ratios are known. */
 const RATIO_TYPICAL = 1.35;
 
@@ -119,7 +119,7 @@ export function layoutSection(cells: readonly Cell[], m: Measures): SectionLayou
 /** The estimated height of a section without its photos. It is accurate enough that the scrubber hardly moves later. */
 export function estimateHeight(count: number, m: Measures): number {
   if (count === 0) return 0;
-  const perRow = Math.max(1, m.width / (m.rowHeight * RATIO_TYPICAL + m.gap));
+  const perRow = m.columns ?? Math.max(1, m.width / (m.rowHeight * RATIO_TYPICAL + m.gap));
   const rows = Math.max(1, Math.ceil(count / perRow));
   const headings = m.dayHeading > 0 ? Math.min(rows, 28) : 0;
   return Math.ceil(
@@ -198,18 +198,20 @@ function ratioOf(cell: Cell | undefined): number {
 /** Tiles that share rows: those of one long day, or of the short days between two long ones. */
 function blocksOf(cells: readonly Cell[], m: Measures): Item[][] {
   const blocks: Item[][] = [];
-  const headedWidth = Math.min(HEADED_WIDTH_MIN, m.width / HEADED_PER_ROW);
   let shared: Item[] | null = null;
   for (const run of runsByDay(cells)) {
     const isAlone = m.dayHeading > 0 && run.end - run.first === 1;
-    const ratioMin = isAlone ? Math.min(RATIO_TYPICAL, headedWidth / m.rowHeight) : 0;
+    const ratioMin = isAlone ? Math.min(RATIO_TYPICAL, HEADED_WIDTH_MIN / m.rowHeight) : 0;
     const items = cells.slice(run.first, run.end).map((cell, at) => ({
       index: run.first + at,
-      ratio: Math.max(ratioMin, ratioOf(cell)),
+      ratio: m.columns ? 1 : Math.max(ratioMin, ratioOf(cell)),
       run,
       starts: at === 0,
     }));
-    if (!m.flows && naturalWidth(items, m) > m.width) {
+    const isLong = m.columns ? items.length >= m.columns : !m.flows && naturalWidth(items, m) > m.width;
+    // In columns, a short day is never divided between two rows.
+    if (m.columns && shared && shared.length + items.length > m.columns) shared = null;
+    if (isLong) {
       blocks.push(items);
       shared = null;
     } else if (shared) shared.push(...items);
@@ -233,6 +235,10 @@ function naturalWidth(items: readonly Item[], m: Measures): number {
 /** Breaks each row where its natural width is closest to the wanted one. */
 function rowsOf(block: readonly Item[], m: Measures): Item[][] {
   const rows: Item[][] = [];
+  if (m.columns) {
+    for (let at = 0; at < block.length; at += m.columns) rows.push(block.slice(at, at + m.columns));
+    return rows;
+  }
   let rest = naturalWidth(block, m);
   let row: Item[] = [];
   let width = 0;
@@ -260,7 +266,7 @@ function bandOf(row: readonly Item[], top: number, m: Measures, followsSeveral: 
   const ratios = row.reduce((sum, { ratio }) => sum + ratio, 0);
   const gaps = row.slice(1).reduce((sum, item) => sum + gapBefore(item, m), 0);
   const full = (m.width - gaps) / ratios;
-  const height = full <= m.rowHeight * STRETCH_MAX ? full : m.rowHeight;
+  const height = !m.columns && full <= m.rowHeight * STRETCH_MAX ? full : m.rowHeight;
   const isHeaded = m.dayHeading > 0 && (followsSeveral || row.some(({ starts }) => starts));
   const rowTop = isHeaded ? top + m.dayHeading : top;
   const band: Band = { top, bottom: rowTop + height, boxes: [], days: [] };
@@ -289,18 +295,22 @@ function bandOf(row: readonly Item[], top: number, m: Measures, followsSeveral: 
 
 /** Rows are about 235 px high by default and lower in a narrow window. `scale` is the user's choice. */
 export function measuresFor(width: number, dated: boolean, scale: number): Measures {
-  const isPhone = width < 450;
-  const usual = width < 700 ? 150 : 235;
-  return {
-    width,
-    rowHeight: Math.round((isPhone ? 115 : usual) * scale),
-    gap: isPhone ? 2 : 4,
-    dayGap: isPhone ? 6 : 12,
+  const headings = {
     dayHeading: dated && scale >= DAYS_SCALE_MIN ? DAY_HEADING : 0,
     sectionHeading: dated ? SECTION_HEADING : 8,
     sectionGap: dated ? 12 : 32,
   };
+  if (width > 0 && width < COLUMNS_BELOW) {
+    const gap = 2;
+    const columns = Math.max(1, Math.round(USUAL_COLUMNS / scale));
+    return { width, rowHeight: (width + gap) / columns - gap, gap, dayGap: gap, columns, ...headings };
+  }
+  return { width, rowHeight: Math.round((width < 700 ? 150 : 235) * scale), gap: 4, dayGap: 12, ...headings };
 }
+
+/** A grid that is narrower has columns. The styles use the same width. */
+const COLUMNS_BELOW = 500;
+const USUAL_COLUMNS = 3;
 
 /** With smaller photos, the timeline has headings only for months. */
 export const DAYS_SCALE_MIN = 0.75;

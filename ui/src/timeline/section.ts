@@ -136,7 +136,7 @@ function measuresOf({ of, byMonth, guessed, stop, gathered, final }: Section, m:
   if (stop) return { ...m, sectionHeading: SECTION_HEADING, sectionGap: final ? m.sectionGap : m.dayGap };
   if (!of) return byMonth ? { ...m, dayHeading: DAY_HEADING } : m;
   if (gathered) {
-    const rowHeight = Math.round(m.rowHeight * (m.dayHeading > 0 ? GATHERED_SCALE : 1));
+    const rowHeight = m.dayHeading > 0 && !m.columns ? Math.round(m.rowHeight * GATHERED_SCALE) : m.rowHeight;
     const sectionGap = final ? FINAL_GAP : m.gap;
     return { ...m, rowHeight, dayHeading: DAY_HEADING, sectionHeading: m.gap, sectionGap, flows: true };
   }

@@ -6,6 +6,8 @@ const KEY = 'kinfolio.grid.scale';
 const SCALES = [0.4, 0.55, 0.75, 1, 1.35, 1.8, 2.4] as const;
 const USUAL = SCALES.indexOf(1);
 const MONTHS = SCALES.indexOf(0.55);
+/** The sizes that a pinch goes through: months, days, and days with larger photos. */
+const PINCHED = [MONTHS, USUAL, USUAL + 1];
 /** Pixels of the wheel per step. */
 const TURN = 60;
 
@@ -34,6 +36,14 @@ export class GridZoom {
 
   step(by: -1 | 1): void {
     this.choose(this.at + by);
+  }
+
+  /** Goes to the next level. Returns false if there is none in that direction. */
+  pinch(by: -1 | 1): boolean {
+    const next =
+      by === 1 ? PINCHED.find((size) => size > this.at) : PINCHED.findLast((size) => size < this.at);
+    if (next !== undefined) this.choose(next);
+    return next !== undefined;
   }
 
   choose(size: number): void {

@@ -25,7 +25,8 @@
   }
 
   const { record }: Props = $props();
-  const { may } = getConnection();
+  const connection = getConnection();
+  const { may } = connection;
   const { viewer } = getBrowsing();
   const { actions } = getEditing();
 
@@ -169,6 +170,14 @@
     {/if}
     <History {record} />
     <div class="tags"><Labels {record} list="tags" open /></div>
+  {:else if connection.isAway && viewer.row}
+    <dl class="first">
+      <div>
+        <dt>{t('info.date')}</dt>
+        <dd data-testid="info-date">{texts.taken(viewer.row, { dateStyle: 'long', timeStyle: 'medium' })}</dd>
+      </div>
+    </dl>
+    <p class="head soft" data-testid="info-needs-pc">{t('offline.details')}</p>
   {:else if record.missing}
     <p class="head fault" role="alert">
       {record.missing.kind === 'gone'

@@ -168,8 +168,10 @@
     moving = false;
     pull = { x: 0, y: 0 };
     if (swipe === null || event.type === 'pointercancel') return;
-    if (swipe === 'close') viewer.close();
-    else viewer.step(swipe === 'next' ? 1 : -1);
+    if (swipe === 'previous' || swipe === 'next') viewer.step(swipe === 'next' ? 1 : -1);
+    // Up opens the details. Down closes them first, and then the photo.
+    else if (viewer.info === (swipe === 'down')) viewer.toggleInfo();
+    else if (swipe === 'down') viewer.close();
   }
 
   function onMove(event: PointerEvent) {
@@ -211,10 +213,14 @@
     <div class="message" data-testid="viewer-unshown">
       <Icon name="files" size={56} />
       {#if photo}<strong>{typeName(photo.mime, photo.name)}</strong>{/if}
-      <p>{row.kind === 'file' ? t('viewer.nopreview') : t('viewer.notshown')}</p>
+      <p>
+        {t(
+          row.kind === 'file' ? 'viewer.nopreview' : connection.isAway ? 'offline.photo' : 'viewer.notshown',
+        )}
+      </p>
       {#if photo}<SaveOriginal {photo} />{/if}
     </div>
-  {:else if row.kind === 'video' && photo}
+  {:else if row.kind === 'video' && photo && !connection.isAway}
     <Video {row} {photo} />
   {:else}
     <div
@@ -267,7 +273,7 @@
         <Motion {row} motion={row.motion} onended={() => (viewer.moving = false)} />
       {/if}
     </div>
-    {#if row.motion}
+    {#if row.motion && !connection.isAway}
       <button
         class="motion"
         data-testid="viewer-motion"
@@ -288,6 +294,10 @@
           </button>
         {/if}
       </Pill>
+    {:else if connection.isAway}
+      {#if row.kind === 'video'}
+        <Pill role="status" data-testid="video-needs-pc"><p>{t('offline.video')}</p></Pill>
+      {/if}
     {:else if photo}
       <Fetching {photo} {original} />
     {/if}

@@ -1,7 +1,9 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { getConnection } from '../app/parts';
   import type { Photo, Row } from '../backend/types';
   import Icon from '../design/Icon.svelte';
+  import { touch } from '../design/screen';
   import { t } from '../i18n/i18n';
   import { isOutOfReach, originalFault } from './facts';
   import Pill from './Pill.svelte';
@@ -72,6 +74,16 @@
     else away = true;
   }
 
+  /** On a phone, a video starts by itself. Safari allows that only without sound. */
+  function startOnPhone(video: HTMLVideoElement) {
+    if (!touch.current || untrack(() => playback?.version) !== 0) return;
+    video.play().catch((error: unknown) => {
+      if (!(error instanceof DOMException && error.name === 'NotAllowedError')) return;
+      video.muted = true;
+      video.play().catch(() => undefined);
+    });
+  }
+
   /** Remembers the place in a player that is about to be replaced. */
   function remember(video: HTMLVideoElement) {
     return () => {
@@ -86,10 +98,12 @@
     <!-- svelte-ignore a11y_media_has_caption -->
     <video
       {@attach remember}
+      {@attach startOnPhone}
       data-testid="viewer-video"
       src={playback.url}
       poster={backend.thumbnailUrl(row.id, 1080)}
       controls
+      playsinline
       autoplay={playback.version === 0 && (backend.desktop !== null || playback.converted)}
       preload={playback.version === 0 ? 'none' : 'metadata'}
       onloadedmetadata={onMetadata}

@@ -66,6 +66,7 @@
 
   /** Whether the caller may send the request in which a command ends. */
   function allows(command: CommandId): boolean {
+    if (command === 'photo.export' && connection.isAway) return false;
     if (!command.startsWith('photo.') || command === 'photo.share' || command === 'photo.export') return true;
     if (command === 'photo.trash' && browsing.inTrash) return may('POST /api/v1/purge');
     return may(command.startsWith('photo.rotate.') ? 'POST /api/v1/rotate' : 'POST /api/v1/edits');
@@ -124,7 +125,7 @@
   bind:this={dialog}
   class="viewer dark"
   class:informed={viewer.info}
-  class:offline={!connection.online}
+  class:offline={!connection.canRead}
   data-testid="viewer"
   data-photo-id={row?.id}
   role="dialog"

@@ -9,10 +9,11 @@ function swipe(path: [number, number][], zoomed = false) {
 }
 
 describe('one finger', () => {
-  it('goes to a neighbour or closes, in the direction in which it began', () => {
+  it('swipes in the direction in which it began', () => {
     expect(swipe([[-80, 10]])).toBe('next');
     expect(swipe([[80, -10]])).toBe('previous');
-    expect(swipe([[5, 120]])).toBe('close');
+    expect(swipe([[5, 120]])).toBe('down');
+    expect(swipe([[0, -200]])).toBe('up');
     expect(
       swipe([
         [0, 20],
@@ -21,10 +22,9 @@ describe('one finger', () => {
     ).toBeNull();
   });
 
-  it('does nothing if it moves little, upwards, or comes back', () => {
+  it('does nothing if it moves little, or comes back', () => {
     expect(swipe([])).toBeNull();
     expect(swipe([[30, 0]])).toBeNull();
-    expect(swipe([[0, -200]])).toBeNull();
     expect(
       swipe([
         [-200, 0],

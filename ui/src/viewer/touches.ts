@@ -1,11 +1,11 @@
-/** Interprets fingers on a photo: swipe to the next one, pull down to close, pinch to zoom. Pure. */
+/** Interprets fingers on a photo: a swipe in one of four directions, or a pinch to zoom. Pure. */
 
 export interface Point {
   x: number;
   y: number;
 }
 
-export type Swipe = 'previous' | 'next' | 'close';
+export type Swipe = 'previous' | 'next' | 'up' | 'down';
 
 /** What one movement does. `pull` is how far a photo that is not zoomed follows the finger. */
 export type Movement = { factor: number; at: Point; by: Point } | { pull: Point };
@@ -13,6 +13,7 @@ export type Movement = { factor: number; at: Point; by: Point } | { pull: Point 
 /** A finger has to move this far before its direction counts, and this far for a swipe. In CSS pixels. */
 const DIRECTION_MIN = 10;
 const SIDEWAYS_MIN = 50;
+const UP_MIN = 50;
 const DOWN_MIN = 90;
 
 export class Touches {
@@ -49,13 +50,14 @@ export class Touches {
     const { x, y } = this.pull(this.begun, at);
     this.begun = null;
     if (Math.abs(x) >= SIDEWAYS_MIN) return x < 0 ? 'next' : 'previous';
-    return y >= DOWN_MIN ? 'close' : null;
+    if (y <= -UP_MIN) return 'up';
+    return y >= DOWN_MIN ? 'down' : null;
   }
 
   private pull(from: Point, to: Point): Point {
     const [x, y] = [to.x - from.x, to.y - from.y];
     if (distance(from, to) >= DIRECTION_MIN) this.axis ??= Math.abs(x) > Math.abs(y) ? 'x' : 'y';
-    return { x: this.axis === 'x' ? x : 0, y: this.axis === 'y' ? Math.max(0, y) : 0 };
+    return { x: this.axis === 'x' ? x : 0, y: this.axis === 'y' ? y : 0 };
   }
 }
 

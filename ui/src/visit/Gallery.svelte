@@ -1,44 +1,42 @@
 <script lang="ts">
-  import type { Link } from '../backend/types';
   import Icon from '../design/Icon.svelte';
-  import { colour } from '../timeline/placeholder';
+  import Download from './Download.svelte';
   import Lightbox from './Lightbox.svelte';
-  import { dayOf, t, takenOf } from './texts';
-  import type { VisitState } from './visit-state.svelte';
+  import type { SharedAlbum } from './shared-album';
+  import { dayOf, t } from './texts';
+  import Tile from './Tile.svelte';
 
-  interface Props {
-    visit: VisitState;
-    link: Link;
-  }
+  const { visit }: { visit: SharedAlbum } = $props();
 
-  const { visit, link }: Props = $props();
-
-  let opened = $state<number | null>(null);
+  let opened = $state.raw<{ first: number; plays: boolean } | null>(null);
   let input = $state<HTMLInputElement>();
 
   function add({ currentTarget }: { currentTarget: HTMLInputElement }) {
-    void visit.add([...(currentTarget.files ?? [])]);
+    void visit.adding?.add([...(currentTarget.files ?? [])]);
     currentTarget.value = '';
   }
 </script>
 
 <header>
   <div>
-    <h1 dir="auto">{link.album}</h1>
+    <h1 dir="auto">{visit.title || t('untitled')}</h1>
     <p data-testid="visit-count">
-      {t('count', { count: visit.photos.length })} · {t('until', { day: dayOf(link.expires_at) })}
+      {t('count', { count: visit.photos.length })} · {t('until', { day: dayOf(visit.expiresAt) })}
     </p>
   </div>
-  {#if visit.photos.length > 0}
-    <a class="button" data-testid="visit-download-all" href={visit.zipUrl} download>
-      <Icon name="import" size={18} />{t('download.all')}
-    </a>
+  {#if visit.photos.length > 1}
+    <button class="button" data-testid="visit-play" onclick={() => (opened = { first: 0, plays: true })}>
+      <Icon name="play" size={16} filled />{t('play')}
+    </button>
   {/if}
-  {#if link.uploads}
+  {#if visit.photos.length > 0}
+    <Download testid="visit-download-all" label={t('download.all')} from={visit.download()} />
+  {/if}
+  {#if visit.adding}
     <button
       class="button primary"
       data-testid="visit-add"
-      disabled={visit.adding !== null}
+      disabled={visit.adding.isBusy}
       onclick={() => input?.click()}
     >
       <Icon name="plus" size={18} />{t('add')}
@@ -55,36 +53,17 @@
   {/if}
 </header>
 <div class="notes" role="status" data-testid="visit-notes">
-  {#if visit.adding !== null}
-    <p>{t('adding', { name: visit.adding })}</p>
-  {:else if visit.added > 0}
-    <p>{t('added', { count: visit.added })}</p>
-  {/if}
+  {#if visit.note}<p>{visit.note}</p>{/if}
   {#each visit.faults as fault, at (at)}<p class="fault">{fault}</p>{/each}
   {#if visit.photos.length === 0}<p>{t('empty')}</p>{/if}
 </div>
 <ul>
-  {#each visit.photos as photo, at (photo.id)}
-    {@const ratio = photo.height > 0 ? Math.min(3, Math.max(0.5, photo.width / photo.height)) : 1.5}
-    <li style:--ratio={ratio} style:background={colour(photo.thumbhash)}>
-      <button
-        data-testid="visit-photo"
-        aria-label={photo.caption || t(photo.kind === 'video' ? 'video' : 'photo', { day: takenOf(photo) })}
-        onclick={() => (opened = at)}
-      >
-        <img
-          src={visit.url(photo, 'small')}
-          srcset="{visit.url(photo, 'small')} 1x, {visit.url(photo, 'large')} 2x"
-          alt=""
-          loading="lazy"
-        />
-        {#if photo.kind === 'video'}<span><Icon name="play" size={16} filled /></span>{/if}
-      </button>
-    </li>
+  {#each visit.photos as photo, first (photo.id)}
+    <Tile {visit} {photo} onopen={() => (opened = { first, plays: false })} />
   {/each}
 </ul>
-{#if opened !== null}
-  <Lightbox {visit} first={opened} onclose={() => (opened = null)} />
+{#if opened}
+  <Lightbox {visit} first={opened.first} plays={opened.plays} onclose={() => (opened = null)} />
 {/if}
 
 <style>
@@ -98,11 +77,6 @@
 
   header div {
     flex: 1 1 20rem;
-  }
-
-  a {
-    color: inherit;
-    text-decoration: none;
   }
 
   h1 {
@@ -132,34 +106,5 @@
   ul::after {
     flex-grow: 1000;
     content: '';
-  }
-
-  li {
-    position: relative;
-    flex: var(--ratio) 1 calc(var(--ratio) * clamp(92px, 14vw, 180px));
-    aspect-ratio: var(--ratio);
-    border-radius: var(--radius-tile);
-    background: var(--placeholder);
-  }
-
-  li button,
-  img {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
-    border-radius: inherit;
-    object-fit: cover;
-    cursor: pointer;
-  }
-
-  span {
-    position: absolute;
-    inset: 6px 6px auto auto;
-    display: grid;
-    padding: 5px;
-    border-radius: 50%;
-    background: var(--badge);
-    color: var(--badge-ink);
   }
 </style>

@@ -1,31 +1,59 @@
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import Icon from '../design/Icon.svelte';
+  import Download from './Download.svelte';
+  import type { SharedAlbum, Version } from './shared-album';
   import { t, takenOf } from './texts';
-  import type { VisitState } from './visit-state.svelte';
 
   interface Props {
-    visit: VisitState;
+    visit: SharedAlbum;
     /** The position of the first photo to show. */
     first: number;
+    /** Whether it begins as a slideshow. */
+    plays: boolean;
     onclose: () => void;
   }
 
-  const { visit, first, onclose }: Props = $props();
+  const { visit, first, plays, onclose }: Props = $props();
 
   /** A shorter movement of a finger, in pixels, is no swipe. */
   const SWIPE_PX = 60;
   /** The preview is enough while people browse quickly. */
   const LINGER_MS = 300;
+  const SLIDE_MS = 5000;
 
   let dialog: HTMLDialogElement;
   // svelte-ignore state_referenced_locally
   let at = $state(first);
-  let lingered = $state(-1);
-  let failed = $state(-1);
+  // svelte-ignore state_referenced_locally
+  let isPlaying = $state(plays);
+  /** These three have the id of a photo. */
+  let lingered = $state<string>();
+  let loaded = $state<string>();
+  let failed = $state<string>();
   let touched: number | null = null;
 
-  const photo = $derived(visit.photos[at]);
+  /** The album gets shorter when a photo is withdrawn. */
+  const photo = $derived(visit.photos[Math.min(at, visit.photos.length - 1)]);
+  const next = $derived(visit.photos[at + 1]);
+  const large = $derived(photo && visit.url(photo, 'large'));
+  const screen = $derived(photo && visit.url(photo, 'screen'));
+  const isVideo = $derived(photo?.kind === 'video');
+  const hasFailed = $derived(failed === photo?.id || (isVideo ? screen : large) === null);
+  const wantsScreen = $derived(isVideo || lingered === photo?.id);
+
+  const hold = (one: typeof photo, version: Version) => one && untrack(() => visit.hold?.(one, version));
+  $effect(() => hold(photo, 'large'));
+  $effect(() => hold(next, 'large'));
+  $effect(() => (wantsScreen ? hold(photo, 'screen') : undefined));
+
+  // A video goes on to the next photo at its end.
+  $effect(() => {
+    if (!isPlaying || (!hasFailed && loaded !== photo?.id)) return;
+    void at;
+    const turn = setTimeout(playNext, SLIDE_MS);
+    return () => clearTimeout(turn);
+  });
 
   onMount(() => {
     dialog.showModal();
@@ -34,13 +62,17 @@
   });
 
   $effect(() => {
-    const shown = at;
+    const shown = photo?.id;
     const wait = setTimeout(() => (lingered = shown), LINGER_MS);
     return () => clearTimeout(wait);
   });
 
   function step(by: number) {
     if (visit.photos[at + by]) at += by;
+  }
+
+  function playNext() {
+    if (isPlaying) at = next ? at + 1 : 0;
   }
 
   function onKey({ key, target }: KeyboardEvent) {
@@ -54,7 +86,7 @@
   }
 
   function onFailed() {
-    failed = at;
+    failed = photo?.id;
     void visit.refresh();
   }
 </script>
@@ -79,33 +111,44 @@
         aria-label={t('close')}
         onclick={() => dialog.close()}><Icon name="close" /></button
       >
-      <h2 id="lightbox-title">{takenOf(photo)}</h2>
-      <a class="button" data-testid="visit-download" href={visit.url(photo, 'download')} download
-        ><Icon name="import" size={18} />{t('download')}</a
-      >
+      <h2 id="lightbox-title">{takenOf(photo) || t('loading')}</h2>
+      {#if visit.photos.length > 1}
+        <button
+          class="icon-button"
+          data-testid="visit-pause"
+          aria-label={t(isPlaying ? 'pause' : 'play')}
+          onclick={() => (isPlaying = !isPlaying)}><Icon name={isPlaying ? 'pause' : 'play'} /></button
+        >
+      {/if}
+      <Download testid="visit-download" label={t('download')} from={visit.download(photo)} />
     </div>
     <div class="stage">
       {#key photo.id}
-        {#if failed === at}
+        {#if hasFailed}
           <p role="alert">{t('unavailable')}</p>
-        {:else if photo.kind === 'video'}
+        {:else if isVideo && screen}
           <!-- svelte-ignore a11y_media_has_caption -->
           <video
-            src={visit.url(photo, 'screen')}
-            poster={visit.url(photo, 'large')}
+            src={screen}
+            poster={large}
             controls
             autoplay
             playsinline
+            onended={playNext}
             onerror={onFailed}
           ></video>
-        {:else}
+        {:else if isVideo}
+          {#if large}<img src={large} alt="" />{/if}
+          <p role="status">{t('loading')}</p>
+        {:else if large}
           <img
-            src={visit.url(photo, 'large')}
+            src={large}
             alt={photo.caption}
             data-testid="visit-picture"
+            onload={() => (loaded = photo.id)}
             onerror={onFailed}
           />
-          {#if lingered === at}<img src={visit.url(photo, 'screen')} alt="" />{/if}
+          {#if wantsScreen && screen}<img src={screen} alt="" />{/if}
         {/if}
       {/key}
     </div>
@@ -113,12 +156,12 @@
       <button class="icon-button" aria-label={t('previous')} disabled={at === 0} onclick={() => step(-1)}
         ><Icon name="back" size={24} /></button
       >
-      <p dir="auto">{photo.caption}</p>
+      <p dir="auto">{visit.hold ? (visit.note ?? visit.faults[0] ?? photo.caption) : photo.caption}</p>
       <button
         class="icon-button"
         data-testid="visit-next"
         aria-label={t('next')}
-        disabled={at === visit.photos.length - 1}
+        disabled={!next}
         onclick={() => step(1)}><Icon name="forward" size={24} /></button
       >
     </div>
@@ -159,9 +202,11 @@
     text-align: center;
   }
 
-  a {
-    color: inherit;
-    text-decoration: none;
+  .stage p {
+    z-index: 1;
+    padding: var(--space-2) var(--space-4);
+    border-radius: var(--radius-control);
+    background: var(--stage);
   }
 
   .stage {

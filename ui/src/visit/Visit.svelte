@@ -1,11 +1,11 @@
 <script lang="ts">
   import Icon from '../design/Icon.svelte';
   import Gallery from './Gallery.svelte';
+  import type { SharedAlbum } from './shared-album';
   import { t } from './texts';
-  import type { VisitState } from './visit-state.svelte';
 
   interface Props {
-    visit: VisitState;
+    visit: SharedAlbum;
   }
 
   const { visit }: Props = $props();
@@ -18,11 +18,11 @@
   }
 </script>
 
-<svelte:head><title>{(visit.phase === 'open' && visit.about?.link.album) || 'Kinfolio'}</title></svelte:head>
+<svelte:head><title>{(visit.phase === 'open' && visit.title) || 'Kinfolio'}</title></svelte:head>
 
 <main data-testid="visit" data-phase={visit.phase}>
-  {#if visit.phase === 'open' && visit.about}
-    <Gallery {visit} link={visit.about.link} />
+  {#if visit.phase === 'open'}
+    <Gallery {visit} />
   {:else}
     <h1 class="visually-hidden">Kinfolio</h1>
     <div class="message" role="status">
@@ -42,7 +42,7 @@
           <button class="button primary" data-testid="visit-open">{t('open')}</button>
         </form>
         {#if visit.refusal}<p class="fault" data-testid="visit-refusal">{visit.refusal}</p>{/if}
-      {:else if visit.phase === 'loading' || visit.phase === 'open'}
+      {:else if visit.phase === 'loading'}
         <p>{t('loading')}</p>
       {:else}
         <h2><Icon name={visit.phase === 'expired' ? 'clock' : 'album'} size={36} />{t(visit.phase)}</h2>

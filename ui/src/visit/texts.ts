@@ -12,6 +12,7 @@ export function dayOf(moment: string): string {
 
 /** The part of the capture date that is known, without conversion to this time zone. */
 export function takenOf({ taken_at, taken_precision: known }: SharedPhoto): string {
+  if (taken_at === '') return '';
   const month = known === 'year' ? undefined : 'long';
   const day = known === 'year' || known === 'month' ? undefined : 'numeric';
   return new Date(taken_at.slice(0, 10)).toLocaleDateString(locale, {

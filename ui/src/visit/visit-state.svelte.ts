@@ -1,11 +1,10 @@
 /** A visitor's view of a shared album: opening its link, its photos, and adding some. */
 import type { SharedPage, SharedPhoto, VisitBody } from '../backend/types';
+import type { Phase, SharedAlbum, Version } from './shared-album';
 import { t } from './texts';
 
 const ROUTES = '/api/v1/visits';
 const PAGE = 2000;
-
-export type Phase = 'loading' | 'locked' | 'open' | 'gone' | 'expired' | 'failed';
 
 /** Errors that end a visit, by their code. */
 const ENDS: Record<string, Phase> = {
@@ -29,30 +28,49 @@ async function request(path: string, init?: RequestInit): Promise<Response> {
 
 const codeOf = (error: unknown) => (error instanceof Error ? error.message : '');
 
-export class VisitState {
+export class VisitState implements SharedAlbum {
   phase = $state<Phase>('loading');
-  about = $state.raw<VisitBody | null>(null);
   photos = $state.raw<readonly SharedPhoto[]>([]);
   /** Why a password was refused. */
   refusal = $state<string | null>(null);
-  /** The name of the file that is being added. */
-  adding = $state<string | null>(null);
-  added = $state(0);
   /** Why files were not added. */
   faults = $state.raw<readonly string[]>([]);
 
+  private about = $state.raw<VisitBody | null>(null);
+  /** The name of the file that is being added. */
+  private sending = $state<string | null>(null);
+  private added = $state(0);
   private readonly secret: string;
 
   constructor(secret: string) {
     this.secret = secret;
   }
 
-  url({ id }: SharedPhoto, version: 'small' | 'large' | 'screen' | 'download'): string {
+  get title(): string {
+    return this.about?.link.album ?? '';
+  }
+
+  get expiresAt(): string {
+    return this.about?.link.expires_at ?? '';
+  }
+
+  get note(): string | null {
+    if (this.sending !== null) return t('adding', { name: this.sending });
+    return this.added > 0 ? t('added', { count: this.added }) : null;
+  }
+
+  get adding(): SharedAlbum['adding'] {
+    return this.about?.link.uploads
+      ? { isBusy: this.sending !== null, add: (files) => this.add(files) }
+      : undefined;
+  }
+
+  url({ id }: SharedPhoto, version: Version | 'download'): string {
     return `${ROUTES}/${this.about?.link.id}/photos/${id}?version=${version}`;
   }
 
-  get zipUrl(): string {
-    return `${ROUTES}/${this.about?.link.id}/download`;
+  download(photo?: SharedPhoto): string {
+    return photo ? this.url(photo, 'download') : `${ROUTES}/${this.about?.link.id}/download`;
   }
 
   async open(password?: string): Promise<void> {
@@ -79,11 +97,11 @@ export class VisitState {
     await this.load().catch((error: unknown) => (this.phase = ENDS[codeOf(error)] ?? this.phase));
   }
 
-  async add(files: readonly File[]): Promise<void> {
+  private async add(files: readonly File[]): Promise<void> {
     const max = this.about?.upload_bytes_max ?? 0;
     [this.added, this.faults] = [0, []];
     for (const file of files) {
-      this.adding = file.name;
+      this.sending = file.name;
       try {
         if (file.size > max) throw new Error('guest_file_too_large');
         const path = `/${this.about?.link.id}/files?name=${encodeURIComponent(file.name)}`;
@@ -101,7 +119,7 @@ export class VisitState {
       }
     }
     await this.refresh();
-    this.adding = null;
+    this.sending = null;
   }
 
   private async load(): Promise<void> {

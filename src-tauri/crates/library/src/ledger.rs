@@ -75,6 +75,8 @@ pub struct Status {
     pub damage: Vec<crate::damage::Report>,
     /// Changes that wait for a person, or for the end of a link.
     pub held_changes: u64,
+    /// Links in a cloud that show more than they should, until a device has deleted their files.
+    pub links_to_clean: u64,
     /// What needs attention among the folders in place.
     pub folders: in_place::Summary,
     /// How many photos are safe. `None` until they are counted.
@@ -143,6 +145,7 @@ pub async fn status(library: &Library) -> Result<Status> {
         deleted_files: deleted_files(library).await?,
         damage: crate::damage::reports(library),
         held_changes: crate::held::count(library).await?,
+        links_to_clean: crate::cloud_links::count_pending_removals(library).await?,
         folders,
         photos,
         scrub: scrub::status(library.replication()),

@@ -17,6 +17,7 @@ pub mod alike;
 pub mod arrivals;
 pub mod browse;
 mod choosing;
+pub mod cloud_links;
 pub mod damage;
 mod days;
 pub mod edit;
@@ -33,6 +34,7 @@ pub mod labels;
 pub mod ledger;
 pub mod links;
 pub mod messages;
+pub mod offline;
 mod opening;
 pub mod phones;
 pub mod pictures;
@@ -40,9 +42,11 @@ pub mod places;
 pub mod purge;
 pub mod reindex;
 pub mod shift;
+pub mod showing;
 pub mod streets;
 pub mod suggest;
 pub mod tidy;
+pub mod tv;
 pub mod undo;
 pub mod verify;
 pub mod versions;
@@ -118,6 +122,9 @@ struct Inner {
     suggestions: in_place::Suggestions,
     conversions: videos::Conversions,
     phones: phones::State,
+    cloud_links: cloud_links::State,
+    tv: tv::Screens,
+    offline: offline::Cache,
     map_server: streets::server::State,
     network: parking_lot::Mutex<household::network::NetworkSettings>,
     redo: Mutex<undo::RedoStack>,

@@ -190,6 +190,9 @@ impl Opened {
             suggestions: Default::default(),
             conversions: Default::default(),
             phones: Default::default(),
+            cloud_links: Default::default(),
+            tv: Default::default(),
+            offline: Default::default(),
             network: self.network.into(),
             map_server: Default::default(),
             redo: Default::default(),
@@ -206,6 +209,7 @@ impl Opened {
         if is_node {
             worker::start(&library, crate::household::removal::FinishingRemovals);
             worker::start(&core, kinfolio_core::writing::held::Releasing::default());
+            worker::start(&library, crate::cloud_links::RemovingLinkFiles);
             kinfolio_export::updated::start(library.exporter());
         }
         Ok(library)

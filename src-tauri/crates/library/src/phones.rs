@@ -225,6 +225,19 @@ pub async fn publish_addresses(library: &Library, addresses: &[SocketAddr]) -> R
     }
 }
 
+/// The addresses at which this device listens for phones now.
+pub fn own_addresses(library: &Library) -> Vec<SocketAddr> {
+    let published = secrets::get(
+        library.access(),
+        &format!("{ADDRESSES}{}", library.core().device()),
+    );
+    let is_listening = matches!(listening(library), Some(Ok(_)));
+    let text = published
+        .filter(|_| is_listening)
+        .map(|secret| secret.value);
+    serde_json::from_str(&text.unwrap_or_default()).unwrap_or_default()
+}
+
 /// The last known addresses of the household's devices, each with the device's name. This device comes first.
 pub fn addresses(library: &Library) -> Vec<(String, SocketAddr)> {
     let known = secrets::all(library.access(), ADDRESSES);

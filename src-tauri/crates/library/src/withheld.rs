@@ -38,6 +38,8 @@ pub fn is_withheld(view: &View, payload: &Payload, is_admin: bool) -> Result<boo
         Ok(LibraryEdit::FolderInPlace { .. }) => !is_admin || view.withholds_any()?,
         // It can contain any of these, and what nobody has agreed to yet.
         Ok(LibraryEdit::Held(_)) => !is_admin || view.withholds_any()?,
+        // Its steps tell which photo of a link was hidden.
+        Ok(LibraryEdit::CloudLink(..)) => !is_admin || view.withholds_any()?,
         Ok(_) => false,
         Err(_) => !is_admin,
     };

@@ -89,4 +89,5 @@ export const arrivals: In<typeof english> = {
   'news.removed': 'einem entfernten Gerät',
   'news.guests': 'den Gästen von „{name}“',
   'news.empty': 'In letzter Zeit kam nichts hinzu',
+  'phones.at.login': 'Handys erreichen diesen Computer nur, solange Kinfolio auf ihm läuft.',
 };

@@ -294,4 +294,32 @@ export const errorsByCode: Partial<Record<string, string>> = {
     'Für die Suche nach Beschreibung fehlt ein Modell. Sie bekommen es in den Einstellungen unter „Erkennung“.',
   not_compared:
     'Dieses Foto wurde noch nicht angesehen. Versuchen Sie es später, und prüfen Sie in den Einstellungen, ob Motive erkannt werden.',
+  no_cloud:
+    'Das Backup liegt in keiner Cloud, und für Links ist keine gewählt. Senden Sie die Fotos als Dateien, oder wählen Sie in den Einstellungen eine Cloud.',
+  cloud_cannot_sign:
+    'Mit den Zugangsdaten dieses PCs, etwa einem SAS-Token, lassen sich keine Links erstellen. Geben Sie den Schlüssel des Kontos ein.',
+  cloud_key_temporary:
+    'Die Zugangsdaten dieses PCs sind befristet, und der Link würde mit ihnen enden. Geben Sie einen dauerhaften Schlüssel ein.',
+  cloud_without_tls:
+    'Die Adresse der Cloud beginnt mit http://, und dort können Browser nichts entschlüsseln. Verwenden Sie https://.',
+  cloud_clock:
+    'Es wurde kein Link erstellt, weil die Uhr dieses PCs von der Cloud abweicht. Stellen Sie Datum, Uhrzeit und Zeitzone ein.',
+  cloud_refuses_links:
+    'Die Cloud lehnt signierte Adressen ab. Erlauben Sie sie bei Ihrem Anbieter, oder wählen Sie für Links einen anderen Bucket.',
+  cloud_without_pages:
+    'Bei diesem Anbieter können Browser keine Seiten aus einem Bucket öffnen. Wählen Sie für Links einen anderen Anbieter.',
+  cloud_public:
+    'Jeder kann diesen Bucket lesen, deshalb würde der Link nie enden. Stellen Sie den Bucket bei Ihrem Anbieter auf privat.',
+  nothing_readable:
+    'Keines der Fotos lässt sich gerade lesen. Schließen Sie die Festplatte an, oder starten Sie den PC, der sie hat.',
+  only_large_videos: 'Diese Videos sind für einen Link zu groß. Senden Sie sie als Dateien.',
+  link_revoked:
+    'Der Link wurde widerrufen, bevor er fertig war. Erstellen Sie einen neuen, wenn Sie ihn brauchen.',
+  nothing_to_show:
+    'Es gibt kein Foto zu zeigen, weil verborgene Fotos, der Papierkorb und andere Dateien nie geteilt werden. Wählen Sie andere Fotos.',
+  too_many_to_show: 'Es lassen sich höchstens 10.000 Fotos auf einmal zeigen. Wählen Sie weniger.',
+  tv_code_unknown:
+    'Kein Fernseher zeigt diesen Code. Geben Sie die sechs Ziffern ein, die er jetzt zeigt, und prüfen Sie, ob er die Adresse dieses PCs geöffnet hat.',
+  tv_ended: 'Dieser Fernseher zeigt nichts mehr. Laden Sie seine Seite neu, um einen neuen Code zu bekommen.',
+  tv_busy: 'Zu viele Fernseher warten auf ihren Code. Versuchen Sie es in fünf Minuten noch einmal.',
 };

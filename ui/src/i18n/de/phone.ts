@@ -32,9 +32,6 @@ export const phone: In<typeof english> = {
     'Können Sie den Code nicht scannen, fügen Sie seinen Link ein. Das App-Passwort dieses Handys geht auch, das Passwort des Haushalts aber nicht.',
   'unknown.connect': 'Verbinden',
   library: 'Alle Fotos',
-  icon: 'Ein Symbol auf dem Startbildschirm',
-  'icon.how':
-    'Gehen Sie dann zurück zu allen Fotos und wählen Sie im Menü des Browsers „Installieren“ oder „Zum Home-Bildschirm“.',
   off: 'Handys sind ausgeschaltet',
   'off.how':
     'Erlauben Sie am Computer in den Einstellungen von Kinfolio Handys und laden Sie diese Seite dann neu.',
@@ -60,4 +57,59 @@ export const phone: In<typeof english> = {
   'apps.others': 'Adressen der Computer',
   copy: 'Kopieren',
   copied: 'Kopiert',
+  'unknown.tv': 'Ist das ein Fernseher? Seinen Code anzeigen.',
+  'state.safe': 'sicher',
+  'state.not.safe': 'noch nicht sicher',
+  'safe.all': {
+    one: 'Das Foto, das dieses Handy gesendet hat, ist sicher.',
+    other: 'Alle {count} Fotos, die dieses Handy gesendet hat, sind sicher.',
+  },
+  'safe.means':
+    'Ihr Haushalt hat jedes an zwei Orten. Fotos, die Sie nicht gesendet haben, zählen nicht mit.',
+  'safe.waiting': {
+    one: '{count} Foto von diesem Handy ist noch nicht sicher.',
+    other: '{count} Fotos von diesem Handy sind noch nicht sicher.',
+  },
+  'safe.keep': 'Behalten Sie Ihre Fotos auf dem Handy, bis ein zweiter Computer oder das Backup sie hat.',
+  'safe.others': { one: '{count} anderes ist sicher.', other: '{count} andere sind sicher.' },
+  'safe.which': 'Welche?',
+  trust: 'Fotos auf diesem Handy behalten',
+  'trust.lead':
+    'Um Ihre Fotos zu zeigen, wenn die Computer aus sind, muss dieses Handy dem Zertifikat Ihres Haushalts vertrauen. Das ist nur einmal nötig.',
+  'trust.system': 'Art des Handys',
+  'trust.iphone': 'iPhone',
+  'trust.android': 'Android',
+  'trust.iphone.1': 'Tippen Sie oben in Safari auf „Zertifikat laden“, und erlauben Sie das Profil.',
+  'trust.iphone.1.screen': 'Konfigurationsprofil',
+  'trust.iphone.1.line': 'Erlauben',
+  'trust.iphone.2':
+    'Öffnen Sie die Einstellungen, tippen Sie auf „Profil geladen“ und dann auf „Installieren“.',
+  'trust.iphone.2.screen': 'Einstellungen',
+  'trust.iphone.2.line': 'Profil geladen',
+  'trust.iphone.3':
+    'Öffnen Sie in den Einstellungen Allgemein, Info, Zertifikatsvertrauenseinstellungen. Schalten Sie Kinfolio ein.',
+  'trust.iphone.3.screen': 'Zertifikatsvertrauen',
+  'trust.iphone.3.line': 'Kinfolio',
+  'trust.iphone.icon':
+    'Für ein Symbol öffnen Sie alle Fotos, tippen in Safari auf „Teilen“ und dann auf „Zum Home-Bildschirm“. Öffnen Sie das Symbol einmal zu Hause.',
+  'trust.iphone.icon.screen': 'Teilen',
+  'trust.iphone.icon.line': 'Zum Home-Bildschirm',
+  'trust.android.1': 'Tippen Sie oben auf „Zertifikat laden“. Schließen Sie eine Meldung dazu.',
+  'trust.android.1.screen': 'Downloads',
+  'trust.android.1.line': 'kinfolio-ca.crt',
+  'trust.android.2': 'Öffnen Sie die Einstellungen, suchen Sie nach „CA-Zertifikat“, und tippen Sie darauf.',
+  'trust.android.2.screen': 'Zertifikat installieren',
+  'trust.android.2.line': 'CA-Zertifikat',
+  'trust.android.3': 'Tippen Sie auf „Trotzdem installieren“, und wählen Sie die Datei kinfolio-ca.crt.',
+  'trust.android.3.screen': 'Ihre Daten sind nicht privat',
+  'trust.android.3.line': 'Trotzdem installieren',
+  'trust.android.icon':
+    'Für ein Symbol öffnen Sie alle Fotos, tippen auf das Menü des Browsers und dann auf „Zum Startbildschirm hinzufügen“.',
+  'trust.android.icon.screen': 'Menü',
+  'trust.android.icon.line': 'Zum Startbildschirm',
+  'trust.waiting':
+    'Noch nicht eingerichtet. Diese Seite merkt, wenn es geklappt hat. Falls nicht, schließen Sie den Browser und öffnen Sie die Seite erneut.',
+  'trust.done': 'Dieses Handy vertraut Ihren Computern',
+  'trust.done.how':
+    'Öffnen Sie jetzt alle Fotos, und bleiben Sie ein paar Minuten in Ihrem WLAN, während das Handy sie speichert.',
 };

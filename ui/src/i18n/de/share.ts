@@ -21,7 +21,6 @@ export const share: In<typeof english> = {
   'share.print': 'Drucken …',
   'share.preparing': 'Die Kopien werden erstellt …',
   'share.export': 'Weitere Exportmöglichkeiten …',
-  'share.no.picture': 'Nur Fotos lassen sich kopieren oder drucken.',
   'share.failed': 'Teilen ist fehlgeschlagen: {reason}',
   'share.drag.many': 'Sie können bis zu {max} Fotos aus dem Fenster ziehen. Nutzen Sie für mehr den Export.',
   'link.title': '„{name}“ teilen',
@@ -60,13 +59,10 @@ export const share: In<typeof english> = {
   'link.originals.hint':
     'Originale können Orte und Namen enthalten. Sonst bekommen Besucher Kopien ohne diese.',
   'link.create': 'Link erstellen',
-  'link.files': 'Als Dateien senden …',
   'link.label': 'Link zum Album',
   'link.created': 'Kopieren Sie den Link und verschicken Sie ihn. Er wird nur jetzt angezeigt.',
   'link.created.password': 'Verschicken Sie das Passwort in einer eigenen Nachricht.',
   'link.pending': 'Der Link funktioniert, sobald dieses Gerät Ihre anderen Geräte erreicht hat.',
-  'link.unreachable':
-    'Keines Ihrer Geräte ist für den Zugriff aus dem Internet eingerichtet, deshalb ließe sich ein Link nicht öffnen. Sie können die Fotos stattdessen als Dateien senden.',
   'link.address': 'Öffentliche Adresse',
   'link.address.have': 'Öffentliche Adresse einrichten',
   'link.address.how':
@@ -81,4 +77,77 @@ export const share: In<typeof english> = {
   'link.has.originals': 'Originale',
   'link.revoke': 'Widerrufen',
   'link.forget': 'Entfernen',
+  'share.no.picture': 'Nur Fotos lassen sich per E-Mail senden, kopieren oder drucken.',
+  'share.mail': 'E-Mail …',
+  'share.mail.subject': 'Fotos',
+  'share.mailed': {
+    one: 'Ihr Mailprogramm öffnet eine E-Mail mit {count} kleinen Foto.',
+    other: 'Ihr Mailprogramm öffnet eine E-Mail mit {count} kleinen Fotos.',
+  },
+  'share.mailed.browser': {
+    one: 'Eine E-Mail mit {count} kleinen Foto wurde heruntergeladen. Öffnen Sie sie, um sie zu senden.',
+    other: 'Eine E-Mail mit {count} kleinen Fotos wurde heruntergeladen. Öffnen Sie sie, um sie zu senden.',
+  },
+  'share.copied.many': {
+    one: '{count} Foto kopiert. Sie können es jetzt in eine E-Mail oder ein Dokument einfügen.',
+    other: '{count} Fotos kopiert. Sie können sie jetzt in eine E-Mail oder ein Dokument einfügen.',
+  },
+  'link.mail':
+    'Senden Sie kleine Kopien der Fotos dieses Albums per E-Mail, oder kopieren Sie sie in eine Nachricht.',
+  'link.mail.best':
+    'Senden Sie kleine Kopien der {count} besten Fotos per E-Mail, oder kopieren Sie sie in eine Nachricht.',
+  'link.files': 'Als Dateien senden …',
+  'link.unreachable':
+    'Um stattdessen einen Link zu senden, wählen Sie in den Einstellungen eines Computers unter „Links für eine Woche“ eine Cloud.',
+  'link.lasting': 'Link über Ihren Computer …',
+  'cloud.title': 'Links für eine Woche',
+  'cloud.offer': 'Link für eine Woche …',
+  'cloud.label': 'Link zu den Fotos',
+  'cloud.lead':
+    'Wer den Link hat, sieht diese Fotos eine Woche lang, auch wenn Ihre Computer aus sind. Es sind Kopien ohne Orte und Namen.',
+  'cloud.estimate': {
+    one: '{count} Foto, etwa {size}, wird verschlüsselt in Ihre Cloud geladen.',
+    other: '{count} Fotos, etwa {size}, werden verschlüsselt in Ihre Cloud geladen.',
+  },
+  'cloud.large': {
+    one: '{count} Video wird ausgelassen, weil es größer als {size} ist.',
+    other: '{count} Videos werden ausgelassen, weil sie größer als {size} sind.',
+  },
+  'cloud.progress': '{done} von {all} hochgeladen',
+  'cloud.goes.on':
+    'Sie können dies schließen, aber lassen Sie den Computer an. Der Link steht dann in den Einstellungen unter „Links für eine Woche“.',
+  'cloud.interrupted':
+    'Das Hochladen wurde unterbrochen, deshalb gibt es keinen Link. Seine Dateien werden gelöscht. Erstellen Sie den Link noch einmal.',
+  'cloud.ready': 'Der Link funktioniert. Kopieren Sie ihn vollständig, und verschicken Sie ihn.',
+  'cloud.left.out': {
+    one: '{count} Foto fehlt darin: Es war nicht lesbar oder wurde inzwischen verborgen oder gelöscht.',
+    other:
+      '{count} Fotos fehlen darin: Sie waren nicht lesbar oder wurden inzwischen verborgen oder gelöscht.',
+  },
+  'cloud.show': 'Link zeigen',
+  'cloud.state.uploading': 'Noch nicht vollständig hochgeladen',
+  'cloud.state.revoking': 'Widerrufen, funktioniert aber noch, bis ein Computer Ihre Cloud erreicht.',
+  'cloud.state.ended': 'Beendet. Seine Dateien werden noch gelöscht.',
+  'cloud.state.removing': {
+    one: '{count} verborgenes oder gelöschtes Foto ist noch zu sehen, bis ein Computer Ihre Cloud erreicht.',
+    other:
+      '{count} verborgene oder gelöschte Fotos sind noch zu sehen, bis ein Computer Ihre Cloud erreicht.',
+  },
+  'cloud.bucket': 'Cloud für Links',
+  'cloud.bucket.none':
+    'Mit einer Cloud können Sie Links verschicken, die auch funktionieren, wenn Ihre Computer aus sind.',
+  'cloud.bucket.backup': 'Links nutzen die Cloud Ihres Backups, {bucket}.',
+  'cloud.bucket.named': 'Links nutzen {bucket}.',
+  'cloud.bucket.choose': 'Wählen …',
+  'cloud.bucket.lead':
+    'Der Bucket bleibt privat. Geben Sie seinen Schlüssel auf jedem Ihrer Computer ein, damit jeder Links erstellen und beenden kann.',
+  'tv.play': 'Auf dem Fernseher zeigen',
+  'tv.open': 'Öffnen Sie diese Adresse im Browser des Fernsehers:',
+  'tv.warning':
+    'Warnt der Fernseher, dass die Verbindung nicht sicher oder nicht privat ist, wählen Sie „Erweitert“ und fahren Sie fort. Er bekommt nur diese Fotos, nur für diesen Abend, und kein Passwort.',
+  'tv.off': 'Ein Fernseher erreicht diesen Computer wie ein Handy, und das ist ausgeschaltet.',
+  'tv.allow': 'Handys und Fernseher erlauben',
+  'tv.code': 'Der Code, den der Fernseher zeigt',
+  'tv.playing': 'Ein Fernseher zeigt „{name}“.',
+  'tv.stop': 'Beenden',
 };

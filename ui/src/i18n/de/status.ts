@@ -49,6 +49,7 @@ export const status: In<typeof english> = {
   },
   'status.file_lost': 'Eine Datei von Kinfolio wurde auf diesem PC beschädigt',
   'status.access_paused': 'Links und Handys sind abgeschaltet',
+  'status.links_to_clean': 'Fotos sind noch aus einem Link zu entfernen',
   'status.decide': 'Änderungen warten auf Ihre Antwort',
   'status.deleted': {
     one: '{count} Foto wurde aus Ihren Ordnern gelöscht',
@@ -102,6 +103,8 @@ export const status: In<typeof english> = {
     'Ein anderer PC hat das Backup übernommen. Eine Wiederherstellung würde deshalb auslassen, was Sie hier hinzufügen oder ändern. Treten Sie diesem PC bei, oder wählen Sie hier ein anderes Backup.',
   'advice.read_only':
     'Hier lässt sich nichts ändern, und das Backup bleibt, wie es ist. Soll dieser PC der PC der Familie werden, stellen Sie mit einer leeren Bibliothek noch einmal alles wieder her.',
+  'advice.links_to_clean':
+    'Besucher können sie sehen, bis ein Computer Ihre Cloud erreicht. Prüfen Sie die Verbindung zum Internet, und ob dieser Computer den Schlüssel der Cloud hat. Die Links stehen in den Einstellungen.',
   'advice.much_damage':
     'Das kann Erpressungssoftware oder eine defekte Festplatte sein. Stecken Sie die Backup-Festplatte ab, und lassen Sie diesen PC prüfen, bevor Sie weitermachen.',
   'advice.new_versions':

@@ -41,4 +41,14 @@ export const visit: In<typeof english> = {
   'add.full':
     '{name} wurde nicht hinzugefügt: Es ist kein Platz mehr. Sagen Sie der Person Bescheid, die den Link geschickt hat.',
   'add.failed': '{name} wurde nicht hinzugefügt. Versuchen Sie es noch einmal.',
+  untitled: 'Fotos für Sie',
+  play: 'Diashow',
+  pause: 'Anhalten',
+  cut: 'Das Ende dieses Links fehlt',
+  'cut.how':
+    'Manche Apps kürzen lange Links. Kopieren Sie den ganzen Link mit dem Teil nach dem Zeichen #, oder bitten Sie die Person, die ihn geschickt hat, ihn per E-Mail zu senden.',
+  downloading: 'Wird heruntergeladen …',
+  'downloading.all': '{done} von {all} wird heruntergeladen. Lassen Sie diese Seite offen.',
+  'download.failed':
+    'Das Herunterladen hat nicht geklappt. Prüfen Sie Ihre Verbindung, und versuchen Sie es noch einmal.',
 };

@@ -80,4 +80,5 @@ export const arrivals = {
   'news.removed': 'a removed device',
   'news.guests': 'the guests of “{name}”',
   'news.empty': 'Nothing was added recently',
+  'phones.at.login': 'Phones reach this computer only while Kinfolio is running on it.',
 } as const;

@@ -18,7 +18,6 @@ export const share = {
   'share.print': 'Print…',
   'share.preparing': 'Preparing the copies…',
   'share.export': 'More ways to export…',
-  'share.no.picture': 'Only photos can be copied or printed.',
   'share.failed': 'Could not share: {reason}',
   'share.drag.many': 'You can drag up to {max} photos out of the window. Use Export for more.',
   'link.title': 'Share “{name}”',
@@ -58,13 +57,10 @@ export const share = {
   'link.originals.hint':
     'Originals can contain places and names. Otherwise visitors get copies without them.',
   'link.create': 'Create link',
-  'link.files': 'Send as files…',
   'link.label': 'Link to the album',
   'link.created': 'Copy the link and send it. It is shown only now.',
   'link.created.password': 'Send the password in a separate message.',
   'link.pending': 'The link will work once this device has reached your other devices.',
-  'link.unreachable':
-    'None of your devices is set up to be reached from the internet, so a link would not open. You can send the photos as files instead.',
   'link.address': 'Public address',
   'link.address.have': 'Set up a public address',
   'link.address.how':
@@ -79,4 +75,72 @@ export const share = {
   'link.has.originals': 'originals',
   'link.revoke': 'Revoke',
   'link.forget': 'Remove',
+  'share.no.picture': 'Only photos can be sent by e-mail, copied or printed.',
+  'share.mail': 'E-mail…',
+  'share.mail.subject': 'Photos',
+  'share.mailed': {
+    one: 'Your mail program opens an e-mail with {count} small photo.',
+    other: 'Your mail program opens an e-mail with {count} small photos.',
+  },
+  'share.mailed.browser': {
+    one: 'An e-mail with {count} small photo was downloaded. Open it to send it.',
+    other: 'An e-mail with {count} small photos was downloaded. Open it to send it.',
+  },
+  'share.copied.many': {
+    one: '{count} photo copied. You can paste it into an e-mail or a document now.',
+    other: '{count} photos copied. You can paste them into an e-mail or a document now.',
+  },
+  'link.mail': 'Send small copies of this album’s photos by e-mail, or copy them into a message.',
+  'link.mail.best': 'Send small copies of the {count} best photos by e-mail, or copy them into a message.',
+  'link.files': 'Send as files…',
+  'link.unreachable':
+    'To send a link instead, choose a cloud under “Links for a week” in the settings of a computer.',
+  'link.lasting': 'Link through your computer…',
+  'cloud.title': 'Links for a week',
+  'cloud.offer': 'Link for a week…',
+  'cloud.label': 'Link to the photos',
+  'cloud.lead':
+    'Anyone with the link sees these photos for a week, even while your computers are off. They get copies without places and names.',
+  'cloud.estimate': {
+    one: '{count} photo, about {size}, is uploaded to your cloud, encrypted.',
+    other: '{count} photos, about {size}, are uploaded to your cloud, encrypted.',
+  },
+  'cloud.large': {
+    one: '{count} video is left out, because it is larger than {size}.',
+    other: '{count} videos are left out, because they are larger than {size}.',
+  },
+  'cloud.progress': '{done} of {all} uploaded',
+  'cloud.goes.on':
+    'You can close this, but leave the computer on. The link is then in the settings, under “Links for a week”.',
+  'cloud.interrupted':
+    'The upload was interrupted, so there is no link. Its files are deleted. Create the link again.',
+  'cloud.ready': 'The link works. Copy all of it, and send it.',
+  'cloud.left.out': {
+    one: '{count} photo is not in it: it could not be read, or was hidden or deleted meanwhile.',
+    other: '{count} photos are not in it: they could not be read, or were hidden or deleted meanwhile.',
+  },
+  'cloud.show': 'Show link',
+  'cloud.state.uploading': 'Not uploaded completely yet',
+  'cloud.state.revoking': 'Revoked, but it still works until a computer reaches your cloud.',
+  'cloud.state.ended': 'Ended. Its files are still to be deleted.',
+  'cloud.state.removing': {
+    one: '{count} hidden or deleted photo can still be seen, until a computer reaches your cloud.',
+    other: '{count} hidden or deleted photos can still be seen, until a computer reaches your cloud.',
+  },
+  'cloud.bucket': 'Cloud for links',
+  'cloud.bucket.none': 'With a cloud, you can send links that work while your computers are off.',
+  'cloud.bucket.backup': 'Links use the cloud of your backup, {bucket}.',
+  'cloud.bucket.named': 'Links use {bucket}.',
+  'cloud.bucket.choose': 'Choose…',
+  'cloud.bucket.lead':
+    'The bucket stays private. Enter its key on each of your computers, so that each can make and end links.',
+  'tv.play': 'Play on TV',
+  'tv.open': 'Open this address in the TV’s browser:',
+  'tv.warning':
+    'If the TV warns that the connection is not secure or not private, choose “Advanced” and go on. It gets only these photos, only for this evening, and no password.',
+  'tv.off': 'A TV reaches this computer in the same way as phones, and that is switched off.',
+  'tv.allow': 'Allow phones and TVs',
+  'tv.code': 'The code that the TV shows',
+  'tv.playing': 'A TV is playing “{name}”.',
+  'tv.stop': 'Stop',
 } as const;

@@ -21,6 +21,8 @@ export const status = {
     'Another PC has taken over the backup, so a restore would leave out what you add or change here. Join that PC, or choose another backup here.',
   'advice.read_only':
     'Nothing can be changed here, and the backup stays as it is. To go on with this PC as the family’s PC, restore again with an empty library.',
+  'advice.links_to_clean':
+    'Its visitors can see them until a computer reaches your cloud. Check the connection to the internet, and that this computer has the cloud’s key. The settings list the links.',
   'advice.much_damage':
     'This can be ransomware or a failing disk. Unplug your backup disk, and have this PC checked before you go on.',
   'advice.new_versions':

@@ -31,4 +31,13 @@ export const visit = {
   'add.kind': '{name} was not added: it is not a photo or a video.',
   'add.full': '{name} was not added: there is no more room. Tell the person who sent you the link.',
   'add.failed': '{name} was not added. Try again.',
+  untitled: 'Photos for you',
+  play: 'Slideshow',
+  pause: 'Pause',
+  cut: 'The end of this link is missing',
+  'cut.how':
+    'Some apps cut long links. Copy the whole link, including the part after the # sign, or ask the person who sent it to send it by e-mail.',
+  downloading: 'Downloading…',
+  'downloading.all': 'Downloading {done} of {all}. Keep this page open.',
+  'download.failed': 'The download did not work. Check your connection, and try again.',
 } as const;

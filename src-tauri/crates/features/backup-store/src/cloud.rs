@@ -1,4 +1,4 @@
-//! What a bucket in a cloud has besides its store: what its answers have shown, and its unfinished uploads.
+//! What a bucket in a cloud has besides its store: what its answers have shown, unfinished uploads and signatures.
 //!
 //! The requests for 50 GB in `docs/reference/backup.md` are calculated for 10,000 photos of 4 MB and 100 videos of 100
 //! MB. A photo takes three requests: it is looked for, written and read back. A video takes 17, of which 12 are parts,
@@ -27,6 +27,17 @@ pub(crate) struct Cloud {
     pub(crate) observed: Arc<Observed>,
     /// `None` for Azure, which deletes the parts of an unfinished upload after a week.
     pub(crate) uploads: Option<Uploads>,
+    /// `None` if the credentials cannot sign, such as a SAS token.
+    pub(crate) signing: Option<Signing>,
+}
+
+/// What makes and tries the signed addresses of links.
+pub(crate) struct Signing {
+    pub(crate) signer: Arc<dyn Signer>,
+    /// The store's connections. They add no credentials to a request.
+    pub(crate) client: HttpClient,
+    /// The prefix of all objects.
+    pub(crate) prefix: Path,
 }
 
 /// The uploads in an S3 bucket.

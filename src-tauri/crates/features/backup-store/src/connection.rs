@@ -259,16 +259,18 @@ fn line_after<'a>(text: &'a str, start: &str) -> Option<&'a str> {
     rest.map(str::trim)
 }
 
-fn header<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
+pub(crate) fn header<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
     headers.get(name)?.to_str().ok()
 }
 
 /// Whether the time of an answer is too far from this device's.
-fn is_skewed(headers: &HeaderMap) -> bool {
-    let date = header(headers, DATE.as_str());
-    let date = date.and_then(|date| httpdate::parse_http_date(date).ok());
-    date.is_some_and(|date| {
-        let apart = SystemTime::from(kinfolio_environment::now()).duration_since(date);
-        apart.unwrap_or_else(|ahead| ahead.duration()) > CLOCK_SKEW_MAX
-    })
+pub(crate) fn is_skewed(headers: &HeaderMap) -> bool {
+    clock_difference(headers).is_some_and(|apart| apart > CLOCK_SKEW_MAX)
+}
+
+/// How far the time of an answer is from this device's, in either direction.
+pub(crate) fn clock_difference(headers: &HeaderMap) -> Option<Duration> {
+    let date = httpdate::parse_http_date(header(headers, DATE.as_str())?).ok()?;
+    let apart = SystemTime::from(kinfolio_environment::now()).duration_since(date);
+    Some(apart.unwrap_or_else(|ahead| ahead.duration()))
 }

@@ -24,6 +24,8 @@
 //!   votes (`register.rs`).
 //! - `replaced-keys/<key id>` is the notice about a replaced key (`replaced_keys.rs`).
 //! - `unconditional` is a line of text that marks a store without conditional writes (`unconditional.rs`).
+//! - `links/<end>-<id>/` has the files of a link, which are no part of the backup. They have their own encryption, and
+//!   their names are not hidden (`link_folder.rs`).
 //! - `probe/<random>` and `probe/deletion` hold a word that tests the store, and are deleted again (`probe.rs`).
 //! - `.kinfolio-chosen` and `kinfolio-lock` are empty files in a folder, and are never hidden. The first stands in for
 //!   the marker until the first write. Writers lock the second on a disk without hard links (`folder.rs`).

@@ -7,10 +7,11 @@ use kinfolio_environment::threads::block_in_place;
 use object_store::aws::{AmazonS3Builder, AmazonS3ConfigKey};
 use object_store::azure::{AzureConfigKey, MicrosoftAzureBuilder};
 use object_store::prefix::PrefixStore;
+use object_store::signer::Signer;
 use object_store::{BackoffConfig, ClientConfigKey, ObjectStore, RetryConfig};
 
 use crate::address::{Address, Place};
-use crate::cloud::{Cloud, Uploads, token_end};
+use crate::cloud::{Cloud, Signing, Uploads, token_end};
 use crate::connection::Connector;
 use crate::credentials::{self, SetupError, Variables, is_on};
 use crate::error::BucketError;
@@ -72,6 +73,7 @@ pub(crate) fn open(address: &Address, variables: &Variables) -> Result<Opened, B
             // An account's key is used instead of a token.
             let token =
                 get(AzureConfigKey::SasKey).filter(|_| get(AzureConfigKey::AccessKey).is_none());
+            let can_sign = token.is_none() && !is_on(get(AzureConfigKey::SkipSignature).as_deref());
             let connector = Connector::new(token.as_deref().and_then(token_end));
             let store = builder
                 .with_http_connector(connector.clone())
@@ -79,7 +81,7 @@ pub(crate) fn open(address: &Address, variables: &Variables) -> Result<Opened, B
                 .with_retry(retry())
                 .build()
                 .map_err(refused)?;
-            Ok(in_cloud(address, store, connector, None))
+            Ok(in_cloud(address, store, connector, None, can_sign))
         }
         Place::S3(bucket) => {
             bring_tls();
@@ -97,26 +99,43 @@ pub(crate) fn open(address: &Address, variables: &Variables) -> Result<Opened, B
                 .build()
                 .map_err(refused)?;
             // To sign without credentials, `object_store` would ask a metadata address for some.
-            let client = connector.client().filter(|_| !is_on(unsigned.as_deref()));
+            let can_sign = !is_on(unsigned.as_deref());
+            let client = connector.client().filter(|_| can_sign);
             let uploads = client.map(|client| Uploads {
                 store: store.clone(),
                 client,
                 prefix: address.prefix.clone(),
             });
-            Ok(in_cloud(address, store, connector, uploads))
+            Ok(in_cloud(address, store, connector, uploads, can_sign))
         }
     }
 }
 
 fn in_cloud(
     address: &Address,
-    store: impl ObjectStore,
+    store: impl ObjectStore + Signer + Clone,
     connector: Connector,
     uploads: Option<Uploads>,
+    can_sign: bool,
 ) -> Opened {
+    let signing = connector
+        .client()
+        .filter(|_| can_sign)
+        .map(|client| Signing {
+            signer: Arc::new(store.clone()),
+            client,
+            prefix: address.prefix.clone(),
+        });
     let observed = connector.observed;
     let store = PrefixStore::new(store, address.prefix.clone());
-    (Arc::new(store), Some(Arc::new(Cloud { observed, uploads })))
+    (
+        Arc::new(store),
+        Some(Arc::new(Cloud {
+            observed,
+            uploads,
+            signing,
+        })),
+    )
 }
 
 fn retry() -> RetryConfig {

@@ -16,7 +16,7 @@ use crate::xml;
 const ABANDONED_AFTER: Duration = Duration::from_hours(7 * 24);
 
 /// The folders with large objects. Uploads into others are not Kinfolio's.
-const FOLDERS: [&str; 3] = ["originals", "catalogues", "sealed"];
+const FOLDERS: [&str; 4] = ["originals", "catalogues", "sealed", "links"];
 
 impl Bucket {
     /// Aborts the uploads that began a long time ago.
@@ -36,7 +36,7 @@ impl Bucket {
     }
 
     /// Aborts those of the first 1,000 uploads at or below `under` whose name and beginning are chosen.
-    async fn abort_uploads(
+    pub(crate) async fn abort_uploads(
         &self,
         under: &Path,
         is_chosen: impl Fn(&Path, Option<SystemTime>) -> bool,

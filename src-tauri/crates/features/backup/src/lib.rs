@@ -24,6 +24,7 @@ mod keys;
 mod knowledge;
 mod ledger;
 mod link;
+pub mod link_files;
 mod local;
 mod marker;
 pub mod messages;

@@ -206,7 +206,7 @@ fn scratch_file(folder: &Path, size: u64) -> Result<TempPath> {
 }
 
 /// The name of a photo for a purpose. A neutral one is the day and the beginning of the id: `2019-07-14-3fa85f64.jpg`.
-pub(crate) fn name(photo: &PhotoFile, purpose: Purpose) -> String {
+pub fn name(photo: &PhotoFile, purpose: Purpose) -> String {
     if purpose.keeps().name {
         return photo.name.clone();
     }
@@ -248,7 +248,10 @@ fn retype(photo: &mut PhotoFile, endings: &[&str], mime: &str, size: u64) {
 
 impl PhotoCopy {
     /// Its bytes, piece by piece. An original is downloaded if it is not here.
-    pub(crate) async fn pieces(
+    ///
+    /// # Errors
+    /// The file cannot be read.
+    pub async fn pieces(
         &self,
         exporter: &Exporter,
     ) -> Result<stream::BoxStream<'static, Result<Bytes>>> {

@@ -100,6 +100,10 @@ pub struct LedgerStatus {
     /// `GET /api/v1/held-changes`.
     #[serde(default)]
     pub held_changes: u64,
+    /// How many links in a cloud were revoked or have hidden, trashed or purged photos, and show them until a device
+    /// has deleted the files. See `GET /api/v1/links`.
+    #[serde(default)]
+    pub links_to_clean: u64,
     /// For how many of the folders in `GET /api/v1/in-place` a person has to say where they are now.
     #[serde(default)]
     pub folder_questions: u64,
@@ -351,6 +355,7 @@ impl LedgerStatus {
             deleted_files: status.deleted_files,
             damage: super::damage::DamageSummary::of(&status.damage),
             held_changes: status.held_changes,
+            links_to_clean: status.links_to_clean,
             folder_questions: status.folders.questions,
             folders_overdue: status.folders.overdue,
             folders_with_trouble: status.folders.with_trouble,

@@ -6,6 +6,7 @@ use kinfolio_library::catalog::PhotoFile;
 use kinfolio_library::links::Listed;
 use serde::{Deserialize, Serialize};
 
+use super::cloud_links::CloudLinks;
 use super::photo::{PhotoKind, TakenPrecision};
 use super::{State, moment};
 
@@ -17,6 +18,10 @@ pub struct Links {
     pub public_address: Option<String>,
     /// By album, including expired ones.
     pub links: Vec<LinkBody>,
+    /// The links whose files are in a cloud.
+    #[serde(default)]
+    #[cfg_attr(feature = "openapi", schema(required = true))]
+    pub cloud: CloudLinks,
 }
 
 /// A link to an album, without its secret.

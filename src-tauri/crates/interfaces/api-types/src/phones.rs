@@ -135,6 +135,26 @@ pub struct KnownPhotos {
     pub known: Vec<bool>,
 }
 
+/// The answer for each id.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct SafePhotos {
+    /// Whether the household has that photo outside the trash, and it is safe.
+    pub safe: Vec<bool>,
+}
+
+/// How safe a token's uploads are. Those that are hidden or in the trash are left out.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct OwnSafety {
+    /// How many are safe.
+    pub safe: u64,
+    /// How many are not safe yet.
+    pub waiting: u64,
+    /// The names of up to 50 of those.
+    pub waiting_names: Vec<String>,
+}
+
 /// A page of a token's uploads.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]

@@ -43,6 +43,9 @@ pub(crate) enum Failure {
     /// The models have not arrived. The text says why.
     #[error("{0}")]
     NoDownload(String),
+    /// The upload of a link has failed. The text says why.
+    #[error("{0}")]
+    NoLink(String),
     /// The user declined the confirmation.
     #[error("nothing was changed")]
     NotAgreed,

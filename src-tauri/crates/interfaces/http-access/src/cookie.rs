@@ -1,4 +1,4 @@
-//! The cookies that hold a browser's session, a phone's token, and a visitor's ticket for a shared album.
+//! The cookies that hold a browser's session, a phone's token, and the tickets of visitors and TVs.
 
 use axum::http::{HeaderMap, header};
 use kinfolio_library::access::sessions;
@@ -8,6 +8,7 @@ use kinfolio_library::{Library, phones};
 use super::client::Client;
 
 const TICKET: &str = "kinfolio_visit";
+const TV_TICKET: &str = "kinfolio_tv";
 
 /// The longest time for which Chromium keeps a cookie. Each use of the app begins it again.
 const PHONE_SECONDS: u32 = 400 * 24 * 60 * 60;
@@ -52,6 +53,17 @@ pub fn read_ticket(headers: &HeaderMap) -> Option<&str> {
 pub fn write_ticket(client: &Client, link: LinkId, ticket: &str) -> String {
     let secure = if client.is_https { "; Secure" } else { "" };
     format!("{TICKET}={ticket}; HttpOnly; SameSite=Strict; Path=/api/v1/visits/{link}/{secure}")
+}
+
+/// The ticket of a TV in a request.
+pub fn read_tv(headers: &HeaderMap) -> Option<&str> {
+    named(headers, TV_TICKET)
+}
+
+/// The `Set-Cookie` value for that ticket.
+pub fn write_tv(client: &Client, ticket: &str) -> String {
+    let secure = if client.is_https { "; Secure" } else { "" };
+    format!("{TV_TICKET}={ticket}; HttpOnly; SameSite=Strict; Path=/api/v1/tv{secure}")
 }
 
 fn named<'a>(headers: &'a HeaderMap, wanted: &str) -> Option<&'a str> {

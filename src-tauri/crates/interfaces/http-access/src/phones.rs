@@ -1,4 +1,4 @@
-//! What the port for phones answers: the routes for uploads, and the whole app to the phone of a family member.
+//! What the port for phones answers: the routes for uploads and TVs, and the whole app to a family member's phone.
 //!
 //! That phone's cookie is its token. Devices know only the hash, so each of them can check the cookie and none can make
 //! one. A signed session would need a key that all devices have, including one that is removed later.
@@ -11,6 +11,7 @@ use kinfolio_api_types::Problem;
 use kinfolio_library::Library;
 use kinfolio_library::access::{self, AccessError, Scope};
 
+use crate::client::Client;
 use crate::{bearer, cookie, policy};
 
 /// Marks the request of a family member's phone at this port, with its token.
@@ -23,12 +24,20 @@ fn is_for_every_phone(path: &str) -> bool {
         "/kinfolio-ca.crt",
         "/api/v1/phone",
         "/api/v1/uploads",
+        "/tv",
+        "/api/v1/tv",
         // Browsers fetch these for the home screen without cookies.
         "/manifest.json",
         "/kinfolio.svg",
         "/icon.png",
     ];
-    let starts = ["/assets/phone-", "/api/v1/phone/", "/api/v1/uploads/"];
+    let starts = [
+        "/assets/phone-",
+        "/api/v1/phone/",
+        "/api/v1/uploads/",
+        "/assets/tv-",
+        "/api/v1/tv/",
+    ];
     paths.contains(&path) || starts.iter().any(|start| path.starts_with(start))
 }
 
@@ -63,8 +72,13 @@ pub async fn only_for_phones(
         request.extensions_mut().insert(FamilyToken(token));
         return Ok(next.run(request).await);
     }
+    let is_secure = Client::of(request.extensions().get(), request.headers(), &[])
+        .expect_secure()
+        .is_ok();
     match path.as_str() {
         path if is_for_every_phone(path) => Ok(next.run(request).await),
+        // A phone needs TLS, so this is a TV, whose remote control should not have to type more.
+        "/" if !is_secure => Ok(Redirect::temporary("/tv").into_response()),
         "/" => Ok(Redirect::temporary("/phone").into_response()),
         _ if has_cookie && !signs_in => Err(Problem::unauthorized(
             "this phone is no longer connected: choose \"Add a device\" under \"Household\" on a computer",

@@ -64,6 +64,10 @@ const WRITES: [(Scope, &[&str]); 3] = [
             "albums/{name}/reorder",
             "links",
             "links/{id}",
+            "cloud-links",
+            "cloud-links/estimate",
+            "tv-shows",
+            "tv-shows/{id}",
             "people",
             "people/{name}",
             "people/{name}/birthday",
@@ -133,9 +137,13 @@ pub fn needed(method: &Method, route: Option<&str>, path: &str) -> Option<Scope>
         "uploads" if method == Method::OPTIONS => return None,
         // These check a link themselves.
         _ if route.starts_with("visits") => return None,
+        // These check the ticket of a TV themselves.
+        "tv" | "tv/photos/{id}" => return None,
         "session" => Scope::Metrics,
-        "held-changes" => Scope::Edit,
-        "uploads" | "uploads/{id}" | "phone" | "phone/known" | "phone/uploads" => Scope::Phone,
+        "held-changes" | "tv-shows" => Scope::Edit,
+        "uploads" | "uploads/{id}" | "phone" | "phone/known" | "phone/uploads" | "phone/safety" => {
+            Scope::Phone
+        }
         _ if ADMIN_ONLY.iter().any(|start| route.starts_with(start)) => Scope::Admin,
         _ if reads => Scope::Read,
         _ => {

@@ -100,14 +100,14 @@ impl Throttle {
         Ok(mistakes.0)
     }
 
-    /// A right password of a link only takes back its own attempt.
-    pub fn link_password_checked(&self, client: IpAddr, is_right: bool) {
+    /// A right password of a link, or the right code of a TV, only takes back its own attempt. `what` names it.
+    pub fn lesser_secret_checked(&self, client: IpAddr, what: &str, is_right: bool) {
         let mut passwords = self.passwords.lock();
         let (mistakes, _) = passwords.of(client, Instant::now());
         if is_right {
             *mistakes = mistakes.saturating_sub(1);
         } else {
-            log(client, "password of a link", *mistakes);
+            log(client, what, *mistakes);
         }
     }
 

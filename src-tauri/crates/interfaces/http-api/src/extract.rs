@@ -216,6 +216,11 @@ impl Named for kinfolio_library::links::LinkId {
     const WHAT: &'static str = "link id (16 lower-case hex digits)";
 }
 
+impl Named for kinfolio_library::tv::ShowId {
+    const UNKNOWN: &'static str = "tv_ended";
+    const WHAT: &'static str = "id of a show (16 lower-case hex digits)";
+}
+
 impl Named for String {
     const UNKNOWN: &'static str = "not_found";
     const WHAT: &'static str = "name";

@@ -42,17 +42,20 @@ pub struct Shared {
     hidden_keys: hidden::Keys,
     downloads: routes::downloads::Downloads,
     guard: Arc<Guard>,
+    cloud_page: fn() -> Option<String>,
 }
 
 impl App {
-    /// The API of `library`. Local requests see hidden photos if `library` does.
-    pub fn new(library: &Library, guard: Arc<Guard>) -> Self {
+    /// The API of `library`. Local requests see hidden photos if `library` does. `cloud_page` returns the page that is
+    /// uploaded with each link in a cloud.
+    pub fn new(library: &Library, guard: Arc<Guard>, cloud_page: fn() -> Option<String>) -> Self {
         Self(Arc::new(Shared {
             library: library.without_hidden(),
             is_for_commands: guard.is_local() && library.core().shows_hidden(),
             hidden_keys: hidden::Keys::default(),
             downloads: routes::downloads::Downloads::default(),
             guard,
+            cloud_page,
         }))
     }
 

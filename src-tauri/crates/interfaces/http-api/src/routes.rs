@@ -8,6 +8,7 @@ mod arrivals;
 pub mod backup;
 mod changes;
 mod checks;
+mod cloud_links;
 mod conditions;
 mod damage;
 pub(crate) mod downloads;
@@ -27,6 +28,7 @@ mod labels;
 mod ledger;
 mod links;
 mod map;
+mod offline;
 mod phones;
 mod photos;
 mod pictures;
@@ -42,6 +44,7 @@ mod tasks;
 mod tidy;
 mod timeline;
 mod tokens;
+mod tv;
 mod undo;
 mod updated;
 mod upload_plan;
@@ -227,6 +230,16 @@ api! {
         GET "/api/v1/links" => links::list_links,
         POST "/api/v1/links" => links::create_link,
         DELETE "/api/v1/links/{id}" => links::revoke_link,
+        POST "/api/v1/cloud-links" => cloud_links::create_cloud_link,
+        POST "/api/v1/cloud-links/estimate" => cloud_links::estimate_cloud_link,
+        PUT "/api/v1/cloud-links/bucket" => cloud_links::name_link_bucket,
+
+        POST "/api/v1/tv" => tv::tv_code,
+        GET "/api/v1/tv" => tv::tv_status,
+        GET "/api/v1/tv/photos/{id}" => tv::tv_photo,
+        GET "/api/v1/tv-shows" => tv::tv_shows,
+        POST "/api/v1/tv-shows" => tv::play_on_tv,
+        DELETE "/api/v1/tv-shows/{id}" => tv::stop_tv,
 
         POST "/api/v1/visits" => visits::begin_visit,
         GET "/api/v1/visits/{link}/photos" => visits::shared_photos,
@@ -321,6 +334,9 @@ api! {
         GET "/api/v1/phone" => phones::this_phone,
         POST "/api/v1/phone/known" => phones::known_photos,
         GET "/api/v1/phone/uploads" => phones::own_uploads,
+        GET "/api/v1/phone/safety" => phones::own_safety,
+        POST "/api/v1/phone/safety" => phones::safe_photos,
+        GET "/api/v1/offline" => offline::offline_index,
 
         GET "/api/v1/exports" => exports::exports,
         POST "/api/v1/exports" => exports::start_export,

@@ -31,7 +31,7 @@ pub use kinfolio_http_access::client::TrustedProxy;
 /// `library` does.
 pub fn router(library: &Library, access: Access) -> Router {
     let guard = Guard::new(library, access);
-    let app = App::new(library, guard.clone());
+    let app = App::new(library, guard.clone(), kinfolio_web_ui::cloud_page);
     let mut routes = app.router();
     if kinfolio_environment::IS_TEST_BUILD && app.is_for_commands() {
         routes = routes.merge(testing::router());

@@ -20,12 +20,18 @@ pub const POLICY: &str = "default-src 'self'; script-src 'self'; \
     connect-src 'self' ipc: http://ipc.localhost; object-src 'none'; base-uri 'none'; \
     form-action 'self'; frame-ancestors 'none'";
 
+/// The page for the visitors of a link in a cloud, as one file. `None` if the UI was not built.
+pub fn cloud_page() -> Option<String> {
+    String::from_utf8(Site::get("cloud.html")?.data.into_owned()).ok()
+}
+
 /// Serves a file of the UI. Paths that only the UI knows get its entry page.
 pub async fn serve(method: Method, uri: Uri, headers: HeaderMap) -> Response {
     let path = match uri.path().trim_start_matches('/') {
         // The page for visitors of a shared album.
         "share" => "share.html",
         "phone" => "phone.html",
+        "tv" => "tv.html",
         path => path,
     };
     if !matches!(method, Method::GET | Method::HEAD) || path.starts_with("api/") || path == "api" {

@@ -8,7 +8,7 @@ use kinfolio_catalog::{
     SenderId, Sha1, TakenSource, UploadNote, View,
 };
 use kinfolio_core::Core;
-use kinfolio_core::copies::safety::CopyHolders;
+use kinfolio_core::copies::safety::{CopyHolders, Safety};
 use kinfolio_core::error::Result;
 use kinfolio_core::gate::Cause;
 use kinfolio_core::household::settings;
@@ -78,6 +78,59 @@ pub async fn are_known(library: &Library, ids: Vec<FileHash>) -> Result<Vec<bool
                 .collect()
         })
         .await
+}
+
+/// For each id, whether the household has that photo and it is safe. A photo in the trash is about to go, so it is not.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn are_safe(library: &Library, ids: Vec<FileHash>) -> Result<Vec<bool>> {
+    let places = CopyHolders::of(library.core());
+    let read = move |view: &View| {
+        let is_safe = |id| {
+            let is_kept = view.photo(id)?.is_some_and(|photo| !photo.trashed);
+            Ok(is_kept && places.copies(view, id)?.safety == Safety::Safe)
+        };
+        ids.iter().map(is_safe).collect()
+    };
+    library.core().read(read).await
+}
+
+/// How safe the uploads of a sender are. Those that the family has hidden or deleted are left out.
+#[derive(Debug, Default)]
+pub struct SentSafety {
+    /// How many are safe.
+    pub safe: u64,
+    /// How many are not safe yet.
+    pub waiting: u64,
+    /// The names of the first of those.
+    pub waiting_names: Vec<String>,
+}
+
+/// How safe the uploads of a sender are.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn safety(library: &Library, sender: SenderId) -> Result<SentSafety> {
+    const NAMED_MAX: usize = 50;
+    let places = CopyHolders::of(library.core());
+    let read = move |view: &View| {
+        let mut sent = SentSafety::default();
+        for id in sent_by(view, sender)? {
+            let Some(photo) = view.photo(&id)?.filter(|photo| !photo.trashed) else {
+                continue;
+            };
+            if places.copies(view, &id)?.safety == Safety::Safe {
+                sent.safe += 1;
+            } else {
+                sent.waiting += 1;
+                sent.waiting_names
+                    .extend((sent.waiting_names.len() < NAMED_MAX).then_some(photo.name));
+            }
+        }
+        Ok(sent)
+    };
+    library.core().read(read).await
 }
 
 /// For each beginning of a SHA-1, the photos that have it, including deleted ones.

@@ -118,6 +118,7 @@ pub(super) fn reach(edit: &LibraryEdit) -> Option<&[FileHash]> {
         | LibraryEdit::Supports(_)
         | LibraryEdit::Held(_)
         | LibraryEdit::Reported(_)
+        | LibraryEdit::CloudLink(..)
         | LibraryEdit::Uploads(_) => Some(&[]),
         _ => None,
     }

@@ -238,6 +238,10 @@ impl<'t> Replay<'t> {
             LibraryEdit::Reported(report) => self
                 .state
                 .put_report(place.author.stamp.edit().device, report),
+            LibraryEdit::CloudLink(id, step) => {
+                let device = place.author.stamp.edit().device;
+                self.state.put_cloud_link(device, id, step)
+            }
             LibraryEdit::Supports(level) => {
                 let device = place.author.stamp.edit().device;
                 self.state.put_supported(device, level);

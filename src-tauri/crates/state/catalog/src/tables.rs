@@ -76,8 +76,8 @@ pub(super) const LOSSES: TableDefinition<(Id, &str), u64> = table!("losses");
 /// [`SETTINGS_KEY`] → [`kinfolio_edits::settings::Settings`], absent while all have their defaults; [`LEVELS_KEY`] →
 /// [`kinfolio_edits::level::Levels`]; [`WRITERS_KEY`] → the last writer of each setting; [`ALBUMS_KEY`] →
 /// [`kinfolio_edits::album::AlbumLog`]; [`FOLDERS_KEY`] → the [`crate::BackupFolder`] of each device;
-/// [`IN_PLACE_KEY`] → [`crate::FolderLog`]; [`STANDINGS_KEY`] → [`crate::Standings`]; and a row for
-/// each held change.
+/// [`IN_PLACE_KEY`] → [`crate::FolderLog`]; [`STANDINGS_KEY`] → [`crate::Standings`]; [`CLOUD_LINKS_KEY`] →
+/// [`kinfolio_edits::cloud_link::CloudLinks`]; and a row for each held change.
 pub(super) const SETTINGS: TableDefinition<&str, &[u8]> = table!("settings");
 /// The members of the household.
 pub(super) const MEMBERS: TableDefinition<Device, ()> = table!("members");
@@ -123,6 +123,7 @@ pub(super) const ALBUMS_KEY: &str = "albums";
 pub(super) const FOLDERS_KEY: &str = "backup folders";
 pub(super) const IN_PLACE_KEY: &str = "folders in place";
 pub(super) const STANDINGS_KEY: &str = "standings";
+pub(super) const CLOUD_LINKS_KEY: &str = "cloud links";
 pub(super) const WRITERS_KEY: &str = "writers";
 /// The [`kinfolio_edits::own_place::PlaceLog`], and the places that it results in.
 pub(super) const PLACE_LOG_KEY: &str = "place log";

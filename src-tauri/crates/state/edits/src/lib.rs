@@ -6,6 +6,7 @@
 pub mod album;
 mod author;
 pub mod burst;
+pub mod cloud_link;
 mod conflict;
 pub mod field;
 pub mod folder_in_place;

@@ -14,6 +14,7 @@ use kinfolio_chain::{Batch, Block, DeviceId, Height, Payload, Summary};
 pub use kinfolio_common::limits::CAPTION_CHARS_MAX;
 use kinfolio_metadata::{Contents, Drawing, Metadata};
 
+use crate::cloud_link::{self, CloudLinkId};
 use crate::folder_in_place::FolderRecord;
 use crate::held::{HeldChange, HeldId};
 pub use crate::ids::ActionName;
@@ -186,6 +187,8 @@ pub enum LibraryEdit {
     Answered(Vec<HeldId>),
     /// A person removes a device, or says that it is in other hands.
     Reported(Report),
+    /// Something has happened to a link whose files are in a cloud.
+    CloudLink(CloudLinkId, cloud_link::Step),
 }
 
 /// The backup's folder, as one device sees it.

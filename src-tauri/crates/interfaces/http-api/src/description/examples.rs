@@ -33,8 +33,9 @@ pub(super) fn add(route: &str, operation: &mut Value) {
 fn parameter(route: &str, name: &str) -> Option<Value> {
     let collection = route.split('/').nth(3).unwrap_or_default();
     Some(match (name, collection) {
-        ("id", "photos" | "visits") => PHOTO.into(),
-        ("link", _) | ("id", "imports" | "checks" | "downloads" | "exports" | "links") => {
+        ("id", "photos" | "visits" | "tv") => PHOTO.into(),
+        ("link", _)
+        | ("id", "imports" | "checks" | "downloads" | "exports" | "links" | "tv-shows") => {
             DEVICE[..16].into()
         }
         ("id", "face-groups") => "person:Anna".into(),
@@ -66,6 +67,9 @@ fn parameter(route: &str, name: &str) -> Option<Value> {
 
 fn body(schema: &str) -> Option<Value> {
     Some(match schema {
+        "NewCloudLink" => json!({ "album": "Holidays" }),
+        "LinkBucket" => json!({ "bucket": "s3://family-links" }),
+        "NewTvShow" => json!({ "code": "481 207", "album": "Holidays" }),
         "NewLabel" => json!({ "name": "Holidays" }),
         "OwnPlaceBody" => json!({ "name": "Home", "position": [53.556, 9.805], "radius_m": 200 }),
         "LabelChange" => json!({ "name": "Summer holidays" }),

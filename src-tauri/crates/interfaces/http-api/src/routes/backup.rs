@@ -131,7 +131,7 @@ pub(crate) async fn prepare_backup(
 }
 
 /// A place that fails the test is no failure of this server.
-fn unusable(error: LibraryError) -> Problem {
+pub(super) fn unusable(error: LibraryError) -> Problem {
     match error.code() {
         Code::Unreachable(code) => Problem::new(StatusCode::CONFLICT, code, error.to_string()),
         _ => error.into(),

@@ -1,28 +1,34 @@
 //! Links to albums, for the household. `visits` has the routes for their visitors.
 
-use axum::Json;
 use axum::extract::State;
 use axum::http::StatusCode;
+use axum::{Extension, Json};
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::labels::Defined;
 use kinfolio_api_types::links::{LinkCreated, Links, NewLinkBody};
+use kinfolio_http_access::Caller;
 use kinfolio_library::catalog::Span;
 use kinfolio_library::links::{self, LinkId, NewLink};
-use kinfolio_library::{Library, household};
+use kinfolio_library::{Library, cloud_links, household};
 
+use super::cloud_links::overview;
 use crate::extract::{self, Segment};
 
-/// Lists the links to albums
+/// Lists the links to albums, and those in the cloud
 #[cfg_attr(test, utoipa::path(
     get,
     path = "/api/v1/links",
     tag = "share",
     responses((status = 200, body = Links))
 ))]
-pub(crate) async fn list_links(State(library): State<Library>) -> Result<Json<Links>, Problem> {
+pub(crate) async fn list_links(
+    State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
+) -> Result<Json<Links>, Problem> {
     Ok(Json(Links {
         public_address: household::settings(library.core()).public_address,
         links: links::list(&library)?.iter().map(Into::into).collect(),
+        cloud: overview(&library, &caller).await?,
     }))
 }
 
@@ -60,6 +66,8 @@ pub(crate) async fn create_link(
 }
 
 /// Revokes a link
+///
+/// A link in the cloud works until its files are deleted. If that is not possible at once, it stays in the list.
 #[cfg_attr(test, utoipa::path(
     delete,
     path = "/api/v1/links/{id}",
@@ -71,5 +79,9 @@ pub(crate) async fn revoke_link(
     State(library): State<Library>,
     Segment(id): Segment<LinkId>,
 ) -> Result<Json<Defined>, Problem> {
-    Ok(Json(links::revoke(&library, id).await?.into()))
+    let state = match cloud_links::revoke(&library, id).await? {
+        Some(state) => state,
+        None => links::revoke(&library, id).await?,
+    };
+    Ok(Json(state.into()))
 }

@@ -11,8 +11,8 @@ use kinfolio_api_types::albums::PageParams;
 use kinfolio_api_types::import::Rejected;
 use kinfolio_api_types::moment;
 use kinfolio_api_types::phones::{
-    KnownPhotos, NewPhone, OwnUpload, OwnUploads, PhoneAddress, PhoneBody, PhoneConnected,
-    PhoneLink, Phones, PhonesChange, PhotoIds, ThisPhone,
+    KnownPhotos, NewPhone, OwnSafety, OwnUpload, OwnUploads, PhoneAddress, PhoneBody,
+    PhoneConnected, PhoneLink, Phones, PhonesChange, PhotoIds, SafePhotos, ThisPhone,
 };
 use kinfolio_http_access::client::Client;
 use kinfolio_http_access::phones::FamilyToken;
@@ -230,6 +230,43 @@ pub(crate) async fn known_photos(
     .await?;
     Ok(Json(KnownPhotos {
         known: uploads::are_known(&library, body.ids).await?,
+    }))
+}
+
+/// Says which of these photos are safe
+#[cfg_attr(test, utoipa::path(
+    post,
+    path = "/api/v1/phone/safety",
+    tag = "phones",
+    request_body = PhotoIds,
+    responses((status = 200, body = SafePhotos))
+))]
+pub(crate) async fn safe_photos(
+    State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
+    extract::Json(body): extract::Json<PhotoIds>,
+) -> Result<Json<SafePhotos>, Problem> {
+    sender(&library, &caller)?;
+    let safe = uploads::are_safe(&library, body.ids).await?;
+    Ok(Json(SafePhotos { safe }))
+}
+
+/// Says how safe the uploads of this token are
+#[cfg_attr(test, utoipa::path(
+    get,
+    path = "/api/v1/phone/safety",
+    tag = "phones",
+    responses((status = 200, body = OwnSafety))
+))]
+pub(crate) async fn own_safety(
+    State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
+) -> Result<Json<OwnSafety>, Problem> {
+    let sent = uploads::safety(&library, sender(&library, &caller)?.id).await?;
+    Ok(Json(OwnSafety {
+        safe: sent.safe,
+        waiting: sent.waiting,
+        waiting_names: sent.waiting_names,
     }))
 }
 

@@ -414,7 +414,7 @@ mod tests {
 
     #[test]
     fn the_web_ui_asks_for_previews_of_this_revision() {
-        let client = include_str!("../../../../../../ui/src/backend/http.ts");
+        let client = include_str!("../../../../../../ui/src/backend/previews.svelte.ts");
         let revision = format!("const PREVIEW_REVISION = {};", browse::PREVIEW_REVISION);
         assert!(client.contains(&revision), "{revision}");
     }

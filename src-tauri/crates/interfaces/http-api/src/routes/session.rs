@@ -94,7 +94,7 @@ pub(super) async fn check_password(
     given: &str,
 ) -> Result<Grant, Problem> {
     client.expect_secure()?;
-    let attempt = password_attempt(app, client)?;
+    let attempt = count_attempt(app, client, "passwords")?;
     let checked = password::check(app.library.access(), given).await;
     app.guard
         .throttle()
@@ -102,15 +102,15 @@ pub(super) async fn check_password(
     Ok(checked?)
 }
 
-/// Counts an attempt at a password and returns its number, unless the client has to wait.
-pub(super) fn password_attempt(app: &App, client: &Client) -> Result<u32, Problem> {
+/// Counts an attempt at a password or a code and returns its number, unless the client has to wait.
+pub(super) fn count_attempt(app: &App, client: &Client, what: &str) -> Result<u32, Problem> {
     let attempt = app
         .guard
         .throttle()
         .try_password(client.address, Instant::now());
     attempt.map_err(|wait| {
         let seconds = wait.as_secs() as u16 + 1;
-        let detail = format!("too many wrong passwords were tried: try again in {seconds} s");
+        let detail = format!("too many wrong {what} were tried: try again in {seconds} s");
         let problem = Problem::new(StatusCode::TOO_MANY_REQUESTS, "too_many_attempts", detail);
         Problem {
             retry_after: Some(seconds),
@@ -226,7 +226,7 @@ fn is_only_this_machine(address: &Url) -> bool {
     IpAddr::is_loopback(&ip) || ip.is_unspecified()
 }
 
-fn grant(caller: &Caller) -> Result<Grant, Problem> {
+pub(super) fn grant(caller: &Caller) -> Result<Grant, Problem> {
     caller
         .grant()
         .ok_or_else(|| Problem::unauthorized("this needs a token: send one, or sign in"))

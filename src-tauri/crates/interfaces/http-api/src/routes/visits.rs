@@ -26,7 +26,7 @@ use super::downloads::{copy_response, zip_response};
 use super::photos::ASK_AGAIN;
 use super::pictures::jpeg_response;
 use super::search::{LIMIT_DEFAULT, bounded};
-use super::session::password_attempt;
+use super::session::count_attempt;
 use super::videos::converted;
 use crate::App;
 use crate::extract::{self, Query, Segment, Segments};
@@ -51,11 +51,13 @@ pub(crate) async fn begin_visit(
         &body.password,
     ) {
         (Err(LinkError::Password), Some(given)) => {
-            password_attempt(&app, &client)?;
+            count_attempt(&app, &client, "passwords")?;
             let visit = Visit::begin(&app.library, &body.secret, Some(given)).await;
-            app.guard
-                .throttle()
-                .link_password_checked(client.address, visit.is_ok());
+            app.guard.throttle().lesser_secret_checked(
+                client.address,
+                "password of a link",
+                visit.is_ok(),
+            );
             visit
         }
         (visit, _) => visit,
@@ -182,7 +184,18 @@ pub(crate) async fn shared_photo(
 ) -> Result<Response, Problem> {
     let visit = resume(&library, &client, link, &headers)?;
     let photo = visit.photo(&library, id).await.map_err(for_visitor)?;
-    let response = version_of(&library, photo, version, visit.purpose(), &headers).await;
+    for_other_people(&library, photo, version, visit.purpose(), &headers).await
+}
+
+/// A version of a photo for somebody who is not of the household.
+pub(super) async fn for_other_people(
+    library: &Library,
+    photo: PhotoFile,
+    version: Version,
+    download: Purpose,
+    headers: &HeaderMap,
+) -> Result<Response, Problem> {
+    let response = version_of(library, photo, version, download, headers).await;
     let mut response = response.map_err(|problem| neutral(&problem))?;
     // Browsers ask each time, so that a revoked link shows nothing.
     response

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use kinfolio_chain::DeviceId;
 use kinfolio_edits::album::{AlbumLog, LinkHash};
+use kinfolio_edits::cloud_link::{CloudLink, CloudLinks};
 use kinfolio_edits::folder_in_place::FolderLog;
 use kinfolio_edits::level::{FeatureLevel, Levels};
 use kinfolio_edits::own_place::OwnPlace;
@@ -60,6 +61,13 @@ impl Snapshot {
     /// The hashes of all links that are not revoked, also of those whose albums were removed.
     pub fn link_hashes(&self) -> Result<Vec<LinkHash>, CatalogError> {
         Ok(self.album_log()?.links().map(|(hash, _)| *hash).collect())
+    }
+
+    /// The links that may still have files in a cloud, the oldest first.
+    pub fn cloud_links(&self) -> Result<Vec<CloudLink>, CatalogError> {
+        let table = self.transaction.open_table(tables::SETTINGS)?;
+        let links: CloudLinks = read_or_default(&table, tables::CLOUD_LINKS_KEY)?;
+        Ok(links.into_list())
     }
 
     /// The reports about devices that count.

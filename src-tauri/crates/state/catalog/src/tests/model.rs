@@ -104,6 +104,7 @@ impl Model {
             | LibraryEdit::Held(_)
             | LibraryEdit::Answered(_)
             | LibraryEdit::Reported(_)
+            | LibraryEdit::CloudLink(..)
             | LibraryEdit::Supports(_) => return,
             LibraryEdit::Place(_) => (Vec::new(), Vec::new(), None),
             LibraryEdit::PhotoAdded(photo) => {

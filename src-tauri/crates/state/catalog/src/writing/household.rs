@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use kinfolio_chain::edit::Change as MemberChange;
 use kinfolio_chain::{DeviceId, Epoch, EpochAuthor, Height, Member};
+use kinfolio_edits::cloud_link::{CloudLinkId, CloudLinks, Step};
 use kinfolio_edits::folder_in_place::{FolderLog, FolderRecord};
 use kinfolio_edits::merge::{Author, Stamp};
 use kinfolio_edits::own_place::PlaceLog;
@@ -134,6 +135,17 @@ impl Tables<'_> {
         let mut standings: Standings = read_or_default(&self.settings, tables::STANDINGS_KEY)?;
         standings.add(by, report);
         self.put_row(tables::STANDINGS_KEY, &standings)
+    }
+
+    pub(crate) fn put_cloud_link(
+        &mut self,
+        by: DeviceId,
+        id: CloudLinkId,
+        step: Step,
+    ) -> Result<(), CatalogError> {
+        let mut links: CloudLinks = read_or_default(&self.settings, tables::CLOUD_LINKS_KEY)?;
+        links.apply(by, id, step);
+        self.put_row(tables::CLOUD_LINKS_KEY, &links)
     }
 
     pub(crate) fn put_held_change(

@@ -6,6 +6,7 @@
 mod added;
 mod album;
 mod change;
+mod cloud_link;
 mod folder_in_place;
 mod grouping;
 mod guess;
@@ -63,6 +64,9 @@ pub enum DecodeError {
     /// The id of a held change has another length.
     #[error("the id of a held change is not 8 bytes long")]
     HeldId,
+    /// The id of a link in a cloud has another length.
+    #[error("the id of a link is not 8 bytes long")]
+    CloudLinkId,
     /// A device's id has the wrong length.
     #[error("the edit has a device id of {0} bytes; 16 are expected")]
     DeviceId(usize),
@@ -218,6 +222,7 @@ pub(super) fn encode(edit: &LibraryEdit, context: EditContext) -> Bytes {
         LibraryEdit::Held(change) => held::to_wire(change),
         LibraryEdit::Answered(ids) => held::answered_to_wire(ids),
         LibraryEdit::Reported(report) => held::report_to_wire(report),
+        LibraryEdit::CloudLink(id, step) => cloud_link::to_wire(*id, step),
         LibraryEdit::Supports(level) => {
             proto::library_edit::Edit::FeaturesSupported(proto::FeaturesSupported {
                 level: level.0,
@@ -284,6 +289,7 @@ pub(super) fn decode(payload: &[u8]) -> Result<DecodedEdit, DecodeError> {
         proto::library_edit::Edit::ChangeHeld(change) => held::from_wire(change)?,
         proto::library_edit::Edit::HeldChangesAnswered(all) => held::answered_from_wire(&all)?,
         proto::library_edit::Edit::DeviceReported(report) => held::report_from_wire(&report)?,
+        proto::library_edit::Edit::CloudLinkChanged(change) => cloud_link::from_wire(change)?,
         proto::library_edit::Edit::PlaceChanged(change) => place::from_wire(change)?,
         proto::library_edit::Edit::LabelMade(made) => change::made_from_wire(&made)?,
         proto::library_edit::Edit::LabelMoved(moved) => change::moved_from_wire(&moved)?,

@@ -128,6 +128,8 @@ pub(super) fn before_risks(status: &LedgerStatus) -> Option<Concern> {
         warn(SentenceId::FileLost)
     } else if status.access_paused {
         warn(SentenceId::AccessPaused)
+    } else if status.links_to_clean > 0 {
+        warn(SentenceId::LinksToClean).advising(AdviceId::LinksToClean)
     } else if folders
         .as_ref()
         .is_some_and(|one| one.tone == Tone::Warning)

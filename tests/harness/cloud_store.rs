@@ -1,5 +1,10 @@
-//! A cloud on loopback with the container `photos`. It answers as S3, Backblaze B2 or Azure do, and checks no
-//! signatures. It answers at once and needs no clock, so stories can use it.
+//! A cloud on loopback with the container `photos`. It answers as S3, Backblaze B2 or Azure do, and checks only
+//! that a request has a signature. It answers at once and needs no clock, so stories can use it.
+
+#![expect(
+    clippy::unwrap_used,
+    reason = "a test that cannot go on says so by panicking"
+)]
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, BufRead, BufReader, Read, Write};
@@ -7,53 +12,73 @@ use std::net::{TcpListener, TcpStream};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::thread;
 
+use serde_json::{Value, json};
+
 const LONG_AGO: &str = "Wed, 01 Jan 2020 00:00:00 GMT";
 
+/// Whose answers it gives.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Provider {
+pub enum Provider {
+    /// Amazon S3.
     #[default]
     Amazon,
     /// It has no conditional writes.
     Backblaze,
+    /// Azure Blob Storage.
     Azure,
 }
 
-pub(super) struct Store {
+/// A cloud that runs until the test ends.
+pub struct Store {
     address: String,
     state: Arc<Mutex<State>>,
 }
 
 /// The status, code and message of an error.
-pub(super) type Refusal = (u16, &'static str, &'static str);
+pub type Refusal = (u16, &'static str, &'static str);
 
+/// What it has, and how it behaves.
 #[derive(Default)]
-pub(super) struct State {
+pub struct State {
     provider: Provider,
-    pub(super) objects: BTreeMap<String, Vec<u8>>,
-    pub(super) archived: BTreeSet<String>,
+    /// By key.
+    pub objects: BTreeMap<String, Vec<u8>>,
+    /// The keys of the objects that cannot be read until they are restored.
+    pub archived: BTreeSet<String>,
     /// Whether archived objects are in a tier of Intelligent-Tiering, which listings do not show.
-    pub(super) hides_archive: bool,
+    pub hides_archive: bool,
     /// Versioning on S3, and soft delete on Azure.
-    pub(super) keeps_deleted: bool,
+    pub keeps_deleted: bool,
+    /// Whether anybody may read without a signature.
+    pub is_public: bool,
+    /// The content types by key.
+    types: BTreeMap<String, String>,
     /// By id.
-    pub(super) uploads: BTreeMap<String, Upload>,
+    pub uploads: BTreeMap<String, Upload>,
     /// Chooses the requests that fail. On Azure a deletion fails inside the answer to its batch.
-    pub(super) refuses: Option<fn(&Request) -> Option<Refusal>>,
+    pub refuses: Option<fn(&Request) -> Option<Refusal>>,
     /// The kind and key of each request.
-    pub(super) log: Vec<(&'static str, String)>,
+    pub log: Vec<(&'static str, String)>,
 }
 
-pub(super) struct Upload {
-    pub(super) key: String,
-    pub(super) began: &'static str,
-    pub(super) parts: BTreeMap<u32, Vec<u8>>,
+/// An upload in parts that is not finished.
+pub struct Upload {
+    /// The key of its object.
+    pub key: String,
+    /// When it began.
+    pub began: &'static str,
+    /// By number.
+    pub parts: BTreeMap<u32, Vec<u8>>,
 }
 
-pub(super) struct Request {
+/// A request to the cloud.
+pub struct Request {
     /// `GET`, `HEAD`, `PUT`, `LIST` or `DELETE`.
-    pub(super) kind: &'static str,
-    pub(super) key: String,
-    pub(super) query: BTreeMap<String, String>,
+    pub kind: &'static str,
+    /// The key of its object, or of the first of several.
+    pub key: String,
+    /// Its parameters.
+    pub query: BTreeMap<String, String>,
     headers: BTreeMap<String, String>,
     body: Vec<u8>,
 }
@@ -62,7 +87,9 @@ pub(super) struct Request {
 type Answer = (u16, String, Vec<u8>);
 
 impl Store {
-    pub(super) fn start(provider: Provider) -> Self {
+    /// Starts it without objects.
+    #[must_use]
+    pub fn start(provider: Provider) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let address = listener.local_addr().unwrap().to_string();
         let state = Arc::new(Mutex::new(State {
@@ -79,23 +106,36 @@ impl Store {
         Self { address, state }
     }
 
-    pub(super) fn state(&self) -> MutexGuard<'_, State> {
+    /// No request is answered while this is held.
+    pub fn state(&self) -> MutexGuard<'_, State> {
         self.state.lock().unwrap()
     }
 
-    pub(super) fn url(&self) -> &'static str {
+    /// The address of a backup in it.
+    #[must_use]
+    pub fn url(&self) -> &'static str {
         match self.state().provider {
             Provider::Azure => "az://photos/home",
             Provider::Amazon | Provider::Backblaze => "s3://photos/home",
         }
     }
 
-    pub(super) fn endpoint(&self) -> String {
+    /// Where it listens.
+    #[must_use]
+    pub fn endpoint(&self) -> String {
         format!("http://{}", self.address)
     }
 
+    /// What a person enters to use it.
+    #[must_use]
+    pub fn location(&self) -> Value {
+        let credentials = json!({ "account": "us", "secret": "aw==", "endpoint": self.endpoint() });
+        json!({ "bucket": self.url(), "credentials": credentials })
+    }
+
     /// The number of requests of each kind since the last call.
-    pub(super) fn take_requests(&self) -> BTreeMap<&'static str, usize> {
+    #[expect(clippy::must_use_candidate, reason = "it also begins a new count")]
+    pub fn take_requests(&self) -> BTreeMap<&'static str, usize> {
         let mut counts = BTreeMap::new();
         for (kind, _) in self.state().log.drain(..) {
             *counts.entry(kind).or_default() += 1;
@@ -195,21 +235,39 @@ impl State {
         if let Some(refusal) = refusal {
             return error(refusal);
         }
+        let is_signed = request.headers.contains_key("authorization")
+            || ["sig", "X-Amz-Signature"]
+                .iter()
+                .any(|name| request.query.contains_key(*name));
+        if !is_signed && !self.is_public {
+            return error((403, "AccessDenied", "Access Denied"));
+        }
         if request.query.contains_key("uploads") || request.query.contains_key("uploadId") {
             return self.upload(request);
         }
         match request.kind {
             "LIST" => self.list(request.query.get("prefix").map_or("", String::as_str)),
             "PUT" => self.put(request),
-            "DELETE" => {
-                let key = &request.key;
-                self.objects.remove(key);
-                xml(format!(
-                    "<DeleteResult><Deleted><Key>{key}</Key></Deleted></DeleteResult>"
-                ))
-            }
+            "DELETE" => self.delete(request),
             _ => self.read(request),
         }
+    }
+
+    /// One request to S3 can name many keys.
+    fn delete(&mut self, request: &Request) -> Answer {
+        let body = String::from_utf8_lossy(&request.body);
+        let others = body
+            .split("<Key>")
+            .skip(2)
+            .filter_map(|rest| rest.split('<').next());
+        let deleted = [request.key.as_str()].into_iter().chain(others).map(|key| {
+            self.objects.remove(key);
+            format!("<Deleted><Key>{key}</Key></Deleted>")
+        });
+        xml(format!(
+            "<DeleteResult>{}</DeleteResult>",
+            deleted.collect::<String>()
+        ))
     }
 
     fn list(&self, prefix: &str) -> Answer {
@@ -258,6 +316,11 @@ impl State {
         }
         self.objects
             .insert(request.key.clone(), request.body.clone());
+        let kind = ["x-ms-blob-content-type", "content-type"]
+            .iter()
+            .find_map(|name| request.headers.get(*name));
+        self.types
+            .extend(kind.map(|kind| (request.key.clone(), kind.clone())));
         let has_version = self.keeps_deleted && self.provider != Provider::Azure;
         let version = if has_version {
             "x-amz-version-id: 1\r\n"
@@ -281,6 +344,9 @@ impl State {
             ));
         };
         let mut headers = format!("etag: \"1\"\r\nlast-modified: {LONG_AGO}\r\n");
+        if let Some(kind) = self.types.get(&request.key) {
+            headers += &format!("content-type: {kind}\r\n");
+        }
         if self.archived.contains(&request.key) {
             headers += match request.kind {
                 "GET" if is_azure => return error((409, "BlobArchived", "")),
@@ -366,4 +432,4 @@ impl State {
 }
 
 /// The beginning of an upload that is not old at any time of a story.
-pub(super) const JUST_NOW: &str = "2999-01-01T00:00:00.000Z";
+pub const JUST_NOW: &str = "2999-01-01T00:00:00.000Z";

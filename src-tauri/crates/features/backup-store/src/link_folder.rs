@@ -1,0 +1,423 @@
+//! The files of a link in a cloud, and the signed addresses with which a visitor reads them.
+//!
+//! Each link has the folder `links/<end>-<id>/`, where `<end>` is the Unix second at which it expires. So any device
+//! can delete an expired folder without knowing anything else about the link. The caller encrypts the files. A
+//! signature is valid for reading one object only, so a link gives no access to the backup beside it.
+
+use std::io;
+use std::time::Duration;
+
+use bytes::{Bytes, BytesMut};
+use futures_util::stream::{self, BoxStream};
+use futures_util::{StreamExt, TryStreamExt};
+use object_store::client::{HttpRequest, HttpRequestBody, HttpResponse};
+use object_store::path::Path;
+use object_store::signer::Method;
+use object_store::{Attribute, Attributes, MultipartUpload, ObjectStore};
+use reqwest::header::HeaderMap;
+use url::{Host, Url};
+
+use crate::bucket::Bucket;
+use crate::cloud::Signing;
+use crate::connection::{clock_difference, header, is_skewed};
+use crate::error::BucketError;
+
+const LINKS: &str = "links";
+const PAGE: &str = "index.html";
+
+/// A larger file is uploaded in parts of this size. R2 needs parts of equal size.
+const PART_BYTES: usize = 8 << 20;
+
+/// Azure refuses an address until its own clock has reached the time of signing. Up to this difference, it is worth
+/// waiting for that.
+const CLOCK_WAIT_MAX: Duration = Duration::from_mins(2);
+
+/// Why a link would not work in this cloud, or would not stay private.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Obstacle {
+    /// The credentials cannot sign, such as a SAS token.
+    CannotSign,
+    /// The credentials end before the link would.
+    TemporaryCredentials,
+    /// The endpoint has no TLS, and browsers decrypt only on secure pages.
+    PlainHttp,
+    /// This device's clock differs from the cloud's, so the link would begin or end at another time.
+    Clock,
+    /// The cloud refuses the signed address.
+    Refused,
+    /// The cloud sends the page as a download, or forbids its script.
+    NoPages,
+    /// The files can be read without a signature, so the link would never end.
+    Public,
+}
+
+/// The folder of one link.
+#[derive(Clone, Debug)]
+pub struct LinkFolder {
+    bucket: Bucket,
+    path: Path,
+}
+
+impl Bucket {
+    /// The folder of the link with this id, which expires at this Unix second. `None` if the bucket is in no cloud.
+    pub fn link_folder(&self, id: &[u8], expires_s: i64) -> Option<LinkFolder> {
+        self.cloud.as_ref().map(|_| LinkFolder {
+            bucket: self.clone(),
+            path: Path::from(format!("{LINKS}/{expires_s}-{}", hex::encode(id))),
+        })
+    }
+}
+
+impl LinkFolder {
+    /// Writes the link's page, or replaces it.
+    ///
+    /// # Errors
+    /// The problem with the bucket.
+    pub async fn put_page(&self, html: Bytes) -> Result<(), BucketError> {
+        let path = self.file(PAGE);
+        let options = attributes("text/html; charset=utf-8").into();
+        let put = self
+            .bucket
+            .store
+            .put_opts(&path, html.into(), options)
+            .await;
+        put.map(drop)
+            .map_err(|error| self.bucket.error_writing(&path, &error))
+    }
+
+    /// Writes a file. Only one part of it is in memory at a time.
+    ///
+    /// # Errors
+    /// [`BucketError::Source`] if `pieces` fails, or the problem with the bucket.
+    pub async fn put(
+        &self,
+        name: &str,
+        pieces: BoxStream<'_, io::Result<Bytes>>,
+    ) -> Result<(), BucketError> {
+        let path = self.file(name);
+        let failed = |error| self.bucket.error_writing(&path, &error);
+        let attributes = attributes("application/octet-stream");
+        let mut parts = Parts {
+            pieces: pieces.fuse().boxed(),
+            rest: BytesMut::new(),
+        };
+        let first = self.next_part(&path, &mut parts).await?;
+        if first.len() < PART_BYTES {
+            let put = self
+                .bucket
+                .store
+                .put_opts(&path, first.into(), attributes.into());
+            return put.await.map(drop).map_err(failed);
+        }
+        let upload = self
+            .bucket
+            .store
+            .put_multipart_opts(&path, attributes.into());
+        let mut upload = upload.await.map_err(failed)?;
+        let sent = self.send_parts(&path, &mut *upload, first, parts).await;
+        if sent.is_err() {
+            // If this fails too, deleting the folder aborts the upload.
+            let _ = upload.abort().await;
+        }
+        sent
+    }
+
+    async fn send_parts(
+        &self,
+        path: &Path,
+        upload: &mut dyn MultipartUpload,
+        first: Bytes,
+        mut parts: Parts<'_>,
+    ) -> Result<(), BucketError> {
+        let failed = |error| self.bucket.error_writing(path, &error);
+        let mut part = first;
+        while !part.is_empty() {
+            upload.put_part(part.into()).await.map_err(failed)?;
+            part = self.next_part(path, &mut parts).await?;
+        }
+        upload.complete().await.map(drop).map_err(failed)
+    }
+
+    /// The next part of a file. It is shorter than [`PART_BYTES`] only at the end.
+    async fn next_part(&self, path: &Path, parts: &mut Parts<'_>) -> Result<Bytes, BucketError> {
+        let unreadable = |source| BucketError::Source {
+            bucket: self.bucket.name.to_string(),
+            object: path.to_string(),
+            source,
+        };
+        while parts.rest.len() < PART_BYTES
+            && let Some(piece) = parts.pieces.try_next().await.map_err(unreadable)?
+        {
+            parts.rest.extend_from_slice(&piece);
+        }
+        Ok(parts
+            .rest
+            .split_to(parts.rest.len().min(PART_BYTES))
+            .freeze())
+    }
+
+    /// The addresses at which anybody can read these files for this time.
+    ///
+    /// # Errors
+    /// [`Obstacle::CannotSign`].
+    pub async fn sign(&self, names: &[String], time: Duration) -> Result<Vec<Url>, Obstacle> {
+        let signing = self.signing()?;
+        let whole = |name: &String| {
+            signing
+                .prefix
+                .parts()
+                .chain(self.file(name).parts())
+                .collect()
+        };
+        let paths: Vec<Path> = names.iter().map(whole).collect();
+        let signed = signing.signer.signed_urls(Method::GET, &paths, time).await;
+        signed.map_err(|_| Obstacle::CannotSign)
+    }
+
+    /// The signed address of the page, if the credentials and the endpoint are fit for a link. Writes nothing.
+    ///
+    /// # Errors
+    /// Why they are not.
+    pub async fn sign_page(&self, time: Duration) -> Result<Url, Obstacle> {
+        let url = self
+            .sign(&[PAGE.to_owned()], time)
+            .await?
+            .pop()
+            .ok_or(Obstacle::CannotSign)?;
+        if url
+            .query_pairs()
+            .any(|(name, _)| name == "X-Amz-Security-Token")
+        {
+            return Err(Obstacle::TemporaryCredentials);
+        }
+        if url.scheme() != "https" && !is_loopback(&url) {
+            return Err(Obstacle::PlainHttp);
+        }
+        Ok(url)
+    }
+
+    /// Fetches the page as a visitor would, without credentials. Returns what keeps it from working as a link.
+    ///
+    /// # Errors
+    /// The cloud does not answer.
+    pub async fn try_page(&self, url: &Url) -> Result<Option<Obstacle>, BucketError> {
+        let Ok(signing) = self.signing() else {
+            return Ok(Some(Obstacle::CannotSign));
+        };
+        let mut answer = self.fetch(signing, url).await?;
+        let apart = clock_difference(answer.headers()).unwrap_or_default();
+        if !answer.status().is_success() && apart <= CLOCK_WAIT_MAX {
+            // The header has only whole seconds.
+            tokio::time::sleep(apart + Duration::from_secs(1)).await;
+            answer = self.fetch(signing, url).await?;
+        }
+        let is_refused = !answer.status().is_success();
+        if is_skewed(answer.headers()) || is_refused && apart > CLOCK_WAIT_MAX {
+            return Ok(Some(Obstacle::Clock));
+        }
+        if is_refused {
+            return Ok(Some(Obstacle::Refused));
+        }
+        if !runs_as_page(answer.headers()) {
+            return Ok(Some(Obstacle::NoPages));
+        }
+        let mut unsigned = url.clone();
+        unsigned.set_query(None);
+        let is_public = self.fetch(signing, &unsigned).await?.status().is_success();
+        Ok(is_public.then_some(Obstacle::Public))
+    }
+
+    async fn fetch(&self, signing: &Signing, url: &Url) -> Result<HttpResponse, BucketError> {
+        // The reason of a failure can contain the signature.
+        let unreachable = || BucketError::Unreachable {
+            bucket: self.bucket.name.to_string(),
+            detail: "no connection".to_owned(),
+        };
+        let mut request = HttpRequest::new(HttpRequestBody::empty());
+        *request.uri_mut() = url.as_str().parse().map_err(|_| unreachable())?;
+        signing
+            .client
+            .execute(request)
+            .await
+            .map_err(|_| unreachable())
+    }
+
+    /// Deletes files. Those that do not exist count as deleted.
+    ///
+    /// # Errors
+    /// The problem with the bucket.
+    pub async fn delete(&self, names: &[String]) -> Result<(), BucketError> {
+        self.delete_objects(names.iter().map(|name| self.file(name)).collect())
+            .await
+    }
+
+    /// Deletes the whole folder.
+    ///
+    /// # Errors
+    /// The problem with the bucket.
+    pub async fn delete_all(&self) -> Result<(), BucketError> {
+        let listed = self
+            .bucket
+            .store
+            .list(Some(&self.path))
+            .map_ok(|found| found.location);
+        let paths = listed
+            .try_collect()
+            .await
+            .map_err(|error| self.bucket.error_all(&error))?;
+        self.delete_objects(paths).await?;
+        // Nobody can read the parts of an unfinished upload, and not every key may list them.
+        let _ = self
+            .bucket
+            .abort_uploads(&self.path, |at, _| at.prefix_matches(&self.path))
+            .await;
+        Ok(())
+    }
+
+    /// Deletes the folders of all links in this bucket that have expired before this Unix second. The ledger may lack
+    /// some of them, such as one whose PC broke down during the upload.
+    ///
+    /// # Errors
+    /// The problem with the bucket.
+    pub async fn delete_expired_neighbours(&self, now_s: i64) -> Result<(), BucketError> {
+        let listed = self
+            .bucket
+            .store
+            .list_with_delimiter(Some(&Path::from(LINKS)))
+            .await;
+        for path in listed
+            .map_err(|error| self.bucket.error_all(&error))?
+            .common_prefixes
+        {
+            if path
+                .filename()
+                .and_then(end_of)
+                .is_some_and(|end| end < now_s)
+            {
+                let bucket = self.bucket.clone();
+                Self { bucket, path }.delete_all().await?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn delete_objects(&self, paths: Vec<Path>) -> Result<(), BucketError> {
+        let mut deleted = self
+            .bucket
+            .store
+            .delete_stream(stream::iter(paths).map(Ok).boxed());
+        while let Some(result) = deleted.next().await {
+            match result {
+                Ok(_) | Err(object_store::Error::NotFound { .. }) => {}
+                Err(error) => {
+                    return Err(self.bucket.error_writing(&self.path, &error).of_deletion());
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn file(&self, name: &str) -> Path {
+        Path::from(format!("{}/{name}", self.path))
+    }
+
+    fn signing(&self) -> Result<&Signing, Obstacle> {
+        let cloud = self.bucket.cloud.as_ref();
+        cloud
+            .and_then(|cloud| cloud.signing.as_ref())
+            .ok_or(Obstacle::CannotSign)
+    }
+}
+
+/// A file that is being cut into parts.
+struct Parts<'a> {
+    pieces: BoxStream<'a, io::Result<Bytes>>,
+    rest: BytesMut,
+}
+
+/// Browsers must not keep a file, or they would show it after the link was revoked.
+fn attributes(kind: &'static str) -> Attributes {
+    Attributes::from_iter([
+        (Attribute::ContentType, kind),
+        (Attribute::CacheControl, "no-store"),
+    ])
+}
+
+/// When the link with a folder of this name expires. `None` for the family's own folders below `links/`.
+fn end_of(folder: &str) -> Option<i64> {
+    let (end, id) = folder.split_once('-')?;
+    let is_id = id.len() == 16 && id.bytes().all(|byte| byte.is_ascii_hexdigit());
+    end.parse().ok().filter(|_| is_id && end.len() >= 10)
+}
+
+fn is_loopback(url: &Url) -> bool {
+    match url.host() {
+        Some(Host::Ipv4(ip)) => ip.is_loopback(),
+        Some(Host::Ipv6(ip)) => ip.is_loopback(),
+        host => host == Some(Host::Domain("localhost")),
+    }
+}
+
+/// Whether a browser shows an answer with these headers as a page, and runs the script that stands in it.
+fn runs_as_page(headers: &HeaderMap) -> bool {
+    let text = |name| {
+        header(headers, name)
+            .unwrap_or_default()
+            .to_ascii_lowercase()
+    };
+    let policy = text("content-security-policy");
+    let directive = |name: &str| {
+        policy
+            .split(';')
+            .map(str::trim)
+            .find(|one| one.starts_with(name))
+    };
+    let scripts = directive("script-src").or_else(|| directive("default-src"));
+    text("content-type").starts_with("text/html")
+        && !text("content-disposition").starts_with("attachment")
+        && directive("sandbox").is_none()
+        && scripts.is_none_or(|allowed| allowed.contains("'unsafe-inline'"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_download_and_a_policy_against_scripts_are_no_page() {
+        for (name, value, runs) in [
+            ("content-disposition", "inline", true),
+            (
+                "content-disposition",
+                "attachment; filename=index.html",
+                false,
+            ),
+            ("content-type", "text/plain", false),
+            ("content-security-policy", "block-all-mixed-content", true),
+            ("content-security-policy", "sandbox", false),
+            (
+                "content-security-policy",
+                "img-src *; default-src 'none'",
+                false,
+            ),
+            (
+                "content-security-policy",
+                "default-src *; script-src 'unsafe-inline'",
+                true,
+            ),
+        ] {
+            let mut headers = HeaderMap::new();
+            headers.insert("content-type", "text/html; charset=utf-8".parse().unwrap());
+            headers.insert(name, value.parse().unwrap());
+            assert_eq!(runs_as_page(&headers), runs, "{name}: {value}");
+        }
+    }
+
+    #[test]
+    fn only_folders_of_links_have_an_end() {
+        assert_eq!(end_of("1800000000-0123456789abcdef"), Some(1_800_000_000));
+        for name in ["2019-holidays", "2019-0123456789abcdef", "bookmarks"] {
+            assert_eq!(end_of(name), None, "{name}");
+        }
+    }
+}

@@ -1,0 +1,42 @@
+//! Opens the folder of a link in a cloud, with the credentials that this device has for its backups.
+
+use kinfolio_backup_store::Address;
+use kinfolio_core::error::Result;
+use kinfolio_core::services::BackupPlace;
+
+pub use kinfolio_backup_branches::bucket_error;
+pub use kinfolio_backup_store::{BucketError, LinkFolder, Obstacle};
+
+use crate::{Backup, credentials};
+
+/// The address of the backup, if that is in a cloud.
+pub fn cloud_of_backup(backup: &Backup) -> Option<String> {
+    let address = backup.link().address()?;
+    cloud_address(&address).ok()
+}
+
+/// The usual spelling of an address in a cloud.
+///
+/// # Errors
+/// The text is no such address.
+pub fn cloud_address(text: &str) -> Result<String> {
+    let address: Address = text.parse().map_err(bucket_error)?;
+    match address.folder() {
+        Some(_) => Err(bucket_error(NO_CLOUD)),
+        None => Ok(address.to_string()),
+    }
+}
+
+const NO_CLOUD: BucketError = BucketError::BadAddress {
+    reason: "links need a cloud, so it must begin with az:// or s3://",
+};
+
+/// The folder of the link with this id, which expires at this time. Sends no request.
+///
+/// # Errors
+/// The address is not that of a cloud, or this device has no credentials for it.
+pub fn open(backup: &Backup, address: &str, id: &[u8], expires_ms: i64) -> Result<LinkFolder> {
+    let bucket = credentials::connect(backup.layout().root(), &cloud_address(address)?)?;
+    let folder = bucket.link_folder(id, expires_ms / 1000);
+    folder.ok_or_else(|| bucket_error(NO_CLOUD))
+}

@@ -1,0 +1,180 @@
+//! Deletes the files that a link must no longer show. [`plan`] decides, and [`carry_out`] deletes and records that.
+//!
+//! The plan depends only on the ledger and the time, so any device with credentials for the cloud can do this work.
+//! Deleting twice does no harm.
+
+use std::time::Duration;
+
+use kinfolio_backup::link_files::bucket_error;
+use kinfolio_catalog::View;
+use kinfolio_catalog::cloud_link::{CloudLink, Step};
+use kinfolio_core::error::Result;
+use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
+use kinfolio_environment::now_ms;
+
+use super::{file_names, folder_of, record};
+use crate::Library;
+use crate::links::LinkId;
+use crate::showing::still_shown;
+
+/// How long a person waits for the cloud. The worker goes on afterwards.
+const WAIT_MAX: Duration = Duration::from_secs(20);
+
+/// Timers stand still while a laptop sleeps, so the worker looks at the clock at least this often.
+const LOOK_AGAIN: Duration = Duration::from_hours(1);
+
+/// Why all files of a link have to go.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum End {
+    /// The cloud already refuses its addresses.
+    Expired,
+    /// A person has revoked it, or has reported its device as stolen.
+    Revoked,
+    /// Its upload was interrupted, so nobody has its address.
+    Abandoned,
+}
+
+/// A link, and what has to be deleted of it.
+pub(super) struct Due {
+    pub(super) link: CloudLink,
+    pub(super) end: Option<End>,
+    /// If it goes on: the positions of the photos that other people may no longer see.
+    pub(super) photos: Vec<u32>,
+}
+
+impl Due {
+    pub(super) fn shows_too_much(&self) -> bool {
+        self.end == Some(End::Revoked) && self.link.progress.is_finished || !self.photos.is_empty()
+    }
+}
+
+/// What has to be deleted of each link.
+pub(super) async fn plan(library: &Library) -> Result<Vec<Due>> {
+    // An upload records its end before it is over. With the uploads read first, none is taken for abandoned.
+    let running = library.inner.cloud_links.uploads.list();
+    let running: Vec<_> = running
+        .iter()
+        .filter(|upload| upload.outcome.is_none())
+        .map(|upload| upload.id.0)
+        .collect();
+    let here = library.with_hidden();
+    let read = move |view: &View| {
+        let links = view.cloud_links()?;
+        if links.is_empty() {
+            return Ok(Vec::new());
+        }
+        let standings = view.standings()?;
+        let mut all = Vec::new();
+        for link in links {
+            let is_uploading = running.contains(&link.id)
+                || here.inner.cloud_links.uploads.is_running(LinkId(link.id));
+            let end = if link.contents.expires_ms <= now_ms() {
+                Some(End::Expired)
+            } else if link.progress.is_revoked || standings.theft_of(link.author).is_some() {
+                Some(End::Revoked)
+            } else if !link.progress.is_finished
+                && link.author == here.core().device()
+                && !is_uploading
+            {
+                Some(End::Abandoned)
+            } else {
+                None
+            };
+            // During the upload, a file could arrive after another device has recorded it as deleted.
+            let photos = if end.is_none() && link.progress.is_finished {
+                withdrawn_photos(view, &link)?
+            } else {
+                Vec::new()
+            };
+            all.push(Due { link, end, photos });
+        }
+        Ok(all)
+    };
+    library.with_hidden().core().read(read).await
+}
+
+/// The positions of the photos that were hidden, trashed or purged, and whose files are still there.
+fn withdrawn_photos(view: &View, link: &CloudLink) -> Result<Vec<u32>> {
+    let mut positions = Vec::new();
+    for (position, id) in (0..).zip(&link.contents.photos) {
+        // The record of a new photo can reach this device later than that of the link.
+        if !link.progress.removed_photos.contains(&position)
+            && view.contains(id)?
+            && still_shown(view, id)?.is_none()
+        {
+            positions.push(position);
+        }
+    }
+    Ok(positions)
+}
+
+async fn carry_out(library: &Library, due: Due) -> Result<()> {
+    if due.end.is_none() && due.photos.is_empty() {
+        return Ok(());
+    }
+    let id = LinkId(due.link.id);
+    let folder = folder_of(library, id, &due.link.contents)?;
+    let step = if due.end.is_some() {
+        folder.delete_all().await.map_err(bucket_error)?;
+        Step::Removed
+    } else {
+        folder
+            .delete(&file_names(&due.photos))
+            .await
+            .map_err(bucket_error)?;
+        Step::FilesRemoved(due.photos)
+    };
+    record(library, id, step).await?;
+    if due.end.is_some() {
+        folder
+            .delete_expired_neighbours(now_ms() / 1000)
+            .await
+            .map_err(bucket_error)?;
+    }
+    Ok(())
+}
+
+/// Deletes all that is due. One cloud that fails does not keep the links in another one open.
+async fn remove_due(library: &Library) -> Result<Next> {
+    // A device that was restored and has not written yet must change neither the cloud nor the household.
+    if !library.core().may_record() {
+        return Ok(Next::Change);
+    }
+    let _alone = library.inner.cloud_links.removing.lock().await;
+    let all = plan(library).await?;
+    let next_end_ms = all
+        .iter()
+        .filter(|due| due.end.is_none())
+        .map(|due| due.link.contents.expires_ms)
+        .min();
+    let mut result = Ok(());
+    for due in all {
+        result = result.and(carry_out(library, due).await);
+    }
+    result?;
+    Ok(next_end_ms.map_or(Next::Change, |end_ms| {
+        let left = Duration::from_millis(end_ms.saturating_sub(now_ms()).try_into().unwrap_or(0));
+        Next::Within(left.min(LOOK_AGAIN))
+    }))
+}
+
+/// Deletes what is due while a person waits. What fails stays due, and the status says so.
+pub(super) async fn try_now(library: &Library) {
+    if let Ok(Err(error)) = tokio::time::timeout(WAIT_MAX, remove_due(library)).await {
+        tracing::warn!(%error, "the files of a link are deleted later");
+    }
+}
+
+/// Deletes the files of links in the background.
+pub(crate) struct RemovingLinkFiles;
+
+impl Worker<Library> for RemovingLinkFiles {
+    const ERRORS: Errors<Library> =
+        Errors::Log("the files of a link are not deleted yet, and that will be tried again");
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];
+    const COLLECT: Duration = Duration::from_millis(200);
+
+    async fn round(&mut self, library: &Library) -> Result<Next> {
+        remove_due(library).await
+    }
+}

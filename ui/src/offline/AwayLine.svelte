@@ -1,0 +1,67 @@
+<script lang="ts">
+  import { getConnection } from '../app/parts';
+  import Icon from '../design/Icon.svelte';
+  import { t, texts } from '../i18n/i18n';
+  import { FROM_PC } from './names';
+
+  const { offline, phone } = getConnection();
+
+  const when = $derived(
+    texts.moment(new Date(offline.asOf ?? 0).toISOString(), {
+      day: 'numeric',
+      month: 'short',
+      hour: 'numeric',
+      minute: '2-digit',
+    }),
+  );
+  const other = $derived(phone.others[0]);
+</script>
+
+<!-- In place of the status line, while the app shows its copy. -->
+<footer data-testid="away-line" data-needs-footer>
+  <Icon name="clock" size={14} />
+  <p role="status">{offline.isPcOlder ? t('offline.older') : t('offline.as.of', { when })}</p>
+  {#if offline.isPcOlder}
+    <a href="/?{FROM_PC}" data-testid="open-older">{t('offline.older.open')}</a>
+  {:else if other}
+    <button data-testid="phone-other" onclick={() => location.assign(phone.addressAt(other.url))}>
+      {t('offline.other', { device: texts.isolated(other.device ?? other.url) })}
+    </button>
+  {/if}
+</footer>
+
+<style>
+  footer {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: 6px;
+    padding: 0 var(--space-3);
+    border-top: 1px solid var(--line);
+    background: var(--paper);
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+    white-space: nowrap;
+    z-index: 5;
+  }
+
+  footer > :global(svg) {
+    flex: none;
+  }
+
+  p {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+
+  a,
+  button {
+    display: grid;
+    flex: none;
+    align-items: center;
+    height: 100%;
+    color: var(--accent);
+    font-weight: 600;
+    text-decoration: none;
+  }
+</style>

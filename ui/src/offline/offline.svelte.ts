@@ -1,0 +1,287 @@
+/**
+ * The copy of the library in this browser: whether it is kept, whether the app reads from it, and when it is updated.
+ *
+ * With a copy, the app starts from it and asks for a PC at the same time. Once one answers, the app is as without a
+ * copy, and the copy follows the library in the background.
+ */
+import type { Middleware } from 'openapi-fetch';
+import { BackendError } from '../backend/backend';
+import { api } from '../backend/http';
+import { previews } from '../backend/previews.svelte';
+import type { Timeline } from '../backend/types';
+import { t } from '../i18n/i18n';
+import { askChanges, askIdsOfOlderPc, askIndex, askTimeline, Refused, type Changes } from './asking';
+import { readContents, readProgress, type Contents, type Progress } from './lists';
+import { isStorageFull } from './pictures';
+import { answerFromCopy } from './reading';
+import {
+  hasWorkers,
+  installWorker,
+  readAsOf,
+  readChoices,
+  wipe,
+  writeAsOf,
+  writeChoices,
+  type Choices,
+} from './registration';
+import { applyChanges, fill, limitedTo, type Plan } from './update';
+
+/** An import sends many events in a second, and each update makes the PC read its timeline. */
+const UPDATE_EVERY_MS = 3000;
+/** No event tells that a smart album has other photos today. */
+const CONFIRM_EVERY_MS = 300_000;
+
+const LOCK = 'kinfolio-copy';
+
+export class Offline {
+  choices = $state.raw(readChoices());
+  /** When a PC last confirmed the copy. Null without one. */
+  asOf = $state(readAsOf());
+  progress = $state.raw<Progress | null>(null);
+  /** Whether the browser has refused the service worker. */
+  isRefused = $state(false);
+  /** Whether the browser has deleted the copy, for example to make room. */
+  wasCleared = $state(false);
+  /** Whether not even the lists fit into the browser's storage. */
+  hasNoRoom = $state(false);
+  /** Whether the PC that answers has a version that this app cannot use. */
+  isPcOlder = $state(false);
+
+  private isOfFamily = $state(false);
+  private contents: Contents | null = null;
+  private isStarted = false;
+  /** Ends when it is known whether a PC answers. Requests that only a PC can answer wait for it. */
+  private firstAnswer: Promise<unknown> = Promise.resolve();
+  private reaching: Promise<void> | null = null;
+  /** Updates run one after the other. */
+  private updating: Promise<void> = Promise.resolve();
+  private filling: { stop: AbortController; ended: Promise<void> } | null = null;
+  /** The name of the plan whose previews are being fetched. */
+  private fillingFor: string | null = null;
+  private timer: ReturnType<typeof setTimeout> | undefined;
+  private isDue = false;
+  /** The height of the older PC's ledger when the copy was last compared with it. */
+  private comparedHeight: number | null = null;
+
+  constructor() {
+    if (hasWorkers()) api.use(this.middleware);
+  }
+
+  /** Whether the app's requests are answered from the copy. */
+  get isRead(): boolean {
+    return previews.onlyStored;
+  }
+
+  /** Whether this browser should keep photos. */
+  get keeps(): boolean {
+    return this.choices.keeps ?? this.isOfFamily;
+  }
+
+  /** Whether there may be a copy. This takes no time, unlike `open`. */
+  get mayHaveCopy(): boolean {
+    return this.asOf !== null && hasWorkers();
+  }
+
+  /** Reads from the copy until a PC has answered, and asks for one. */
+  async open(): Promise<void> {
+    this.contents = await readContents().catch(() => null);
+    if (!this.contents) {
+      this.wasCleared = true;
+      return this.confirm(null);
+    }
+    if (this.leave()) this.firstAnswer = this.reach().catch(() => undefined);
+    void readProgress().then((progress) => (this.progress ??= progress));
+  }
+
+  /** Reads from the copy from now on. Returns false if there is none. */
+  leave(): boolean {
+    // Only the worker can show the stored previews.
+    previews.onlyStored = this.contents !== null && navigator.serviceWorker.controller !== null;
+    return this.isRead;
+  }
+
+  /** Goes back from the copy to a PC. Throws `unreachable` unless one answers that this app can use. */
+  reach(): Promise<void> {
+    this.reaching ??= this.askForPc().finally(() => (this.reaching = null));
+    return this.reaching;
+  }
+
+  /** Called whenever a PC has begun to answer. Installs or updates the app, and then the copy. */
+  async start(isOfFamily: boolean): Promise<void> {
+    this.isOfFamily = isOfFamily;
+    if (!this.keeps) return;
+    if (!this.isStarted) this.reloadWithNewVersions();
+    this.isRefused = !(await installWorker());
+    if (this.isRefused) return;
+    this.isStarted = true;
+    // Otherwise the browser deletes the copy first when it needs room.
+    navigator.storage?.persist?.().catch(() => undefined);
+    await this.update();
+  }
+
+  /** Called when the library has changed. */
+  updateSoon(): void {
+    if (this.isStarted && !this.isDue) this.updateAfter(UPDATE_EVERY_MS);
+    this.isDue = this.isStarted;
+  }
+
+  async choose(change: Partial<Choices>): Promise<void> {
+    if (change.keeps === false) await this.wipe();
+    this.choices = { ...this.choices, ...change };
+    writeChoices(this.choices);
+    await this.start(this.isOfFamily);
+  }
+
+  /** Deletes all that this browser has stored. */
+  async wipe(): Promise<void> {
+    this.stop();
+    await this.updating;
+    await this.stopFilling();
+    await this.forget();
+  }
+
+  stop(): void {
+    this.isStarted = false;
+    this.isDue = false;
+    clearTimeout(this.timer);
+    this.filling?.stop.abort();
+  }
+
+  private readonly middleware: Middleware = {
+    onRequest: async ({ request, schemaPath, params }) => {
+      if (!this.isRead || !this.contents) return undefined;
+      const answer = request.method === 'GET' && (await answerFromCopy(schemaPath, params, this.contents));
+      if (answer) return answer;
+      await this.firstAnswer;
+      if (this.isRead) throw new BackendError('needs_pc', t('offline.needs.pc'));
+      return undefined;
+    },
+  };
+
+  private async askForPc(): Promise<void> {
+    try {
+      const timeline = await askTimeline();
+      this.isPcOlder = (await askIndex(this.contents?.tag)) === 'older';
+      if (this.isPcOlder) await this.inTurn(() => this.compareWithOlderPc(timeline));
+    } catch (error) {
+      this.isPcOlder = false;
+      if (error instanceof Refused) await this.inTurn(() => this.leaveForGood());
+      throw new BackendError('unreachable', t('app.unreachable'));
+    }
+    if (this.isPcOlder) throw new BackendError('unreachable', t('offline.older'));
+    previews.onlyStored = false;
+    // Hidden photos go now, and do not wait until the app has loaded all else.
+    void this.update();
+  }
+
+  private inTurn(work: () => Promise<void>): Promise<void> {
+    const turn = this.updating.then(work);
+    this.updating = turn.catch(() => undefined);
+    return turn;
+  }
+
+  private updateAfter(delayMs: number): void {
+    clearTimeout(this.timer);
+    this.timer = setTimeout(() => void this.update(), delayMs);
+  }
+
+  /** A failed update leaves the copy as it was. The app's own requests notice if the PC has gone. */
+  private update(): Promise<void> {
+    this.isDue = false;
+    if (this.isStarted) this.updateAfter(CONFIRM_EVERY_MS);
+    return this.inTurn(async () => {
+      if (this.isRead || !(this.isStarted || this.contents)) return;
+      try {
+        await this.takeChanges();
+      } catch (error) {
+        if (error instanceof Refused) await this.leaveForGood();
+        this.hasNoRoom = isStorageFull(error);
+      }
+    });
+  }
+
+  private async takeChanges(): Promise<void> {
+    // Another tab may have changed the copy, or the browser may have deleted it.
+    const before = await readContents();
+    const index = await askIndex(before?.tag);
+    if (index === 'older') return this.compareWithOlderPc(await askTimeline());
+    if (index === 'same' && before) {
+      this.contents = before;
+      this.confirm(Date.now());
+      if (this.fillingFor === this.planName) return;
+      this.progress = await readProgress();
+      if (this.progress?.finishedFor !== this.planName)
+        this.fill(await this.apply({ contents: before, changed: new Map() }));
+    } else if (index !== 'same') {
+      this.fill(await this.apply(await askChanges(...index, before)));
+      this.confirm(Date.now());
+    }
+  }
+
+  private async compareWithOlderPc(timeline: Timeline): Promise<void> {
+    if (!this.contents || timeline.height === this.comparedHeight) return;
+    await this.apply(await limitedTo(await askIdsOfOlderPc(timeline), this.contents));
+    this.comparedHeight = timeline.height;
+  }
+
+  private async apply(changes: Changes): Promise<Plan> {
+    // A preview that is on its way could otherwise be stored after it was dropped.
+    await this.stopFilling();
+    const plan = await applyChanges(changes, this.choices);
+    this.contents = changes.contents;
+    this.hasNoRoom = false;
+    return plan;
+  }
+
+  /** Changes with all that decides which previews are wanted. With the day in it, failed previews are tried again. */
+  private get planName(): string {
+    const { bytes, albums } = this.choices;
+    return JSON.stringify([this.contents?.tag, bytes, albums, new Date().toDateString()]);
+  }
+
+  /** Fetches previews in the background. Only one tab does that: the one that has begun last. */
+  private fill(plan: Plan): void {
+    const stop = new AbortController();
+    const name = this.planName;
+    const work = fill(plan, name, stop.signal, (progress) => (this.progress = progress));
+    const ended = work.catch(() => undefined).finally(() => (this.fillingFor = null));
+    navigator.locks?.request(LOCK, { steal: true }, () => ended).catch(() => stop.abort());
+    this.fillingFor = name;
+    this.filling = { stop, ended };
+  }
+
+  private async stopFilling(): Promise<void> {
+    this.filling?.stop.abort();
+    await this.filling?.ended;
+  }
+
+  private confirm(asOf: number | null): void {
+    this.asOf = asOf;
+    writeAsOf(asOf);
+  }
+
+  private async forget(): Promise<void> {
+    this.contents = null;
+    this.progress = null;
+    this.asOf = null;
+    previews.onlyStored = false;
+    await wipe();
+    this.choices = readChoices();
+  }
+
+  /** The phone was removed, or the browser was signed out. The PC's own page says how to go on. */
+  private async leaveForGood(): Promise<void> {
+    this.stop();
+    await this.stopFilling();
+    await this.forget();
+    location.reload();
+  }
+
+  /** A new worker has deleted the scripts of this version. A dialog may hold work, so it is not closed for that. */
+  private reloadWithNewVersions(): void {
+    if (!hasWorkers() || !navigator.serviceWorker.controller) return;
+    navigator.serviceWorker.oncontrollerchange = () => {
+      if (!document.querySelector('dialog[open]')) location.reload();
+    };
+  }
+}

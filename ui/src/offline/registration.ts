@@ -1,0 +1,73 @@
+/** Installs the service worker, and removes it with all that this browser has stored. */
+import { read, write } from '../settings/stored';
+import { CACHE_PREFIX, WORKER_PATH } from './names';
+
+const CHOICES_KEY = 'kinfolio.offline';
+const AS_OF_KEY = 'kinfolio.offline.as-of';
+
+/** What the person has chosen for this browser. */
+export interface Choices {
+  /** Null until the person decides. A family member's phone then keeps photos, and any other browser does not. */
+  keeps: boolean | null;
+  /** The most that is stored. */
+  bytes: number;
+  /** The albums whose large previews are kept. */
+  albums: readonly string[];
+}
+
+const USUAL: Choices = { keeps: null, bytes: 1e9, albums: [] };
+
+export const readChoices = (): Choices => ({ ...USUAL, ...read<Partial<Choices>>(CHOICES_KEY, {}) });
+export const writeChoices = (choices: Choices): void => write(CHOICES_KEY, choices);
+
+/** When a PC last confirmed the copy, in Unix milliseconds. Null without a copy. */
+export const readAsOf = (): number | null => read(AS_OF_KEY, null);
+export const writeAsOf = (ms: number | null): void => write(AS_OF_KEY, ms);
+
+/** Browsers offer service workers only on secure pages. */
+export const hasWorkers = (): boolean => 'serviceWorker' in navigator && 'caches' in globalThis;
+
+/**
+ * Installs the worker, or looks for a new version of it. Returns false if the browser refuses. It does so after its
+ * warning about the certificate was only clicked away, so this is also the test whether the certificate is trusted.
+ */
+export async function installWorker(): Promise<boolean> {
+  if (!hasWorkers()) return false;
+  try {
+    const registration = await navigator.serviceWorker.register(WORKER_PATH);
+    if (registration.active) registration.update().catch(() => undefined);
+    registration.active?.postMessage('check the files of the app');
+    return (
+      registration.active !== null || (await isActivated(registration.installing ?? registration.waiting))
+    );
+  } catch {
+    return false;
+  }
+}
+
+function isActivated(worker: ServiceWorker | null): Promise<boolean> {
+  return new Promise((resolve) => {
+    if (!worker) return resolve(false);
+    worker.addEventListener('statechange', () => {
+      if (worker.state === 'activated' || worker.state === 'redundant') resolve(worker.state === 'activated');
+    });
+  });
+}
+
+/** Deletes the photos, the lists and the app. The choices go too, because they name albums. */
+export async function wipe(): Promise<void> {
+  writeAsOf(null);
+  writeChoices(USUAL);
+  if (!hasWorkers()) return;
+  for (const name of await caches.keys()) {
+    if (name.startsWith(CACHE_PREFIX)) await deleteCache(name);
+  }
+  await (await navigator.serviceWorker.getRegistration())?.unregister();
+}
+
+/** A deleted cache stays on the disk while any script still has it open, so its entries are deleted first. */
+async function deleteCache(name: string): Promise<void> {
+  const cache = await caches.open(name);
+  await Promise.all((await cache.keys()).map((key) => cache.delete(key, { ignoreVary: true })));
+  await caches.delete(name);
+}

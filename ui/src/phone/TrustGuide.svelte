@@ -1,0 +1,128 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import Icon from '../design/Icon.svelte';
+  import { installWorker } from '../offline/registration';
+  import Certificate from './Certificate.svelte';
+  import StepPicture from './StepPicture.svelte';
+  import { t } from './texts';
+
+  const SYSTEMS = ['iphone', 'android'] as const;
+  const STEPS = [1, 2, 3] as const;
+  const CHECK_EVERY_MS = 2000;
+
+  /** An iPad says that it is a Mac. */
+  let system = $state<(typeof SYSTEMS)[number]>(
+    /iPhone|iPad|Macintosh/.test(navigator.userAgent) ? 'iphone' : 'android',
+  );
+  let isTrusted = $state(false);
+
+  onMount(() => {
+    let isShown = true;
+    async function check() {
+      isTrusted = await installWorker();
+      if (isShown && !isTrusted) setTimeout(() => isShown && void check(), CHECK_EVERY_MS);
+    }
+    void check();
+    return () => (isShown = false);
+  });
+</script>
+
+<!-- The one step that a phone needs before it can keep photos: trusting the household's certificate. -->
+<div class="guide" data-testid="trust-guide" data-trusted={isTrusted}>
+  {#if isTrusted}
+    <h1><Icon name="check" size={24} />{t('trust.done')}</h1>
+    <p>{t('trust.done.how')}</p>
+    <div class="step">
+      <p>{t(`trust.${system}.icon`)}</p>
+      <StepPicture title={t(`trust.${system}.icon.screen`)} line={t(`trust.${system}.icon.line`)} />
+    </div>
+    <a class="button primary" href="/" data-testid="trust-done">{t('library')}</a>
+  {:else}
+    <h1>{t('trust')}</h1>
+    <p class="soft">{t('trust.lead')}</p>
+    <Certificate />
+    <div class="systems" role="group" aria-label={t('trust.system')}>
+      {#each SYSTEMS as one (one)}
+        <button
+          class="button"
+          data-testid="trust-{one}"
+          aria-pressed={system === one}
+          onclick={() => (system = one)}>{t(`trust.${one}`)}</button
+        >
+      {/each}
+    </div>
+    <ol>
+      {#each STEPS as step (step)}
+        <li class="step">
+          <p><strong>{step}.</strong> {t(`trust.${system}.${step}`)}</p>
+          <StepPicture
+            title={t(`trust.${system}.${step}.screen`)}
+            line={t(`trust.${system}.${step}.line`)}
+            hasSwitch={system === 'iphone' && step === 3}
+          />
+        </li>
+      {/each}
+    </ol>
+    <p class="waiting" role="status"><Icon name="clock" size={18} />{t('trust.waiting')}</p>
+  {/if}
+</div>
+
+<style>
+  .guide,
+  ol {
+    display: grid;
+    gap: var(--space-3);
+  }
+
+  ol {
+    margin: 0;
+    padding: 0;
+  }
+
+  h1,
+  .waiting {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+  }
+
+  h1 {
+    font-size: var(--text-title);
+    font-weight: 600;
+  }
+
+  .guide :global(svg) {
+    flex: none;
+  }
+
+  h1 > :global(svg) {
+    color: var(--good);
+  }
+
+  .soft,
+  .waiting {
+    color: var(--ink-soft);
+  }
+
+  .systems {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    gap: var(--space-2);
+  }
+
+  [aria-pressed='true'] {
+    border-color: var(--accent);
+    background: var(--accent-soft);
+  }
+
+  .step {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) 132px;
+    align-items: center;
+    gap: var(--space-3);
+  }
+
+  a {
+    text-decoration: none;
+  }
+</style>
