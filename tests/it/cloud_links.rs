@@ -167,6 +167,55 @@ fn a_pc_that_is_killed_during_the_upload_deletes_its_files_when_it_is_back() {
 }
 
 #[test]
+fn another_pc_deletes_from_an_unfinished_link_and_keeps_it_in_the_list() {
+    let store = Store::start(Provider::Amazon);
+    let [(pc, at_pc), (laptop, at_laptop)] = Household::two();
+    sign_in(&at_pc, &store);
+    sign_in(&at_laptop, &store);
+    pc.json(["links", "bucket", store.url()]);
+    let ids = fill_album(&pc, 4);
+    store.state().refuses =
+        Some(|request| request.key.ends_with("/8").then_some((503, "SlowDown", "")));
+    let begun = at_pc
+        .client()
+        .send("POST", "/api/v1/cloud-links", &lake())
+        .is(202)
+        .json();
+    while link_files(&store) < 6 || listed(&at_laptop) == json!([]) {
+        house::pass(seconds(1) / 100);
+    }
+    // The laptop cannot know whether the PC has finished the link, or will go on with it.
+    at_pc.kill();
+    store.state().refuses = None;
+
+    laptop.json(["edit", &ids[0], "--hide", "on"]);
+    house::advance(seconds(10));
+    assert_eq!(link_files(&store), 4);
+    laptop
+        .run(["links", "revoke", begun["id"].as_str().unwrap()])
+        .succeeded();
+    assert_eq!(link_files(&store), 0);
+    assert_eq!(listed(&at_laptop)[0]["state"], "ended");
+
+    let _at_pc = pc.serve();
+    house::advance(minutes(1));
+    assert_eq!(listed(&at_laptop), json!([]));
+}
+
+#[test]
+fn a_link_at_a_former_provider_does_not_count_as_revoked() {
+    let (store, home, node, _) = ready(1);
+    let (id, _, visitor) = link_to(&node, &lake());
+    sign_in(&node, &Store::start(Provider::Amazon));
+    home.run(["links", "revoke", &id]).succeeded();
+    assert_eq!(listed(&node)[0]["state"], "revoking");
+
+    sign_in(&node, &store);
+    house::advance(hours(1));
+    assert_eq!(visitor.sees(), [false]);
+}
+
+#[test]
 fn no_link_is_made_where_it_would_not_work_or_never_end() {
     let (store, home, node, ids) = ready(1);
     store.state().is_public = true;
@@ -248,4 +297,23 @@ fn soak_an_album_of_5000_photos_gets_its_link_without_a_video_of_2_gb() {
     );
     let visitor = LinkVisitor::open(url.stdout.trim()).unwrap();
     assert_eq!(visitor.list["photos"].as_array().unwrap().len(), 5000);
+}
+
+#[test]
+fn removing_a_family_phone_warns_of_the_links_that_it_may_have_made() {
+    let (_store, home, node, _) = ready(1);
+    let warns = |name: &str| {
+        let removed = home.run(["phones", "revoke", name]).succeeded();
+        removed.stderr.contains("link in the cloud")
+    };
+    home.json(["phones", "on"]);
+    home.json(["phones", "add", "Older", "--family"]);
+    home.json(["phones", "add", "Sender"]);
+    link_to(&node, &lake());
+    house::pass(minutes(1));
+    home.json(["phones", "add", "Newer", "--family"]);
+    assert_eq!(
+        ["Older", "Sender", "Newer"].map(warns),
+        [true, false, false]
+    );
 }

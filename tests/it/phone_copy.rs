@@ -49,6 +49,34 @@ fn both_pcs_give_the_same_index_and_it_changes_when_a_photo_is_hidden() {
 }
 
 #[test]
+fn an_album_that_cannot_be_listed_does_not_stop_the_index() {
+    let home = Household::found();
+    let node = home.serve();
+    let client = node.client();
+    let _ = client
+        .send(
+            "POST",
+            "/api/v1/fields",
+            &json!({ "name": "box", "type": "text" }),
+        )
+        .is(200);
+    home.json(["albums", "add", "Boxed"]);
+    let _ = client
+        .send(
+            "PATCH",
+            "/api/v1/albums/Boxed/settings",
+            &json!({ "search": "field.box:one" }),
+        )
+        .is(200);
+    let _ = client.ask("DELETE", "/api/v1/fields/box", &[], b"").is(200);
+    assert_eq!(client.get("/api/v1/albums/Boxed/photos").status, 400);
+    assert_eq!(
+        tags(&client.get("/api/v1/offline").is(200).json(), "albums").len(),
+        1
+    );
+}
+
+#[test]
 fn a_phone_learns_which_of_its_photos_are_safe() {
     let home = Household::found();
     let node = home.serve();
@@ -75,6 +103,13 @@ fn a_phone_learns_which_of_its_photos_are_safe() {
             json!({ "safe": 0, "waiting": 1, "waiting_names": ["lake.jpg"] })
         )
     );
+
+    home.json(["edit", &id, "--hide", "on"]);
+    assert_eq!(
+        safety().1,
+        json!({ "safe": 0, "waiting": 1, "waiting_names": [] })
+    );
+    home.json(["edit", &id, "--hide", "off"]);
 
     let laptop = home.joined("Laptop");
     let _laptop = laptop.serve();

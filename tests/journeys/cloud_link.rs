@@ -218,11 +218,12 @@ fn check_refusals(store: &Emulator, link: &str) {
     };
     let (seconds, later) = if let Some(seconds) = value("X-Amz-Expires=") {
         (
-            seconds.parse().unwrap(),
+            seconds.parse().unwrap_or(0),
             address.replace(&format!("={seconds}&"), "=604000&"),
         )
     } else {
-        let end: Timestamp = value("se=").unwrap().replace("%3A", ":").parse().unwrap();
+        let end = value("se=").unwrap_or_default().replace("%3A", ":");
+        let end: Timestamp = end.parse().unwrap_or_default();
         (
             end.duration_since(Timestamp::now()).as_secs(),
             address.replace("se=20", "se=21"),

@@ -7,7 +7,9 @@ use harness::desktop::{Desktop, ESCAPE, Failure, Page};
 use harness::house;
 use harness::library::{Household, Node};
 use harness::program::Program;
-use harness::session::{Chromium, Preferences, devtools, installation_errors, sign_in, trust};
+use harness::session::{
+    Chromium, Kind, Preferences, UiSession, devtools, installation_errors, sign_in, trust,
+};
 use harness::tools::free_address;
 use serde_json::{Value, json};
 use tempfile::TempDir;
@@ -210,7 +212,13 @@ fn keep_and_drop(preferences: Preferences) -> Result<(), Failure> {
     phone.look("settings")?;
     assert!(!stored(&phone.page)?.contains(never_shown));
 
-    pc.terminate();
+    // A PC that sleeps closes no connection.
+    pc.signal("STOP");
+    click(&phone.page, "page-favorites")?;
+    phone
+        .page
+        .wait(&format!("{TILES}[data-photo-id='{favourite}']"))?;
+    pc.kill();
     let phone = phone.restart(|profile| {
         assert!(is_on_disk(profile, newest));
         Ok(())
@@ -223,6 +231,11 @@ fn keep_and_drop(preferences: Preferences) -> Result<(), Failure> {
     phone.page.press(&[ESCAPE])?;
     until_gone(&phone.page, "viewer")?;
     assert!(open_at_the_end(&phone.page, favourite)?.as_u64() > Some(256));
+    phone.page.eval("location.reload()")?;
+    phone.page.wait(&named("away-line"))?;
+    phone
+        .page
+        .wait("[data-testid=viewer-image][data-loaded=true]")?;
     phone.look("viewer")?;
     send_the_open_photo(&phone)?;
     browse_without_pc(&phone)?;
@@ -299,6 +312,13 @@ fn browse_without_pc(phone: &Phone) -> Result<(), Failure> {
     click(page, "album-cover")?;
     until_tiles("label-photos", 2)?;
     phone.look("album")?;
+    page.eval(&format!("document.querySelector({TILES:?}).dispatchEvent(new MouseEvent('click', {{ ctrlKey: true, bubbles: true }}))"))?;
+    for button in ["bulk-all", "bulk-share", "share-send"] {
+        click(page, button)?;
+    }
+    until_gone(page, "share-send")?;
+    assert_eq!(page.eval("return window.sent.length")?, 2);
+    click(page, "bulk-close")?;
     click(page, "page-favorites")?;
     until_tiles("favorites-photos", 1)?;
     click(page, "page-people")?;
@@ -442,5 +462,35 @@ fn webkit_stores_nothing_until_it_is_asked_and_then_works_without_the_pc() -> Re
     until_gone(page, "away-line")?;
     until_stored(page, "the hidden photo is dropped", |stored| {
         !stored.contains(&all[0]) && stored.contains(&all[1])
+    })
+}
+
+#[test]
+fn another_tab_does_not_store_the_photos_again_after_they_were_deleted() -> Result<(), Failure> {
+    let session = UiSession::at(Kind::FullBrowser, library_of(3), Preferences::default())?;
+    let (page, home) = (&session.page, &session.household);
+    let toggle = || {
+        page.wait(&named("offline-keep"))?;
+        page.eval("document.querySelector('[data-testid=offline-keep]').click()")
+    };
+    page.eval("location.hash = '#/settings'")?;
+    toggle()?;
+    assert_eq!(until_updated(page)?, 0);
+    page.eval("window.other = open(location.href)")?;
+    let in_other = |script: &str| {
+        page.until(script, || {
+            Ok((page.eval(&format!("return {script}"))? == true).then_some(()))
+        })
+    };
+    in_other(
+        "other.document.querySelector('[data-testid=offline-status]')?.dataset.updating === 'false'",
+    )?;
+
+    toggle()?;
+    in_other("!other.document.querySelector('[data-testid=offline-keep]').checked")?;
+    home.json(["edit", &ids(home)[0], "--trash", "on"]);
+    in_other("other.document.querySelector('[data-testid=photo-count]').dataset.count === '2'")?;
+    until_stored(page, "nothing is stored", |all| {
+        !all.contains("kinfolio-") && !all.contains("worker")
     })
 }

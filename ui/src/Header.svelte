@@ -1,6 +1,6 @@
 <script lang="ts">
   import { SEND_PAGE } from './access/family-phone.svelte';
-  import { getBrowsing, getConnection } from './app/parts';
+  import { getBrowsing, getConnection, getNotices } from './app/parts';
   import Icon from './design/Icon.svelte';
   import Mark from './design/Mark.svelte';
   import ImportMenu from './import/ImportMenu.svelte';
@@ -11,6 +11,7 @@
 
   const connection = getConnection();
   const { may } = connection;
+  const notices = getNotices();
   const browsing = getBrowsing();
   const { navigation, search } = browsing;
 </script>
@@ -37,13 +38,15 @@
   </h1>
   <SearchBox />
   <div class="tools">
-    {#if connection.phone.about && !connection.isAway}
+    {#if connection.phone.about || connection.isAway}
       <button
         class="button"
         data-testid="phone-add"
         aria-label={t('phones.add')}
         title={t('phones.add')}
-        onclick={() => location.assign(SEND_PAGE)}><Icon name="plus" size={18} /></button
+        onclick={() =>
+          connection.isAway ? notices.notify(t('offline.needs.pc'), 'warning') : location.assign(SEND_PAGE)}
+        ><Icon name="plus" size={18} /></button
       >
     {:else if may('POST /api/v1/files')}
       <ImportMenu />

@@ -68,7 +68,11 @@
   }
 </script>
 
-<div class="library" inert={!ready || viewer.row !== null || stories.current !== null}>
+<div
+  class="library"
+  class:album={page.name === 'album' && !search.active}
+  inert={!ready || viewer.row !== null || stories.current !== null}
+>
   <SkipLink />
   {#if selection.count > 0 && !selection.isPicking}
     <BulkBar />
@@ -172,6 +176,15 @@
           1fr
         );
       grid-template-areas: 'header' 'main' 'picks' 'footer' 'sidebar';
+    }
+
+    /* An album has its own bar in place of the search. The bar for selected photos covers that. */
+    .album > main {
+      grid-row: header / main;
+    }
+
+    .album > :global(header:not([data-keys-of-grid])) {
+      display: none;
     }
   }
 </style>

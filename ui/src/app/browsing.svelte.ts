@@ -41,7 +41,10 @@ export class Browsing {
   /** Whether the page Hidden shows its photos that are in the trash. */
   showsHiddenTrash = $state(false);
 
-  constructor({ backend, trouble, phone }: Connection, notices: Notices) {
+  private readonly offline: Connection['offline'];
+
+  constructor({ backend, trouble, phone, offline }: Connection, notices: Notices) {
+    this.offline = offline;
     this.timeline = new TimelineState(backend, trouble);
     this.onThisDay = new OnThisDay(backend, () => this.timeline.months);
     this.stories = new Stories(backend, notices);
@@ -134,7 +137,7 @@ export class Browsing {
 
   /** Opens the photo from the address within the current page. */
   private async openPhoto(photo: string): Promise<void> {
-    await this.viewer.openAt(photo);
+    await this.viewer.openAt(photo, this.offline.isRead ? this.offline.rowOf(photo) : undefined);
     const { row } = this.viewer;
     if (row && !this.search.active && this.navigation.page.name === 'photos') await this.timeline.bring(row);
   }

@@ -36,7 +36,7 @@ export class Connection {
   readonly backend: Backend;
   readonly status: LedgerState;
   readonly phone: FamilyPhone;
-  readonly offline = new Offline();
+  readonly offline = new Offline(() => void this.check());
   /** Whether the caller may send a request. A control that needs one is shown only then. */
   readonly may: Permissions['may'];
 

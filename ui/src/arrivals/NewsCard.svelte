@@ -110,4 +110,34 @@
   .icon-button {
     flex: none;
   }
+
+  /* In the row of a phone, it is a picture with its words on it, like the cards beside it. */
+  @media (max-width: 499px) {
+    div:not(.floats) {
+      position: relative;
+      width: var(--card-width);
+      background: var(--badge-strong);
+      color: var(--badge-ink);
+    }
+
+    div:not(.floats) img {
+      width: 100%;
+    }
+
+    div:not(.floats) span {
+      position: absolute;
+      inset: auto 0 0;
+      padding: var(--space-5) var(--space-3) var(--space-2);
+      background: linear-gradient(transparent, var(--badge) 35%, var(--badge-strong));
+      line-height: 1.2;
+    }
+
+    div:not(.floats) .icon-button {
+      position: absolute;
+      top: 0;
+      inset-inline-end: 0;
+      background: radial-gradient(circle, var(--badge) 12px, transparent 13px);
+      color: inherit;
+    }
+  }
 </style>

@@ -70,5 +70,8 @@
     {#if albums.length > 0}
       <p>{t('phones.revoke.links', { albums: texts.list(albums, 'conjunction') })}</p>
     {/if}
+    {#if phone.cloud_links}
+      <p>{t('phones.revoke.cloud_links')}</p>
+    {/if}
   </Confirm>
 {/if}

@@ -13,10 +13,12 @@
     wide?: boolean;
     /** Whether the dialog fills the window. */
     full?: boolean;
+    /** Whether it lies at the lower edge of a phone. That suits a dialog without a keyboard. */
+    low?: boolean;
     children: Snippet;
   }
 
-  const { testid, title, onclose, wide = false, full = false, children }: Props = $props();
+  const { testid, title, onclose, wide = false, full = false, low = false, children }: Props = $props();
 
   const id = $props.id();
   let dialog: HTMLDialogElement;
@@ -54,6 +56,7 @@
   bind:this={dialog}
   class:wide
   class:full
+  class:low
   data-testid={testid}
   aria-labelledby={id}
   oncancel={onCancel}
@@ -133,6 +136,18 @@
   @media (max-width: 560px) {
     .full .sheet {
       padding-inline: var(--space-2);
+    }
+  }
+
+  @media (max-width: 499px) {
+    dialog.low {
+      grid-template-rows: minmax(24px, 1fr) minmax(0, auto) min-content;
+    }
+
+    .low .sheet {
+      width: 100%;
+      border-width: 1px 0 0;
+      border-radius: 20px 20px 0 0;
     }
   }
 

@@ -77,6 +77,7 @@
 
 <Dialog
   testid="ask-export"
+  low={sharing}
   title={t(sharing ? 'ask.share' : 'ask.export', { count: subject.count })}
   onclose={close}
 >

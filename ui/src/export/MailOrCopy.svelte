@@ -10,14 +10,12 @@
     count: number;
     /** The copies of the photos, without videos. Without `size`, they have the size that was chosen. */
     pictures: (size?: Pick<FileFormat, 'size'>) => Promise<[File, ...File[]]>;
-    /** Whether the e-mail is the best way to send them. */
-    leads: boolean;
     /** Runs a step, and shows its progress and its error. */
     act: (step: () => Promise<void>) => void;
     ondone: () => void;
   }
 
-  const { subject, count, pictures, leads, act, ondone }: Props = $props();
+  const { subject, count, pictures, act, ondone }: Props = $props();
   const { backend } = getConnection();
   const notices = getNotices();
 
@@ -45,8 +43,8 @@
 </script>
 
 <!-- A phone has its mail app among those that it sends photos with. -->
-{#if !canSend() || leads}
-  <button class="button" class:primary={leads} data-testid="share-mail" onclick={() => act(send)}>
+{#if !canSend()}
+  <button class="button primary" data-testid="share-mail" onclick={() => act(send)}>
     <Icon name="mail" size={18} />{t('share.mail')}
   </button>
 {/if}

@@ -1,14 +1,17 @@
 <script lang="ts">
   import { onDestroy, onMount } from 'svelte';
   import { getConnection, getEditing, getExports } from '../app/parts';
-  import { isAbort, messageOf } from '../backend/backend';
+  import { codeOf, isAbort, messageOf } from '../backend/backend';
   import type { FileFormat } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
   import Choices from '../design/Choices.svelte';
   import Icon from '../design/Icon.svelte';
+  import { phone } from '../design/screen';
+  import Thumbnail from '../design/Thumbnail.svelte';
   import { t } from '../i18n/i18n';
   import CloudLink from '../links/CloudLink.svelte';
   import type { Subject } from '../selection/actions.svelte';
+  import Fold from '../settings/Fold.svelte';
   import { canSend, MAILED_MAX, print } from './hand-over';
   import MailOrCopy from './MailOrCopy.svelte';
 
@@ -27,6 +30,7 @@
   const SIZES = { small: 1280, large: 2560, full: null } as const;
   /** All photos of a print or a message are in memory at once. */
   const HELD_MAX = 50;
+  const PICTURED_MAX = 4;
 
   const acting = new AsyncAction();
   const leaving = new AbortController();
@@ -46,6 +50,7 @@
     people,
     clean_videos: true,
   });
+  const pictured = $derived('ids' in subject.which ? subject.which.ids.slice(0, PICTURED_MAX) : []);
   const isFew = $derived(subject.count <= HELD_MAX);
 
   const isMailable = $derived(subject.count <= MAILED_MAX && !connection.isAway);
@@ -62,8 +67,14 @@
     for (const id of (await exports.named(subject.which, leaving.signal)) ?? []) {
       // The copy on a phone has only pictures.
       if (kinds && !connection.isAway && !kinds.includes((await backend.photo(id)).kind)) continue;
-      files.push(await backend.exported(id, { ...format, ...size }, leaving.signal));
+      try {
+        files.push(await backend.exported(id, { ...format, ...size }, leaving.signal));
+      } catch (error) {
+        // The dialog says that videos are left out without a PC.
+        if (codeOf(error) !== 'needs_pc') throw error;
+      }
     }
+    if (files.length === 0 && connection.isAway) throw new Error(t('offline.needs.pc'));
     return files;
   }
 
@@ -89,42 +100,54 @@
     void acting.run(what, (error) => t('share.failed', { reason: messageOf(error) }));
 </script>
 
+{#snippet options()}
+  <p class="soft">{t('share.lead')}</p>
+  <div class="field">
+    <span>{t('share.size')}</span>
+    <Choices
+      testid="share-size"
+      label={t('share.size')}
+      options={(Object.keys(SIZES) as (keyof typeof SIZES)[]).map((value) => ({
+        value,
+        text: t(`share.size.${value}`),
+      }))}
+      chosen={size}
+      onchoose={(value) => (size = value)}
+    />
+  </div>
+  <label class="choice"
+    ><input type="checkbox" data-testid="share-place" bind:checked={place} /><span>{t('share.place')}</span
+    ></label
+  >
+  <label class="choice"
+    ><input type="checkbox" data-testid="share-people" bind:checked={people} /><span>{t('share.people')}</span
+    ></label
+  >
+{/snippet}
+
 {#if isLinking}
   <CloudLink showing={subject.which} onclose={() => actions.dismiss()} />
 {:else}
   <div class="share" aria-busy={acting.busy}>
+    {#if phone.current && pictured.length > 0}
+      <div class="pictures">
+        {#each pictured as id (id)}<Thumbnail {id} />{/each}
+      </div>
+    {/if}
     {#if connection.isAway}
       <p class="soft" data-testid="share-away">{t('offline.share')}</p>
-    {:else}
-      <p class="soft">{t('share.lead')}</p>
-      <div class="field">
-        <span>{t('share.size')}</span>
-        <Choices
-          testid="share-size"
-          label={t('share.size')}
-          options={(Object.keys(SIZES) as (keyof typeof SIZES)[]).map((value) => ({
-            value,
-            text: t(`share.size.${value}`),
-          }))}
-          chosen={size}
-          onchoose={(value) => (size = value)}
-        />
-      </div>
-      <label class="choice"
-        ><input type="checkbox" data-testid="share-place" bind:checked={place} /><span
-          >{t('share.place')}</span
-        ></label
-      >
-      <label class="choice"
-        ><input type="checkbox" data-testid="share-people" bind:checked={people} /><span
-          >{t('share.people')}</span
-        ></label
-      >
+    {:else if !phone.current}
+      {@render options()}
     {/if}
     <fieldset disabled={acting.busy}>
       {#if isFew && canSend()}
-        <button class="button primary" data-testid="share-send" onclick={() => act(send)}>
+        <button class="button primary send" data-testid="share-send" onclick={() => act(send)}>
           <Icon name="share" size={18} />{t(ready?.of === format ? 'share.send.now' : 'share.send')}
+        </button>
+      {/if}
+      {#if hasCloud}
+        <button class="button" data-testid="share-link" onclick={() => (isLinking = true)}>
+          <Icon name="link" size={18} />{t('cloud.offer')}
         </button>
       {/if}
       {#if isMailable}
@@ -132,19 +155,20 @@
           subject={t('share.mail.subject')}
           count={subject.count}
           {pictures}
-          leads={!canSend()}
           {act}
           ondone={() => actions.dismiss()}
         />
       {/if}
-      <button
-        class="button"
-        class:primary={canSend() ? !isFew : !isMailable}
-        data-testid="share-save"
-        onclick={() => onsave(format)}
-      >
-        <Icon name="import" size={18} />{t(backend.desktop ? 'share.save' : 'export.download')}
-      </button>
+      {#if subject.count === 1 || !connection.isAway}
+        <button
+          class="button"
+          class:primary={canSend() ? !isFew : !isMailable}
+          data-testid="share-save"
+          onclick={() => onsave(format)}
+        >
+          <Icon name="import" size={18} />{t(backend.desktop ? 'share.save' : 'export.download')}
+        </button>
+      {/if}
       {#if isFew}
         <button
           class="button"
@@ -154,14 +178,12 @@
           <Icon name="print" size={18} />{t('share.print')}
         </button>
       {/if}
-      {#if hasCloud}
-        <button class="button" data-testid="share-link" onclick={() => (isLinking = true)}>
-          <Icon name="link" size={18} />{t('cloud.offer')}
-        </button>
-      {/if}
     </fieldset>
     {#if acting.busy}<p class="soft" role="status">{t('share.preparing')}</p>{/if}
     {#if acting.fault}<p class="fault" role="alert" data-testid="share-fault">{acting.fault}</p>{/if}
+    {#if phone.current && !connection.isAway}<Fold testid="share-options" title={t('share.options')}
+        >{@render options()}</Fold
+      >{/if}
     {#if !connection.isAway}
       <button class="button other" data-testid="share-export" onclick={() => actions.ask('export', subject)}
         >{t('share.export')}</button
@@ -192,6 +214,16 @@
 
   fieldset > :global(*) {
     flex: 1 1 auto;
+  }
+
+  fieldset > .send {
+    flex-basis: 100%;
+  }
+
+  .pictures {
+    display: grid;
+    grid-template-columns: repeat(4, minmax(0, 1fr));
+    gap: var(--space-1);
   }
 
   .other {

@@ -5901,7 +5901,7 @@ export interface components {
             /** @description All of them, by name. */
             places: components["schemas"]["OwnPlaceBody"][];
         };
-        /** @description How safe a token's uploads are. Those that are hidden or in the trash are left out. */
+        /** @description How safe a token's uploads are. Those in the trash are left out. */
         OwnSafety: {
             /**
              * Format: int64
@@ -5913,7 +5913,7 @@ export interface components {
              * @description How many are not safe yet.
              */
             waiting: number;
-            /** @description The names of up to 50 of those. */
+            /** @description The names of up to 50 of those that are not hidden. */
             waiting_names: string[];
         };
         /** @description A file that a token has uploaded. */
@@ -5961,6 +5961,8 @@ export interface components {
         };
         /** @description A connected phone. `DELETE /tokens/{name}` revokes it. */
         PhoneBody: {
+            /** @description How many valid links in the cloud it may have made. Revoking the phone does not end those either. */
+            cloud_links?: number;
             /** @description Whether it is a family member's. Otherwise it can only send. */
             family?: boolean;
             /** @description The albums with a valid link that it may have made. Revoking the phone does not end those. */

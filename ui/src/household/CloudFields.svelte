@@ -11,9 +11,11 @@
     form: LocationForm;
     token: TokenSource;
     restoring?: boolean;
+    /** Whether the bucket is only for links, so that no restore needs these credentials. */
+    forLinks?: boolean;
   }
 
-  let { form = $bindable(), token, restoring = false }: Props = $props();
+  let { form = $bindable(), token, restoring = false, forLinks = false }: Props = $props();
 
   const { backup } = getConnection().backend;
   const cloud = $derived(form.kind === 'az' ? 'az' : 's3');
@@ -64,7 +66,7 @@
   {@render field('account', t(`location.account.${cloud}`))}
   {@render field('secret', t(`location.secret.${cloud}`))}
 </div>
-<p class="beneath">{t('location.private')}</p>
+{#if !forLinks}<p class="beneath">{t('location.private')}</p>{/if}
 <div class="test">
   <button
     class="button"

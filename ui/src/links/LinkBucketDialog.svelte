@@ -61,5 +61,5 @@
       spellcheck="false"
     />
   </label>
-  <CloudFields bind:form {token} />
+  <CloudFields bind:form {token} forLinks />
 </FormDialog>

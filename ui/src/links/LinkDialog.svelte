@@ -81,6 +81,7 @@
 
 <Dialog
   testid="link-dialog"
+  low={!known?.public_address}
   title={t('link.title', { name: texts.isolated(shownName(album.name)) })}
   {onclose}
 >

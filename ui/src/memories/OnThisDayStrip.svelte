@@ -125,4 +125,29 @@
     font-size: var(--text-large);
     font-weight: 600;
   }
+
+  /* On a phone, the cards are pictures that scroll from edge to edge, and the button follows the last one. */
+  @media (max-width: 499px) {
+    section {
+      --card-width: 42vw;
+      overflow-x: auto;
+      scrollbar-width: none;
+    }
+
+    ul {
+      flex: none;
+      overflow: visible;
+    }
+
+    li button,
+    .coming {
+      width: var(--card-width);
+      white-space: normal;
+    }
+
+    strong {
+      font-size: var(--text-body);
+      line-height: 1.2;
+    }
+  }
 </style>

@@ -63,7 +63,11 @@
       {/if}
     </Row>
   {:else if offline.keeps || offline.asOf !== null}
-    <Row id="{id}-size" title={t('offline.size')}>
+    <Row
+      id="{id}-size"
+      title={t('offline.size')}
+      lead={connection.isAway ? t('offline.needs.pc') : undefined}
+    >
       {#snippet below()}
         <p
           class="status"

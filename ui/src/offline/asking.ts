@@ -32,12 +32,15 @@ export interface Changes {
 /** The PC does not know this phone, or this browser's session has ended. */
 export class Refused extends Error {}
 
+/** The PC has answered with an error. */
+class Failed extends Error {}
+
 async function get<T>(path: string, waitMs = ANSWER_MS): Promise<T> {
   const response = await fetch(`/api/v1/${path}`, { cache: 'no-store', signal: AbortSignal.timeout(waitMs) });
   // The port for phones answers 404 to a browser that has no cookie.
   if (response.status === 401 || (response.status === 404 && path.startsWith('timeline?')))
     throw new Refused();
-  if (!response.ok) throw new Error(`${path}: ${response.status}`);
+  if (!response.ok) throw new Failed(`${path}: ${response.status}`);
   return (await response.json()) as T;
 }
 
@@ -45,7 +48,9 @@ async function get<T>(path: string, waitMs = ANSWER_MS): Promise<T> {
 export const askTimeline = () => get<Timeline>(`timeline?${WHOLE}`, REACH_MS);
 
 /** The PC's index with its tag, unless it has the tag `known`. Version 0.4 has no index. */
-export async function askIndex(known?: string): Promise<'same' | 'older' | [OfflineIndex, string]> {
+export async function askIndex(
+  known?: string,
+): Promise<'same' | 'older' | 'failed' | [OfflineIndex, string]> {
   const response = await fetch('/api/v1/offline', {
     cache: 'no-store',
     headers: known === undefined ? {} : { 'if-none-match': known },
@@ -54,7 +59,7 @@ export async function askIndex(known?: string): Promise<'same' | 'older' | [Offl
   if (response.status === 304) return 'same';
   if (response.status === 401) throw new Refused();
   if (response.status === 404) return 'older';
-  if (!response.ok) throw new Error(`offline: ${response.status}`);
+  if (!response.ok) return 'failed';
   return [(await response.json()) as OfflineIndex, response.headers.get('etag') ?? ''];
 }
 
@@ -99,7 +104,7 @@ async function askAlbum(name: string): Promise<Part> {
     return { rows, overview: await get<AlbumOverview>(`${album}/overview`) };
   } catch (error) {
     // An album that the PC cannot list must not keep a hidden photo in the other lists. It stays empty until it changes.
-    if (error instanceof Error && /: 4\d\d$/.test(error.message)) return { rows: [] };
+    if (error instanceof Failed) return { rows: [] };
     throw error;
   }
 }

@@ -8,15 +8,17 @@ import type { Middleware } from 'openapi-fetch';
 import { BackendError } from '../backend/backend';
 import { api } from '../backend/http';
 import { previews } from '../backend/previews.svelte';
-import type { Timeline } from '../backend/types';
+import type { Row, Timeline } from '../backend/types';
 import { t } from '../i18n/i18n';
 import { askChanges, askIdsOfOlderPc, askIndex, askTimeline, Refused, type Changes } from './asking';
 import { readContents, readProgress, type Contents, type Progress } from './lists';
 import { isStorageFull } from './pictures';
-import { answerFromCopy } from './reading';
+import { answerFromCopy, rowFromCopy } from './reading';
 import {
+  deleteCopy,
   hasWorkers,
   installWorker,
+  onDeletedElsewhere,
   readAsOf,
   readChoices,
   wipe,
@@ -30,6 +32,12 @@ import { applyChanges, fill, limitedTo, type Plan } from './update';
 const UPDATE_EVERY_MS = 3000;
 /** No event tells that a smart album has other photos today. */
 const CONFIRM_EVERY_MS = 300_000;
+
+/** A PC that has gone to sleep closes no connection. After this time without a list, the app reads from its copy. */
+const PATIENCE_MS = 1200;
+/** A PC that is only slow must not make the app go back and forth. */
+const DOUBT_EVERY_MS = 20_000;
+const LISTS = /^\/api\/v1\/(timeline|albums|tags|search)\b/;
 
 const LOCK = 'kinfolio-copy';
 
@@ -60,11 +68,19 @@ export class Offline {
   private fillingFor: string | null = null;
   private timer: ReturnType<typeof setTimeout> | undefined;
   private isDue = false;
-  /** The height of the older PC's ledger when the copy was last compared with it. */
+  private updatedAt = 0;
+  private doubtedAt = 0;
+  private readonly onSilence: () => void;
+  /** The height of the PC's ledger when the copy was last compared with it without an index. */
   private comparedHeight: number | null = null;
 
-  constructor() {
-    if (hasWorkers()) api.use(this.middleware);
+  /** `onSilence` is called when the app has gone over to the copy, because the PC does not answer in time. */
+  constructor(onSilence: () => void) {
+    this.onSilence = onSilence;
+    if (!hasWorkers()) return;
+    api.use(this.middleware);
+    // This tab would otherwise store everything again.
+    onDeletedElsewhere(() => void this.end(deleteCopy));
   }
 
   /** Whether the app's requests are answered from the copy. */
@@ -87,10 +103,16 @@ export class Offline {
     this.contents = await readContents().catch(() => null);
     if (!this.contents) {
       this.wasCleared = true;
-      return this.confirm(null);
+      this.asOf = null;
+      return;
     }
-    if (this.leave()) this.firstAnswer = this.reach().catch(() => undefined);
+    this.doubt();
     void readProgress().then((progress) => (this.progress ??= progress));
+  }
+
+  /** The row of a photo, while the app reads from the copy. */
+  async rowOf(id: string): Promise<Row | undefined> {
+    return this.isRead && this.contents ? rowFromCopy(id, this.contents) : undefined;
   }
 
   /** Reads from the copy from now on. Returns false if there is none. */
@@ -121,23 +143,20 @@ export class Offline {
 
   /** Called when the library has changed. */
   updateSoon(): void {
-    if (this.isStarted && !this.isDue) this.updateAfter(UPDATE_EVERY_MS);
+    if (this.isStarted && !this.isDue) this.updateAfter(this.updatedAt + UPDATE_EVERY_MS - Date.now());
     this.isDue = this.isStarted;
   }
 
   async choose(change: Partial<Choices>): Promise<void> {
-    if (change.keeps === false) await this.wipe();
+    if (change.keeps === false) return this.end(() => wipe(false));
     this.choices = { ...this.choices, ...change };
     writeChoices(this.choices);
     await this.start(this.isOfFamily);
   }
 
   /** Deletes all that this browser has stored. */
-  async wipe(): Promise<void> {
-    this.stop();
-    await this.updating;
-    await this.stopFilling();
-    await this.forget();
+  wipe(): Promise<void> {
+    return this.end(wipe);
   }
 
   stop(): void {
@@ -149,7 +168,12 @@ export class Offline {
 
   private readonly middleware: Middleware = {
     onRequest: async ({ request, schemaPath, params }) => {
-      if (!this.isRead || !this.contents) return undefined;
+      if (!this.contents) return undefined;
+      if (!this.isRead) {
+        if (request.method !== 'GET' || !LISTS.test(schemaPath)) return undefined;
+        const { contents } = this;
+        return this.unlessSilent(request, () => answerFromCopy(schemaPath, params, contents));
+      }
       const answer = request.method === 'GET' && (await answerFromCopy(schemaPath, params, this.contents));
       if (answer) return answer;
       await this.firstAnswer;
@@ -158,11 +182,39 @@ export class Offline {
     },
   };
 
+  /** The PC's answer, or the copy's if that takes too long. Undefined leaves an error to the app's usual request. */
+  private async unlessSilent(
+    request: Request,
+    fromCopy: () => Promise<Response | undefined>,
+  ): Promise<Response | undefined> {
+    const asking = fetch(request.clone()).then(
+      (response) => (response.ok ? response : undefined),
+      () => undefined,
+    );
+    const first = await Promise.race([
+      asking,
+      new Promise<'late'>((late) => setTimeout(late, PATIENCE_MS, 'late')),
+    ]);
+    if (first !== 'late') return first;
+    const stored = (this.isRead || Date.now() - this.doubtedAt > DOUBT_EVERY_MS) && (await fromCopy());
+    if (!stored) return asking;
+    if (!this.isRead) {
+      this.doubtedAt = Date.now();
+      this.doubt();
+      this.onSilence();
+    }
+    return stored;
+  }
+
+  private doubt(): void {
+    if (this.leave()) this.firstAnswer = this.reach().catch(() => undefined);
+  }
+
   private async askForPc(): Promise<void> {
     try {
       const timeline = await askTimeline();
       this.isPcOlder = (await askIndex(this.contents?.tag)) === 'older';
-      if (this.isPcOlder) await this.inTurn(() => this.compareWithOlderPc(timeline));
+      if (this.isPcOlder) await this.inTurn(() => this.compareWithoutIndex(timeline));
     } catch (error) {
       this.isPcOlder = false;
       if (error instanceof Refused) await this.inTurn(() => this.leaveForGood());
@@ -188,6 +240,7 @@ export class Offline {
   /** A failed update leaves the copy as it was. The app's own requests notice if the PC has gone. */
   private update(): Promise<void> {
     this.isDue = false;
+    this.updatedAt = Date.now();
     if (this.isStarted) this.updateAfter(CONFIRM_EVERY_MS);
     return this.inTurn(async () => {
       if (this.isRead || !(this.isStarted || this.contents)) return;
@@ -204,7 +257,7 @@ export class Offline {
     // Another tab may have changed the copy, or the browser may have deleted it.
     const before = await readContents();
     const index = await askIndex(before?.tag);
-    if (index === 'older') return this.compareWithOlderPc(await askTimeline());
+    if (index === 'older' || index === 'failed') return this.compareWithoutIndex(await askTimeline());
     if (index === 'same' && before) {
       this.contents = before;
       this.confirm(Date.now());
@@ -218,7 +271,7 @@ export class Offline {
     }
   }
 
-  private async compareWithOlderPc(timeline: Timeline): Promise<void> {
+  private async compareWithoutIndex(timeline: Timeline): Promise<void> {
     if (!this.contents || timeline.height === this.comparedHeight) return;
     await this.apply(await limitedTo(await askIdsOfOlderPc(timeline), this.contents));
     this.comparedHeight = timeline.height;
@@ -255,25 +308,31 @@ export class Offline {
     await this.filling?.ended;
   }
 
-  private confirm(asOf: number | null): void {
+  private confirm(asOf: number): void {
     this.asOf = asOf;
     writeAsOf(asOf);
   }
 
-  private async forget(): Promise<void> {
+  private async end(remove: () => Promise<void>): Promise<void> {
+    this.stop();
+    await this.updating;
+    await this.forget(remove);
+  }
+
+  private async forget(remove: () => Promise<void>): Promise<void> {
+    await this.stopFilling();
     this.contents = null;
     this.progress = null;
     this.asOf = null;
     previews.onlyStored = false;
-    await wipe();
+    await remove();
     this.choices = readChoices();
   }
 
   /** The phone was removed, or the browser was signed out. The PC's own page says how to go on. */
   private async leaveForGood(): Promise<void> {
     this.stop();
-    await this.stopFilling();
-    await this.forget();
+    await this.forget(wipe);
     location.reload();
   }
 

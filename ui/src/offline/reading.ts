@@ -1,7 +1,8 @@
 /** Answers the app's requests from the copy, as a PC would. So the timeline, albums and the viewer need no second code. */
 import { previewPath } from '../backend/previews.svelte';
-import { UNDATED } from '../backend/row';
+import { TIMELINE_QUERY, UNDATED } from '../backend/row';
 import type { Card, Row, SearchResults } from '../backend/types';
+import { queryOf } from '../navigation/pages';
 import { isMonth, keyOfAlbum, keyOfMonth, readPart, type Contents } from './lists';
 import { storedPicture } from './names';
 
@@ -55,16 +56,32 @@ async function listFromCopy(
       if (query['album'] !== undefined) return pageOf((await album(query['album']))?.rows ?? [], 0, Infinity);
       return query['count'] === 1 ? pageOf([], 0, 0) : undefined;
     case '/api/v1/search': {
-      if (query['q'] !== 'is:favorite' || query['guesses']) return undefined;
-      const rows = await rowsOf(
-        contents.parts.map(([key]) => key).filter(isMonth),
-        ({ favorite }) => favorite,
-      );
-      return pageOf(rows, from, end);
+      const rows = query['guesses'] ? undefined : await foundBy(query['q'], contents);
+      return rows && pageOf(rows, from, end);
     }
     default:
       return undefined;
   }
+}
+
+/** The copy knows the queries of its own pages: for the favourites, and for *Select all*. */
+async function foundBy(query: unknown, { parts, albums }: Contents): Promise<Row[] | undefined> {
+  const months = parts.map(([key]) => key).filter(isMonth);
+  if (query === 'is:favorite') return rowsOf(months, ({ favorite }) => favorite);
+  if (query === TIMELINE_QUERY) return rowsOf(months, () => true);
+  const album = albums.find(
+    (one) => query === one.query || query === queryOf({ name: 'album', label: one.name }),
+  );
+  return album && rowsOf([keyOfAlbum(album.name)], () => true);
+}
+
+export async function rowFromCopy(id: string, { parts }: Contents): Promise<Row | undefined> {
+  return (
+    await rowsOf(
+      parts.map(([key]) => key),
+      (row) => row.id === id,
+    )
+  )[0];
 }
 
 async function rowsOf(keys: readonly string[], isWanted: (row: Row) => boolean): Promise<Row[]> {
@@ -86,10 +103,7 @@ function pageOf(rows: readonly Row[], from: number, end: number): SearchResults 
 
 /** The best stored preview of a photo, as a file. Previews have no metadata. */
 async function pictureToSend(id: string, contents: Contents): Promise<Response | undefined> {
-  const [row] = await rowsOf(
-    contents.parts.map(([key]) => key),
-    (one) => one.id === id,
-  );
+  const row = await rowFromCopy(id, contents);
   if (!row || row.kind === 'video') return undefined;
   const picture = await storedPicture(previewPath(id, 1080, row.adjusted), true);
   const name = `${row.taken_at.slice(0, 10)}-${id.slice(0, 8)}.jpg`;

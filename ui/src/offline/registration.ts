@@ -54,10 +54,20 @@ function isActivated(worker: ServiceWorker | null): Promise<boolean> {
   });
 }
 
-/** Deletes the photos, the lists and the app. The choices go too, because they name albums. */
-export async function wipe(): Promise<void> {
+/** Calls `act` when another tab has deleted the copy. */
+export function onDeletedElsewhere(act: () => void): void {
+  addEventListener('storage', ({ key, newValue }) => key === AS_OF_KEY && newValue === 'null' && act());
+}
+
+/** Deletes the copy, and the choices too, because they name albums. */
+export function wipe(keeps: Choices['keeps'] = null): Promise<void> {
+  writeChoices({ ...USUAL, keeps });
+  return deleteCopy();
+}
+
+/** Deletes the photos, the lists and the app. */
+export async function deleteCopy(): Promise<void> {
   writeAsOf(null);
-  writeChoices(USUAL);
   if (!hasWorkers()) return;
   for (const name of await caches.keys()) {
     if (name.startsWith(CACHE_PREFIX)) await deleteCache(name);

@@ -183,6 +183,22 @@
     }
   }
 
+  /* On a phone, the cover goes from edge to edge like the photos, and nothing lies over it. */
+  @media (max-width: 499px) {
+    .banner:not(.folded) {
+      height: clamp(150px, 32vh, 360px);
+    }
+
+    .banner {
+      margin: 0;
+      border-radius: 0;
+    }
+
+    .map {
+      display: none;
+    }
+  }
+
   /* In a low window it would cover the name. */
   @media (max-width: 860px) and (max-height: 560px) {
     .map {

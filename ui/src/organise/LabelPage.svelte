@@ -313,6 +313,30 @@
     opacity: 0;
   }
 
+  /* A phone has one row above the cover. */
+  @media (max-width: 699px) {
+    div :global(.page > .bar) {
+      flex-wrap: nowrap;
+      gap: var(--space-1);
+      min-height: var(--header);
+    }
+
+    div :global(.bar > .actions) {
+      flex: none;
+      gap: 0;
+    }
+
+    div :global(.bar > .note) {
+      position: absolute;
+      clip-path: inset(50%);
+    }
+
+    .button {
+      border-color: transparent;
+      background: none;
+    }
+  }
+
   .under {
     position: absolute;
     inset: 0;

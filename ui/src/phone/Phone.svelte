@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import Icon from '../design/Icon.svelte';
+  import { readAsOf } from '../offline/registration';
   import Apps from './Apps.svelte';
   import Safety from './Safety.svelte';
   import type { Item, Sending } from './sending.svelte';
@@ -59,7 +60,7 @@
 </script>
 
 <main data-testid="phone" data-phase={phase}>
-  {#if phase === 'open' && sending.isFamily}
+  {#if phase === 'open' ? sending.isFamily : phase === 'loading' && readAsOf() !== null}
     <a class="other back" href="/" data-testid="phone-library"><Icon name="back" size={16} />{t('library')}</a
     >
   {/if}
@@ -136,7 +137,7 @@
     </div>
   {/if}
   {#if phase === 'open' && !isGuiding}
-    {#if sending.safety && !sending.isBusy}<Safety safety={sending.safety} />{/if}
+    {#if sending.safety && !sending.isBusy}<Safety safety={sending.safety} {items} />{/if}
     <details open={sending.unplaced > 0} data-testid="phone-places">
       <summary
         ><Icon name="forward" size={14} />{sending.unplaced > 0

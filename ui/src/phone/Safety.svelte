@@ -1,11 +1,21 @@
 <script lang="ts">
   import type { OwnSafety } from '../backend/types';
   import Icon from '../design/Icon.svelte';
+  import type { Item } from './sending.svelte';
   import { t } from './texts';
 
-  const { safety }: { safety: OwnSafety } = $props();
+  const { safety, items }: { safety: OwnSafety; items: readonly Item[] } = $props();
 
-  const { safe, waiting, waiting_names: names } = $derived(safety);
+  /** The PC counts only what this phone has added. A file that was there already, or was refused, may not be safe either. */
+  const more = $derived(
+    items
+      .filter(({ state, isSafe }) => state !== 'sent' && !isSafe)
+      .map(({ file }) => file.name)
+      .filter((name) => !safety.waiting_names.includes(name)),
+  );
+  const { safe } = $derived(safety);
+  const waiting = $derived(safety.waiting + more.length);
+  const names = $derived([...more, ...safety.waiting_names]);
 </script>
 
 <!-- Which of the photos that this phone has sent are safe. -->

@@ -104,6 +104,17 @@
     color: var(--ink-soft);
   }
 
+  /* It stays in view, so that people see it change when they come back from the phone's settings. */
+  .waiting {
+    position: sticky;
+    bottom: calc(-1 * var(--space-5));
+    margin: 0 calc(-1 * var(--space-4)) calc(-1 * var(--space-5));
+    padding: var(--space-3) var(--space-4);
+    border-top: 1px solid var(--line);
+    background: var(--paper);
+    font-size: 13px;
+  }
+
   .systems {
     display: grid;
     grid-template-columns: 1fr 1fr;

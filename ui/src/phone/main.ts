@@ -7,7 +7,7 @@ import '../design/tokens.css';
 import '../design/base.css';
 import { mount } from 'svelte';
 import { language } from '../i18n/small-page';
-import { wipe } from '../offline/registration';
+import { readAsOf, wipe } from '../offline/registration';
 import { read, write } from '../settings/stored';
 import Phone from './Phone.svelte';
 import { Sending } from './sending.svelte';
@@ -37,5 +37,7 @@ async function open(): Promise<void> {
 
 const target = document.getElementById('app');
 addEventListener('beforeunload', (event) => sending.isBusy && event.preventDefault());
-void open();
+// The app opens without a PC, and this page does not.
+if (!given && !query.has('send') && readAsOf() !== null) location.replace(`/#${page}`);
+else void open();
 if (target) mount(Phone, { target, props: { sending, guides: query.has('keep') } });

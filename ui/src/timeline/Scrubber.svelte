@@ -128,7 +128,7 @@
   {#each years as { year, at } (year)}
     <span class="year" style:top="{MARGIN + at * room}px">{year}</span>
   {/each}
-  <div class="thumb" style:top="{MARGIN + position * room}px"><Icon name="sort" size={18} /></div>
+  <div class="thumb" style:top="{MARGIN + position * room}px"><Icon name="scroll" size={18} /></div>
   {#if pointer !== null && track.total > 0}
     <div class="label" style:top="{MARGIN + pointer * room}px">{monthName(pointer)}</div>
   {/if}

@@ -433,6 +433,8 @@
     .tick {
       width: 44px;
       height: 44px;
+      place-items: start;
+      padding: 4px;
       visibility: hidden;
     }
 

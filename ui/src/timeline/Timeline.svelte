@@ -1,6 +1,7 @@
 <script lang="ts">
   import { getBrowsing, getConnection } from '../app/parts';
   import NewsCard from '../arrivals/NewsCard.svelte';
+  import { TIMELINE_QUERY } from '../backend/row';
   import { t } from '../i18n/i18n';
   import OnThisDayStrip from '../memories/OnThisDayStrip.svelte';
   import OfflineOffer from '../offline/OfflineOffer.svelte';
@@ -33,7 +34,7 @@
         grid={timeline.grid}
         testid="timeline"
         label={t('timeline.label')}
-        query="-is:archived -is:file"
+        query={TIMELINE_QUERY}
         total={timeline.total}
         dated
         placeOf={(day) => timeline.placeOf(day)}

@@ -2,6 +2,7 @@
   import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import type { Question } from '../selection/actions.svelte';
   import Icon, { type IconName } from '../design/Icon.svelte';
+  import { phone } from '../design/screen';
   import Conflict from '../history/Conflict.svelte';
   import History from '../history/History.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -61,8 +62,8 @@
       <div>
         <dt>{t('info.date')}</dt>
         <dd data-testid="info-date">
-          {texts.taken(photo, { dateStyle: 'long', timeStyle: 'medium' })}
-          {#if zone}<span class="soft">{zone}</span>{/if}
+          {texts.taken(photo, { dateStyle: 'long', timeStyle: phone.current ? 'short' : 'medium' })}
+          {#if zone && !phone.current}<span class="soft">{zone}</span>{/if}
           <span class="soft line">{takenSource(photo)}</span>
           {@render change('date', 'edit', t('info.date.edit'))}
         </dd>
@@ -339,7 +340,18 @@
   @media (max-width: 760px) {
     aside {
       border-inline-start: 0;
-      border-top: 1px solid var(--line);
+      border-radius: 20px 20px 0 0;
+    }
+
+    /* The usual sign of a sheet that was pulled up. */
+    aside::before {
+      flex: none;
+      width: 36px;
+      height: 4px;
+      margin: var(--space-2) auto 0;
+      border-radius: 2px;
+      background: var(--line-strong);
+      content: '';
     }
 
     .tags {

@@ -2,6 +2,7 @@
   import { getBrowsing, getConnection, getEditing } from '../app/parts';
   import type { Row } from '../backend/types';
   import Icon from '../design/Icon.svelte';
+  import { phone } from '../design/screen';
   import { t } from '../i18n/i18n';
   import { placeholder } from '../timeline/placeholder';
   import { browserShows, typeName } from './facts';
@@ -59,7 +60,8 @@
       ? { width: photo.width, height: photo.height }
       : { width: 4000, height: 4000 / (row.ratio || 1.5) },
   );
-  const fitted = $derived(fit(picture, stage, devicePixelRatio));
+  /** A phone enlarges a small picture until it fills the screen. */
+  const fitted = $derived(fit(picture, stage, phone.current ? 0 : devicePixelRatio));
   const limit = $derived(scaleMax(picture, fitted, devicePixelRatio));
   const gone = $derived(record.gone);
   const mayMove = $derived(photo !== null && MAY_MOVE.includes(photo.mime));

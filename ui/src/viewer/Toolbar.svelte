@@ -4,7 +4,7 @@
   import type { CommandId } from '../commands/keymap';
   import Icon, { type IconName } from '../design/Icon.svelte';
   import Menu, { type MenuItem } from '../design/Menu.svelte';
-  import { phone } from '../design/screen';
+  import { phone, touch } from '../design/screen';
   import { visibilityItems } from '../hidden/menu';
   import { t, texts, type Key } from '../i18n/i18n';
   import { shownName } from '../organise/shown-name';
@@ -33,6 +33,15 @@
   const pictured = $derived(row?.kind === 'photo' || row?.kind === 'raw');
   const changeable = $derived(exists && !photo?.trashed && may('POST /api/v1/edits'));
 
+  /** A phone shows these short names below the icons. */
+  const NAMES: Partial<Record<CommandId, Key>> = {
+    'photo.share': 'bulk.share',
+    'photo.favorite': 'bulk.favorite',
+    'viewer.info': 'viewer.tool.info',
+    'photo.edit': 'viewer.tool.edit',
+    'photo.trash': 'bulk.trash',
+  };
+
   function item(command: CommandId, icon: IconName, label: Key, testid: string): MenuItem[] {
     return allows(command) ? [{ label: t(label), icon, testid, choose: () => run(command) }] : [];
   }
@@ -41,9 +50,10 @@
     ...(changeable ? item('photo.album', 'album', 'command.photo.album', 'viewer-album') : []),
     ...item('viewer.slideshow', 'play', 'command.viewer.slideshow', 'viewer-slideshow'),
     ...item('photo.export', 'export', 'bulk.export', 'viewer-export'),
-    ...(pictured
+    ...(pictured ? item('photo.rotate.right', 'rotate', 'command.photo.rotate.right', 'viewer-rotate') : []),
+    // Fingers zoom by themselves.
+    ...(pictured && !touch.current
       ? [
-          ...item('photo.rotate.right', 'rotate', 'command.photo.rotate.right', 'viewer-rotate'),
           ...item('viewer.zoom.in', 'plus', 'viewer.zoom.in', 'viewer-zoom-in'),
           ...item('viewer.zoom.fit', 'fit', 'viewer.zoom.reset', 'viewer-zoom-fit'),
         ]
@@ -57,6 +67,7 @@
     <button
       class="icon-button"
       data-testid={testid}
+      data-name={NAMES[command] && t(NAMES[command])}
       aria-label={label}
       aria-pressed={pressed}
       title={withKey(label, command)}
@@ -193,6 +204,21 @@
       justify-content: space-around;
       gap: 0;
       height: var(--bottom-bar);
+    }
+
+    .tools [data-name] {
+      display: grid;
+      place-content: center;
+      justify-items: center;
+      gap: 2px;
+      width: auto;
+      min-width: 56px;
+      height: 52px;
+    }
+
+    .tools [data-name]::after {
+      font-size: 11px;
+      content: attr(data-name);
     }
   }
 </style>

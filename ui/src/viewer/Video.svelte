@@ -153,6 +153,12 @@
     max-height: 100%;
   }
 
+  @media (max-width: 699px) {
+    video {
+      width: 100%;
+    }
+  }
+
   .still {
     position: absolute;
     inset: 0;

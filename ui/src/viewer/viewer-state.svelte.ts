@@ -69,12 +69,12 @@ export class ViewerState {
     void this.readFields();
   }
 
-  /** Opens the photo from the URL. On failure, the page stays as it is. */
-  async openAt(id: string): Promise<void> {
+  /** Opens the photo from the URL. On failure, the page stays as it is. `stored` is its row in a phone's copy. */
+  async openAt(id: string, stored?: Promise<Row | undefined>): Promise<void> {
     this.awaited = id;
     try {
       const known = this.grid?.known().find((row) => row.id === id);
-      const row = known ?? rowOf(await this.backend.photo(id));
+      const row = known ?? (stored && (await stored)) ?? rowOf(await this.backend.photo(id));
       if (this.awaited !== id) return;
       this.show(row);
       void this.readFields();

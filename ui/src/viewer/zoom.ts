@@ -14,7 +14,7 @@ export interface View {
 
 export const FITTED: View = { scale: 1, x: 0, y: 0 };
 
-/** The size that fits the stage, without enlarging the picture. */
+/** The size that fits the stage, without enlarging the picture. A `pixelRatio` of 0 allows that. */
 export function fit(picture: Size, stage: Size, pixelRatio: number): Size {
   if (picture.width <= 0 || picture.height <= 0) return { width: 0, height: 0 };
   const factor = Math.min(stage.width / picture.width, stage.height / picture.height, 1 / pixelRatio);

@@ -198,6 +198,10 @@
     overflow-wrap: anywhere;
   }
 
+  h2 {
+    font-size: clamp(13px, 3.4vw, var(--text-body));
+  }
+
   .bar p {
     text-align: center;
   }

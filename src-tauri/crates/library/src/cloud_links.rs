@@ -34,6 +34,7 @@ pub(crate) struct State {
     uploads: Jobs<Upload, CancellationToken>,
     /// Held while files are deleted.
     removing: tokio::sync::Mutex<()>,
+    unrecorded: parking_lot::Mutex<removal::Unrecorded>,
 }
 
 /// A link that may still have files in the cloud.
@@ -80,7 +81,11 @@ pub async fn list(library: &Library) -> Result<Vec<Listed>> {
     let listed = |due: removal::Due| Listed {
         has_ended: due.end.is_some(),
         shows_too_much: due.shows_too_much(),
-        photos_to_remove: due.photos.len(),
+        photos_to_remove: if due.shows_too_much() {
+            due.photos.len()
+        } else {
+            0
+        },
         link: due.link,
     };
     Ok(removal::plan(library)

@@ -52,7 +52,13 @@ pub async fn index(library: &Library) -> Result<Arc<Index>> {
     let (months, undated) = library.core().read(timeline_tags).await?;
     let mut albums = Vec::new();
     for listed in albums::list(&library, true).await? {
-        let members = albums::members(&library, &listed.name).await?.all;
+        // One album that cannot be listed, such as one that searches for a removed field, must not keep phones from
+        // dropping hidden photos.
+        let Ok(members) = albums::members(&library, &listed.name).await else {
+            albums.push((listed.name, "unlisted".to_owned()));
+            continue;
+        };
+        let members = members.all;
         let cover = listed.cover.map(|photo| (photo.id, photo.adjustments));
         let settings = (listed.album.order, listed.album.folder, cover);
         let read = move |view: &View| Ok(tag_of(&(settings, photos_tag(view, &members)?)));

@@ -56,6 +56,8 @@ export const arrivals: In<typeof english> = {
   },
   'phones.revoke.links':
     'Es kann Links zu {albums} erstellt haben. Sie gelten weiter, bis Sie sie im Album widerrufen.',
+  'phones.revoke.cloud_links':
+    'Es kann Links für eine Woche erstellt haben. Sie gelten weiter, bis sie ablaufen oder Sie sie in den Einstellungen widerrufen.',
   'phones.other': 'Weiter mit {device}',
   'phones.scan.family':
     'Das Handy muss in Ihrem WLAN sein. Sein Browser warnt, dass er das Zertifikat Ihres Haushalts nicht kennt: Fahren Sie fort. Wer diesen Code hat, sieht Ihre Fotos, bis Sie das Handy entfernen.',

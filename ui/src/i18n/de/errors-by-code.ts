@@ -315,6 +315,8 @@ export const errorsByCode: Partial<Record<string, string>> = {
   only_large_videos: 'Diese Videos sind für einen Link zu groß. Senden Sie sie als Dateien.',
   link_revoked:
     'Der Link wurde widerrufen, bevor er fertig war. Erstellen Sie einen neuen, wenn Sie ihn brauchen.',
+  other_cloud:
+    'Die Dateien dieses Links liegen bei einem anderen Anbieter. Löschen Sie sie dort, oder warten Sie, bis der Link abläuft.',
   nothing_to_show:
     'Es gibt kein Foto zu zeigen, weil verborgene Fotos, der Papierkorb und andere Dateien nie geteilt werden. Wählen Sie andere Fotos.',
   too_many_to_show: 'Es lassen sich höchstens 10.000 Fotos auf einmal zeigen. Wählen Sie weniger.',

@@ -15,10 +15,10 @@ export const offline: In<typeof english> = {
   'offline.older.how':
     'Der Computer, der gerade läuft, hat eine ältere Version von Kinfolio. Aktualisieren Sie sie dort, oder wählen Sie unten „Trotzdem öffnen“.',
   'offline.details': 'Ort, Personen und weitere Angaben sehen Sie, wenn ein Computer läuft.',
-  'offline.video': 'Videos spielen ab, wenn ein Computer läuft.',
+  'offline.video': 'Videos lassen sich abspielen, wenn ein Computer läuft.',
   'offline.photo': 'Dieses Foto ist hier nicht gespeichert. Sie sehen es, wenn ein Computer läuft.',
   'offline.share':
-    'Kein Computer antwortet, deshalb werden die hier gespeicherten Kopien gesendet. Die von älteren Fotos sind sehr klein, außer bei Favoriten und bei Alben, die Sie behalten.',
+    'Kein Computer antwortet, deshalb werden die hier gespeicherten Kopien gesendet. Die von älteren Fotos sind sehr klein, außer bei Favoriten und bei Alben, die Sie behalten. Videos werden ausgelassen.',
   'offline.cleared':
     'Der Browser hat die hier gespeicherten Fotos gelöscht. Sie kommen zurück, wenn ein Computer läuft.',
   'offline.offer': 'Fotos auch sehen, wenn der Computer aus ist.',

@@ -45,7 +45,9 @@ export const phone: In<typeof english> = {
   apps: 'Automatisch senden, mit einer App',
   'certificate.how':
     'Installieren Sie zuerst das Zertifikat Ihres Haushalts, damit Apps und dieser Browser Ihren Computern vertrauen. Schalten Sie es auf dem iPhone außerdem unter Einstellungen, Allgemein, Info, Zertifikatsvertrauenseinstellungen ein. Unter Android installieren Sie es in den Sicherheitseinstellungen als CA-Zertifikat.',
-  'certificate.before': 'Bevor Sie es installieren:',
+  'certificate.short':
+    'Installieren Sie es nur auf Handys Ihrer Familie, und entfernen Sie es, wenn ein Computer gestohlen oder weggegeben wird.',
+  'certificate.before': 'Was ist das Risiko?',
   'certificate.risk':
     'Jeder Ihrer Computer hat den Schlüssel zu diesem Zertifikat. Es gilt nur für Heimnetze, aber manche Android-Apps beachten das nicht. Wer den Schlüssel hat, könnte sich diesen Apps gegenüber als jede Website ausgeben und mitlesen, was sie senden. Entfernen Sie das Zertifikat von diesem Handy, wenn ein Computer gestohlen oder weggegeben wird. Der Browser funktioniert nach einer Warnung auch ohne das Zertifikat.',
   'certificate.download': 'Zertifikat laden',
@@ -65,7 +67,7 @@ export const phone: In<typeof english> = {
     other: 'Alle {count} Fotos, die dieses Handy gesendet hat, sind sicher.',
   },
   'safe.means':
-    'Ihr Haushalt hat jedes an zwei Orten. Fotos, die Sie nicht gesendet haben, zählen nicht mit.',
+    'Ihr Haushalt hat jedes an zwei Orten. Gezählt werden nur Fotos, die neu waren, als dieses Handy sie gesendet hat.',
   'safe.waiting': {
     one: '{count} Foto von diesem Handy ist noch nicht sicher.',
     other: '{count} Fotos von diesem Handy sind noch nicht sicher.',
@@ -79,7 +81,7 @@ export const phone: In<typeof english> = {
   'trust.system': 'Art des Handys',
   'trust.iphone': 'iPhone',
   'trust.android': 'Android',
-  'trust.iphone.1': 'Tippen Sie oben in Safari auf „Zertifikat laden“, und erlauben Sie das Profil.',
+  'trust.iphone.1': 'Laden Sie das Zertifikat in Safari, und erlauben Sie das Profil.',
   'trust.iphone.1.screen': 'Konfigurationsprofil',
   'trust.iphone.1.line': 'Erlauben',
   'trust.iphone.2':
@@ -94,7 +96,7 @@ export const phone: In<typeof english> = {
     'Für ein Symbol öffnen Sie alle Fotos, tippen in Safari auf „Teilen“ und dann auf „Zum Home-Bildschirm“. Öffnen Sie das Symbol einmal zu Hause.',
   'trust.iphone.icon.screen': 'Teilen',
   'trust.iphone.icon.line': 'Zum Home-Bildschirm',
-  'trust.android.1': 'Tippen Sie oben auf „Zertifikat laden“. Schließen Sie eine Meldung dazu.',
+  'trust.android.1': 'Laden Sie das Zertifikat. Schließen Sie eine Meldung dazu.',
   'trust.android.1.screen': 'Downloads',
   'trust.android.1.line': 'kinfolio-ca.crt',
   'trust.android.2': 'Öffnen Sie die Einstellungen, suchen Sie nach „CA-Zertifikat“, und tippen Sie darauf.',
@@ -108,7 +110,7 @@ export const phone: In<typeof english> = {
   'trust.android.icon.screen': 'Menü',
   'trust.android.icon.line': 'Zum Startbildschirm',
   'trust.waiting':
-    'Noch nicht eingerichtet. Diese Seite merkt, wenn es geklappt hat. Falls nicht, schließen Sie den Browser und öffnen Sie die Seite erneut.',
+    'Noch nicht eingerichtet. Diese Seite merkt, wenn es geklappt hat. Falls nicht, starten Sie den Browser neu.',
   'trust.done': 'Dieses Handy vertraut Ihren Computern',
   'trust.done.how':
     'Öffnen Sie jetzt alle Fotos, und bleiben Sie ein paar Minuten in Ihrem WLAN, während das Handy sie speichert.',

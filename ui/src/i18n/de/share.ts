@@ -92,10 +92,13 @@ export const share: In<typeof english> = {
     one: '{count} Foto kopiert. Sie können es jetzt in eine E-Mail oder ein Dokument einfügen.',
     other: '{count} Fotos kopiert. Sie können sie jetzt in eine E-Mail oder ein Dokument einfügen.',
   },
+  'share.options': 'Größe, Ort und Namen',
+  'link.send': 'Senden Sie die Fotos mit einer App.',
+  'link.send.best': 'Senden Sie die {count} besten Fotos mit einer App.',
   'link.mail':
-    'Senden Sie kleine Kopien der Fotos dieses Albums per E-Mail, oder kopieren Sie sie in eine Nachricht.',
+    'Senden Sie kleine Kopien der Fotos dieses Albums per E-Mail, oder kopieren Sie sie in eine Nachricht. Videos werden ausgelassen.',
   'link.mail.best':
-    'Senden Sie kleine Kopien der {count} besten Fotos per E-Mail, oder kopieren Sie sie in eine Nachricht.',
+    'Senden Sie kleine Kopien der {count} besten Fotos per E-Mail, oder kopieren Sie sie in eine Nachricht. Videos werden ausgelassen.',
   'link.files': 'Als Dateien senden …',
   'link.unreachable':
     'Um stattdessen einen Link zu senden, wählen Sie in den Einstellungen eines Computers unter „Links für eine Woche“ eine Cloud.',

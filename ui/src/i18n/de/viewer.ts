@@ -7,6 +7,8 @@ export const viewer: In<typeof english> = {
   'viewer.close': 'Zurück zu den Fotos',
   'viewer.next': 'Nächstes Foto',
   'viewer.previous': 'Vorheriges Foto',
+  'viewer.tool.info': 'Infos',
+  'viewer.tool.edit': 'Ändern',
   'viewer.info': 'Informationen',
   'viewer.zoom.in': 'Vergrößern',
   'viewer.zoom.out': 'Verkleinern',

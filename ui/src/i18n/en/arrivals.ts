@@ -47,6 +47,8 @@ export const arrivals = {
   },
   'phones.revoke.links':
     'It may have made links to {albums}. They keep working until you revoke them in the album.',
+  'phones.revoke.cloud_links':
+    'It may have made links for a week. They keep working until they expire or you revoke them in Settings.',
   'phones.other': 'Continue with {device}',
   'phones.scan.family':
     'The phone has to be in your Wi-Fi. Its browser warns that it does not know your household’s certificate: continue. Anybody with this code can see your photos until you remove the phone.',

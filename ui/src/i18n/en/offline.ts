@@ -14,7 +14,7 @@ export const offline = {
   'offline.video': 'Videos play when a computer is on.',
   'offline.photo': 'This photo is not stored here. You can see it when a computer is on.',
   'offline.share':
-    'No computer answers, so this sends the copies that are stored here. Those of older photos are very small, unless they are favourites or in an album that you keep.',
+    'No computer answers, so this sends the copies that are stored here. Those of older photos are very small, unless they are favourites or in an album that you keep. Videos are left out.',
   'offline.cleared':
     'The browser has deleted the photos that were stored here. They come back when a computer is on.',
   'offline.offer': 'See your photos even when the computer is off.',

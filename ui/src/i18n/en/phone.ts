@@ -40,7 +40,9 @@ export const phone = {
   apps: 'Send automatically, with an app',
   'certificate.how':
     'First install your household’s certificate, so that apps and this browser trust your computers. On an iPhone, also switch it on under Settings, General, About, Certificate Trust Settings. On Android, install it as a CA certificate in the security settings.',
-  'certificate.before': 'Before you install it:',
+  'certificate.short':
+    'Install it only on your family’s phones, and remove it if a computer is stolen or given away.',
+  'certificate.before': 'What is the risk?',
   'certificate.risk':
     'Each of your computers has the key to this certificate. It is limited to home networks, but some Android apps ignore that limit. Somebody with the key could pose as any website to those apps, and read what they send. Remove the certificate from this phone if a computer is stolen or given away. The browser also works without it, after a warning.',
   'certificate.download': 'Download the certificate',
@@ -59,7 +61,8 @@ export const phone = {
     one: 'The photo that this phone has sent is safe.',
     other: 'All {count} photos that this phone has sent are safe.',
   },
-  'safe.means': 'Your household has each in two places. Photos that you have not sent are not counted.',
+  'safe.means':
+    'Your household has each in two places. This counts only photos that were new when this phone sent them.',
   'safe.waiting': {
     one: '{count} photo from this phone is not safe yet.',
     other: '{count} photos from this phone are not safe yet.',
@@ -73,7 +76,7 @@ export const phone = {
   'trust.system': 'Kind of phone',
   'trust.iphone': 'iPhone',
   'trust.android': 'Android',
-  'trust.iphone.1': 'Tap “Download the certificate” above, in Safari, and allow the profile.',
+  'trust.iphone.1': 'Download the certificate in Safari, and allow the profile.',
   'trust.iphone.1.screen': 'Configuration profile',
   'trust.iphone.1.line': 'Allow',
   'trust.iphone.2': 'Open Settings, tap “Profile Downloaded”, and then “Install”.',
@@ -86,7 +89,7 @@ export const phone = {
     'For an icon, open all photos, tap Safari’s Share button, and then “Add to Home Screen”. Open the icon once at home.',
   'trust.iphone.icon.screen': 'Share',
   'trust.iphone.icon.line': 'Add to Home Screen',
-  'trust.android.1': 'Tap “Download the certificate” above. Close any message about it.',
+  'trust.android.1': 'Download the certificate. Close any message about it.',
   'trust.android.1.screen': 'Downloads',
   'trust.android.1.line': 'kinfolio-ca.crt',
   'trust.android.2': 'Open Settings, search for “CA certificate”, and tap that.',
@@ -99,8 +102,7 @@ export const phone = {
     'For an icon, open all photos, tap the browser’s menu, and then “Add to Home screen”.',
   'trust.android.icon.screen': 'Menu',
   'trust.android.icon.line': 'Add to Home screen',
-  'trust.waiting':
-    'Not trusted yet. This page notices when it has worked. If it does not, close the browser and open this page again.',
+  'trust.waiting': 'Not set up yet. This page notices when it has worked. If not, restart the browser.',
   'trust.done': 'This phone trusts your computers',
   'trust.done.how':
     'Open all photos now, and stay in your Wi-Fi for a few minutes while the phone stores them.',

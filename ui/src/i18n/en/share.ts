@@ -90,8 +90,13 @@ export const share = {
     one: '{count} photo copied. You can paste it into an e-mail or a document now.',
     other: '{count} photos copied. You can paste them into an e-mail or a document now.',
   },
-  'link.mail': 'Send small copies of this album’s photos by e-mail, or copy them into a message.',
-  'link.mail.best': 'Send small copies of the {count} best photos by e-mail, or copy them into a message.',
+  'share.options': 'Size, place and names',
+  'link.send': 'Send the photos with an app.',
+  'link.send.best': 'Send the {count} best photos with an app.',
+  'link.mail':
+    'Send small copies of this album’s photos by e-mail, or copy them into a message. Videos are left out.',
+  'link.mail.best':
+    'Send small copies of the {count} best photos by e-mail, or copy them into a message. Videos are left out.',
   'link.files': 'Send as files…',
   'link.unreachable':
     'To send a link instead, choose a cloud under “Links for a week” in the settings of a computer.',

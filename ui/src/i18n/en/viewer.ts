@@ -4,6 +4,8 @@ export const viewer = {
   'viewer.close': 'Back to the photos',
   'viewer.next': 'Next photo',
   'viewer.previous': 'Previous photo',
+  'viewer.tool.info': 'Details',
+  'viewer.tool.edit': 'Edit',
   'viewer.info': 'Information',
   'viewer.zoom.in': 'Zoom in',
   'viewer.zoom.out': 'Zoom out',

@@ -196,6 +196,26 @@ impl LinkFolder {
         Ok(url)
     }
 
+    /// The host and port that this device's credentials lead to. `None` if they cannot sign.
+    pub async fn host(&self) -> Option<String> {
+        let mut urls = self
+            .sign(&[PAGE.to_owned()], Duration::from_secs(1))
+            .await
+            .ok()?;
+        Some(urls.pop()?.authority().to_owned())
+    }
+
+    /// Whether the folder has no file.
+    ///
+    /// # Errors
+    /// The problem with the bucket.
+    pub async fn is_empty(&self) -> Result<bool, BucketError> {
+        let first = self.bucket.store.list(Some(&self.path)).try_next().await;
+        Ok(first
+            .map_err(|error| self.bucket.error_all(&error))?
+            .is_none())
+    }
+
     /// Fetches the page as a visitor would, without credentials. Returns what keeps it from working as a link.
     ///
     /// # Errors

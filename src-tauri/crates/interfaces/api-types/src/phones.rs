@@ -56,6 +56,9 @@ pub struct PhoneBody {
     /// The albums with a valid link that it may have made. Revoking the phone does not end those.
     #[serde(default)]
     pub linked_albums: Vec<String>,
+    /// How many valid links in the cloud it may have made. Revoking the phone does not end those either.
+    #[serde(default)]
+    pub cloud_links: usize,
     /// When it last uploaded to any device.
     pub uploaded_at: Option<String>,
     /// While it is pending, only this device accepts it.
@@ -143,7 +146,7 @@ pub struct SafePhotos {
     pub safe: Vec<bool>,
 }
 
-/// How safe a token's uploads are. Those that are hidden or in the trash are left out.
+/// How safe a token's uploads are. Those in the trash are left out.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct OwnSafety {
@@ -151,7 +154,7 @@ pub struct OwnSafety {
     pub safe: u64,
     /// How many are not safe yet.
     pub waiting: u64,
-    /// The names of up to 50 of those.
+    /// The names of up to 50 of those that are not hidden.
     pub waiting_names: Vec<String>,
 }
 

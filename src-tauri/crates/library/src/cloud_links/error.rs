@@ -25,6 +25,11 @@ pub enum CloudLinkError {
     /// Somebody has revoked the link during its upload.
     #[error("the link was revoked before it was ready: make a new one if you need it")]
     Revoked,
+    /// This device's credentials lead to another provider than the one that has the link's files.
+    #[error(
+        "the files of this link are at {0}, and this PC's credentials lead elsewhere: delete them there, or wait until the link expires"
+    )]
+    OtherCloud(String),
 }
 
 fn advice(obstacle: Obstacle) -> &'static str {
@@ -67,6 +72,7 @@ impl FeatureError for CloudLinkError {
             Self::NothingReadable => Code::Conflict("nothing_readable"),
             Self::OnlyLargeVideos => Code::Conflict("only_large_videos"),
             Self::Revoked => Code::Conflict("link_revoked"),
+            Self::OtherCloud(_) => Code::Conflict("other_cloud"),
         }
     }
 }

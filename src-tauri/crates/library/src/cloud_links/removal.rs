@@ -2,17 +2,21 @@
 //!
 //! The plan depends only on the ledger and the time, so any device with credentials for the cloud can do this work.
 //! Deleting twice does no harm.
+//!
+//! While a link is not known to be finished, its files are deleted, but that is not recorded. Its PC may only be asleep,
+//! and go on uploading before it hears of the revocation. A link that the ledger has forgotten could never be ended.
 
+use std::collections::HashMap;
 use std::time::Duration;
 
-use kinfolio_backup::link_files::bucket_error;
+use kinfolio_backup::link_files::{LinkFolder, bucket_error};
 use kinfolio_catalog::View;
-use kinfolio_catalog::cloud_link::{CloudLink, Step};
+use kinfolio_catalog::cloud_link::{CloudLink, CloudLinkId, Step};
 use kinfolio_core::error::Result;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_environment::now_ms;
 
-use super::{file_names, folder_of, record};
+use super::{CloudLinkError, file_names, folder_of, record};
 use crate::Library;
 use crate::links::LinkId;
 use crate::showing::still_shown;
@@ -34,17 +38,24 @@ pub(super) enum End {
     Abandoned,
 }
 
+/// What this process has deleted of unfinished links: whether that was all, and else of which photos.
+pub(super) type Unrecorded = HashMap<CloudLinkId, (bool, Vec<u32>)>;
+
 /// A link, and what has to be deleted of it.
 pub(super) struct Due {
     pub(super) link: CloudLink,
     pub(super) end: Option<End>,
     /// If it goes on: the positions of the photos that other people may no longer see.
     pub(super) photos: Vec<u32>,
+    /// Whether more files may arrive.
+    may_grow: bool,
+    /// Whether this process has deleted these files, and could not record that yet.
+    is_deleted: bool,
 }
 
 impl Due {
     pub(super) fn shows_too_much(&self) -> bool {
-        self.end == Some(End::Revoked) && self.link.progress.is_finished || !self.photos.is_empty()
+        !self.is_deleted && (self.end == Some(End::Revoked) || !self.photos.is_empty())
     }
 }
 
@@ -57,6 +68,7 @@ pub(super) async fn plan(library: &Library) -> Result<Vec<Due>> {
         .filter(|upload| upload.outcome.is_none())
         .map(|upload| upload.id.0)
         .collect();
+    let unrecorded = library.inner.cloud_links.unrecorded.lock().clone();
     let here = library.with_hidden();
     let read = move |view: &View| {
         let links = view.cloud_links()?;
@@ -68,25 +80,32 @@ pub(super) async fn plan(library: &Library) -> Result<Vec<Due>> {
         for link in links {
             let is_uploading = running.contains(&link.id)
                 || here.inner.cloud_links.uploads.is_running(LinkId(link.id));
-            let end = if link.contents.expires_ms <= now_ms() {
+            let has_expired = link.contents.expires_ms <= now_ms();
+            let is_abandoned =
+                !link.progress.is_finished && link.author == here.core().device() && !is_uploading;
+            let end = if has_expired {
                 Some(End::Expired)
+            } else if is_abandoned {
+                Some(End::Abandoned)
             } else if link.progress.is_revoked || standings.theft_of(link.author).is_some() {
                 Some(End::Revoked)
-            } else if !link.progress.is_finished
-                && link.author == here.core().device()
-                && !is_uploading
-            {
-                Some(End::Abandoned)
             } else {
                 None
             };
-            // During the upload, a file could arrive after another device has recorded it as deleted.
-            let photos = if end.is_none() && link.progress.is_finished {
-                withdrawn_photos(view, &link)?
-            } else {
-                Vec::new()
+            let photos = match end {
+                None => withdrawn_photos(view, &link)?,
+                Some(_) => Vec::new(),
             };
-            all.push(Due { link, end, photos });
+            let may_grow = !(link.progress.is_finished || has_expired || is_abandoned);
+            let is_deleted =
+                may_grow && unrecorded.get(&link.id) == Some(&(end.is_some(), photos.clone()));
+            all.push(Due {
+                link,
+                end,
+                photos,
+                may_grow,
+                is_deleted,
+            });
         }
         Ok(all)
     };
@@ -108,28 +127,45 @@ fn withdrawn_photos(view: &View, link: &CloudLink) -> Result<Vec<u32>> {
     Ok(positions)
 }
 
+/// Deleting succeeds in any bucket of the right name. After a change of provider, the link would then count as ended
+/// while its files are still at the old one. Two PCs may also reach one store at different addresses, so it is enough
+/// if the link's files are there.
+async fn expect_right_cloud(folder: &LinkFolder, link: &CloudLink) -> Result<()> {
+    let is_elsewhere = folder
+        .host()
+        .await
+        .is_some_and(|host| host != link.contents.host);
+    if is_elsewhere && folder.is_empty().await.map_err(bucket_error)? {
+        return Err(CloudLinkError::OtherCloud(link.contents.host.clone()).into());
+    }
+    Ok(())
+}
+
 async fn carry_out(library: &Library, due: Due) -> Result<()> {
-    if due.end.is_none() && due.photos.is_empty() {
+    if due.is_deleted || due.end.is_none() && due.photos.is_empty() {
         return Ok(());
     }
     let id = LinkId(due.link.id);
     let folder = folder_of(library, id, &due.link.contents)?;
-    let step = if due.end.is_some() {
-        folder.delete_all().await.map_err(bucket_error)?;
-        Step::Removed
-    } else {
-        folder
-            .delete(&file_names(&due.photos))
-            .await
-            .map_err(bucket_error)?;
-        Step::FilesRemoved(due.photos)
+    if due.shows_too_much() {
+        expect_right_cloud(&folder, &due.link).await?;
+    }
+    let deleted = match due.end {
+        Some(_) => folder.delete_all().await,
+        None => folder.delete(&file_names(&due.photos)).await,
     };
-    record(library, id, step).await?;
-    if due.end.is_some() {
-        folder
-            .delete_expired_neighbours(now_ms() / 1000)
-            .await
-            .map_err(bucket_error)?;
+    deleted.map_err(bucket_error)?;
+    if due.may_grow {
+        let unrecorded = &library.inner.cloud_links.unrecorded;
+        unrecorded
+            .lock()
+            .insert(id.0, (due.end.is_some(), due.photos));
+    } else if due.end.is_some() {
+        record(library, id, Step::Removed).await?;
+        let others = folder.delete_expired_neighbours(now_ms() / 1000).await;
+        others.map_err(bucket_error)?;
+    } else {
+        record(library, id, Step::FilesRemoved(due.photos)).await?;
     }
     Ok(())
 }
@@ -144,7 +180,7 @@ async fn remove_due(library: &Library) -> Result<Next> {
     let all = plan(library).await?;
     let next_end_ms = all
         .iter()
-        .filter(|due| due.end.is_none())
+        .filter(|due| due.end.is_none() || due.may_grow)
         .map(|due| due.link.contents.expires_ms)
         .min();
     let mut result = Ok(());

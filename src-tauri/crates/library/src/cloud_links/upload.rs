@@ -118,11 +118,11 @@ fn leave_out_large_videos(photos: &mut Vec<PhotoFile>) -> Estimate {
     let chosen = photos.len();
     photos.retain(|photo| photo.is_picture() || photo.size <= VIDEO_BYTES_MAX);
     let bytes_of = |photo: &PhotoFile| {
-        // A copy of a HEIC or raw file is a JPEG, which takes about a third of a byte for each pixel.
+        // A copy of a HEIC or raw file is a JPEG, which takes about a fifth of a byte for each pixel.
         let is_recoded = photo.is_picture() && photo.metadata.mime != "image/jpeg";
         let (width, height) = photo.shown_size();
         let copy = if is_recoded {
-            u64::from(width) * u64::from(height) / 3
+            u64::from(width) * u64::from(height) / 5
         } else {
             photo.size
         };
@@ -159,13 +159,16 @@ pub async fn start(
     }
     let id = LinkId(random());
     let created_ms = now_ms();
-    let contents = Contents {
+    let mut contents = Contents {
         title: showing.title,
         bucket,
+        host: String::new(),
         created_ms,
         expires_ms: created_ms + LIFETIME_MS,
         photos: showing.photos.iter().map(|photo| photo.id).collect(),
     };
+    let folder = folder_of(library, id, &contents)?;
+    contents.host = folder.host().await.unwrap_or_default();
     let upload = Upload {
         id,
         owner,
@@ -178,7 +181,7 @@ pub async fn start(
     let uploader = Uploader {
         library: library.without_hidden(),
         id,
-        folder: folder_of(library, id, &contents)?,
+        folder,
         contents,
         key: Key::random(),
         status,

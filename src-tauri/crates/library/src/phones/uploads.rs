@@ -96,14 +96,15 @@ pub async fn are_safe(library: &Library, ids: Vec<FileHash>) -> Result<Vec<bool>
     library.core().read(read).await
 }
 
-/// How safe the uploads of a sender are. Those that the family has hidden or deleted are left out.
+/// How safe the uploads of a sender are. Those that the family has deleted are left out. Hidden ones count, because
+/// the sender may otherwise delete its own copy of a photo that is not safe.
 #[derive(Debug, Default)]
 pub struct SentSafety {
     /// How many are safe.
     pub safe: u64,
     /// How many are not safe yet.
     pub waiting: u64,
-    /// The names of the first of those.
+    /// The names of the first of those that are not hidden.
     pub waiting_names: Vec<String>,
 }
 
@@ -116,7 +117,7 @@ pub async fn safety(library: &Library, sender: SenderId) -> Result<SentSafety> {
     let places = CopyHolders::of(library.core());
     let read = move |view: &View| {
         let mut sent = SentSafety::default();
-        for id in sent_by(view, sender)? {
+        for id in view.uploads(sender)? {
             let Some(photo) = view.photo(&id)?.filter(|photo| !photo.trashed) else {
                 continue;
             };
@@ -124,13 +125,13 @@ pub async fn safety(library: &Library, sender: SenderId) -> Result<SentSafety> {
                 sent.safe += 1;
             } else {
                 sent.waiting += 1;
-                sent.waiting_names
-                    .extend((sent.waiting_names.len() < NAMED_MAX).then_some(photo.name));
+                let is_named = !photo.hidden && sent.waiting_names.len() < NAMED_MAX;
+                sent.waiting_names.extend(is_named.then_some(photo.name));
             }
         }
         Ok(sent)
     };
-    library.core().read(read).await
+    library.with_hidden().core().read(read).await
 }
 
 /// For each beginning of a SHA-1, the photos that have it, including deleted ones.

@@ -20,6 +20,8 @@ pub struct Contents {
     pub title: String,
     /// The address of the bucket.
     pub bucket: String,
+    /// The provider's host, because the address has only the bucket's name.
+    pub host: String,
     /// When it was created, in Unix milliseconds.
     pub created_ms: i64,
     /// When the cloud ends it, in Unix milliseconds.
@@ -119,6 +121,7 @@ mod tests {
         Step::Begun(Box::new(Contents {
             title: "Lake".to_owned(),
             bucket: "s3://home".to_owned(),
+            host: "s3.example.org".to_owned(),
             created_ms: 1,
             expires_ms: 2,
             photos: vec![FileHash([1; 32]), FileHash([2; 32])],

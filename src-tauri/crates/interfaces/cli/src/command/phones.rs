@@ -70,11 +70,14 @@ pub(crate) async fn run(api: &Api, args: &PhonesArgs, output: &Output) -> Result
             let done: Defined = api
                 .delete(&format!("/api/v1/tokens/{}", encoded(name)))
                 .await?;
-            let phones = before.iter().flat_map(|all| &all.phones);
-            for album in phones
-                .filter(|phone| phone.name == *name)
-                .flat_map(|phone| &phone.linked_albums)
-            {
+            let mut phones = before.iter().flat_map(|all| &all.phones);
+            let phone = phones.find(|phone| phone.name == *name);
+            if phone.is_some_and(|phone| phone.cloud_links > 0) {
+                print_error(
+                    "warning: it may have made a link in the cloud, which still works: see `kinfolio links`",
+                );
+            }
+            for album in phone.iter().flat_map(|phone| &phone.linked_albums) {
                 print_error(&format!(
                     "warning: it may have made a link to the album {}, which still works: see `kinfolio links`",
                     safe(album)

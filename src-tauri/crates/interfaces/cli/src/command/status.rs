@@ -91,17 +91,7 @@ fn describe(status: &LedgerStatus) -> String {
             safe(&damage.folder)
         );
     }
-    if status.held_changes > 0 {
-        let count = counted(status.held_changes, "change waits", "changes wait");
-        push_line!(text, "held       {count} for a person: run `kinfolio held`");
-    }
-    if status.links_to_clean > 0 {
-        let count = counted(status.links_to_clean, "link has", "links have");
-        push_line!(
-            text,
-            "links      {count} files that are still to be deleted: run `kinfolio links`"
-        );
-    }
+    text.push_str(&line::describe_sharing(status));
     for overdue in &status.overdue {
         push_line!(text, "not seen   {}", safety::last_seen(&overdue.place));
     }

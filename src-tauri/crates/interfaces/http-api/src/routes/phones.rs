@@ -21,7 +21,7 @@ use kinfolio_library::access::{Scope, tokens};
 use kinfolio_library::household::{self, SettingsChange};
 use kinfolio_library::phones::{self, PhoneError, Sender, uploads};
 use kinfolio_library::query::SEARCH_LIMIT_MAX;
-use kinfolio_library::{Library, links};
+use kinfolio_library::{Library, cloud_links, links};
 
 use super::household::qr;
 use super::search::{LIMIT_DEFAULT, bounded};
@@ -50,11 +50,20 @@ fn addresses(library: &Library) -> Vec<PhoneAddress> {
 }
 
 /// A link does not record which token has made it, so each one that is newer than the phone counts.
+fn may_have_made(phone: &tokens::Listed, created_ms: i64) -> bool {
+    phone.token.scope.allows(Scope::Edit) && created_ms >= phone.token.created_ms
+}
+
+fn count_cloud_links(phone: &tokens::Listed, links: &[cloud_links::Listed]) -> usize {
+    let may_be_its = |listed: &&cloud_links::Listed| {
+        may_have_made(phone, listed.link.contents.created_ms) && !listed.has_ended
+    };
+    links.iter().filter(may_be_its).count()
+}
+
 fn linked_albums(phone: &tokens::Listed, links: &[links::Listed]) -> Vec<String> {
     let may_be_its = |listed: &&links::Listed| {
-        phone.token.scope.allows(Scope::Edit)
-            && listed.link.created_ms >= phone.token.created_ms
-            && !listed.is_expired()
+        may_have_made(phone, listed.link.created_ms) && !listed.is_expired()
     };
     let mut albums: Vec<_> = links
         .iter()
@@ -74,7 +83,9 @@ fn linked_albums(phone: &tokens::Listed, links: &[links::Listed]) -> Vec<String>
 ))]
 pub(crate) async fn list_phones(State(library): State<Library>) -> Result<Json<Phones>, Problem> {
     let links = links::list(&library)?;
+    let in_cloud = cloud_links::list(&library).await?;
     let body = |phone: phones::Phone| PhoneBody {
+        cloud_links: count_cloud_links(&phone.listed, &in_cloud),
         linked_albums: linked_albums(&phone.listed, &links),
         family: phone.listed.token.scope == Scope::Family,
         name: phone.listed.token.name,

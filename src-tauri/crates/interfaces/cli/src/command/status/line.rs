@@ -1,9 +1,10 @@
-//! The app's status line, in English.
+//! The app's status line, in English, and the lines about sharing.
 
+use kinfolio_api_types::ledger::LedgerStatus;
 use kinfolio_api_types::ledger::summary::{Sentence, Summary};
 use serde_json::Value;
 
-use crate::output::{grouped, safe};
+use crate::output::{counted, grouped, push_line, safe};
 
 const SENTENCES: &str = include_str!("../../../../../../../ui/src/i18n/en/status-line.json");
 
@@ -30,6 +31,23 @@ fn text_of(sentence: &Sentence, texts: &Value) -> String {
             "{name}",
             &safe(sentence.name.as_deref().unwrap_or_default()),
         )
+}
+
+/// The lines about what other people see, or would see.
+pub(super) fn describe_sharing(status: &LedgerStatus) -> String {
+    let mut text = String::new();
+    if status.held_changes > 0 {
+        let count = counted(status.held_changes, "change waits", "changes wait");
+        push_line!(text, "held       {count} for a person: run `kinfolio held`");
+    }
+    if status.links_to_clean > 0 {
+        let count = counted(status.links_to_clean, "link has", "links have");
+        push_line!(
+            text,
+            "links      {count} files that are still to be deleted: run `kinfolio links`"
+        );
+    }
+    text
 }
 
 #[cfg(test)]
