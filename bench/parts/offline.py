@@ -26,6 +26,7 @@ PIXELS = 320 * 240
 STATUS = "document.querySelector('[data-testid=offline-status]')?.dataset"
 FIRST_THUMBNAIL = "performance.getEntriesByName('kinfolio.first-thumbnail')[0]?.startTime"
 AS_OF = "localStorage['kinfolio.offline.as-of']"
+CONTENTS = "caches.match('/offline-list?contents').then((answer) => answer.json())"
 # A contact has ended when nothing has been sent for this long.
 QUIET_S = 3
 
@@ -95,8 +96,7 @@ def measure(stack: ExitStack) -> Result:
     server.stop()
     offline_ms = [open_app(page, origin) for _ in range(rounds)]
     page.wait_for_element("[data-testid=away-line]")
-    counted = page.evaluate("caches.match('/offline-list?contents').then((one) => one.json()).then((all) => all.timeline.total)")
-    expect("photos in the copy", counted, photos)
+    expect("photos in the copy", page.evaluate(f"{CONTENTS}.then((all) => all.timeline.total)"), photos)
 
     figures = {
         "photos": photos,

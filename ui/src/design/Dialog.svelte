@@ -149,6 +149,11 @@
       border-width: 1px 0 0;
       border-radius: 20px 20px 0 0;
     }
+
+    /* Without a notice, the sheet reaches the bottom edge. */
+    .low > :global(.notices) {
+      min-height: 0;
+    }
   }
 
   @media (prefers-reduced-motion: no-preference) {
