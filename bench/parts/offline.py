@@ -27,8 +27,8 @@ STATUS = "document.querySelector('[data-testid=offline-status]')?.dataset"
 FIRST_THUMBNAIL = "performance.getEntriesByName('kinfolio.first-thumbnail')[0]?.startTime"
 AS_OF = "localStorage['kinfolio.offline.as-of']"
 CONTENTS = "caches.match('/offline-list?contents').then((answer) => answer.json())"
-# A contact has ended when nothing has been sent for this long.
-QUIET_S = 3
+# A contact has ended when nothing has been sent for this long. An open app asks for the status every three seconds.
+QUIET_S = 2
 
 
 class Line:

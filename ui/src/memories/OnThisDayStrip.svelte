@@ -3,11 +3,14 @@
   import { getBrowsing, getConnection } from '../app/parts';
   import NewsCard from '../arrivals/NewsCard.svelte';
   import Icon from '../design/Icon.svelte';
+  import { phone } from '../design/screen';
   import { t } from '../i18n/i18n';
 
   const { folded }: { folded: boolean } = $props();
   const { backend } = getConnection();
   const { onThisDay, stories, news } = getBrowsing();
+  /** A phone has stored the thumbnails of old photos, but would fetch their large previews at every start. */
+  const size = $derived(phone.current ? 256 : 1080);
   /** Photos without a preview. */
   const unshown = new SvelteSet<string>();
 </script>
@@ -20,7 +23,7 @@
       <li>
         <button data-testid="on-this-day-{kind}" onclick={() => void stories.remember(subject)}>
           <img
-            src={backend.thumbnailUrl(cover.id, 1080, cover.adjusted)}
+            src={backend.thumbnailUrl(cover.id, size, cover.adjusted)}
             alt=""
             draggable="false"
             style:visibility={unshown.has(cover.id) ? 'hidden' : null}
