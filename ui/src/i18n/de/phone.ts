@@ -44,7 +44,7 @@ export const phone: In<typeof english> = {
     'Handys entfernen oft den Aufnahmeort, wenn eine Webseite Fotos anfordert. Tippen Sie auf dem iPhone beim Auswählen auf „Optionen“ und schalten Sie „Standort“ ein. Versuchen Sie unter Android „Aus Dateien wählen“. Eine App behält ihn, wenn Sie das erlauben. Ein Foto, das Sie mit Ort noch einmal senden, kommt als zweites hinzu.',
   apps: 'Automatisch senden, mit einer App',
   'certificate.how':
-    'Installieren Sie zuerst das Zertifikat Ihres Haushalts, damit Apps und dieser Browser Ihren Computern vertrauen. Schalten Sie es auf dem iPhone außerdem unter Einstellungen, Allgemein, Info, Zertifikatsvertrauenseinstellungen ein. Unter Android installieren Sie es in den Sicherheitseinstellungen als CA-Zertifikat.',
+    'Installieren Sie zuerst das Zertifikat Ihres Haushalts, damit Apps und dieser Browser Ihren Computern vertrauen. Schalten Sie es auf dem iPhone außerdem unter Einstellungen, Allgemein, Info, Zertifikats\u00advertrauens\u00adeinstellungen ein. Unter Android installieren Sie es in den Sicherheitseinstellungen als CA-Zertifikat.',
   'certificate.short':
     'Installieren Sie es nur auf Handys Ihrer Familie, und entfernen Sie es, wenn ein Computer gestohlen oder weggegeben wird.',
   'certificate.before': 'Was ist das Risiko?',
@@ -89,8 +89,8 @@ export const phone: In<typeof english> = {
   'trust.iphone.2.screen': 'Einstellungen',
   'trust.iphone.2.line': 'Profil geladen',
   'trust.iphone.3':
-    'Öffnen Sie in den Einstellungen Allgemein, Info, Zertifikatsvertrauenseinstellungen. Schalten Sie Kinfolio ein.',
-  'trust.iphone.3.screen': 'Zertifikatsvertrauen',
+    'Öffnen Sie in den Einstellungen Allgemein, Info, Zertifikats\u00advertrauens\u00adeinstellungen. Schalten Sie Kinfolio ein.',
+  'trust.iphone.3.screen': 'Zertifikats\u00advertrauen',
   'trust.iphone.3.line': 'Kinfolio',
   'trust.iphone.icon':
     'Für ein Symbol öffnen Sie alle Fotos, tippen in Safari auf „Teilen“ und dann auf „Zum Home-Bildschirm“. Öffnen Sie das Symbol einmal zu Hause.',
