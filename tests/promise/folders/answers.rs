@@ -1,7 +1,7 @@
 //! The family answers *Where is this folder now?*
 
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use harness::library::ran;
 use harness::prng::Prng;
@@ -28,6 +28,7 @@ impl Family {
         }
         self.switch_on();
         let mut told = vec!["all photo disks are connected".to_owned()];
+        let mut tried = BTreeSet::new();
         loop {
             wait();
             let Some(asked) = self
@@ -41,7 +42,7 @@ impl Family {
                 told.len() <= ANSWERS_MAX,
                 "the questions never end: {told:?}"
             );
-            let answer = self.answer(&asked, prng);
+            let answer = self.answer(&asked, &mut tried, prng);
             told.push(format!(
                 "{} ({}) {answer}",
                 asked["name"], asked["question"]
@@ -50,7 +51,10 @@ impl Family {
     }
 
     /// The family tries one folder after the other, so most of its choices are wrong ones.
-    fn answer(&mut self, asked: &Value, prng: &mut Prng) -> String {
+    ///
+    /// `tried` has the folders that the family has insisted on. It does that once for each, because files that are in
+    /// neither of two folders would otherwise go back and forth between them.
+    fn answer(&mut self, asked: &Value, tried: &mut BTreeSet<PathBuf>, prng: &mut Prng) -> String {
         let id = text(&asked["id"]);
         // Without any file to compare, Kinfolio has to believe the family. So that names a folder that it uses.
         let is_believed = asked["question"] == "device_gone" && asked["files"] == 0;
@@ -80,8 +84,10 @@ impl Family {
             let mut choose = self.pc.command(["in-place", "choose", "--anyway", &id]);
             if asked["question"] != "overdue"
                 && self.has_missing_files(&path)
+                && !tried.contains(&path)
                 && ran(choose.arg(&path)).code == Some(0)
             {
+                tried.insert(path.clone());
                 return format!("is in part in {}", self.shown(&path));
             }
         }
