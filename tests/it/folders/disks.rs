@@ -154,23 +154,25 @@ fn a_copy_on_a_larger_disk_takes_over_while_the_old_one_lies_in_the_drawer() {
 
 #[test]
 fn a_folder_that_leaves_the_larger_disk_is_asked_for_although_the_old_disk_has_its_files() {
-    let mut family = Family::with_photo_disk();
-    let mut larger = Drive::blank();
-    copy_with_times(&family.folder, &larger.root().join("Family/Photos"));
-    family.disk.unplug();
-    let root = larger.plug(&family.pc, 'F');
-    wait();
-    family.disk.plug(&family.pc, 'G');
-    wait();
-    let folder = root.join("Family/Photos");
-    move_to(
-        &folder,
-        &root.join("Old/Computer/Things/To sort/Later/Stuff"),
-    );
-    fs::create_dir(&folder).unwrap();
-    wait();
-    assert_eq!(family.only_asks("files_gone")["missing"], PHOTOS);
-    family.photos_open_in_place();
+    for old in [Drive::blank(), Drive::without_serial()] {
+        let mut family = Family::on_disk(old);
+        let mut larger = Drive::blank();
+        copy_with_times(&family.folder, &larger.root().join("Family/Photos"));
+        family.disk.unplug();
+        let root = larger.plug(&family.pc, 'F');
+        wait();
+        family.disk.plug(&family.pc, 'G');
+        wait();
+        let folder = root.join("Family/Photos");
+        move_to(
+            &folder,
+            &root.join("Old/Computer/Things/To sort/Later/Stuff"),
+        );
+        fs::create_dir(&folder).unwrap();
+        wait();
+        assert_eq!(family.only_asks("files_gone")["missing"], PHOTOS);
+        family.photos_open_in_place();
+    }
 }
 
 #[test]

@@ -130,8 +130,13 @@ impl InPlace {
             }
             return Ok(());
         }
-        let has_no_id = folder.disk.id.is_none() || found.disk.id.is_none();
-        if has_no_id && found.files.iter().all(Option::is_some) {
+        // Two disks without ids may be one disk under a new letter. If either has an id, they are two, and the old one
+        // stays listed. Otherwise its copy would be taken for the folder when that is renamed on the new disk.
+        // A version before 0.5 has noted no ids, so its folders may be on any disk.
+        let is_from_older_version = folder.has_unlisted_copies;
+        let may_be_same_disk =
+            folder.disk.id.is_none() && (found.disk.id.is_none() || is_from_older_version);
+        if may_be_same_disk && found.files.iter().all(Option::is_some) {
             self.move_folder(&folder, &files, &found)
         } else {
             self.add_copy(&folder, &files, &found)
