@@ -3,8 +3,9 @@
 //! The plan depends only on the ledger and the time, so any device with credentials for the cloud can do this work.
 //! Deleting twice does no harm.
 //!
-//! While a link is not known to be finished, its files are deleted, but that is not recorded. Its PC may only be asleep,
-//! and go on uploading before it hears of the revocation. A link that the ledger has forgotten could never be ended.
+//! While a link is not known to be finished, its files are deleted, but that is not recorded. Its PC may only be
+//! asleep, and go on uploading before it hears of the revocation. A link that the ledger has forgotten could never be
+//! ended.
 
 use std::collections::HashMap;
 use std::time::Duration;
