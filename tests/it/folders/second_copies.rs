@@ -107,3 +107,21 @@ fn a_photo_is_not_called_deleted_when_its_second_copy_with_stars_goes() {
         json!({ "Pictures/Italy": 6, "Pictures/Spain": 6 })
     );
 }
+
+#[test]
+fn an_overwritten_file_is_imported_although_its_earlier_photo_was_downloaded_first() {
+    let family = Family::at_home();
+    let unfollowed = family.pc.folder("Scans");
+    let path = unfollowed.join("scan.png");
+    put(&path, &picture(100));
+    ran(family.pc.command(["import", "--in-place"]).arg(&unfollowed)).succeeded();
+    wait();
+
+    put(&path, &picture(101));
+    let address = format!("/api/v1/photos/{}/original", id_of(100));
+    let earlier = family.node().client().get(&address);
+    assert_eq!(earlier.is(200).body, picture(100));
+    assert!(family.pc.blob(&id_of(100)).exists() && !family.knows(101));
+    wait();
+    assert!(family.knows(101));
+}

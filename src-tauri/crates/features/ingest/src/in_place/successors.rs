@@ -21,12 +21,14 @@ pub(super) fn is_wanted(ingest: &Ingest, view: &View, absence: &Absence) -> Resu
         return Ok(false);
     };
     let (earlier, path) = (absence.file.id, &absence.file.path);
-    // A person who has imported the file as a copy after all does not expect its changes to be followed.
+    // A person who has imported the file as a copy after all does not expect its changes to be followed. But the
+    // copy may be a download, because somebody opened the photo just after its file was overwritten.
     let folder = ingest.stores().in_place.folder(absence.file.folder());
     let is_followed = folder.is_some_and(|status| status.folder.following.is_some());
     if absence.file.mark() == Mark::Listed
         && !is_followed
         && ingest.stores().originals.holds(&earlier)
+        && !ingest.stores().in_place.was_missed(&earlier)
         && ingest.stores().in_place.trace(&earlier, path) == Trace::Written
         || damaged_files::is_noted(ingest, path)
     {

@@ -126,6 +126,11 @@ impl InPlace {
         self.check_files_of(id).map(Some)
     }
 
+    /// Whether somebody has needed the file of an original in vain since it was last readable, in this process.
+    pub fn was_missed(&self, id: &FileHash) -> bool {
+        self.found.lock().missed.contains(id)
+    }
+
     /// Whether an original has a file that exists, as far as that is known without hashing.
     pub fn is_there(&self, id: &FileHash) -> bool {
         let files = self.files_of(id);
