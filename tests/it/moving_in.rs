@@ -167,6 +167,111 @@ fn an_apple_photos_import_includes_names_albums_and_people_but_not_the_trash() {
     assert!(contents(&library.join("database")) == before);
 }
 
+/// The preview that Apple Photos hands over when the photo with this letter is dragged.
+fn dragged(library: &std::path::Path, letter: char) -> PathBuf {
+    let id = format!(
+        "{}-0000-4000-8000-000000000000",
+        letter.to_string().repeat(8)
+    );
+    let preview = library.join(format!("resources/derivatives/{letter}/{id}_1_105_c.jpeg"));
+    put(&preview, &gradient(letter as u8));
+    preview
+}
+
+#[test]
+fn photos_dragged_from_apple_photos_arrive_as_originals_with_their_details_or_not_at_all() {
+    let home = Household::found();
+    let library = made("apple", &home).join("Photos Library.photoslibrary");
+    let [kept, only_in_icloud] = ['A', 'C'].map(|letter| dragged(&library, letter));
+    let receipt = import(&home, &[kept, only_in_icloud], 3);
+    let rejected = &receipt["rejected"];
+    assert_eq!(
+        names(rejected),
+        [
+            "CCCCCCCC-0000-4000-8000-000000000000_1_105_c.jpeg",
+            "IMG_1.JPG (MOV)"
+        ]
+    );
+    assert!(
+        rejected.to_string().contains("Export Unmodified Original"),
+        "{rejected}"
+    );
+    let all = "type:photo album:Crete tag:Sea person:Anna is:favorite harbour taken:2019-07-15";
+    expect(
+        &home,
+        &[
+            (&format!("{all} -edited"), "IMG_1.JPG"),
+            (&format!("{all} edited"), "IMG_1-edited.jpeg"),
+        ],
+    );
+    home.finds("type:photo", 2);
+}
+
+#[test]
+fn a_photo_that_is_hidden_in_apple_photos_stays_hidden_whichever_of_its_paths_is_named() {
+    for path in [
+        "preview",
+        "originals",
+        "originals/A/AAAAAAAA-0000-4000-8000-000000000000.jpeg",
+    ] {
+        let home = Household::found();
+        let library = made("apple", &home).join("Photos Library.photoslibrary");
+        let hide = "import sqlite3; sqlite3.connect('database/Photos.sqlite').executescript('UPDATE ZASSET SET ZHIDDEN = 1')";
+        ran(Command::new("python3")
+            .args(["-c", hide])
+            .current_dir(&library))
+        .succeeded();
+        let path = if path == "preview" {
+            dragged(&library, 'A')
+        } else {
+            library.join(path)
+        };
+        import(&home, &[path], 3);
+        home.finds("is:hidden type:photo IMG_1 -edited", 1);
+        home.finds("-is:hidden", 0);
+    }
+}
+
+#[test]
+fn the_previews_of_other_programs_are_not_imported_although_they_are_named() {
+    let home = Household::found();
+    let previews = [
+        "nas/@eaDir/beach.jpg/SYNOPHOTO_THUMB_XL.jpg",
+        "nas/@eaDir/gone.jpg/SYNOPHOTO_THUMB_XL.jpg",
+        "DCIM/.thumbnails/1.jpg",
+        "Catalog Previews.lrdata/0/2.jpg",
+        "immich/thumbs/a/3.jpg",
+        "iPhoto Library.photolibrary/Thumbnails/2012/4.jpg",
+    ];
+    let others = [
+        "nas/beach.jpg",
+        "immich/thumbs/.immich",
+        "Work/Thumbnails/logo.jpg",
+    ];
+    for (shade, path) in (0..).zip(previews.iter().chain(&others)) {
+        put(&home.folder(path), &gradient(shade * 20));
+    }
+    let named = previews
+        .iter()
+        .chain(&[others[2], "DCIM/.thumbnails"])
+        .map(|path| home.folder(path))
+        .collect::<Vec<_>>();
+    let receipt = import(&home, &named, 3);
+    assert_eq!(
+        names(&receipt["rejected"]),
+        [
+            ".thumbnails",
+            "1.jpg",
+            "2.jpg",
+            "3.jpg",
+            "4.jpg",
+            "SYNOPHOTO_THUMB_XL.jpg"
+        ]
+    );
+    expect(&home, &[("beach", "beach.jpg"), ("logo", "logo.jpg")]);
+    home.finds("", 2);
+}
+
 #[test]
 fn a_raw_file_and_its_jpeg_stay_one_photo_in_their_collections_of_lightroom() {
     let home = Household::found();

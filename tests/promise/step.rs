@@ -151,7 +151,7 @@ macro_rules! listed {
 listed! {
     /// How a file comes in.
     Way: Folder, Archive, Watched, Form, WebDav, Tus, ImmichApp, ImmichServer, Guest, Program, Download,
-        Zip, UploadedZip, Export, Catalogue, Scanner, Heic, WithoutKey, DroppedExport
+        Zip, UploadedZip, Export, Catalogue, Scanner, Heic, WithoutKey, DroppedExport, DraggedFromPhotos
 }
 
 listed! {

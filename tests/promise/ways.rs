@@ -90,6 +90,14 @@ impl World {
             Way::Export | Way::Catalogue | Way::Heic => {
                 expect_sum(&import(device, &folder)?, 2, &[]);
             }
+            Way::DraggedFromPhotos => {
+                let id = format!("A{:07}-0000-4000-8000-000000000000", step.number);
+                let library = folder.join("Photos Library.photoslibrary");
+                let preview = library.join(format!("resources/derivatives/A/{id}_1_105_c.jpeg"));
+                put(&library.join(format!("originals/A/{id}.png")), bytes[0]);
+                put(&preview, &small(&mut Prng::new(step.number as u64)));
+                expect_sum(&import(device, &preview)?, 1, &[]);
+            }
             Way::DroppedExport => {
                 let names = ["iCloud/Photos/a.png", "iCloud/Photos/Photo Details.csv"];
                 let files =

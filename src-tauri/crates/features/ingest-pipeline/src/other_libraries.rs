@@ -11,7 +11,7 @@ mod shotwell;
 mod tag_tree;
 
 use std::cmp::Reverse;
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::ffi::OsString;
 use std::fs;
 use std::io::ErrorKind;
@@ -19,10 +19,12 @@ use std::path::{Path, PathBuf};
 
 use kinfolio_common::limits::DATABASE_TIME_MAX;
 use kinfolio_formats::details::LibraryEntry;
+use kinfolio_formats::ignored_paths::apple_library_around;
 use kinfolio_formats::names::escaped_path;
 use kinfolio_messages::Message;
 
 use crate::messages;
+pub(crate) use apple::id_of as apple_id_of;
 use database::Database;
 use tag_tree::TagTree;
 
@@ -40,6 +42,8 @@ pub(crate) struct Libraries {
     opened: HashSet<PathBuf>,
     /// The libraries of Apple Photos whose database cannot be read.
     in_doubt: Vec<PathBuf>,
+    /// The ids of the named photos, while a library of Apple Photos is read only for those.
+    named_ids: Option<HashSet<String>>,
 }
 
 /// Files that are looked for to recognise the folder of a collection.
@@ -85,7 +89,28 @@ impl Libraries {
                 .for_each(|folder| all.read_in(folder.path(), scratch));
             paths.push(path);
         }
+        all.read_around(paths, scratch);
         all
+    }
+
+    /// Reads the libraries of Apple Photos that some of the paths are inside of. Without its database, a photo would
+    /// lack its name and albums, and a hidden one would be shown.
+    fn read_around(&mut self, paths: &[PathBuf], scratch: &Path) {
+        let mut named = BTreeMap::<PathBuf, HashSet<String>>::new();
+        for path in paths.iter().filter_map(|path| fs::canonicalize(path).ok()) {
+            if let Some(library) = apple_library_around(&path) {
+                let files = walkdir::WalkDir::new(&path).into_iter().flatten();
+                let ids = files.filter_map(|file| apple_id_of(file.path()).map(str::to_owned));
+                named.entry(library.to_owned()).or_default().extend(ids);
+            }
+        }
+        for (library, ids) in named {
+            // The search may still come to the whole library, and then has to report on all of its photos.
+            let opened = self.opened.clone();
+            self.named_ids = Some(ids);
+            self.read_apple(&library, scratch);
+            (self.named_ids, self.opened) = (None, opened);
+        }
     }
 
     /// Reads the database that a folder has, if any.
@@ -107,6 +132,10 @@ impl Libraries {
         for file in catalogues {
             self.open(&file, scratch, lightroom::read);
         }
+        self.read_apple(folder, scratch);
+    }
+
+    fn read_apple(&mut self, folder: &Path, scratch: &Path) {
         let file = folder.join(apple::FILE);
         match fs::metadata(&file) {
             Err(error)

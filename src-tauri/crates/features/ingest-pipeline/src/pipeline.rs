@@ -18,6 +18,7 @@ mod earlier;
 #[cfg(test)]
 mod growth;
 pub mod inventory;
+mod named_previews;
 mod outcome;
 pub mod room;
 mod scan;

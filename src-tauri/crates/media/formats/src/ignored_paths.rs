@@ -1,7 +1,8 @@
 //! Files and folders that systems, cameras and other programs keep beside photos: deleted and older versions, previews
 //! and caches. They are recognised by their names, and where these are ordinary words, by what is beside them.
 //!
-//! Everything else is imported, including other hidden files. What a user names directly is always imported.
+//! Everything else is imported, including other hidden files. What a user names directly is always imported, unless
+//! it [is a preview](is_preview).
 
 use std::ffi::OsStr;
 use std::path::Path;
@@ -188,6 +189,49 @@ const OF_APERTURE: [&str; 8] = [
     "iLifeShared",
 ];
 const IN_APPLE_RESOURCES: [&str; 1] = ["renders"];
+
+/// Folders with nothing but small copies of photos that are elsewhere. [`is_passed_over`] decides whether a folder with
+/// such a name really is one, such as `thumbs` with Immich's marker in it.
+const PREVIEW_FOLDERS: [&str; 15] = [
+    ".thumbnails",
+    "@eaDir",
+    ".@__thumb",
+    "iPod Photo Cache",
+    "AVCHDTN",
+    "THMBNL",
+    "SUB",
+    "Data",
+    "Data.noindex",
+    "Thumbnails",
+    "Thumbs",
+    "Previews",
+    "encoded-video",
+    "storage",
+    ".photostructure",
+];
+
+/// Whether a file or folder is a preview that another program has made, or is among such. A family that imported it
+/// might take it for the photo, and delete the original.
+pub fn is_preview(path: &Path, exists: impl Fn(&Path) -> bool) -> bool {
+    path.ancestors().any(|part| {
+        let name = part.file_name().unwrap_or_default();
+        let may_be = PREVIEW_FOLDERS.iter().any(|known| is(name, known));
+        may_be && is_passed_over(part, true, &exists)
+            || ends(name, ".lrdata")
+            || begins(name, "appdata_oc")
+            || (is(name, "derivatives") || is(name, "proxies"))
+                && apple_library_around(part).is_some()
+    })
+}
+
+/// The library of Apple Photos, iPhoto or Aperture that a path is inside of.
+pub fn apple_library_around(path: &Path) -> Option<&Path> {
+    let is_library = |folder: &&Path| {
+        let name = folder.file_name().unwrap_or_default();
+        APPLE_LIBRARIES.iter().any(|end| ends(name, end))
+    };
+    path.ancestors().skip(1).find(is_library)
+}
 
 /// Whether an entry of a folder is not imported. `exists` tells whether there is something at another path.
 pub fn is_passed_over(path: &Path, is_folder: bool, exists: impl Fn(&Path) -> bool) -> bool {

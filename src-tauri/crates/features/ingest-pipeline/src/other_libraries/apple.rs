@@ -98,6 +98,10 @@ pub(super) fn read(
         |entry, id| entry.grouping.asset = id,
     ))?;
 
+    if let Some(named) = &all.named_ids {
+        let is_named = |text: &str| text.get(..ID_LENGTH).is_some_and(|id| named.contains(id));
+        photos.retain(|_, (_, file, entry)| is_named(file) || is_named(&entry.grouping.asset));
+    }
     let originals = beside.with_file_name(ORIGINALS);
     if find("ZINTERNALRESOURCE", "ZDATASTORESUBTYPE").is_ok() {
         let files = WalkDir::new(&originals).max_depth(2).into_iter().flatten();
@@ -145,6 +149,14 @@ pub(super) fn read(
         all.by_id.insert(entry.grouping.asset.clone(), entry);
     }
     Ok(())
+}
+
+/// The id of the photo that a file in a library belongs to, with which its name begins.
+pub(crate) fn id_of(file: &Path) -> Option<&str> {
+    let id = file.file_name()?.to_str()?.get(..ID_LENGTH)?;
+    id.bytes()
+        .all(|byte| byte.is_ascii_hexdigit() || byte == b'-')
+        .then_some(id)
 }
 
 fn entry_of(row: &Row<'_>) -> LibraryEntry {

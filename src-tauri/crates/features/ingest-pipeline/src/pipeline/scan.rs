@@ -17,8 +17,8 @@ use kinfolio_formats::details::LibraryEntry;
 use kinfolio_stores::cancel::Cancel;
 
 use super::archives::{self, Unpacked};
-use super::doubt;
 use super::walk::{Found, Walk, left_out, rejected};
+use super::{doubt, named_previews};
 use crate::arriving::{has_temporary_ending, why_placeholder};
 use crate::messages;
 use crate::other_libraries::{self, Libraries};
@@ -44,6 +44,9 @@ impl Scan<'_> {
             .iter()
             .filter_map(|dir| fs::canonicalize(dir).ok())
             .collect();
+        for refused in named_previews::replace(&mut paths) {
+            (self.pass_on)(refused, None);
+        }
         let mut libraries = Libraries::read(&mut paths, self.scratch);
         let mut opened = Vec::new();
         let mut folders = Vec::new();

@@ -1,0 +1,125 @@
+//! Replaces the previews that somebody has named by their originals, or says why that is not possible.
+//!
+//! Dragging photos out of Apple Photos hands over paths such as `resources/derivatives/A/ID_1_105_c.jpeg`, which have
+//! 1,024 pixels. If those became the photos, the family might delete its originals afterwards.
+
+use std::collections::{HashMap, HashSet};
+use std::ffi::OsStr;
+use std::path::{Path, PathBuf};
+use std::{fs, io};
+
+use kinfolio_formats::ignored_paths::{apple_library_around, is_preview};
+use kinfolio_messages::MessageText;
+
+use super::walk::{Found, rejected};
+use crate::messages;
+use crate::other_libraries::apple_id_of;
+
+/// The files of a folder in a Photos library, by the id of their photo.
+type ById = HashMap<String, Vec<PathBuf>>;
+
+/// Replaces each preview among `paths` by the files of its photo. Returns the previews for which there are none.
+pub(super) fn replace(paths: &mut Vec<PathBuf>) -> Vec<Found> {
+    let mut finder = Finder::default();
+    let (mut originals, mut refused) = (Vec::new(), Vec::new());
+    paths.retain(|path| {
+        // The search reports a path that does not exist.
+        let Some(real) = fs::canonicalize(path)
+            .ok()
+            .filter(|real| is_preview(real, Path::exists))
+        else {
+            return true;
+        };
+        match finder.originals_of(&real) {
+            Ok(found) => originals.extend(found),
+            Err(reason) => refused.push(rejected(path, reason)),
+        }
+        false
+    });
+    if !originals.is_empty() {
+        let mut named: HashSet<_> = paths
+            .iter()
+            .filter_map(|path| fs::canonicalize(path).ok())
+            .collect();
+        // Files of one folder have to follow each other, or the search lists that folder again for each.
+        originals.sort();
+        paths.extend(
+            originals
+                .into_iter()
+                .filter(|path| named.insert(path.clone())),
+        );
+    }
+    refused
+}
+
+/// Lists each folder only once, however many photos were dragged.
+#[derive(Default)]
+struct Finder {
+    listed: HashMap<PathBuf, Result<ById, io::ErrorKind>>,
+}
+
+impl Finder {
+    fn originals_of(&mut self, preview: &Path) -> Result<Vec<PathBuf>, MessageText> {
+        if let Some(library) = apple_library_around(preview) {
+            let id = apple_id_of(preview).ok_or(messages::PREVIEW)?;
+            return self.in_apple_library(library, id);
+        }
+        let original = beside_synology_preview(preview).filter(|original| original.is_file());
+        original
+            .map(|original| vec![original])
+            .ok_or(messages::PREVIEW)
+    }
+
+    /// The original with its Live Photo's video or its RAW file, and the edited version.
+    fn in_apple_library(&mut self, library: &Path, id: &str) -> Result<Vec<PathBuf>, MessageText> {
+        let mut files = match self.files_of(&library.join("originals"), id) {
+            Err(io::ErrorKind::PermissionDenied) => return Err(messages::PREVIEW_ORIGINAL_DENIED),
+            files => files.unwrap_or_default(),
+        };
+        // The video of a Live Photo can be here although the photo is only in iCloud.
+        if !files
+            .iter()
+            .any(|file| file.file_stem() == Some(OsStr::new(id)))
+        {
+            return Err(messages::PREVIEW_ORIGINAL_MISSING);
+        }
+        files.extend(
+            self.files_of(&library.join("resources/renders"), id)
+                .unwrap_or_default(),
+        );
+        Ok(files)
+    }
+
+    /// Photos spreads its files over folders that are named after the first character of their id.
+    fn files_of(&mut self, top: &Path, id: &str) -> Result<Vec<PathBuf>, io::ErrorKind> {
+        let listed = self
+            .listed
+            .entry(top.join(&id[..1]))
+            .or_insert_with_key(|folder| list(folder));
+        let by_id = listed.as_ref().map_err(|kind| *kind)?;
+        Ok(by_id.get(id).cloned().unwrap_or_default())
+    }
+}
+
+fn list(folder: &Path) -> Result<ById, io::ErrorKind> {
+    let mut by_id = ById::new();
+    for entry in fs::read_dir(folder)
+        .map_err(|error| error.kind())?
+        .flatten()
+    {
+        let path = entry.path();
+        if let Some(id) = apple_id_of(&path) {
+            by_id.entry(id.to_owned()).or_default().push(path.clone());
+        }
+    }
+    Ok(by_id)
+}
+
+/// Synology keeps the previews of `Trip/a.jpg` in `Trip/@eaDir/a.jpg/`.
+fn beside_synology_preview(preview: &Path) -> Option<PathBuf> {
+    let of_photo = preview.parent()?;
+    let previews = of_photo
+        .parent()
+        .filter(|folder| folder.ends_with("@eaDir"))?;
+    Some(previews.with_file_name(of_photo.file_name()?))
+}
