@@ -49,6 +49,10 @@ pub struct State {
     pub hides_archive: bool,
     /// Versioning on S3, and soft delete on Azure.
     pub keeps_deleted: bool,
+    /// Whether uploads get a version id although no version is kept, as on Cloudflare R2.
+    pub sends_version_ids: bool,
+    /// The last versions of deleted objects, by key.
+    deleted: BTreeMap<String, Vec<u8>>,
     /// Whether anybody may read without a signature.
     pub is_public: bool,
     /// The content types by key.
@@ -261,7 +265,9 @@ impl State {
             .skip(2)
             .filter_map(|rest| rest.split('<').next());
         let deleted = [request.key.as_str()].into_iter().chain(others).map(|key| {
-            self.objects.remove(key);
+            let kept = self.objects.remove(key).filter(|_| self.keeps_deleted);
+            self.deleted
+                .extend(kept.map(|bytes| (key.to_owned(), bytes)));
             format!("<Deleted><Key>{key}</Key></Deleted>")
         });
         xml(format!(
@@ -322,7 +328,7 @@ impl State {
         self.types
             .extend(kind.map(|kind| (request.key.clone(), kind.clone())));
         let has_version = self.keeps_deleted && self.provider != Provider::Azure;
-        let version = if has_version {
+        let version = if has_version || self.sends_version_ids {
             "x-amz-version-id: 1\r\n"
         } else {
             ""
@@ -332,7 +338,11 @@ impl State {
 
     fn read(&self, request: &Request) -> Answer {
         let is_azure = self.provider == Provider::Azure;
-        let Some(bytes) = self.objects.get(&request.key) else {
+        let earlier = request
+            .query
+            .get("versionId")
+            .and(self.deleted.get(&request.key));
+        let Some(bytes) = self.objects.get(&request.key).or(earlier) else {
             return error((
                 404,
                 if is_azure {

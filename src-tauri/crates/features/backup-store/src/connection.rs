@@ -37,7 +37,7 @@ pub(crate) struct Observed {
     pub(crate) token_end: Option<SystemTime>,
     /// The stored names of the objects that were last listed in an archive class.
     pub(crate) archived: Mutex<HashSet<String>>,
-    /// Whether Azure has said of the last deletion that it can be undone.
+    /// Whether the store has said of the last deletion that it can be undone.
     pub(crate) deletes_softly: AtomicBool,
     /// Whether the last read was refused because of the account's cap.
     is_capped: AtomicBool,
@@ -104,6 +104,8 @@ enum Asked {
     List,
     /// Azure's request for deletions.
     Batch,
+    /// S3's request for deletions.
+    Delete,
     Other,
 }
 
@@ -116,6 +118,7 @@ impl Asked {
             Method::GET if has("list-type=2") || has("comp=list") => Self::List,
             Method::GET if !has("uploads=") => Self::Read,
             Method::POST if has("comp=batch") => Self::Batch,
+            Method::POST if has("delete") || has("delete=") => Self::Delete,
             _ => Self::Other,
         }
     }
@@ -178,6 +181,10 @@ impl Observed {
                 self.deletes_softly
                     .store(permanence == Some("false"), Relaxed);
                 error = refusal_in_batch(body);
+            }
+            Asked::Delete => {
+                let leaves_marker = body.contains("<DeleteMarker>true</DeleteMarker>");
+                self.deletes_softly.store(leaves_marker, Relaxed);
             }
             Asked::Head | Asked::Read | Asked::Other => {}
         }

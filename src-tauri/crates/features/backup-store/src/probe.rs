@@ -3,8 +3,8 @@
 
 use bytes::Bytes;
 use kinfolio_environment::random;
-use object_store::ObjectStoreExt;
 use object_store::path::Path;
+use object_store::{GetOptions, ObjectStoreExt};
 
 use crate::bucket::Bucket;
 use crate::error::{BucketError, is_not_implemented};
@@ -35,7 +35,7 @@ impl Bucket {
         Ok(())
     }
 
-    /// Writes an object and deletes it. Returns whether the store has given it a version, which then stays.
+    /// Writes an object and deletes it. Returns whether the store keeps it as an earlier version.
     pub(crate) async fn probe_deletion(&self) -> Result<bool, BucketError> {
         // With one name, a store that deletes nothing does not collect these objects.
         let path = Path::from("probe/deletion");
@@ -46,7 +46,24 @@ impl Bucket {
             *self.abilities.leftover.lock() = Some(path);
             return Err(error);
         }
-        Ok(put.version.is_some_and(|version| version != "null"))
+        Ok(match put.version.filter(|version| version != "null") {
+            Some(version) => self.may_have_version(&path, version).await,
+            None => false,
+        })
+    }
+
+    /// Asks for a version of a deleted object. Its id proves nothing, because Cloudflare R2 sends ids and keeps no
+    /// versions. Credentials that may not read versions leave it open, and then the warning is the safer answer.
+    async fn may_have_version(&self, path: &Path, version: String) -> bool {
+        let options = GetOptions {
+            version: Some(version),
+            ..GetOptions::default()
+        };
+        match self.store.get_opts(&self.at(path), options).await {
+            Ok(_) => true,
+            Err(object_store::Error::NotFound { .. }) => false,
+            Err(error) => !is_not_implemented(&error),
+        }
     }
 
     async fn probe(&self) -> Result<bool, BucketError> {
