@@ -7,8 +7,9 @@ use std::sync::{Arc, Mutex};
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
+use harness::house;
 use harness::http::Client;
-use harness::library::Household;
+use harness::library::{Household, Node};
 use harness::tools::project;
 use serde_json::json;
 
@@ -143,7 +144,7 @@ fn system_tiles_are_fetched_once_an_admin_has_agreed_and_then_work_offline() {
     assert_eq!(get(&client, "14/1/2").is(200).body, tile);
     let described = client.get(SERVER).json();
     assert_eq!(described["attribution"], "© OpenMapTiles Data");
-    assert_eq!(described["cached_bytes"], tile.len());
+    assert!(described["cached_bytes"].as_u64() > Some(tile.len() as u64));
     assert_eq!(server.asked(), 3);
     let off = client
         .send("PUT", SERVER, &json!({ "agreed": false }))
@@ -197,4 +198,43 @@ fn system_a_server_that_sends_rubbish_or_hangs_is_reported_and_leads_nowhere_els
     get(7).is_problem(503, "street_server_unreachable");
     assert_eq!(server.asked(), asked);
     assert_eq!(client.get(SERVER).json()["cached_bytes"], 0);
+}
+
+#[test]
+fn system_a_missing_tile_is_asked_for_again_an_old_one_is_renewed_and_a_429_causes_a_pause() {
+    let layer = |name: &[u8; 5]| [b"\x1a\x07\x0a\x05", &name[..]].concat();
+    let reply = Arc::new(Mutex::new(Some((
+        "404 Not Found".to_owned(),
+        b"<html>".to_vec(),
+    ))));
+    let current = Arc::clone(&reply);
+    let server = MapServer::start(move |_| current.lock().unwrap().clone());
+    let home = Household::found();
+    let node = home.serve();
+    let get = |node: &Node, y: u32| node.client().get(&format!("{SERVER}/14/1/{y}"));
+    server.choose(&node.client(), "/planet", true);
+    assert_eq!(get(&node, 1).status, 204);
+    *reply.lock().unwrap() = ok(layer(b"water"));
+    assert_eq!(get(&node, 1).is(200).body, layer(b"water"));
+    assert_eq!(get(&node, 2).is(200).body, layer(b"water"));
+
+    drop(node);
+    let Some(node) = home.serve_at_time(house::now_ms() / 1000 + 40 * 86_400) else {
+        return;
+    };
+    *reply.lock().unwrap() = ok(layer(b"roads"));
+    assert_eq!(get(&node, 1).is(200).body, layer(b"roads"));
+    *reply.lock().unwrap() = Some((
+        "429 Too Many Requests\r\nretry-after: 600".to_owned(),
+        Vec::new(),
+    ));
+    get(&node, 3).is_problem(503, "street_server_unreachable");
+    let asked = server.asked();
+    get(&node, 4).is_problem(503, "street_server_unreachable");
+    assert_eq!(
+        get(&node, 2).is(200).body,
+        layer(b"water"),
+        "the old tile is better than none"
+    );
+    assert_eq!(server.asked(), asked);
 }

@@ -177,7 +177,7 @@ export class StreetTiles {
 
   /** Throws if the tile is damaged. */
   private keep(address: TileAddress, bytes: ArrayBuffer | null): void {
-    const tile = bytes && { ...address, ...readTile(bytes, () => new Path2D()) };
+    const tile = bytes && { ...address, ...readTile(bytes, () => new Path2D(), texts.language) };
     const all = [...this.loaded, [keyOf(address), tile] as const];
     this.loaded = new Map(all.filter(([key], at) => at >= all.length - KEPT_MAX || this.inView.has(key)));
   }

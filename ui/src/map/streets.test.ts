@@ -7,13 +7,17 @@ import { KINDS, readTile } from './streets';
 const [LINE, POLYGON] = [2, 3];
 const REAL = '../../shared/other-programs/streets';
 
-function read(bytes: Uint8Array) {
+function read(bytes: Uint8Array, language = 'en') {
   const ignore = () => undefined;
-  return readTile(new Uint8Array(bytes).buffer, () => ({
-    moveTo: ignore,
-    lineTo: ignore,
-    closePath: ignore,
-  }));
+  return readTile(
+    new Uint8Array(bytes).buffer,
+    () => ({
+      moveTo: ignore,
+      lineTo: ignore,
+      closePath: ignore,
+    }),
+    language,
+  );
 }
 
 function message(write: (to: PbfWriter) => void): Uint8Array {
@@ -98,8 +102,18 @@ describe('a street map', () => {
     ['mws-omt', [], 'Moorweg'],
     ['shortbread', ['major', 'highway'], 'Karl-Marx-Straße'],
   ])('shows parks, water, classes of roads and names of the real extract %s', (name, absent, street) => {
-    const tiles = tilesOf(readFileSync(`${REAL}/${name}.pmtiles`)).map(read);
+    const tiles = tilesOf(readFileSync(`${REAL}/${name}.pmtiles`)).map((tile) => read(tile));
     expect(KINDS.filter((kind) => !tiles.some(({ shapes }) => shapes[kind]))).toEqual(absent);
     expect(tiles.flatMap(({ names }) => names.map(({ text }) => text))).toContain(street);
+  });
+});
+
+describe('the name of a street', () => {
+  it.each([
+    [{ name: 'Οδός Ερμού', 'name:de': 'Ermou-Straße', 'name:en': 'Ermou Street' }, 'Ermou-Straße'],
+    [{ name: 'Οδός Ερμού', name_de: 'Ermou-Straße' }, 'Ermou-Straße'],
+    [{ name: 'Οδός Ερμού', name_de: '', 'name:en': 'Ermou Street' }, 'Οδός Ερμού'],
+  ])('is in the language of the app where the tile has it: %j', (tags, expected) => {
+    expect(read(tileWith('roads', LINE, tags), 'de').names[0]?.text).toBe(expected);
   });
 });

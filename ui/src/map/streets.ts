@@ -94,14 +94,16 @@ function kindOf(layer: string, type: number, tags: Record<string, string | numbe
   return road ? road[1] : 'minor';
 }
 
-/** Throws if the tile is damaged. */
-export function readTile<P extends Pen>(bytes: ArrayBuffer, newPen: () => P): Tile<P> {
+/** Names are in `language` where the tile has it, and otherwise in the local one. Throws if the tile is damaged. */
+export function readTile<P extends Pen>(bytes: ArrayBuffer, newPen: () => P, language: string): Tile<P> {
   const tile: Tile<P> = { shapes: {}, names: [] };
   for (const [name, layer] of Object.entries(new VectorTile(new PbfReader(new Uint8Array(bytes))).layers)) {
     const scale = EXTENT / layer.extent;
     for (let at = 0; at < layer.length; at += 1) {
       const feature = layer.feature(at);
-      const { name: text } = feature.properties;
+      const { properties } = feature;
+      // Protomaps and OpenMapTiles write `name:de`, and Shortbread writes `name_de`.
+      const text = properties[`name:${language}`] || properties[`name_${language}`] || properties['name'];
       const kind = kindOf(name, feature.type, feature.properties);
       const isNamed = feature.type === LINE && /^(roads|transportation_name|street_labels)$/.test(name);
       if (!kind && !isNamed) continue;

@@ -76,6 +76,9 @@ pub enum StreetsError {
         "the map server cannot be reached ({0}): places that were seen before still have streets"
     )]
     Unreachable(String),
+    /// The map server has answered with 429.
+    #[error("the map server has asked for a pause of {} s: places that were seen before still have streets", .0.as_secs())]
+    Busy(std::time::Duration),
     /// Its answer is not valid.
     #[error(
         "the map server cannot be used, because {0}: try again later, or choose another in the settings"
@@ -94,7 +97,7 @@ impl StreetsError {
             Self::Unknown(_) => Code::NotFound("street_map_unknown"),
             Self::Address => Code::BadInput("bad_street_server"),
             Self::NotAgreed => Code::Conflict("streets_not_agreed"),
-            Self::Unreachable(_) => Code::Unreachable("street_server_unreachable"),
+            Self::Unreachable(_) | Self::Busy(_) => Code::Unreachable("street_server_unreachable"),
             Self::Unusable(_) => Code::Unreachable("street_server_unusable"),
             Self::Library(error) => error.code(),
         }

@@ -10,6 +10,7 @@ use std::time::Duration;
 
 use kinfolio_common::files::{self, ignore_missing};
 use kinfolio_core::error::IoContext;
+use kinfolio_environment::Deadline;
 use reqwest::{Client, Url};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -43,7 +44,8 @@ pub(crate) struct State {
     /// A change of the choice waits for the tiles that are being fetched, so none of them is cached after it.
     choosing: RwLock<()>,
     source: Mutex<Option<(Instant, Source)>>,
-    silent: parking_lot::Mutex<Option<(Instant, String)>>,
+    /// Until when the server is not asked, and why.
+    pause: parking_lot::Mutex<Option<(Deadline, String)>>,
 }
 
 /// What an admin has chosen. If its file is lost, nobody has agreed.
@@ -156,7 +158,7 @@ pub async fn choose(library: &Library, mut choice: Choice) -> Result<MapServer, 
     };
     library.core().tasks().blocking(save).await?;
     *state.source.lock().await = None;
-    *state.silent.lock() = None;
+    *state.pause.lock() = None;
     if agreed && let Err(error) = source(library, &url).await {
         // The map says so when it asks for a tile.
         tracing::warn!(%error, "the map server does not describe its tiles");
@@ -188,24 +190,44 @@ pub async fn tile(
         .filter(|choice| choice.agreed)
         .ok_or(StreetsError::NotAgreed)?
         .url()?;
-    let bytes = if let Some(bytes) = cached {
-        bytes
-    } else {
-        let source = source(library, &url).await?;
-        if zoom > source.max_zoom {
-            return Ok(None);
-        }
-        let client = client(library).await?;
-        let bytes = ask(library, source.tile(client, &url, tile)).await?;
-        let keep = move || {
-            if let Err(error) = cache.put(tile, &bytes) {
-                tracing::warn!(%error, "cannot keep a tile of the map");
-            }
-            Ok(bytes)
-        };
-        tasks.blocking(keep).await?
+    let bytes = match cached {
+        Some(cached) if cached.is_fresh => cached.bytes,
+        // Old streets are better than none.
+        Some(old) => fetch(library, &url, tile, cache)
+            .await
+            .ok()
+            .flatten()
+            .unwrap_or(old.bytes),
+        None => fetch(library, &url, tile, cache).await?.unwrap_or_default(),
     };
     Ok(Some(bytes).filter(|bytes| !bytes.is_empty()))
+}
+
+/// Asks the server for a tile, and keeps it. A 404 is not kept, because a proxy sends that while its server is down.
+async fn fetch(
+    library: &Library,
+    url: &Url,
+    tile: Tile,
+    cache: TileCache,
+) -> Result<Option<Vec<u8>>, StreetsError> {
+    let source = source(library, url).await?;
+    if tile.zoom > source.max_zoom {
+        return Ok(None);
+    }
+    let client = client(library).await?;
+    let Some(bytes) = ask(library, source.tile(client, url, tile)).await? else {
+        // The tiles may have moved to the address of a newer map.
+        let mut known = library.inner.map_server.source.lock().await;
+        known.take_if(|(at, _)| at.elapsed() >= PAUSE);
+        return Ok(None);
+    };
+    let keep = move || {
+        if let Err(error) = cache.put(tile, &bytes) {
+            tracing::warn!(%error, "cannot keep a tile of the map");
+        }
+        Ok(Some(bytes))
+    };
+    Ok(library.core().tasks().blocking(keep).await?)
 }
 
 async fn source(library: &Library, url: &Url) -> Result<Source, StreetsError> {
@@ -240,20 +262,22 @@ async fn client(library: &Library) -> Result<&Client, StreetsError> {
         .await
 }
 
-/// Sends a request, unless the server has just failed to answer one.
+/// Sends a request, unless the server has just failed to answer one or has asked for a pause.
 async fn ask<T>(
     library: &Library,
     request: impl Future<Output = Result<T, StreetsError>>,
 ) -> Result<T, StreetsError> {
-    let silent = &library.inner.map_server.silent;
-    let recent = silent.lock().clone().filter(|(at, _)| at.elapsed() < PAUSE);
-    if let Some((_, why)) = recent {
+    let pause = &library.inner.map_server.pause;
+    if let Some((_, why)) = pause.lock().clone().filter(|(end, _)| !end.has_passed()) {
         return Err(StreetsError::Unreachable(why));
     }
     let answer = request.await;
-    if let Err(StreetsError::Unreachable(why)) = &answer {
-        *silent.lock() = Some((Instant::now(), why.clone()));
-    }
+    let (time, why) = match &answer {
+        Err(StreetsError::Unreachable(why)) => (PAUSE, why.clone()),
+        Err(StreetsError::Busy(time)) => (*time, "it has asked for a pause".to_owned()),
+        _ => return answer,
+    };
+    *pause.lock() = Some((Deadline::after(time), why));
     answer
 }
 

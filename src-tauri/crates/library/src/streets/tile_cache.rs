@@ -1,10 +1,14 @@
 //! The tiles that were fetched, as files. They are spread over folders that each have a share of the limit, so adding
 //! one reads only a small folder.
+//!
+//! A file's own time says when it was last used. So the time at which a tile was fetched is in a header before it:
+//! [`HEADER_MARK`] and the Unix milliseconds. Version 0.4 wrote no header, and its tiles count as old.
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use kinfolio_common::files::{self, ignore_missing};
+use kinfolio_environment::now_ms;
 
 use super::tile_source::Tile;
 
@@ -13,6 +17,18 @@ const FOLDERS: u32 = 32;
 /// Even an empty tile takes a block of the disk.
 const FILE_BYTES_MIN: u64 = 4096;
 
+/// No vector tile begins with this byte.
+const HEADER_MARK: u8 = 0;
+
+/// After a month a tile is fetched again, because streets change.
+const FRESH_MS: i64 = 30 * 86_400_000;
+
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Cached {
+    pub(super) bytes: Vec<u8>,
+    pub(super) is_fresh: bool,
+}
+
 #[derive(Clone)]
 pub(super) struct TileCache {
     pub(super) folder: PathBuf,
@@ -20,16 +36,26 @@ pub(super) struct TileCache {
 }
 
 impl TileCache {
-    pub(super) fn get(&self, tile: Tile) -> Option<Vec<u8>> {
+    pub(super) fn get(&self, tile: Tile) -> Option<Cached> {
         let path = self.path(tile);
         let bytes = fs::read(&path).ok()?;
         files::touch(&path);
-        Some(bytes)
+        let with_header = bytes
+            .strip_prefix(&[HEADER_MARK])
+            .and_then(<[u8]>::split_first_chunk);
+        let (fetched_ms, tile) = with_header.map_or((0, &bytes[..]), |(time, tile)| {
+            (i64::from_be_bytes(*time), tile)
+        });
+        Some(Cached {
+            bytes: tile.to_vec(),
+            is_fresh: (0..FRESH_MS).contains(&now_ms().saturating_sub(fetched_ms)),
+        })
     }
 
     /// Adds a tile, and deletes those that were not used for the longest time until it fits.
     pub(super) fn put(&self, tile: Tile, bytes: &[u8]) -> io::Result<()> {
         let path = self.path(tile);
+        let bytes = [&[HEADER_MARK], &now_ms().to_be_bytes()[..], bytes].concat();
         let folder = path.parent().unwrap_or(&self.folder);
         let share = self.bytes_max / u64::from(FOLDERS);
         let Some(mut room) = share.checked_sub(FILE_BYTES_MIN.max(bytes.len() as u64)) else {
@@ -44,7 +70,7 @@ impl TileCache {
                 None => ignore_missing(files::remove_file(other))?,
             }
         }
-        files::replace_durably(&path, bytes)
+        files::replace_durably(&path, &bytes)
     }
 
     pub(super) fn bytes(&self) -> u64 {
@@ -80,8 +106,31 @@ mod tests {
         for x in 0..4 * FOLDERS {
             let tile = Tile::new(10, x, 3).unwrap();
             cache.put(tile, &[x as u8; 10_000]).unwrap();
-            assert_eq!(cache.get(tile), Some(vec![x as u8; 10_000]));
+            assert_eq!(cache.get(tile).unwrap().bytes, [x as u8; 10_000]);
         }
-        assert_eq!(cache.bytes(), u64::from(FOLDERS) * 20_000);
+        assert_eq!(cache.bytes(), u64::from(FOLDERS) * 2 * 10_009);
+    }
+
+    #[test]
+    fn a_tile_without_a_header_is_read_and_counts_as_old() {
+        let folder = tempfile::tempdir().unwrap();
+        let cache = TileCache {
+            folder: folder.path().to_owned(),
+            bytes_max: 1 << 30,
+        };
+        let (tile, bytes) = (
+            Tile::new(10, 1, 3).unwrap(),
+            b"\x1a\x07\x0a\x05water".to_vec(),
+        );
+        cache.put(tile, &bytes).unwrap();
+        assert!(cache.get(tile).unwrap().is_fresh);
+        fs::write(cache.path(tile), &bytes).unwrap();
+        assert_eq!(
+            cache.get(tile),
+            Some(Cached {
+                bytes,
+                is_fresh: false
+            })
+        );
     }
 }

@@ -2,6 +2,7 @@
 //! time are limited.
 
 use std::io::Read;
+use std::time::Duration;
 
 use flate2::read::GzDecoder;
 use kinfolio_common::limits::{TILE_BYTES_MAX, TILE_REDIRECTS_MAX, TILE_TIME_MAX};
@@ -14,6 +15,10 @@ use super::StreetsError;
 
 const ATTRIBUTION_CHARS_MAX: usize = 300;
 const ZOOM_MAX: u8 = 22;
+
+/// The pause after a 429 that names none in seconds, and the longest pause that a server can ask for.
+const USUAL_PAUSE: Duration = Duration::from_mins(1);
+const PAUSE_MAX: Duration = Duration::from_hours(1);
 
 /// What a server's `TileJSON` says.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -65,7 +70,7 @@ impl Source {
             attribution: Option<String>,
             maxzoom: Option<u8>,
         }
-        let bytes = get(client, address.clone()).await?;
+        let bytes = get(client, address.clone()).await?.unwrap_or_default();
         let read = serde_json::from_slice::<TileJson>(&bytes)
             .map_err(|_| unusable("its address has no TileJSON"))?;
         let sources = read.tiles.into_iter().map(|template| Self {
@@ -89,18 +94,20 @@ impl Source {
             .ok_or_else(|| unusable("its tiles are on another server"))
     }
 
-    /// An uncompressed tile. It is empty where the map has nothing.
+    /// An uncompressed tile. It is empty where the map has nothing, and `None` if the server does not know its address.
     pub(super) async fn tile(
         &self,
         client: &Client,
         address: &Url,
         tile: Tile,
-    ) -> Result<Vec<u8>, StreetsError> {
+    ) -> Result<Option<Vec<u8>>, StreetsError> {
         let url = self
             .url(address, tile)
             .ok_or_else(|| unusable("its tiles are on another server"))?;
         let bytes = get(client, url).await?;
-        is_vector_tile(&bytes)
+        bytes
+            .as_deref()
+            .is_none_or(is_vector_tile)
             .then_some(bytes)
             .ok_or_else(|| unusable("it sends something else than vector tiles"))
     }
@@ -117,13 +124,19 @@ impl Source {
     }
 }
 
-/// The unpacked body, which is empty if the server has nothing there.
-async fn get(client: &Client, url: Url) -> Result<Vec<u8>, StreetsError> {
+/// The unpacked body, or `None` after a 404.
+async fn get(client: &Client, url: Url) -> Result<Option<Vec<u8>>, StreetsError> {
     let request = client.get(url).header(header::ACCEPT_ENCODING, "gzip");
     let mut response = request.send().await.map_err(unreachable)?;
     match response.status() {
-        StatusCode::OK => {}
-        StatusCode::NO_CONTENT | StatusCode::NOT_FOUND => return Ok(Vec::new()),
+        StatusCode::OK | StatusCode::NO_CONTENT => {}
+        StatusCode::NOT_FOUND => return Ok(None),
+        StatusCode::TOO_MANY_REQUESTS => {
+            let asked = response.headers().get(header::RETRY_AFTER);
+            let seconds = asked.and_then(|value| value.to_str().ok()?.parse().ok());
+            let pause = seconds.map_or(USUAL_PAUSE, Duration::from_secs);
+            return Err(StreetsError::Busy(pause.min(PAUSE_MAX)));
+        }
         status => return Err(unusable(&format!("it answers with {status}"))),
     }
     let too_large = || unusable("its answer is too large");
@@ -135,7 +148,7 @@ async fn get(client: &Client, url: Url) -> Result<Vec<u8>, StreetsError> {
         bytes.extend_from_slice(&piece);
     }
     if !bytes.starts_with(&[0x1f, 0x8b]) {
-        return Ok(bytes);
+        return Ok(Some(bytes));
     }
     let mut unpacked = Vec::new();
     let read = GzDecoder::new(&bytes[..])
@@ -143,7 +156,7 @@ async fn get(client: &Client, url: Url) -> Result<Vec<u8>, StreetsError> {
         .read_to_end(&mut unpacked);
     read.map_err(|_| unusable("its answer is damaged"))?;
     (unpacked.len() <= TILE_BYTES_MAX)
-        .then_some(unpacked)
+        .then_some(Some(unpacked))
         .ok_or_else(too_large)
 }
 
