@@ -3,6 +3,8 @@
 //! Sources: ISO/IEC 14496-12 (boxes); Apple, QuickTime File Format (user data, metadata keys); ISO 6709 annex H
 //! (positions as text); XMP specification part 3 (location of XMP).
 
+mod fragments;
+
 use std::io::{self, Read, Seek, SeekFrom};
 
 use super::camera_clocks::{CANON, Clock};
@@ -48,6 +50,7 @@ pub fn read(file: &mut (impl Read + Seek)) -> io::Result<Option<Movie>> {
     let end = file.seek(SeekFrom::End(0))?;
     let mut movie = Movie::default();
     let mut found = false;
+    let mut is_fragmented = false;
     let mut at = 0;
     for _ in 0..MAX_BOXES {
         let next = match header(file, at, end) {
@@ -69,9 +72,13 @@ pub fn read(file: &mut (impl Read + Seek)) -> io::Result<Option<Movie>> {
             b"uuid" if next.read(file, next.body + 16)? == XMP_IDENTITY => {
                 movie.xmp = next.read(file, end)?.get(16..).map(<[u8]>::to_vec);
             }
+            b"moof" => is_fragmented = true,
             _ => {}
         }
         at = next.end;
+    }
+    if is_fragmented {
+        movie.duration_ms = fragments::duration_ms(file, end).or(movie.duration_ms);
     }
     Ok(found.then_some(movie))
 }
