@@ -40,6 +40,9 @@ fn entry(launch: &Launch) -> io::Result<auto_launch::AutoLaunch> {
         .set_args(&words[1..])
         .set_bundle_identifiers(&[crate::desktop_entry::ID])
         .set_macos_launch_mode(auto_launch::MacOSLaunchMode::LaunchAgent)
+        // By default a launch agent cannot read files that are only in iCloud, so "Download and import" would fail.
+        // See launchd.plist(5) and setiopolicy_np(3).
+        .set_agent_extra_config("<key>MaterializeDatalessFiles</key><true/>")
         .set_windows_enable_mode(auto_launch::WindowsEnableMode::CurrentUser)
         .build()
         .map_err(io::Error::other)

@@ -41,6 +41,41 @@ fn system_the_import_stops_and_the_library_verifies() {
     assert_eq!(home.json(["verify", "--deep"])["ok"], true);
 }
 
+#[test]
+fn system_the_server_starts_although_the_disk_with_its_library_and_its_state_is_full() {
+    let dir = TempDir::new().unwrap();
+    let Some(disk) = Disk::mount(&dir.path().join("disk"), "60m") else {
+        return;
+    };
+    let root = disk.at().join("library");
+    let home = Household::found_in(dir, root);
+    let serve = || {
+        let mut command = home.command([
+            "serve",
+            "--api",
+            &free_address(),
+            "--peer",
+            home.peer_address(),
+        ]);
+        home.serving(command.env("XDG_STATE_HOME", disk.at().join("state")))
+    };
+    std::fs::create_dir(disk.at().join("state")).unwrap();
+    let node = serve();
+    home.json([OsStr::new("import"), home.sample("photos", 2).as_os_str()]);
+    let standing = node.client().get("/api/v1/ledger").json()["standing"].clone();
+    assert!(node.terminate().success());
+    fill(&disk.at().join("filling"), 0);
+    let node = serve();
+    assert_eq!(
+        node.client().get("/api/v1/search").is(200).json()["total"],
+        2
+    );
+    assert_eq!(
+        node.client().get("/api/v1/ledger").json()["standing"],
+        standing
+    );
+}
+
 /// The command's exit code and what it complained about; it must end.
 fn ends(mut command: Command) -> (i32, String) {
     let mut bounded = Command::new("timeout");

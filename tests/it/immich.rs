@@ -15,7 +15,7 @@ use crate::phones::connect;
 /// The fields that the description requires, by schema.
 const LOGIN: &str =
     "accessToken isAdmin isOnboarded name profileImagePath shouldChangePassword userEmail userId";
-const USER: &str = "avatarColor createdAt deletedAt email id isAdmin license name oauthId profileChangedAt profileImagePath \
+const USER: &str = "avatarColor clusterGroupId createdAt deletedAt email id isAdmin license name oauthId profileChangedAt profileImagePath \
     quotaSizeInBytes quotaUsageInBytes shouldChangePassword status storageLabel updatedAt";
 const PREFERENCES: &str = "albums cast download emailNotifications folders memories people purchase ratings sharedLinks tags";
 const FEATURES: &str = "configFile duplicateDetection email facialRecognition importFaces map oauth oauthAutoLaunch \

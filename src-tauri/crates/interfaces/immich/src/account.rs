@@ -139,7 +139,7 @@ pub(crate) fn about(library: &Library, sender: Sender) -> Value {
         "storageLabel": household::status(library.core()).household,
         "avatarColor": "orange", "hasProfileImage": false, "profileImagePath": "", "status": "active",
         "isAdmin": false, "shouldChangePassword": false, "oauthId": "", "pinCode": null, "license": null,
-        "quotaSizeInBytes": null, "quotaUsageInBytes": 0,
+        "quotaSizeInBytes": null, "quotaUsageInBytes": 0, "clusterGroupId": ids::of_name("household"),
         "createdAt": ids::time(0), "updatedAt": ids::time(0), "profileChangedAt": ids::time(0), "deletedAt": null,
     })
 }

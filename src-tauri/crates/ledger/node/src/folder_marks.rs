@@ -139,6 +139,10 @@ pub fn expect_writable_record(folder: &Path) -> Result<(), NodeError> {
     ));
     let written = fs::create_dir_all(folder).and_then(|()| fs::write(&probe, "probe"));
     let removed = files::remove_file(&probe);
+    // The folder is usually on the library's disk, where opening the library releases space that was set aside.
+    if written.as_ref().is_err_and(files::is_disk_full) {
+        return Ok(());
+    }
     written.and(removed).map_err(|source| NodeError::NoRecord {
         folder: folder.to_path_buf(),
         source: Box::new(io("could not write into", folder)(source)),

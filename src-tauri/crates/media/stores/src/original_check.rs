@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use kinfolio_formats::ignored_paths::is_passed_over;
 use kinfolio_formats::names::escaped_path;
 use kinfolio_metadata::FileHash;
 use walkdir::WalkDir;
@@ -36,6 +37,8 @@ pub fn verify(
         .filter_entry(|entry| !(entry.depth() == 1 && entry.file_name() == STAGING))
         .flatten()
         .filter(|entry| !entry.file_type().is_dir())
+        // The Finder leaves a `.DS_Store` in each folder that somebody has looked at.
+        .filter(|entry| !is_passed_over(entry.path(), false, |_| false))
         .filter_map(move |entry| {
             let explained = entry
                 .file_name()
