@@ -20,7 +20,7 @@ use kinfolio_http_api::{extract, routes};
 use kinfolio_http_server::handler::boxed;
 use kinfolio_library::founding;
 use kinfolio_library::layout::Layout;
-use kinfolio_library::node::{Contact, KeyError};
+use kinfolio_library::node::{KeyError, NearbySearch};
 use kinfolio_library::restore::{self, NOT_RESTORED};
 use kinfolio_library::{Founding, LibraryError, Token, location};
 use serde::{Deserialize, Serialize};
@@ -38,8 +38,7 @@ pub struct Welcome {
     restoring: watch::Sender<Option<u64>>,
     /// The check words that the user has to compare before the current join continues.
     to_compare: watch::Sender<Option<joining::Comparison>>,
-    /// The devices that were last found to invite others nearby.
-    nearby: watch::Sender<Vec<Contact>>,
+    nearby: NearbySearch,
     /// Cancels the current restore or join.
     stop: Notify,
 }
@@ -70,7 +69,7 @@ impl Welcome {
             making: Mutex::default(),
             restoring: watch::Sender::new(None),
             to_compare: watch::Sender::new(None),
-            nearby: watch::Sender::default(),
+            nearby: NearbySearch::default(),
             stop: Notify::new(),
         })
     }

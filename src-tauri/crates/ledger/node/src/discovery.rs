@@ -6,15 +6,48 @@
 mod broadcast;
 mod multicast;
 
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
 use std::net::{Ipv4Addr, SocketAddr};
+use std::time::Duration;
 
-use futures_util::future::OptionFuture;
+use futures_util::TryFutureExt;
+use futures_util::future::{OptionFuture, join};
 use kinfolio_chain::DeviceId;
 use kinfolio_transport::Contact;
+use parking_lot::Mutex;
 
 use broadcast::Broadcast;
 use multicast::Multicast;
-pub(crate) use multicast::browse;
+
+/// The most devices that [`browse`] returns. Anybody can announce more.
+pub(crate) const BROWSED_MAX: usize = 64;
+
+/// The devices that are heard within `time`, by multicast or by broadcast.
+pub(crate) async fn browse(time: Duration) -> Vec<Contact> {
+    let heard = Mutex::new(BTreeMap::<DeviceId, Contact>::new());
+    let note = |contact: Contact| {
+        let mut heard = heard.lock();
+        let has_room = heard.len() < BROWSED_MAX;
+        match heard.entry(contact.device) {
+            Entry::Occupied(mut known) => {
+                let addresses = &mut known.get_mut().addresses;
+                addresses.retain(|address| !contact.addresses.contains(address));
+                addresses.splice(..0, contact.addresses);
+                addresses.truncate(BROWSED_MAX);
+            }
+            Entry::Vacant(new) if has_room => drop(new.insert(contact)),
+            Entry::Vacant(_) => {}
+        }
+    };
+    let by_multicast = Multicast::listen(note)
+        .inspect_err(|error| tracing::warn!(%error, "other devices cannot be found by multicast"));
+    let by_broadcast = Broadcast::ask_all(note)
+        .inspect_err(|error| tracing::warn!(%error, "other devices cannot be found by broadcast"));
+    // Each way listens until the time is over, unless it fails.
+    let _ = tokio::time::timeout(time, join(by_multicast, by_broadcast)).await;
+    heard.into_inner().into_values().collect()
+}
 
 /// Announces this device and listens for others, in each way that works here, until it is dropped.
 #[derive(Default)]

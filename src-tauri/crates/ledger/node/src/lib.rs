@@ -54,8 +54,8 @@ pub use mempool::{EditState, Positions, Receipt, Ticket};
 pub use network::NetworkOptions;
 pub use node::{Answer, NewEpoch, Node, PermissionError, Recovered, RestorePermission, TaskAnswer};
 pub use pairing::{
-    INVITATION_TIME_MAX, InvitationState, InvitationStatus, Joined, Newcomer, Progress, checkpoint,
-    inviters_among, inviters_nearby,
+    INVITATION_TIME_MAX, InvitationState, InvitationStatus, Joined, Nearby, NearbySearch, Newcomer,
+    Progress, checkpoint, inviters_among, inviters_nearby,
 };
 pub use proofs::EditName;
 pub use published::{MemberStatus, Status, Tip};

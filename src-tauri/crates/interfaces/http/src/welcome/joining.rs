@@ -7,7 +7,7 @@ use kinfolio_api_types::Problem;
 use kinfolio_api_types::household::{JoinedBody, LetIn};
 use kinfolio_http_api::extract;
 use kinfolio_library::founding::Joining;
-use kinfolio_library::node::{Contact, NodeError, inviters_nearby};
+use kinfolio_library::node::{Contact, NodeError};
 use kinfolio_library::{LibraryError, location};
 use serde::{Deserialize, Serialize};
 
@@ -25,6 +25,8 @@ pub(super) struct Comparison {
 #[derive(Serialize)]
 pub(super) struct Nearby {
     devices: Vec<NearbyDevice>,
+    /// How many others were heard, but accept no connection.
+    unreachable: usize,
 }
 
 #[derive(Serialize)]
@@ -37,17 +39,18 @@ struct NearbyDevice {
 pub(super) async fn nearby(
     State(Shared { welcome, .. }): State<Shared>,
 ) -> Result<Json<Nearby>, Problem> {
-    let found = inviters_nearby().await.map_err(LibraryError::Node)?;
-    welcome
-        .nearby
-        .send_replace(found.iter().map(|(contact, _)| contact.clone()).collect());
-    let devices = found.into_iter().map(|(contact, inviter)| NearbyDevice {
-        id: contact.device.to_string(),
-        name: inviter.name,
-        household: inviter.household,
-    });
+    let found = welcome.nearby.search().await.map_err(LibraryError::Node)?;
+    let devices = found
+        .inviters
+        .into_iter()
+        .map(|(contact, inviter)| NearbyDevice {
+            id: contact.device.to_string(),
+            name: inviter.name,
+            household: inviter.household,
+        });
     Ok(Json(Nearby {
         devices: devices.collect(),
+        unreachable: found.unreachable,
     }))
 }
 
@@ -107,11 +110,11 @@ pub(super) async fn join(
 }
 
 fn found_nearby(welcome: &Welcome, id: &str) -> Result<Contact, LibraryError> {
-    let found = welcome.nearby.borrow();
-    let contact = found.iter().find(|one| one.device.to_string() == id);
-    contact
-        .cloned()
-        .ok_or(LibraryError::Node(NodeError::NotInviting))
+    let contact = id
+        .parse()
+        .ok()
+        .and_then(|device| welcome.nearby.contact(device));
+    contact.ok_or(LibraryError::Node(NodeError::NotInviting))
 }
 
 /// The check words to compare before the current join continues.

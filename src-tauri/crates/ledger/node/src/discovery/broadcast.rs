@@ -1,11 +1,12 @@
 //! Announces this device by UDP broadcast, for networks that pass no multicast.
 //!
-//! A packet is [`PREFIX`], a byte that is 1 in a reply, the device's id, and its port. The IP address is the sender's.
+//! A packet is [`PREFIX`], a byte for its kind, the device's id, and its port. The IP address is the sender's.
 
 use std::io;
-use std::net::{Ipv4Addr, SocketAddr};
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::time::Duration;
 
-use if_addrs::IfAddr;
+use if_addrs::{IfAddr, Ifv4Addr};
 use kinfolio_chain::DeviceId;
 use kinfolio_transport::Contact;
 use socket2::{Domain, Socket, Type};
@@ -15,6 +16,15 @@ use tokio::net::UdpSocket;
 pub(super) const PORT: u16 = 8788;
 
 const PREFIX: &[u8] = b"kinfolio";
+
+/// The kinds of packets. Only members get a reply to an announcement.
+const ANNOUNCEMENT: u8 = 0;
+const REPLY: u8 = 1;
+/// A new device asks who is there. Version 0.4 takes that for a stranger's reply, and ignores it.
+const QUESTION: u8 = 2;
+
+/// A question is repeated, because Wi-Fi loses broadcasts.
+const ASK_EVERY: Duration = Duration::from_millis(400);
 
 /// Sends and receives announcements.
 pub(super) struct Broadcast {
@@ -41,25 +51,33 @@ impl Broadcast {
 
     /// Announces this device on each network in which it listens at `local`.
     pub(super) fn announce(&self, local: SocketAddr) {
-        for interface in if_addrs::get_if_addrs().unwrap_or_default() {
-            if let IfAddr::V4(own) = interface.addr
-                && !own.is_loopback()
-                && (local.ip().is_unspecified() || local.ip() == own.ip)
-            {
+        self.send_to_all(local.ip(), ANNOUNCEMENT);
+    }
+
+    fn send_to_all(&self, from: IpAddr, kind: u8) {
+        for own in own_networks().filter(|own| !own.is_loopback()) {
+            if from.is_unspecified() || from == own.ip {
                 let all: Ipv4Addr = own.ip | !own.netmask;
-                self.send((all, PORT).into(), false);
+                self.send((all, PORT).into(), kind);
             }
         }
     }
 
-    fn send(&self, to: SocketAddr, is_reply: bool) {
-        let packet = [
-            PREFIX,
-            &[is_reply.into()],
-            &self.device.0,
-            &self.port.to_be_bytes(),
-        ]
-        .concat();
+    /// Asks all devices in the local networks for a reply, again and again, and passes on each reply.
+    pub(super) async fn ask_all(mut found: impl FnMut(Contact)) -> io::Result<()> {
+        let any = Ipv4Addr::UNSPECIFIED;
+        let asking = Self::bind((any, 0).into(), DeviceId([0; 16]), 0)?;
+        let mut ticks = tokio::time::interval(ASK_EVERY);
+        loop {
+            tokio::select! {
+                _ = ticks.tick() => asking.send_to_all(any.into(), QUESTION),
+                contact = asking.next(|_| true) => found(contact),
+            }
+        }
+    }
+
+    fn send(&self, to: SocketAddr, kind: u8) {
+        let packet = [PREFIX, &[kind], &self.device.0, &self.port.to_be_bytes()].concat();
         if let Err(error) = socket2::SockRef::from(&self.socket).send_to(&packet, &to.into()) {
             tracing::debug!(%to, %error, "an announcement was not sent");
         }
@@ -70,13 +88,20 @@ impl Broadcast {
     pub(super) async fn next(&self, is_member: impl Fn(DeviceId) -> bool) -> Contact {
         let mut packet = [0; 64];
         loop {
-            if let Ok((length, from)) = self.socket.recv_from(&mut packet).await
-                && let Some((is_reply, device, port)) = parse(&packet[..length])
-                && device != self.device
-                && is_member(device)
-            {
-                if !is_reply {
-                    self.send(from, true);
+            let Ok((length, from)) = self.socket.recv_from(&mut packet).await else {
+                continue;
+            };
+            let Some((kind, device, port)) = parse(&packet[..length]) else {
+                continue;
+            };
+            if kind == QUESTION {
+                // Multicast tells the local network the same. A port that a router forwards must tell nobody else.
+                if is_local(from.ip()) {
+                    self.send(from, REPLY);
+                }
+            } else if device != self.device && is_member(device) {
+                if kind == ANNOUNCEMENT {
+                    self.send(from, REPLY);
                 }
                 let addresses = vec![SocketAddr::new(from.ip(), port).into()];
                 return Contact { device, addresses };
@@ -85,12 +110,25 @@ impl Broadcast {
     }
 }
 
+fn own_networks() -> impl Iterator<Item = Ifv4Addr> {
+    let interfaces = if_addrs::get_if_addrs().unwrap_or_default().into_iter();
+    interfaces.filter_map(|interface| match interface.addr {
+        IfAddr::V4(own) => Some(own),
+        IfAddr::V6(_) => None,
+    })
+}
+
+fn is_local(sender: IpAddr) -> bool {
+    own_networks()
+        .any(|own| matches!(sender, IpAddr::V4(ip) if ip & own.netmask == own.ip & own.netmask))
+}
+
 /// Later versions may append fields.
-fn parse(packet: &[u8]) -> Option<(bool, DeviceId, u16)> {
-    let (is_reply, rest) = packet.strip_prefix(PREFIX)?.split_first()?;
+fn parse(packet: &[u8]) -> Option<(u8, DeviceId, u16)> {
+    let (kind, rest) = packet.strip_prefix(PREFIX)?.split_first()?;
     let (device, rest) = rest.split_first_chunk()?;
     Some((
-        *is_reply != 0,
+        *kind,
         DeviceId(*device),
         u16::from_be_bytes(*rest.first_chunk()?),
     ))
@@ -101,6 +139,19 @@ mod tests {
     use super::*;
 
     #[tokio::test]
+    async fn a_new_device_gets_a_reply_to_its_question_and_is_not_taken_for_a_member() {
+        let at = |port: u16| SocketAddr::from((Ipv4Addr::LOCALHOST, port));
+        let [member, newcomer] =
+            [1, 2].map(|n| Broadcast::bind(at(0), DeviceId([n; 16]), n.into()).unwrap());
+        newcomer.send(member.socket.local_addr().unwrap(), QUESTION);
+        tokio::select! {
+            found = member.next(|_| true) => panic!("a question is no announcement: {found:?}"),
+            found = newcomer.next(|_| true) => assert_eq!(found.addresses, [at(1).into()]),
+        }
+        assert!(!is_local("203.0.113.77".parse().unwrap()));
+    }
+
+    #[tokio::test]
     async fn members_learn_each_others_addresses_and_ignore_everything_else() {
         let at = |port: u16| SocketAddr::from((Ipv4Addr::LOCALHOST, port));
         let [one, two, stranger] =
@@ -108,7 +159,7 @@ mod tests {
         let to = two.socket.local_addr().unwrap();
         stranger.socket.send_to(PREFIX, to).await.unwrap();
         for sender in [&stranger, &two, &one] {
-            sender.send(to, false);
+            sender.send(to, ANNOUNCEMENT);
         }
         for (here, there) in [(&two, &one), (&one, &two)] {
             let found = here.next(|device| device != stranger.device).await;

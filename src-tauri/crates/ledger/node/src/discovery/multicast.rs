@@ -1,8 +1,6 @@
 //! Announces this device and finds others by multicast DNS.
 
-use std::collections::BTreeMap;
 use std::net::{IpAddr, SocketAddr};
-use std::time::Duration;
 
 use kinfolio_chain::DeviceId;
 use kinfolio_transport::Contact;
@@ -10,9 +8,6 @@ use mdns_sd::{Receiver, ResolvedService, ServiceDaemon, ServiceEvent, ServiceInf
 
 /// The mDNS service type (RFC 6763).
 const SERVICE: &str = "_kinfolio._tcp.local.";
-
-/// The most devices that [`browse`] returns. Anybody can announce more.
-const BROWSED_MAX: usize = 64;
 
 /// Announces this device and listens for others until it is dropped.
 pub(super) struct Multicast {
@@ -41,6 +36,18 @@ impl Multicast {
         Ok(Self { daemon, found })
     }
 
+    /// Passes on each device that announces itself. This one announces nothing.
+    pub(super) async fn listen(mut found: impl FnMut(Contact)) -> Result<(), mdns_sd::Error> {
+        let daemon = ServiceDaemon::new()?;
+        let listening = Self {
+            found: daemon.browse(SERVICE)?,
+            daemon,
+        };
+        loop {
+            found(listening.next().await);
+        }
+    }
+
     /// The next device that is found. Never returns once the daemon has ended.
     pub(super) async fn next(&self) -> Contact {
         while let Ok(event) = self.found.recv_async().await {
@@ -59,28 +66,6 @@ impl Drop for Multicast {
         // The goodbye is sent without waiting for the result.
         let _ = self.daemon.shutdown();
     }
-}
-
-/// The devices that announce themselves within `time`. This one announces nothing.
-pub(crate) async fn browse(time: Duration) -> Vec<Contact> {
-    let listening = ServiceDaemon::new().and_then(|daemon| {
-        let found = daemon.browse(SERVICE)?;
-        Ok(Multicast { daemon, found })
-    });
-    let listening = listening
-        .inspect_err(|error| tracing::warn!(%error, "other devices cannot be found by multicast"));
-    let mut contacts = BTreeMap::new();
-    if let Ok(multicast) = listening {
-        let collect = async {
-            while contacts.len() < BROWSED_MAX {
-                let contact = multicast.next().await;
-                contacts.insert(contact.device, contact);
-            }
-        };
-        // It usually ends because the time is over.
-        let _ = tokio::time::timeout(time, collect).await;
-    }
-    contacts.into_values().collect()
 }
 
 /// Parses an announcement. `None` if it is not one of ours.

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use kinfolio_node::{
-    Admission, Contact, Invitation, InvitationState, JoinError, JoinRefused, Newcomer, Node,
-    NodeError, Role, inviters_among,
+    Admission, Contact, Invitation, InvitationState, JoinError, JoinRefused, NearbySearch,
+    Newcomer, Node, NodeError, Role, inviters_among,
 };
 use tempfile::{TempDir, tempdir};
 use tokio::sync::oneshot;
@@ -88,6 +88,21 @@ async fn only_the_newest_invitation_is_offered_nearby() {
         .into_iter()
         .filter(|one| one.is_open_nearby);
     assert_eq!(Vec::from_iter(offered.map(|one| one.id)), [newest]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_device_stays_listed_after_a_search_that_hears_nothing_and_a_silent_one_is_counted() {
+    let [(_one, study), (_two, behind_firewall)] = [(); 2].map(|()| founded());
+    let (contact, mut blocked) = (invite(&study).contact(), invite(&behind_firewall).contact());
+    blocked.addresses = vec!["127.0.0.1:1".parse().unwrap()];
+    let search = NearbySearch::default();
+    let first = search.ask(vec![contact.clone(), blocked]).await.unwrap();
+    assert_eq!((first.inviters.len(), first.unreachable), (1, 1));
+    assert_eq!(
+        search.ask(Vec::new()).await.unwrap().inviters,
+        first.inviters
+    );
+    assert_eq!(search.contact(contact.device), Some(contact));
 }
 
 #[tokio::test(flavor = "multi_thread")]
