@@ -58,6 +58,10 @@ jobs:
           APPIMAGE_EXTRACT_AND_RUN: "1"
       - run: apt-get install -qy xvfb xauth dbus libimage-exiftool-perl
       - run: xvfb-run dbus-run-session scripts/start-window target/release
+      - name: Run the doctor from the server's package
+        run: |
+          dpkg-deb --extract target/package/kinfolio-server_*.deb target/unpacked
+          target/unpacked/usr/bin/kinfolio doctor
       - run: cargo install --locked --debug cargo-nextest@0.9.143
       - run: scripts/portable-tests
       - uses: actions/upload-artifact@v4
@@ -112,27 +116,17 @@ jobs:
       - name: Build and sign the installer, install it and start the window
         if: runner.os == 'Windows'
         env:
-          # Keys for signing stay in hardware or at a service, and each of these has its own command.
-          SIGN_COMMAND: ${{ secrets.WINDOWS_SIGN_COMMAND }}
+          WINDOWS_SIGN_COMMAND: ${{ secrets.WINDOWS_SIGN_COMMAND }}
         run: |
-          sign() {
-            [ -n "$SIGN_COMMAND" ] || return 0
-            for file in "$@"; do
-              bash -euo pipefail -c "$SIGN_COMMAND" sign "$(cygpath -aw "$file")"
-              SIGNED=$(cygpath -aw "$file") pwsh -NoProfile -Command \
-                "exit [int]((Get-AuthenticodeSignature -LiteralPath \$env:SIGNED).Status -ne 'Valid')"
-            done
-          }
-          sign target/release/kinfolio{,-desktop}.exe
           # A new Windows lacks the C++ runtime, which the programs and ONNX Runtime need.
           runtimes=('/c/Program Files/Microsoft Visual Studio'/*/*/VC/Redist/MSVC/*/x64/Microsoft.VC143.CRT)
           cp "${runtimes[-1]}"/*.dll target/release
           scripts/windows-installer target/release x86_64-pc-windows-msvc
           installer=(target/package-windows/*.exe)
-          sign "${installer[0]}"
           cp "${installer[0]}" target/package
           "${installer[0]}" //S
           scripts/start-window "$LOCALAPPDATA/Programs/Kinfolio"
+          "$LOCALAPPDATA/Programs/Kinfolio/kinfolio" doctor
 
       - name: Build and sign the app, and start its window
         if: runner.os == 'macOS'
@@ -157,16 +151,20 @@ jobs:
           scripts/bundle app,dmg
           cp target/release/bundle/dmg/*.dmg target/package
           scripts/start-window target/release/bundle/macos/Kinfolio.app/Contents/MacOS
+          target/release/bundle/macos/Kinfolio.app/Contents/MacOS/kinfolio doctor
 
       - run: cargo install --locked --debug cargo-nextest@0.9.143
       - run: PATH=$PWD/target/bundled/${{ matrix.name }}:$PATH scripts/portable-tests
       - name: Pack the command
+        env:
+          WINDOWS_SIGN_COMMAND: ${{ runner.os == 'Windows' && secrets.WINDOWS_SIGN_COMMAND || '' }}
         run: |
           version=$(target/release/kinfolio --version | cut -d' ' -f2)
           name=kinfolio-server-$version-${{ matrix.name }}-$(uname -m)
           cp -R target/bundled/${{ matrix.name }} "target/$name"
           cp target/release/kinfolio${{ matrix.suffix }} LICENSE-* "target/$name"
           [ "$RUNNER_OS" != Windows ] || cp target/release/*.dll "target/$name"
+          [ -z "$WINDOWS_SIGN_COMMAND" ] || scripts/sign-windows "target/$name"/*.exe
           node scripts/licences.mjs >"target/$name/THIRD-PARTY-LICENCES"
           tar -C target -czf "target/package/$name.tar.gz" "$name"
       - uses: actions/upload-artifact@v4

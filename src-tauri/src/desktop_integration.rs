@@ -1,5 +1,4 @@
-//! Desktop features beside the window, as routes of the shell: the page changes them and reads their state. Texts and
-//! menus are the page's.
+//! Desktop features beside the window, as routes of the shell: the page changes them and reads their state.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -13,6 +12,7 @@ use kinfolio_api_types::Problem;
 use serde::{Deserialize, Serialize};
 use tokio::task::spawn_blocking;
 
+use crate::background::preferences::{self, Preferences};
 use crate::desktop_entry::Launch;
 use crate::opened_files::{OpenedFiles, Taken};
 use crate::problem::failed;
@@ -29,6 +29,8 @@ pub struct DesktopIntegration {
     kept_in_tray: AtomicBool,
     /// Files to import.
     pub opened_files: OpenedFiles,
+    /// What the tray and the notifications need to know.
+    pub preferences: Arc<preferences::Store>,
 }
 
 impl DesktopIntegration {
@@ -39,6 +41,7 @@ impl DesktopIntegration {
             background,
             kept_in_tray: AtomicBool::new(false),
             opened_files: OpenedFiles::default(),
+            preferences: Arc::default(),
         }
     }
 
@@ -66,6 +69,9 @@ impl DesktopIntegration {
     }
 
     fn change(&self, request: &UpdateRequest) -> io::Result<Told> {
+        if let Some(preferences) = &request.preferences {
+            self.preferences.set(preferences);
+        }
         let launch = Launch::new(&self.data)?;
         if let Some(enabled) = request.keep_in_tray {
             self.kept_in_tray.store(enabled, Ordering::Relaxed);
@@ -110,6 +116,7 @@ struct UpdateRequest {
     keep_in_tray: Option<bool>,
     open_with: Option<bool>,
     at_login: Option<bool>,
+    preferences: Option<Preferences>,
 }
 
 async fn tell(State(desktop): State<Arc<DesktopIntegration>>) -> Result<Json<Told>, Problem> {

@@ -7,6 +7,14 @@ use tokio::sync::broadcast::error::RecvError;
 
 const NAME: &str = "kinfolio";
 const HANDED: &str = "handed";
+const COMMAND: &str = "command";
+
+/// Lets the page run a command of its keymap that was chosen in the tray.
+pub fn tell_command(app: &AppHandle, command: &str) {
+    if let Err(error) = app.emit(COMMAND, command) {
+        tracing::warn!(%error, command, "a command did not reach the window");
+    }
+}
 
 /// Notifies the page that files wait for it. The page then requests the list.
 pub fn tell_handed(app: &AppHandle) {

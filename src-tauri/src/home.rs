@@ -225,6 +225,24 @@ impl LibraryHost {
         }
     }
 
+    /// The library, if it is open now.
+    pub fn open_library(&self) -> Option<Library> {
+        match &*self.stage.borrow() {
+            Stage::Open(open) => Some(open.library.clone()),
+            _ => None,
+        }
+    }
+
+    /// Whether the folder has no library yet.
+    pub fn lacks_library(&self) -> bool {
+        matches!(*self.stage.borrow(), Stage::NoLibrary)
+    }
+
+    /// Changes whenever a library is opened or closed.
+    pub fn watch(&self) -> watch::Receiver<impl Sized + use<>> {
+        self.stage.subscribe()
+    }
+
     /// Whether [`LibraryHost::close`] has finished.
     pub fn is_closed(&self) -> bool {
         matches!(*self.stage.borrow(), Stage::Closed)

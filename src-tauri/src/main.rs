@@ -1,13 +1,15 @@
 //! The Kinfolio desktop app: one window for one library.
 //!
 //! The shell opens the window, the native dialogs and the library. It passes every request of the page to the API in
-//! this process ([`protocol`]). The page controls menu, tray and notifications, because it has the translated texts.
+//! this process ([`protocol`]). The page controls the window's menu, and [`background`] the tray and notifications.
 //! The shell does not depend on what the API's routes do, how photos are stored, or what the page looks like.
 
 // Otherwise Windows opens a console beside the window.
 #![windows_subsystem = "windows"]
 
 mod at_login;
+mod background;
+mod check;
 mod desktop_entry;
 mod desktop_integration;
 mod drag_out;

@@ -24,7 +24,7 @@ use crate::drag_out::{self, DragOut};
 use crate::home::LibraryHost;
 use crate::media::{self, PlayingVideos};
 use crate::options::Options;
-use crate::{events, library_folder, protocol, single, window};
+use crate::{background, events, library_folder, protocol, single, window};
 
 /// Runs the app until it ends.
 pub fn run(options: Options) -> ExitCode {
@@ -85,6 +85,7 @@ fn build(
         shell: desktop_integration::router(Arc::clone(desktop))
             .merge(drag_out::router(Arc::clone(&drag)))
             .merge(crate::mail::router(Arc::clone(&home)))
+            .merge(crate::check::router(Arc::clone(&home)))
             .merge(library_folder::router(Arc::clone(&home)))
             .merge(opening_progress(Arc::clone(&home)))
             .merge(media::router(Arc::clone(&playing))),
@@ -121,7 +122,12 @@ fn build(
             },
         )
         .setup(move |app| {
-            spawn(start(app.handle().clone(), starting));
+            spawn(start(app.handle().clone(), Arc::clone(&starting)));
+            spawn(background::run(
+                app.handle().clone(),
+                starting,
+                Arc::clone(&opening.preferences),
+            ));
             let window = window::open(app.handle(), !opening.is_in_background())?;
             drag.window.get_or_init(|| window);
             Ok(())

@@ -231,6 +231,67 @@ fn the_app_stays_in_the_tray_and_sends_notifications() -> Result<(), Failure> {
 }
 
 #[test]
+fn with_the_window_closed_a_backup_that_has_been_missing_for_days_causes_one_notification()
+-> Result<(), Failure> {
+    let desktop = Desktop::start()?;
+    let mut panel = desktop.panel()?;
+    let (library, backup) = (desktop.folder("library"), desktop.folder("backup"));
+    let photos = sample(&desktop, 3)?;
+    fs::create_dir(&backup)?;
+    for words in [
+        &["init", "--name", "Home"][..],
+        &["household", "--bucket", backup.to_str().unwrap()],
+        &["import", photos[0].to_str().unwrap()],
+    ] {
+        let mut five_days_ago = desktop.program("kinfolio")?;
+        five_days_ago
+            .env("LD_PRELOAD", harness::tools::FAKETIME)
+            .env("FAKETIME", "-5d")
+            .env("FAKETIME_DONT_FAKE_MONOTONIC", "1");
+        run(five_days_ago.arg("--data").arg(&library).args(words))?;
+    }
+    fs::rename(&backup, desktop.folder("drawer"))?;
+
+    for (photo, is_first_start) in [(&photos[1], true), (&photos[2], false)] {
+        let app = desktop.start_plain_with(&library, &["--background"])?;
+        if is_first_start {
+            let (title, text) = panel.notification()?;
+            assert_eq!(title, "Connect the backup disk");
+            assert!(text.contains("waited for it for several days"), "{text}");
+        }
+        wait_for("the app's socket", TIMEOUT, || {
+            Ok(library.join("api.sock").exists().then_some(()))
+        })?;
+        // The next notification is about something else, although the app has looked again.
+        run(desktop
+            .program("kinfolio")?
+            .arg("--data")
+            .arg(&library)
+            .arg("import")
+            .arg(photo))?;
+        assert_eq!(panel.notification()?.0, "Import finished");
+        app.terminate()?;
+        app.end(TIMEOUT)?;
+    }
+    Ok(())
+}
+
+#[test]
+fn check_this_pc_saves_a_report_before_there_is_a_library() -> Result<(), Failure> {
+    let desktop = Desktop::start()?;
+    let app = desktop.open(&desktop.folder("library"))?;
+    app.page.wait("[data-testid=door-join]")?;
+    desktop.press("Kinfolio", "alt+h")?;
+    for key in ["Up", "Up", "Return"] {
+        desktop.press_on(key)?;
+    }
+    app.page.wait("[data-testid=check-pc-video].works")?;
+    app.page.picture("integration-3-check")?;
+    assert!(fs::read_to_string(desktop.folder("kinfolio-report.txt"))?.contains("previews  works"));
+    Ok(())
+}
+
+#[test]
 fn a_closed_window_stays_in_the_tray_if_configured() -> Result<(), Failure> {
     let desktop = Desktop::start()?;
     let mut panel = desktop.panel()?;

@@ -22,6 +22,7 @@ pub mod prng;
 pub mod program;
 #[cfg(unix)]
 pub mod scenes;
+#[cfg(unix)]
 pub mod session;
 pub mod skip;
 pub mod three;

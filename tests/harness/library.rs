@@ -389,7 +389,7 @@ impl Household {
             return Some(self.serve_with([(CLOCK_VARIABLE.to_owned(), second.to_string())]));
         }
         let offset = format!("{:+}", second - house::now_ms() / 1000);
-        let library = "/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1";
+        let library = crate::tools::FAKETIME;
         if !Path::new(library).exists() {
             return skip::none("libfaketime is not installed");
         }
@@ -583,6 +583,18 @@ impl Node {
     /// Lets that worker go on.
     pub fn release(&self, worker: &str) {
         self.set_held("DELETE", worker);
+    }
+
+    /// The computer of a device in a story, with its battery and its network.
+    ///
+    /// # Panics
+    /// This is no story.
+    #[must_use]
+    pub fn machine(&self) -> Arc<kinfolio_environment::power::Machine> {
+        match &self.process {
+            Some(Process::Simulated(running)) => running.machine(),
+            _ => panic!("only a story can change the power of a device"),
+        }
     }
 
     fn set_held(&self, method: &str, worker: &str) {

@@ -93,6 +93,9 @@ impl Program {
         command.env("KINFOLIO_PEER", "127.0.0.1:0");
         command.env("KINFOLIO_PHONES", "127.0.0.1:0");
         command.env("KINFOLIO_NEARBY", "none");
+        // A developer's laptop may be on its battery, and its desktop may agree to stay awake.
+        command.env("KINFOLIO_POWER_SUPPLY", "/nonexistent");
+        command.env("DBUS_SYSTEM_BUS_ADDRESS", "unix:path=/nonexistent");
         command.env("KINFOLIO_WINDOWS_RULES", "on");
         command.stdin(Stdio::null()).env("XDG_STATE_HOME", state());
         command

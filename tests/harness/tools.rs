@@ -139,3 +139,6 @@ pub fn while_programs_start(work: impl FnOnce()) {
         work();
     });
 }
+
+/// The library that gives a program another time of day.
+pub const FAKETIME: &str = "/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1";

@@ -30,7 +30,7 @@ fn choose(home: &Household, store: &Store, encrypted: &str) {
 }
 
 /// One PC with two photos, which are backed up in `store`.
-fn backed_up(store: &Store, encrypted: &str) -> (Household, Node, Vec<String>) {
+pub(crate) fn backed_up(store: &Store, encrypted: &str) -> (Household, Node, Vec<String>) {
     let home = Household::found();
     let node = home.serve();
     let photos = import(&home, "photos", 2);
@@ -52,7 +52,7 @@ fn two_pcs() -> (Store, [(Household, Node); 2], String) {
     (store, pcs, photo)
 }
 
-fn import(home: &Household, name: &str, count: u32) -> Vec<String> {
+pub(crate) fn import(home: &Household, name: &str, count: u32) -> Vec<String> {
     let photos = home.sample(name, count);
     let receipt = home.json(["import".as_ref(), photos.as_os_str()]);
     serde_json::from_value(receipt["ids"].clone()).unwrap()
@@ -64,7 +64,7 @@ fn import_file(home: &Household, bytes: &[u8]) {
     home.json(["import".as_ref(), file.as_os_str()]);
 }
 
-fn ledger(node: &Node) -> Value {
+pub(crate) fn ledger(node: &Node) -> Value {
     node.client().get("/api/v1/ledger").is(200).json()
 }
 
@@ -245,6 +245,23 @@ fn a_cloud_that_keeps_deleted_files_is_named_at_set_up_and_after_a_scrub() {
         assert!(said.contains("purged photos stay there"), "{said}");
         assert_eq!(remarks(&sign_in(&node, &store, "aw==")), ["keeps_versions"]);
     }
+}
+
+#[test]
+fn version_ids_alone_do_not_mean_that_a_cloud_keeps_deleted_files() {
+    let store = Store::start(Provider::Amazon);
+    store.state().sends_version_ids = true;
+    let (_home, node, _) = backed_up(&store, "yes");
+    assert_eq!(ledger(&node)["bucket"]["remarks"], json!([]));
+
+    // Credentials that may not read versions leave it open.
+    store.state().refuses = Some(|request| {
+        request
+            .query
+            .contains_key("versionId")
+            .then_some((403, "AccessDenied", "Access Denied"))
+    });
+    assert_eq!(remarks(&sign_in(&node, &store, "aw==")), ["keeps_versions"]);
 }
 
 #[test]

@@ -46,6 +46,7 @@ mod in_place;
 mod joined;
 mod keeping;
 mod kill;
+mod laptops;
 mod large_changes;
 mod later_previews;
 mod ledger;

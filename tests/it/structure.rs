@@ -11,9 +11,10 @@ use serde_json::Value;
 
 /// The crates that each of our crates may use.
 #[rustfmt::skip]
-const DEPENDENCIES: [(&str, &str); 43] = [
+const DEPENDENCIES: [(&str, &str); 44] = [
     ("common", ""),
-    ("environment", "common"),
+    ("power", ""),
+    ("environment", "common power"),
     ("messages", ""),
     ("consensus", ""),
     ("chain", "common"),

@@ -15,7 +15,7 @@ use crate::adjustments::{change, upload};
 use crate::links::{Visitor, link};
 
 /// Imports an AVI of this many seconds. Returns the path of its converted version in the API.
-fn with_video(home: &Household, seconds: u32) -> (PathBuf, String) {
+pub(crate) fn with_video(home: &Household, seconds: u32) -> (PathBuf, String) {
     let path = home.folder("party.avi");
     let picture = format!("testsrc=size=320x240:rate=25:duration={seconds}");
     ran(Command::new("ffmpeg")
@@ -108,6 +108,84 @@ fn system_a_missing_or_broken_ffmpeg_is_reported_with_advice() {
         Some("exec /bin/sleep 600"),
         "ffmpeg_stalled",
         "made no progress for 20 s",
+    );
+}
+
+#[test]
+fn system_an_ffmpeg_without_x264_and_with_a_placeholder_for_openh264_converts_to_vp9() {
+    let home = Household::found();
+    let (_, video) = with_video(&home, 1);
+    // Fedora's ffmpeg is like that until Cisco's library is installed.
+    let fedora = r#"case "$*" in
+        *-encoders*) /usr/bin/ffmpeg "$@" | /bin/sed s/libx264/libopenh264/g ;;
+        *264*) echo 'Unknown encoder' >&2; exit 1 ;;
+        *) exec /usr/bin/ffmpeg "$@" ;;
+    esac"#;
+    let node = home.serve_with([ffmpeg(&home.folder("bin"), fedora)]);
+    convert(&node.client(), &video);
+    assert!(
+        node.client()
+            .get(&video)
+            .is(200)
+            .body
+            .windows(4)
+            .any(|name| name == b"vp09")
+    );
+}
+
+#[test]
+fn a_fragmented_mp4_has_its_length() {
+    let kinds = [
+        ("mp4", "frag_keyframe+empty_moov"),
+        ("mp4", "frag_keyframe"),
+        ("mp4", "frag_every_frame+dash"),
+        ("ismv", "isml"),
+    ];
+    for (format, flags) in kinds {
+        let home = Household::found();
+        let path = home.folder("screen.mp4");
+        film(
+            &path,
+            &[
+                "-c:v",
+                "libx264",
+                "-g",
+                "20",
+                "-c:a",
+                "aac",
+                "-movflags",
+                flags,
+                "-f",
+                format,
+            ],
+        );
+        home.json(["import".as_ref(), path.as_os_str()]);
+        let length = home.json(["search", "is:video"])["photos"][0]["duration_ms"].as_u64();
+        assert!(
+            length.is_some_and(|ms| ms.abs_diff(60_000) < 500),
+            "{flags}: {length:?}"
+        );
+    }
+}
+
+#[test]
+fn safari_gets_the_two_bytes_that_it_asks_for_from_a_link_whose_video_is_not_converted_yet() {
+    let home = Household::found();
+    let (_, video) = with_video(&home, 20);
+    let id = video.split('/').nth(4).unwrap();
+    home.json(["edit", id, "--add-album", "Lake"]);
+    let node = home.serve();
+    let (secret, _) = link(&home, &node, json!({}));
+    let visitor = Visitor::of(&node, &secret, None);
+    let path = format!("{}/photos/{id}?version=screen", visitor.base);
+    let headers = [("cookie", visitor.cookie.as_str()), ("range", "bytes=0-1")];
+    assert_eq!(
+        node.stranger()
+            .ask("GET", &path, &headers, &[])
+            .is(206)
+            .body
+            .len(),
+        2
     );
 }
 

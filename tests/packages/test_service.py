@@ -75,6 +75,11 @@ class Service(Case):
         eventually("search finds the photos", lambda: kinfolio("search", "")["total"] == 12)
         self.assertTrue(kinfolio("invite")["invitation"].startswith("kinfolio1"))
 
+        # This root has no ffmpeg, but it has the package's models and a real systemd-logind.
+        report = system.run("kinfolio", "doctor", "--to", "/root/report.txt")
+        for works in "previews  works", "Faces: works", "renaming  works", "power     works":
+            self.assertIn(works, report)
+
         # An update restarts the service, which keeps its vote.
         system.run("dpkg", "--install", "/server.deb")
         self.assertNotEqual(main_process(), first)

@@ -1,6 +1,6 @@
 //! Checks whether the desktop shows tray icons, according to the session bus.
 //!
-//! The page controls the tray's content. This check only prevents the app from hiding in a tray that is not shown.
+//! This check prevents the app from hiding in a tray that is not shown.
 
 /// Whether a tray icon would be shown now. Asks the session bus, which answers at once.
 #[cfg(target_os = "linux")]

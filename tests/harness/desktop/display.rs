@@ -86,6 +86,7 @@ impl Display {
             .env("KINFOLIO_PEER", &self.peer)
             .env("KINFOLIO_PHONES", "127.0.0.1:0")
             .env("KINFOLIO_NEARBY", "none")
+            .env("KINFOLIO_POWER_SUPPLY", "/nonexistent")
             .env("KINFOLIO_WINDOWS_RULES", "on")
             // Otherwise each test would scan GStreamer's plugins and compile the shaders again.
             .env("GST_REGISTRY", state().join("gstreamer.bin"))

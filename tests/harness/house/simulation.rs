@@ -13,6 +13,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 use kinfolio_environment::activity::{self, Report};
 use kinfolio_environment::net::memory::Network;
+use kinfolio_environment::power::{Conditions, Machine};
 use kinfolio_environment::simulation::{Main, Process, Start};
 use tempfile::TempDir;
 use tokio::sync::Notify;
@@ -223,8 +224,11 @@ impl Simulation {
         let clock = variables.get(&OsString::from(CLOCK_VARIABLE));
         let clock =
             clock.and_then(|text| Timestamp::from_second(text.to_str()?.parse().ok()?).ok());
+        let machine = Arc::new(Machine::default());
+        machine.set_conditions(Conditions::default());
         let start = Start {
             network: self.network.clone(),
+            machine,
             time: clock.unwrap_or(self.now),
             seed: self.seeds.below(u64::MAX),
             variables,
@@ -301,6 +305,10 @@ impl Running {
                 })
             })
         })
+    }
+
+    pub(crate) fn machine(&self) -> Arc<Machine> {
+        with(|simulation| simulation.processes[&self.0].machine())
     }
 
     pub(crate) fn ask_to_stop(&self) {

@@ -27,6 +27,61 @@ fn run_silently(installer: &Path) {
     assert!(wine.status().unwrap().success());
 }
 
+/// Smart App Control blocks every program and library without a signature. `make test-platforms` signs with a
+/// certificate of its own.
+fn expect_signatures(installer: &Path, installed: &Path) {
+    let files = walkdir::WalkDir::new(installed)
+        .into_iter()
+        .flatten()
+        .map(walkdir::DirEntry::into_path);
+    let is_program = |path: &PathBuf| {
+        path.extension()
+            .is_some_and(|ending| ending == "exe" || ending == "dll")
+    };
+    let programs = Vec::from_iter(files.filter(is_program).chain([installer.to_owned()]));
+    for name in ["ffmpeg.exe", "uninstall.exe"] {
+        assert!(
+            programs.iter().any(|path| path.ends_with(name)),
+            "{programs:?}"
+        );
+    }
+    let certificate = wine_prefix().join("signer.pem");
+    for program in programs {
+        ran(Command::new("osslsigncode")
+            .args(["verify", "-CAfile"])
+            .arg(&certificate)
+            .arg(program))
+        .succeeded();
+    }
+}
+
+/// Runs the doctor. Wine logs the call that keeps Windows awake: 0x80000001 is `ES_CONTINUOUS | ES_SYSTEM_REQUIRED`.
+fn expect_healthy(home: &Household) {
+    let report = home.folder("report.txt");
+    let mut doctor = home.command(["doctor", "--to", report.to_str().unwrap()]);
+    let examined = ran(doctor
+        .env_remove("KINFOLIO_POWER_SUPPLY")
+        .env("WINEDEBUG", "-all,warn+ntdll"))
+    .succeeded();
+    assert!(
+        examined
+            .stderr
+            .contains("SetThreadExecutionState (0x80000001"),
+        "{}",
+        examined.stderr
+    );
+    let report = fs::read_to_string(report).unwrap();
+    for works in [
+        "previews  works",
+        "video     works",
+        "Faces: works",
+        "renaming  works",
+        "power     works",
+    ] {
+        assert!(report.contains(works), "{report}");
+    }
+}
+
 #[test]
 #[ignore = "needs Wine"]
 fn system_the_installed_command_needs_nothing_else_and_uninstalling_keeps_the_library() {
@@ -45,8 +100,11 @@ fn system_the_installed_command_needs_nothing_else_and_uninstalling_keeps_the_li
         .arg(installed.join("kinfolio-desktop.exe")));
     assert!(header.stdout.contains("(Windows GUI)"));
 
+    expect_signatures(&installer, &installed);
+
     let program = Program::at(installed.join("kinfolio.exe"));
     let home = Household::found_with(&program);
+    expect_healthy(&home);
     let folder = home.folder("photos");
     copy_faces(&folder, 1, 1);
     fs::copy(
@@ -117,6 +175,18 @@ fn system_the_server_for_arm_joins_a_household_and_imports_photos() {
     )
     .unwrap();
     fs::set_permissions(&script, fs::Permissions::from_mode(0o755)).unwrap();
+
+    let report = pc.folder("report.txt");
+    ran(Program::at(&script)
+        .command()
+        .args(["doctor", "--to"])
+        .arg(&report))
+    .succeeded();
+    assert!(
+        fs::read_to_string(report)
+            .unwrap()
+            .contains("on linux (aarch64")
+    );
 
     let _first = pc.serve();
     let nas = pc.joined_with("NAS", &Program::at(script));

@@ -82,6 +82,26 @@ fn system_nothing_is_downloaded_without_consent_and_the_command_gives_it() {
 }
 
 #[test]
+fn system_a_download_waits_on_a_metered_network_until_somebody_says_to_continue() {
+    let (home, hub) = (lacking_faces(Household::found()), Hub::start(None));
+    harness::pictures::put(&home.folder("power/metered"), b"");
+    let supplies = (
+        "KINFOLIO_POWER_SUPPLY".to_owned(),
+        home.folder("power").display().to_string(),
+    );
+    let node = home.serve_with([hub.variable(), supplies]);
+    drop(node.client().send("POST", DOWNLOAD, &json!({})).is(200));
+    house::settle();
+    let waiting = download(&node.client());
+    assert_eq!(
+        (&waiting["running"], &waiting["bytes_done"]),
+        (&json!(true), &json!(0))
+    );
+    home.run(["transfers", "--continue-anyway"]).succeeded();
+    wait_for_job(&node.client(), "faces", 2);
+}
+
+#[test]
 fn system_a_download_that_is_cut_continues_after_a_restart() {
     for afterwards in [None, Some(Fault::NoRanges)] {
         let home = lacking_faces(Household::found());

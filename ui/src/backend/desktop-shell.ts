@@ -1,10 +1,8 @@
-/** The window, menu, tray and notifications through Tauri's APIs and the routes of the desktop shell. */
-import { defaultWindowIcon, exit } from '@tauri-apps/api/app';
+/** The window and its menu through Tauri's APIs and the routes of the desktop shell. */
+import { exit } from '@tauri-apps/api/app';
 import { listen } from '@tauri-apps/api/event';
-import { Menu, MenuItem, PredefinedMenuItem, type MenuItemOptions } from '@tauri-apps/api/menu';
-import { TrayIcon } from '@tauri-apps/api/tray';
+import { Menu, type MenuItemOptions } from '@tauri-apps/api/menu';
 import { getCurrentWindow } from '@tauri-apps/api/window';
-import { isPermissionGranted, sendNotification } from '@tauri-apps/plugin-notification';
 import { revealItemInDir } from '@tauri-apps/plugin-opener';
 import { request } from './http';
 import { unlistenLater } from './unlisten';
@@ -14,25 +12,14 @@ import type {
   DesktopIntegrationChange,
   MenuGroup,
   MenuLine,
-  TrayFace,
+  CheckReport,
 } from './shell';
 
 const ROUTES = '/shell';
-const TRAY_KEY = 'kinfolio.tray';
 
 type Choose = (id: string) => void;
 
-/** The current tray icon and its menu items. */
-interface Tray {
-  icon: TrayIcon;
-  menu: Menu;
-  items: (MenuItem | PredefinedMenuItem)[];
-  face: TrayFace;
-}
-
 export class DesktopShell {
-  private tray: Tray | null = null;
-
   /** Replaces the window's menu. */
   async showMenu(groups: readonly MenuGroup[], choose: Choose): Promise<void> {
     const menu = await Menu.new({
@@ -40,34 +27,12 @@ export class DesktopShell {
         text,
         items: lines.map((line) => {
           if (line === 'separator') return { item: 'Separator' } as const;
-          return line.native ? { item: line.native, text: line.text } : optionsOf(line, 'menu', choose);
+          return line.native ? { item: line.native, text: line.text } : optionsOf(line, choose);
         }),
       })),
     });
     const before = await menu.setAsAppMenu();
     await before?.close();
-  }
-
-  /** Replaces the content of the tray menu. */
-  async showTray(face: TrayFace, choose: Choose): Promise<void> {
-    const { tray } = this;
-    if (!tray) {
-      this.tray = await makeTray(face, choose);
-      return;
-    }
-    if (sameLines(tray.face, face)) await saySo(tray, face);
-    else {
-      const { menu, items } = await trayMenu(face, choose);
-      await tray.icon.setMenu(menu);
-      await tray.menu.close();
-      Object.assign(tray, { menu, items });
-    }
-    if (tray.face.tooltip !== face.tooltip) await tray.icon.setTooltip(face.tooltip);
-    tray.face = face;
-  }
-
-  async notify(title: string, body: string): Promise<void> {
-    if (await isPermissionGranted()) sendNotification({ title, body });
   }
 
   setTitle(title: string): Promise<void> {
@@ -77,10 +42,6 @@ export class DesktopShell {
   /** Shows a file in the file manager. */
   showFile(path: string): Promise<void> {
     return revealItemInDir(path);
-  }
-
-  isFocused(): Promise<boolean> {
-    return getCurrentWindow().isFocused();
   }
 
   async toggleFullscreen(): Promise<void> {
@@ -120,6 +81,16 @@ export class DesktopShell {
     return request('PATCH', ROUTES, change);
   }
 
+  /** Tries what depends on this computer, and saves a report. */
+  check(): Promise<CheckReport> {
+    return request('POST', `${ROUTES}/check`);
+  }
+
+  /** Called when a command is chosen in the tray. Returns a function to unsubscribe. */
+  onTrayCommand(listener: (command: string) => void): () => void {
+    return unlistenLater(listen<string>('command', ({ payload }) => listener(payload)));
+  }
+
   /** Returns the opened files and clears the list. */
   takeOpenedFiles(): Promise<OpenedFiles> {
     return request('POST', `${ROUTES}/handed`);
@@ -131,64 +102,14 @@ export class DesktopShell {
   }
 }
 
-/** Handlers are looked up by item id, so ids must differ between menu and tray. */
-function optionsOf(
-  line: Exclude<MenuLine, 'separator'>,
-  where: 'menu' | 'tray',
-  choose: Choose,
-): MenuItemOptions {
+function optionsOf(line: Exclude<MenuLine, 'separator'>, choose: Choose): MenuItemOptions {
   const { id, text, enabled, accelerator } = line;
   return {
-    id: `${where}:${id}`,
+    id: `menu:${id}`,
     // `&` marks the access key of a menu item. A literal one is doubled.
     text: text.replaceAll('&', '&&'),
     enabled,
     ...(accelerator ? { accelerator } : {}),
     action: () => choose(id),
   };
-}
-
-async function makeTray(face: TrayFace, choose: Choose): Promise<Tray> {
-  const id = trayId();
-  // After a reload, the page's old tray icon still exists.
-  await TrayIcon.removeById(id).catch(() => undefined);
-  const { menu, items } = await trayMenu(face, choose);
-  const icon = await defaultWindowIcon();
-  const { tooltip } = face;
-  const made = await TrayIcon.new({ id, menu, tooltip, ...(icon ? { icon } : {}) });
-  return { icon: made, menu, items, face };
-}
-
-/** Unique for each window. The icon's file has this name, and two libraries must not share it. */
-function trayId(): string {
-  const known = sessionStorage.getItem(TRAY_KEY);
-  const id = known ?? `kinfolio-${Date.now().toString(36)}${Math.random().toString(36).slice(2, 8)}`;
-  sessionStorage.setItem(TRAY_KEY, id);
-  return id;
-}
-
-async function trayMenu(face: TrayFace, choose: Choose): Promise<Pick<Tray, 'menu' | 'items'>> {
-  const items = await Promise.all(
-    face.lines.map((line) =>
-      line === 'separator'
-        ? PredefinedMenuItem.new({ item: 'Separator' })
-        : MenuItem.new(optionsOf(line, 'tray', choose)),
-    ),
-  );
-  return { menu: await Menu.new({ items }), items };
-}
-
-function sameLines(a: TrayFace, b: TrayFace): boolean {
-  const shape = ({ lines }: TrayFace) =>
-    lines.map((line) => (line === 'separator' ? '' : `${line.id} ${line.enabled}`)).join('\n');
-  return shape(a) === shape(b);
-}
-
-/** Changes the text of existing menu items. */
-async function saySo(tray: Tray, face: TrayFace): Promise<void> {
-  for (const [index, line] of face.lines.entries()) {
-    const before = tray.face.lines[index];
-    if (line === 'separator' || before === undefined || before === 'separator') continue;
-    if (line.text !== before.text) await tray.items[index]?.setText(line.text.replaceAll('&', '&&'));
-  }
 }

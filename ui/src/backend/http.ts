@@ -114,7 +114,7 @@ export class HttpClient {
    * Converts a video for browsers. Resolves once its beginning can be played, with `ready` if it is finished. Throws
    * the reason if it cannot be converted.
    */
-  prepareVideo = async (id: string) => (await data(api.POST('/api/v1/photos/{id}/video', at({ id })))).state;
+  prepareVideo = (id: string) => data(api.POST('/api/v1/photos/{id}/video', at({ id })));
   /** Whether browsers play the sound of a video's original. */
   videoSound = async (id: string) => (await data(api.GET('/api/v1/photos/{id}/sound', at({ id })))).sound;
 
@@ -277,6 +277,10 @@ export class HttpClient {
 
   removeField = (name: string) => state(api.DELETE('/api/v1/fields/{name}', at({ name })));
   ledger = () => data(api.GET('/api/v1/ledger'));
+
+  /** Lets work go on in spite of the battery or a metered network. */
+  continueAnyway = (body: { on_battery?: boolean; metered?: boolean }) =>
+    data(api.POST('/api/v1/power/continue', { body }));
 
   changeTransfers = (change: TransfersChange) => data(api.PATCH('/api/v1/transfers', { body: change }));
 

@@ -1,4 +1,4 @@
-/** The interface to the desktop: window, menu, tray and notifications. The page passes all texts as data. */
+/** The interface to the desktop: the window, its menu, and the settings of this computer. */
 import type { DesktopShell } from './desktop-shell';
 
 /** The menu items that the system carries out by itself. */
@@ -21,10 +21,21 @@ export interface MenuGroup {
   lines: readonly MenuLine[];
 }
 
-/** The content of the tray menu. */
-export interface TrayFace {
-  tooltip: string;
-  lines: readonly MenuLine[];
+/** What the app needs for the tray and for notifications, which it shows without the page. */
+export interface DesktopPreferences {
+  language: string;
+  notices: boolean;
+  day_notices: boolean;
+}
+
+/** What *Check this PC* has found. */
+export interface CheckReport {
+  findings: {
+    check: 'library' | 'previews' | 'video' | 'models' | 'disks' | 'renaming' | 'network' | 'power';
+    outcome: 'works' | 'limited' | 'failed';
+  }[];
+  /** The file with the details. */
+  path: string;
 }
 
 /** How the app is integrated into the desktop. */
@@ -45,6 +56,7 @@ export interface DesktopIntegrationChange {
   keep_in_tray?: boolean;
   open_with?: boolean;
   at_login?: boolean;
+  preferences?: DesktopPreferences;
 }
 
 /** Files from the command line. */

@@ -26,8 +26,8 @@ export const welcome = {
     await make('/api/v1/household', { household, device });
   },
 
-  /** Searches for about two seconds. */
-  nearby: async () => (await request<{ devices: NearbyDevice[] }>('GET', '/api/v1/household/nearby')).devices,
+  /** Searches for about two seconds. `unreachable` counts the computers that were heard but do not answer. */
+  nearby: () => request<{ devices: NearbyDevice[]; unreachable: number }>('GET', '/api/v1/household/nearby'),
 
   /** Joins the inviter's household. Waits until the check words are confirmed. */
   joinHousehold: (inviter: Inviter, device: string) =>

@@ -40,6 +40,7 @@
   import SettingConflicts from './SettingConflicts.svelte';
   import Theft from './Theft.svelte';
   import TokenDialog from './TokenDialog.svelte';
+  import PowerNote from './PowerNote.svelte';
   import Transfers from './Transfers.svelte';
 
   const connection = getConnection();
@@ -226,6 +227,11 @@
       {/if}
     </ul>
 
+    <PowerNote about="metered" />
+    <PowerNote about="battery" />
+    {#if ledger.power?.awake_refused}<p role="status" data-testid="power-refused">
+        {t('power.refused')}
+      </p>{/if}
     {#if transfers && isCopying}<Transfers {transfers} />{/if}
     {#each household.open as given (given.id)}
       <section class="invitation" data-testid="open-invitation">

@@ -21,6 +21,7 @@
   const PAUSE_MS = 500;
 
   let found = $state.raw<NearbyDevice[]>([]);
+  let isBlocked = $state(false);
   let fault = $state<string | null>(null);
 
   const areAlike = $derived(new Set(found.map((one) => spoken(one) + household(one))).size < found.length);
@@ -34,7 +35,8 @@
     let next: ReturnType<typeof setTimeout> | undefined;
     async function look() {
       try {
-        [found, fault] = [listed(await welcome.nearby()), null];
+        const nearby = await welcome.nearby();
+        [found, isBlocked, fault] = [listed(nearby.devices), nearby.unreachable > 0, null];
       } catch (error) {
         fault = t('join.nearby.failed', { reason: texts.isolated(messageOf(error)) });
       }
@@ -67,6 +69,7 @@
       <IndefiniteProgress label={t('join.nearby.looking')} />
     {/if}
   {/each}
+  {#if isBlocked}<p role="status" data-testid="nearby-unreachable">{t('join.nearby.unreachable')}</p>{/if}
   {#if areAlike}<p data-testid="nearby-alike">{t('join.nearby.alike')}</p>{/if}
 </div>
 

@@ -38,13 +38,20 @@ afterEach(() => {
 describe('a new computer', () => {
   async function find(...devices: (typeof MILLERS)[]): Promise<ScriptedBackend> {
     const backend = scriptedBackend({ library: false, devices: 2 });
-    backend.welcome.nearby.mockResolvedValue(devices);
+    backend.welcome.nearby.mockResolvedValue({ devices, unreachable: 0 });
     backend.welcome.joining.mockResolvedValue({ check_words: CHECK_WORDS, to_confirm: true });
     await open(backend);
     await click('door-join');
     await screen.findAllByTestId('nearby-device');
     return backend;
   }
+
+  it('names the firewall if a computer was heard but does not answer', async () => {
+    const backend = await find(MILLERS);
+    expect(screen.queryByTestId('nearby-unreachable')).toBeNull();
+    backend.welcome.nearby.mockResolvedValue({ devices: [], unreachable: 1 });
+    expect((await screen.findByTestId('nearby-unreachable')).textContent).toContain('firewall');
+  });
 
   it('joins a household nearby once the words are confirmed here too', async () => {
     const backend = await find(MILLERS);

@@ -2,11 +2,8 @@ import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app/app';
 import type { DamagedFolder } from '../backend/types';
-import { texts } from '../i18n/i18n';
-import { householdProblems } from '../shell/household-problems';
 import { Root } from '../test-app';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
-import { aLedger } from '../testing/fixtures';
 import { expectSent } from '../testing/requests';
 
 const FOLDER = {
@@ -50,13 +47,5 @@ describe('damaged files', () => {
     expect(screen.queryByTestId('damage-get-back')).toBeNull();
     await fireEvent.click(screen.getByTestId('damage-dismiss'));
     await expectSent(backend.changedFiles.dismissDamage, FOLDER.path);
-  });
-
-  it('get one notification, and another when they become many', () => {
-    const keys = (files: number) => {
-      const ledger = aLedger({ damage: { files, folder: 'Photos', many: files >= 10 } });
-      return householdProblems(ledger, texts).map(({ key }) => key);
-    };
-    expect([1, 2, 12].map(keys)).toEqual([['damage:warning'], ['damage:warning'], ['damage:trouble']]);
   });
 });

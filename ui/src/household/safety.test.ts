@@ -3,8 +3,6 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
 import type { BucketState } from '../backend/types';
-import { texts } from '../i18n/i18n';
-import { householdProblems } from '../shell/household-problems';
 import { Root } from '../test-app';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
 import { aRisk, aSummary, atRisk, deviceId, FINISHED_IMPORT } from '../testing/fixtures';
@@ -143,7 +141,6 @@ describe('a removed device', () => {
     'leaves changes that a person can %s, also after an error',
     async (answer) => {
       const backend = await open(counts(0), { late });
-      expect(householdProblems(await backend.ledger(), texts).at(-1)?.body).toContain('Old PC');
       const settle = backend.backup.settleLateChanges.mockClear();
       settle.mockRejectedValueOnce(new BackendError('odd', 'no disk'));
       await click(`late-${answer}`);

@@ -179,12 +179,11 @@ describe('the question', () => {
     expect(answers()).toEqual(['Give it up…']);
   });
 
-  it('is announced once in the window and on the desktop, also after a restart', async () => {
+  it('is announced once in the window, also after a restart', async () => {
     const backend = withFolders([HERE]);
     await start(backend);
     backend.setOwnFolders([GONE]);
     await untilSaid('notices', 'Kinfolio cannot find one of your folders.');
-    await expectSent(backend.shell.notify, 'Kinfolio cannot find one of your folders');
     await click('notice-action');
     await screen.findByTestId('folder-question');
     app.browsing.show({ name: 'photos' });
@@ -194,7 +193,6 @@ describe('the question', () => {
     await start(backend);
     await vi.advanceTimersByTimeAsync(10_000);
     expect(text('notices')).not.toContain('cannot find');
-    expect(backend.shell.notify).toHaveBeenCalledTimes(1);
   });
 
   it('is reached from the tray', async () => {
@@ -204,10 +202,7 @@ describe('the question', () => {
     });
     await start(backend);
     await vi.advanceTimersByTimeAsync(2000);
-    const [face, choose] = backend.shell.showTray.mock.lastCall ?? [];
-    expect(face?.tooltip).toContain('cannot find one of your folders');
-    expect(face?.lines).toContainEqual({ id: 'household', text: 'Show the household', enabled: true });
-    choose?.('household');
+    backend.shell.onTrayCommand.mock.lastCall?.[0]('go.household');
     await screen.findByTestId('folder-question');
   });
 });

@@ -4,6 +4,7 @@
   import { messageOf } from '../backend/backend';
   import type { LinkEstimate, LinkUpload, Showing } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
+  import PowerNote from '../household/PowerNote.svelte';
   import { t, texts } from '../i18n/i18n';
   import ReadyLink from './ReadyLink.svelte';
 
@@ -66,6 +67,7 @@
     {@const progress = t('cloud.progress', { done, all: upload.estimate.photos })}
     <p role="status" data-testid="cloud-progress">{progress}</p>
     <progress value={done} max={upload.estimate.photos} aria-label={progress}></progress>
+    <PowerNote about="metered" />
     <p class="soft">{t('cloud.goes.on')}</p>
   {:else}
     <p>{t('cloud.lead')}</p>

@@ -25,12 +25,6 @@ export interface Memory {
   cover: Row;
 }
 
-/** An earlier year with photos from this date. */
-export interface Year {
-  year: number;
-  count: number;
-}
-
 export interface Born {
   name: string;
   /** How many years ago. */
@@ -55,9 +49,6 @@ export function today(): string {
 
 export class OnThisDay {
   memories = $state.raw<readonly Memory[]>([]);
-  /** What a notification tells of them. */
-  years = $state.raw<readonly Year[]>([]);
-  born = $state.raw<readonly Born[]>([]);
   /** The date that they are for. Empty until they are loaded. */
   day = $state('');
   enabled = $state(read(SHOWN_KEY, true));
@@ -122,25 +113,27 @@ export class OnThisDay {
     const day = today();
     // The timeline reports it if the library does not answer.
     const found = await this.find(day).catch(() => null);
-    if (found) Object.assign(this, found, { day });
+    if (found) [this.memories, this.day] = [found, day];
   }
 
-  private async find(day: string): Promise<Pick<OnThisDay, 'memories' | 'years' | 'born'>> {
-    const [memories, years, born]: [Memory[], Year[], Born[]] = [[], [], []];
+  private async find(day: string): Promise<Memory[]> {
+    const memories: Memory[] = [];
+    /** The earlier years that have a memory. */
+    const years: number[] = [];
     const thisYear = Number(day.slice(0, 4));
-    /** Returns the number of its photos, or 0 if none of them can be shown. */
+    /** Returns whether any of its photos can be shown. */
     const offer = async (kind: Memory['kind'], subject: Subject) => {
-      const { photos, total } = await this.backend.highlights({
+      const { photos } = await this.backend.highlights({
         ...subject.among,
         count: 1,
         purpose: 'memory',
       });
       if (photos[0]) memories.push({ kind, subject, cover: photos[0] });
-      return photos[0] ? total : 0;
+      return photos.length > 0;
     };
     for (const person of bornOn(day, await this.backend.people.birthdays())) {
       const subtitle = t('day.born', { count: person.years });
-      if (await offer('birthday', { ...ofPerson(person.name), subtitle })) born.push(person);
+      await offer('birthday', { ...ofPerson(person.name), subtitle });
     }
     const trips = (await this.backend.albums.list(true))
       .map((album) => ({ name: album.name, years: yearsSince(album, day) ?? 0 }))
@@ -148,21 +141,19 @@ export class OnThisDay {
       .sort((a, b) => a.years - b.years)
       .slice(0, EVENTS_MAX);
     for (const trip of trips) {
-      const count = await offer('album', ofTrip(trip.name, trip.years));
-      if (count > 0) years.push({ year: thisYear - trip.years, count });
+      if (await offer('album', ofTrip(trip.name, trip.years))) years.push(thisYear - trip.years);
     }
     for (const year of this.yearsWithMonth(day)) {
       // A trip or an event stands for the photos of its year.
-      if (years.length >= YEARS_MAX || years.some((known) => known.year === year)) continue;
-      const count = await offer('year', ofDay(day, year));
-      if (count > 0) years.push({ year, count });
+      if (years.length >= YEARS_MAX || years.includes(year)) continue;
+      if (await offer('year', ofDay(day, year))) years.push(year);
     }
     for (const year of memories.length === 0 ? this.yearsWithMonth(day) : []) {
       if (memories.length < MONTHS_MAX) await offer('month', ofMonth(day, year));
     }
     const ending = this.endingYear(day);
     if (ending) await offer('best', ofYear(ending));
-    return { memories, years, born };
+    return memories;
   }
 
   /** The latest first. */

@@ -3,6 +3,7 @@
   import { getConnection } from '../app/parts';
   import type { ModelDownload } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
+  import PowerNote from '../household/PowerNote.svelte';
   import { t, texts } from '../i18n/i18n';
   import Progress from './Progress.svelte';
 
@@ -37,6 +38,7 @@
 <div class="download" data-testid="model-download" data-running={download.running}>
   {#if download.running}
     <Progress label={progress} done={download.bytes_done} total={download.bytes} />
+    {#if !device}<PowerNote about="metered" />{/if}
   {:else}
     <p>{t('download.offer', { uses, size, hosts })}</p>
   {/if}

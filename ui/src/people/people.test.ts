@@ -308,7 +308,7 @@ describe('the page of a person', () => {
     await untilCount('birthday-dialog', 0);
     backend.highlights.mockResolvedValue(aPage(backend.photos, { limit: 3 }));
     app.browsing.onThisDay.enable(true);
-    await waitFor(() => expect(app.browsing.onThisDay.born).toHaveLength(1));
+    await waitFor(() => expect(app.browsing.onThisDay.memories[0]?.kind).toBe('birthday'));
     app.browsing.show({ name: 'photos' });
     expect(await said('on-this-day-birthday')).toMatch(/Anna through the years\s+Born 8 years ago/);
     await click('on-this-day-birthday');

@@ -4,18 +4,16 @@ import { sendMenuCommand } from '../commands/menu-commands';
 import { isTyping, type CommandId } from '../commands/keymap';
 import { isOfWindow, type Choice } from './menu';
 import type { ShellState } from './shell-state.svelte';
-import type { TrayChoice } from './tray';
 
 interface MenuHost {
   shell: ShellState;
   connection: Connection;
   runEverywhere: (command: CommandId) => boolean;
-  showHousehold: () => void;
 }
 
 export function chooseInMenu(host: MenuHost, choice: Choice): void {
-  if (choice === 'about') {
-    host.shell.aboutShown = true;
+  if (choice === 'about' || choice === 'check') {
+    host.shell.dialog = choice;
     return;
   }
   if (!isOfWindow(choice)) {
@@ -23,14 +21,6 @@ export function chooseInMenu(host: MenuHost, choice: Choice): void {
     if (inField(choice)) return;
   }
   if (!host.runEverywhere(choice)) sendMenuCommand(choice);
-}
-
-export function chooseInTray(host: MenuHost, choice: TrayChoice): void {
-  if (choice === 'window.quit') return chooseInMenu(host, choice);
-  void host.shell.raise().then(() => {
-    if (choice === 'import.files') chooseInMenu(host, choice);
-    if (choice === 'household') host.showHousehold();
-  });
 }
 
 /** In a text field, these commands apply to the typed text. */

@@ -6,7 +6,7 @@ import type { Texts } from '../i18n/i18n';
 import { PAGES } from '../navigation/pages';
 
 /** Everything that can be chosen from the menu: commands, and entries without a shortcut. */
-export type Choice = CommandId | 'about';
+export type Choice = CommandId | 'about' | 'check';
 
 type Entry = Choice | 'separator' | { native: NativeItem };
 
@@ -28,7 +28,7 @@ const GROUPS: readonly Group[] = [
   { text: 'menu.file', choices: [...FILE, 'window.quit'] },
   { text: 'menu.edit', choices: ['undo', 'redo', 'separator', 'select.all', 'select.none'] },
   { text: 'menu.view', choices: [...VIEW, 'window.fullscreen'] },
-  { text: 'menu.help', choices: ['keys', 'separator', 'about'] },
+  { text: 'menu.help', choices: ['keys', 'check', 'separator', 'about'] },
 ];
 
 const native = (...items: NativeItem[]): Entry[] => items.map((item) => ({ native: item }));
@@ -46,7 +46,7 @@ const MACOS_GROUPS: readonly Group[] = [
   },
   { text: 'menu.view', choices: [...VIEW, ...native('Fullscreen')] },
   { text: 'menu.window', choices: native('Minimize') },
-  { text: 'menu.help', choices: ['keys'] },
+  { text: 'menu.help', choices: ['keys', 'check'] },
 ];
 
 /** Shortcuts that text fields need. A menu would take them first. */
@@ -62,7 +62,7 @@ export function menu(words: Texts, open: boolean, system = SYSTEM): MenuGroup[] 
 
 /** Whether an entry works without a library. */
 export function isOfWindow(choice: Choice): boolean {
-  return choice === 'about' || choice.startsWith('window.');
+  return choice === 'about' || choice === 'check' || choice.startsWith('window.');
 }
 
 /** The shortcut to show for a command in the menu. Null if a text field needs it. */
@@ -75,8 +75,10 @@ function line(choice: Entry, words: Texts, open: boolean, system: System): MenuL
   if (choice === 'separator') return choice;
   if (typeof choice === 'object')
     return { ...choice, id: choice.native, text: words.t(`menu.${choice.native}`), enabled: true };
-  const text = words.t(choice === 'about' ? 'menu.about' : nameOf(choice));
-  const keys = choice === 'about' ? null : acceleratorOf(choice);
+  if (choice === 'about' || choice === 'check')
+    return { id: choice, text: words.t(`menu.${choice}`), enabled: true };
+  const text = words.t(nameOf(choice));
+  const keys = acceleratorOf(choice);
   const accelerator = system === 'macos' ? keys?.replace('Ctrl', 'Cmd') : keys;
   return { id: choice, text, enabled: open || isOfWindow(choice), ...(accelerator ? { accelerator } : {}) };
 }

@@ -1,5 +1,4 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
-import { tick } from 'svelte';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../app/app';
 import { setShell } from '../app/parts';
@@ -8,7 +7,7 @@ import type { DesktopIntegration } from '../backend/shell';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
 import { scriptedBackend, type BackendOptions, type ScriptedBackend } from '../testing/backend';
-import { atRisk, FINISHED_IMPORT, INTEGRATION, RUNNING_IMPORT } from '../testing/fixtures';
+import { FINISHED_IMPORT, INTEGRATION } from '../testing/fixtures';
 import { expectSent, onNext } from '../testing/requests';
 import ShellSettings from './ShellSettings.svelte';
 
@@ -17,7 +16,6 @@ let app: App | undefined;
 type ScriptedShell = ScriptedBackend['shell'];
 
 const choose = (shell: ScriptedShell, id: string) => shell.showMenu.mock.lastCall?.[1](id);
-const chooseInTray = (shell: ScriptedShell, id: string) => shell.showTray.mock.lastCall?.[1](id);
 
 function setIntegration({ shell }: ScriptedBackend, integration: Partial<DesktopIntegration>): void {
   shell.integration.mockResolvedValue({ ...INTEGRATION, ...integration });
@@ -41,13 +39,6 @@ async function open(
   render(Root, { app });
   await app.connection.check();
   return backend;
-}
-
-/** The texts in the tray menu. */
-function said({ shell }: ScriptedBackend): string[] {
-  return (shell.showTray.mock.lastCall?.[0].lines ?? []).flatMap((line) =>
-    line === 'separator' ? [] : [line.text],
-  );
 }
 
 afterEach(() => {
@@ -108,6 +99,17 @@ describe('the menu', () => {
     choose(shell, 'about');
     expect((await screen.findByTestId('about-version')).textContent.trim()).toBe('Version 1.2.3');
     expect(await faults()).toEqual([]);
+  });
+
+  it('checks this PC, and shows the report in its folder', async () => {
+    const { shell } = await open({ library: false });
+    const path = '/home/anna/Downloads/kinfolio-report.txt';
+    shell.check.mockResolvedValue({ findings: [{ check: 'video', outcome: 'failed' }], path });
+    choose(shell, 'check');
+    expect((await screen.findByTestId('check-pc-video')).textContent).toBe('Does not work');
+    expect(await faults()).toEqual([]);
+    await fireEvent.click(screen.getByTestId('check-pc-show'));
+    await expectSent(shell.showFile, path);
   });
 
   it('offers commands once there is a library', async () => {
@@ -182,99 +184,19 @@ describe('the window', () => {
       localStorage.setItem('kinfolio.shell.kept', String(kept));
       const { shell } = await open({}, integration);
       await waitFor(() => expect(app?.shell?.integration).not.toBeNull());
-      await expectSent(shell.changeIntegration, { keep_in_tray: kept });
+      await expectSent(shell.changeIntegration, expect.objectContaining({ keep_in_tray: kept }));
       expect(shell.minimise).toHaveBeenCalledTimes(window === 'minimised' ? 1 : 0);
     });
   }
 });
 
-describe('the tray', () => {
-  it('shows the household status', async () => {
-    const backend = await open({ devices: 3 });
-    await waitFor(() => expect(said(backend)[0]).toBe('All photos are safe'));
-    backend.setStatus({ summary: atRisk() });
-    await waitFor(() => expect(said(backend)[0]).toBe('7 photos are only on this PC'));
-  });
-
-  it('is not shown if the system has no tray', async () => {
-    const backend = await open({}, { tray: false });
-    await screen.findAllByTestId('photo-tile');
-    expect(backend.shell.showTray).not.toHaveBeenCalled();
-  });
-
-  it('shows how far an import is, no more often than once a second', async () => {
-    const backend = await open();
-    await expectSent(backend.shell.showTray);
-    backend.shell.showTray.mockClear();
-    await app?.imports.startPaths(['/home/anna/Pictures']);
-    for (let processed = 1; processed < 40; processed += 1) {
-      backend.setImport({ ...RUNNING_IMPORT, processed });
-      await tick();
-    }
-    await waitFor(() => expect(said(backend)[1]).toMatch(/^Importing: \d+ of 40$/));
-    backend.setImport(FINISHED_IMPORT);
-    await waitFor(() => expect(said(backend)[1]).toBe('Show Kinfolio'));
-    // There was an event for each of 40 files.
-    expect(backend.shell.showTray.mock.calls.length).toBeLessThan(10);
-  });
-
-  it('shows the window and ends the app', async () => {
-    const backend = await open();
-    await expectSent(backend.shell.showTray);
-    chooseInTray(backend.shell, 'show');
-    await expectSent(backend.shell.raise);
-    chooseInTray(backend.shell, 'window.quit');
-    await expectSent(backend.shell.quit);
-  });
-});
-
-describe('notifications', () => {
-  async function imported(backend: ScriptedBackend, id = 'first'): Promise<void> {
-    backend.native.startImport.mockResolvedValue({ ...RUNNING_IMPORT, id });
-    await app?.imports.startPaths(['/home/anna/Pictures']);
-    await tick();
-    backend.imports.mockResolvedValue([{ ...FINISHED_IMPORT, id }]);
-    backend.setImport({ ...FINISHED_IMPORT, id });
-    await screen.findByTestId('import-receipt');
-  }
-
-  const receipt = ['Import finished', '32 photos added · 5 duplicates · 3 not imported'];
-
-  it('report a finished import once, while the window is in the background', async () => {
-    const backend = await open();
-    backend.shell.isFocused.mockResolvedValue(false);
-    await imported(backend);
-    await waitFor(() => expect(backend.shell.notify.mock.calls).toEqual([receipt]));
-    await app?.imports.resume();
-    expect(backend.shell.notify.mock.calls).toEqual([receipt]);
-  });
-
-  it('are not sent if the window has focus or they are switched off', async () => {
-    const backend = await open({ devices: 2 });
-    await imported(backend);
+describe('the tray and notifications', () => {
+  it('get the language and the settings from the page', async () => {
+    const { shell } = await open();
+    const preferences = { language: 'en', notices: true, day_notices: true };
+    await expectSent(shell.changeIntegration, { keep_in_tray: false, preferences });
     app?.shell?.setNotices(false);
-    backend.shell.isFocused.mockResolvedValue(false);
-    backend.setDevice(1, { disk_full: true });
-    await imported(backend, 'second');
-    await waitFor(() => expect(app?.connection.ledger?.members[1]?.disk_full).toBe(true));
-    expect(backend.shell.notify.mock.calls).toEqual([]);
-  });
-
-  it('report each problem once, and again if it recurs', async () => {
-    const backend = await open({ devices: 2 });
-    const titles = () => backend.shell.notify.mock.calls.map(([title]) => title);
-    const full = async (disk_full: boolean) => {
-      backend.setDevice(1, { disk_full });
-      await waitFor(() => expect(app?.connection.ledger?.members[1]?.disk_full).toBe(disk_full));
-    };
-    await full(true);
-    await waitFor(() => expect(titles()).toEqual(['The disk of ⁨Kitchen laptop⁩ is full']));
-    backend.setDevice(1, { free_bytes: 12 });
-    await waitFor(() => expect(app?.connection.ledger?.members[1]?.free_bytes).toBe(12));
-    expect(titles()).toHaveLength(1);
-    await full(false);
-    await full(true);
-    await waitFor(() => expect(titles()).toHaveLength(2));
+    await expectSent(shell.changeIntegration, { preferences: { ...preferences, notices: false } });
   });
 });
 

@@ -203,7 +203,7 @@ function libraryRequests(script: Script) {
     exported: unscripted,
     improvement: unscripted,
     restoration: unscripted,
-    prepareVideo: 'ready',
+    prepareVideo: { state: 'ready' },
     videoSound: 'common',
     highlights: sample.aPage([], { limit: 1 }),
     suggestions: [],
@@ -246,6 +246,7 @@ function libraryRequests(script: Script) {
     defineField: 'committed',
     removeField: 'committed',
     changeDevice: 'committed',
+    continueAnyway: sample.ON_MAINS,
     changeTransfers: { paused: false, upload_limit: 0 },
     removeDevice: { state: 'committed', revoked: { tokens: [], links: [], webhooks: [] } },
     theftSteps: {
@@ -396,7 +397,7 @@ function settingsRequests({ outage }: Script) {
     welcome: mockRequests<Backend['welcome']>(outage, {
       startHousehold: undefined,
       joinHousehold: sample.JOINED,
-      nearby: [],
+      nearby: { devices: [], unreachable: 0 },
       joining: { check_words: null, to_confirm: false },
       confirmWords: undefined,
       stopJoining: undefined,
@@ -418,14 +419,13 @@ function settingsRequests({ outage }: Script) {
 
 function desktopRequests({ outage }: Script) {
   const shell = {
+    onTrayCommand: vi.fn<Shell['onTrayCommand']>(() => vi.fn()),
     onOpenedFiles: vi.fn<Shell['onOpenedFiles']>(() => vi.fn()),
     ...mockRequests<Shell>(() => null, {
       showMenu: undefined,
-      showTray: undefined,
-      notify: undefined,
+      check: unscripted,
       setTitle: undefined,
       showFile: undefined,
-      isFocused: true,
       toggleFullscreen: undefined,
       raise: undefined,
       minimise: undefined,

@@ -344,3 +344,11 @@ export const LIBRARY_FOLDER = {
   missing: false,
   copied: null,
 };
+
+export const ON_MAINS = {
+  on_battery: false,
+  metered: false,
+  waits_for_power: false,
+  waits_for_network: false,
+  keeps_awake: false,
+};

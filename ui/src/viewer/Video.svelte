@@ -137,7 +137,13 @@
         <SaveOriginal {photo} />
       </Pill>
     {:else if playback?.converting}
-      <Pill role="status" data-testid="video-converting"><p>{t('viewer.preparing')}</p></Pill>
+      <Pill role="status" data-testid="video-converting"
+        ><p>
+          {playback.progress === null
+            ? t('viewer.preparing')
+            : t('viewer.preparing.progress', { percent: Math.floor(100 * playback.progress) })}
+        </p></Pill
+      >
     {:else if !playback}
       <button class="play" data-testid="video-play" aria-label={t('viewer.play')} onclick={start}>
         <Icon name="play" size={40} />

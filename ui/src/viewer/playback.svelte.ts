@@ -23,6 +23,8 @@ export class Playback {
   wasSilent = false;
   /** Whether the video is being converted. It may play already. */
   converting = $state(false);
+  /** The share of the conversion that is done, if the library knows it. */
+  progress = $state<number | null>(null);
   /** Why it does not play. `unplayable`: the browser plays neither version. */
   fault = $state.raw<{ code: string; reason: string } | null>(null);
 
@@ -31,6 +33,8 @@ export class Playback {
   /** Whether the video is inside the file of a photo. */
   private readonly inside: boolean;
   private address: number | null = null;
+  /** Whether the player was given a video that was still being converted. */
+  private isGrowing = false;
   private stopped = false;
   private tries = 0;
   private asking: ReturnType<typeof setTimeout> | undefined;
@@ -47,8 +51,7 @@ export class Playback {
       if (this.converted) await this.prepare();
       if (!this.stopped) await this.open();
     } catch (error) {
-      this.converting = false;
-      this.fault = { code: codeOf(error), reason: messageOf(error) };
+      this.fail(error);
     }
   }
 
@@ -56,6 +59,12 @@ export class Playback {
   async onUnplayable(): Promise<void> {
     if (this.stopped) return;
     this.close();
+    if (this.isGrowing) {
+      // Safari plays only videos whose server answers ranges, which begins when the conversion has ended.
+      this.isGrowing = false;
+      this.askAgain();
+      return;
+    }
     if (this.tries === TRIES) {
       this.converting = false;
       this.fault = { code: 'unplayable', reason: '' };
@@ -86,6 +95,7 @@ export class Playback {
 
   private async open(): Promise<void> {
     const { backend, converted, id, inside } = this;
+    this.isGrowing = this.converting;
     if (!backend.desktop) {
       const original = inside ? backend.motionUrl(id) : backend.originalUrl(id);
       this.url = converted ? backend.videoUrl(id) : original;
@@ -108,24 +118,34 @@ export class Playback {
 
   private async prepare(): Promise<void> {
     this.converting = true;
-    this.converting = (await this.backend.prepareVideo(this.id)) === 'converting';
+    const { state, progress = null } = await this.backend.prepareVideo(this.id);
+    [this.converting, this.progress] = [state === 'converting', progress];
     if (this.converting && !this.stopped) this.askAgain();
   }
 
   private askAgain(): void {
-    this.asking = setTimeout(() => {
-      this.backend.prepareVideo(this.id).then(
-        (state) => {
-          if (this.stopped || !this.converting) return;
-          if (state === 'converting') this.askAgain();
-          else {
-            this.converting = false;
-            this.version += 1;
-          }
-        },
-        // The player reports it as well if the video ends early.
-        () => undefined,
-      );
-    }, ASK_MS);
+    this.asking = setTimeout(() => void this.follow(), ASK_MS);
+  }
+
+  /** Loads the video again once it is finished, or for the first time if the player has refused its beginning. */
+  private async follow(): Promise<void> {
+    const { asking } = this;
+    try {
+      const { state, progress = null } = await this.backend.prepareVideo(this.id);
+      if (this.stopped || asking !== this.asking) return;
+      this.progress = progress;
+      if (state === 'converting') return this.askAgain();
+      [this.converting, this.isGrowing] = [false, false];
+      if (this.url === null) await this.open();
+      else this.version += 1;
+    } catch (error) {
+      // A player reports it itself if its video ends early.
+      if (this.url === null && !this.stopped) this.fail(error);
+    }
+  }
+
+  private fail(error: unknown): void {
+    this.converting = false;
+    this.fault = { code: codeOf(error), reason: messageOf(error) };
   }
 }

@@ -443,19 +443,32 @@ describe('a video that the browser does not play', () => {
   it('plays while it is converted, and continues at the same place when that is finished', async () => {
     await open({ desktop: false }, VIDEO);
     const original = await screen.findByTestId('viewer-video');
-    backend.prepareVideo.mockResolvedValue('converting');
+    backend.prepareVideo.mockResolvedValue({ state: 'converting' });
     await fireEvent.error(original);
     await waitFor(() => expect(source()).toBe(backend.videoUrl(openId())));
     expect(screen.getByTestId('video-converting').textContent).toContain('being converted');
     const before = screen.getByTestId<HTMLVideoElement>('viewer-video');
     before.currentTime = 7;
-    backend.prepareVideo.mockResolvedValue('ready');
+    backend.prepareVideo.mockResolvedValue({ state: 'ready' });
     await waitFor(() => expect(screen.queryByTestId('video-converting')).toBeNull());
     const after = screen.getByTestId<HTMLVideoElement>('viewer-video');
     expect(after).not.toBe(before);
     Object.defineProperty(after, 'videoWidth', { value: 640 });
     await fireEvent.loadedMetadata(after);
     expect(after.currentTime).toBe(7);
+  });
+
+  it('shows the progress and then plays, if the browser refuses a video without ranges', async () => {
+    await open({ desktop: false }, VIDEO);
+    backend.prepareVideo.mockResolvedValue({ state: 'converting', progress: 0.425 });
+    await fireEvent.error(await screen.findByTestId('viewer-video'));
+    await waitFor(() => expect(source()).toBe(backend.videoUrl(openId())));
+    await fireEvent.error(screen.getByTestId('viewer-video'));
+    await waitFor(() => expect(screen.getByTestId('video-converting').textContent).toContain('42 %'));
+    expect(screen.queryByTestId('viewer-video')).toBeNull();
+    backend.prepareVideo.mockResolvedValue({ state: 'ready' });
+    await waitFor(() => expect(source()).toBe(backend.videoUrl(openId())));
+    expect(screen.queryByTestId('video-fault')).toBeNull();
   });
 
   it('says why it cannot be converted, and tries again', async () => {
@@ -467,7 +480,7 @@ describe('a video that the browser does not play', () => {
     await fireEvent.error(await screen.findByTestId('viewer-video'));
     expect((await screen.findByTestId('video-fault')).textContent).toContain('Install ffmpeg.');
     await expectSent(backend.native.closeVideo, 1);
-    backend.prepareVideo.mockResolvedValue('ready');
+    backend.prepareVideo.mockResolvedValue({ state: 'ready' });
     await fireEvent.click(screen.getByRole('button', { name: 'Try again' }));
     await waitFor(() => expect(source()).toBe(`http://127.0.0.1:1/${openId()}/converted`));
   });

@@ -11,6 +11,7 @@ use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::folder::files::small_files::{self, LostFile};
 use kinfolio_core::projection::checkpoint::{self, CheckpointVerification};
 use kinfolio_core::projection::rebuilding;
+use kinfolio_core::tasks::power;
 use kinfolio_core::writing::feature_level::{self, Features};
 use kinfolio_core::writing::large_changes;
 use kinfolio_node::{
@@ -87,6 +88,8 @@ pub struct Status {
     pub waited_long: WaitedLong,
     /// The transfers of this device.
     pub transfers: household::network::Transfers,
+    /// What waits for power or a network, and whether the computer is kept awake.
+    pub power: power::Status,
     /// Where other machines reach it.
     pub addresses: Vec<Address>,
 }
@@ -158,6 +161,7 @@ pub async fn status(library: &Library) -> Result<Status> {
         coming: library.core().copies().downloads.borrow().missing,
         safety: safety::counts(library.core()),
         transfers: household::network::transfers(library),
+        power: library.core().power().status(),
         addresses: library
             .core()
             .node()

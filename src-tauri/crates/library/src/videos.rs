@@ -281,7 +281,37 @@ impl Conversions {
     }
 }
 
+/// Which share of the video `id` is converted so far, from 0 to 1. `None` if its length is unknown.
+///
+/// # Errors
+/// There is no such video.
+pub async fn progress(
+    library: &Library,
+    id: FileHash,
+    conversion: &Conversion,
+) -> Result<Option<f64>> {
+    let whole_ms = find_video(library.core(), id).await?.metadata.duration_ms;
+    let draft = conversion.draft.clone();
+    let done = library
+        .core()
+        .tasks()
+        .blocking(move || Ok(draft.duration()))
+        .await?;
+    let done_ms = done.unwrap_or_default().as_millis() as f64;
+    Ok(whole_ms
+        .filter(|ms| *ms > 0)
+        .map(|ms| (done_ms / ms as f64).min(1.0)))
+}
+
 impl Conversion {
+    /// Waits until it has finished, failed or been stopped.
+    pub async fn ended(mut self) {
+        let _ = self
+            .state
+            .wait_for(|state| !matches!(state, State::Written(_)))
+            .await;
+    }
+
     /// The video from its beginning, as a fragmented MP4, at the speed at which it is converted.
     ///
     /// # Errors

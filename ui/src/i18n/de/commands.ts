@@ -52,12 +52,10 @@ export const commands: In<typeof english> = {
 
   'command.search': 'Suchen',
   'command.import.folder': 'Ordner importieren …',
-  'command.import.files': 'Dateien importieren …',
   'command.undo': 'Rückgängig',
   'command.keys': 'Tastenkürzel',
   'command.window.fullscreen': 'Vollbild',
   'command.window.close': 'Fenster schließen',
-  'command.window.quit': 'Beenden',
   'command.move.left': 'Foto links davon',
   'command.move.right': 'Foto rechts davon',
   'command.move.up': 'Foto darüber',

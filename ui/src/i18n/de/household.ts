@@ -75,8 +75,6 @@ export const household: In<typeof english> = {
   'transfers.limit.none': 'Keine',
   'transfers.pause': 'Pausieren',
   'transfers.resume': 'Fortsetzen',
-  'device.full':
-    'Sein Speicher ist voll, deshalb kommen neue Fotos und Änderungen dort nicht an. Schaffen Sie dort Platz, dann geht es von selbst weiter.',
   'device.clock.ahead':
     'Die Uhr geht {far} vor, verglichen mit den anderen Geräten. Prüfen Sie, welche Uhr falsch geht, und stellen Sie sie richtig.',
   'device.clock.wrong': 'Die Uhr dieses Geräts geht mindestens {far} nach. Stellen Sie sie richtig.',

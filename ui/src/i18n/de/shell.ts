@@ -1,8 +1,10 @@
 /** Texts of the desktop around the window: menu, tray, notifications and their settings, in German. */
 import type { shell as english } from '../en/shell';
 import type { In } from '../i18n';
+import desktop from './desktop.json';
 
 export const shell: In<typeof english> = {
+  ...desktop,
   'window.title': '{household} – Kinfolio',
   'menu.file': '&Datei',
   'menu.edit': '&Bearbeiten',
@@ -18,23 +20,29 @@ export const shell: In<typeof english> = {
   'menu.help': '&Hilfe',
   'menu.about': 'Über Kinfolio',
 
+  'menu.check': 'Diesen PC prüfen …',
+  'doctor.title': 'Diesen PC prüfen',
+  'doctor.running':
+    'Kinfolio probiert mit Testbildern aus, was es auf diesem PC braucht. Das kann eine Minute dauern.',
+  'doctor.library': 'Bibliothek anlegen',
+  'doctor.previews': 'Fotos',
+  'doctor.video': 'Videos abspielen',
+  'doctor.models': 'Personen und Dinge erkennen',
+  'doctor.disks': 'Festplatten unterscheiden',
+  'doctor.renaming': 'Dateien speichern',
+  'doctor.network': 'Netzwerk',
+  'doctor.power': 'Wach bleiben',
+  'doctor.works': 'Funktioniert',
+  'doctor.limited': 'Eingeschränkt',
+  'doctor.failed': 'Funktioniert nicht',
+  'doctor.saved':
+    'Die Einzelheiten stehen in „{name}“. Die Datei enthält keine Namen Ihrer Fotos oder Ordner und keine Passwörter, und es wurde nichts gesendet. Wenn Sie um Hilfe bitten, schicken Sie sie mit.',
+  'doctor.show': 'Datei anzeigen',
+  'doctor.unsaved': 'Der Bericht wurde nicht gespeichert: {reason}',
   'about.title': 'Über Kinfolio',
   'about.version': 'Version {version}',
   'about.what': 'Die Fotos Ihrer Familie, auf Ihren eigenen Geräten.',
   'about.licence': 'Freie Software unter der MIT- oder der Apache-2.0-Lizenz, nach Ihrer Wahl.',
-
-  'tray.opening': 'Bibliothek wird geöffnet …',
-  'tray.first': 'Noch nicht eingerichtet',
-  'tray.offline': 'Kinfolio antwortet nicht',
-  'tray.scanning': 'Import: Fotos werden gesucht …',
-  'tray.importing': 'Import: {processed} von {found}',
-  'tray.show': 'Kinfolio anzeigen',
-
-  'notice.full': 'Der Speicher von {device} ist voll',
-  'notice.clock': 'Die Uhr von {device} geht falsch',
-  'notice.silent': '{device} ist seit einiger Zeit offline',
-  'notice.device': 'Bei {device} gibt es ein Problem',
-  'notice.ledger': 'In Ihrem Haushalt gibt es ein Problem',
 
   'handed.missing': {
     one: 'Nicht importiert, weil nicht mehr vorhanden: {names}',

@@ -25,6 +25,8 @@ export const start: In<typeof english> = {
   'join.nearby.looking': 'Computer in der Nähe werden gesucht …',
   'join.nearby.alike':
     'Einige heißen gleich. Versuchen Sie einen: Zeigt Ihr anderer Computer keine Wörter, brechen Sie ab, und versuchen Sie den nächsten.',
+  'join.nearby.unreachable':
+    'Ein Computer mit Kinfolio ist in diesem Netzwerk, antwortet aber nicht. Wahrscheinlich liegt es an seiner Firewall: Erlauben Sie Kinfolio dort für private Netzwerke. Erlauben Sie es auf einem Mac auch unter „Lokales Netzwerk“.',
   'join.nearby.failed': 'Kinfolio kann nicht nach Computern in der Nähe suchen: {reason}',
   'join.paste': 'Stattdessen eine Einladung einfügen',
   'join.invitation': 'Einladung',

@@ -22,10 +22,8 @@ export const timeline: In<typeof english> = {
   'badge.raw': 'RAW',
   'badge.edited': 'Bearbeitet',
   'badge.extras': 'Zusatzdateien',
-  'day.title': 'An diesem Tag',
   'day.hide': 'Für heute ausblenden',
   'day.setting': 'Zeigt Fotos von diesem Tag in früheren Jahren über der Zeitleiste.',
-  'day.notice': { one: '{count} Foto aus {years}', other: '{count} Fotos aus {years}' },
   'day.notices': 'An „An diesem Tag“ erinnern',
   'day.notices.hint': 'Eine Benachrichtigung an Tagen mit Fotos aus früheren Jahren.',
   'burst.closed': '{photo}. Ein Stapel aus {count} Fotos: S öffnet ihn',
@@ -52,6 +50,5 @@ export const timeline: In<typeof english> = {
   'story.left.out': 'Erinnerungen zeigen {name} nicht mehr. Sie können das in den Einstellungen ändern.',
   'story.left.title': 'Aus Erinnerungen ausgeschlossen',
   'story.left.show': 'Wieder zeigen',
-  'day.birthday': '{name} hat heute Geburtstag',
   'day.born': { one: 'Heute vor {count} Jahr geboren', other: 'Heute vor {count} Jahren geboren' },
 };

@@ -95,6 +95,7 @@ export const viewer: In<typeof english> = {
   'viewer.motion': 'Kurzes Video abspielen',
   'viewer.unplayable': 'Dieser Videotyp kann hier nicht abgespielt werden.',
   'viewer.preparing': 'Dieser Videotyp wird vor dem Abspielen umgewandelt …',
+  'viewer.preparing.progress': 'Dieser Videotyp wird vor dem Abspielen umgewandelt: {percent} %',
   'viewer.converting': 'Das Video wird noch umgewandelt. Danach können Sie vor- und zurückspulen.',
   'original.loading': 'Original wird geladen …',
   'original.fetching': 'Original wird von {device} geladen',

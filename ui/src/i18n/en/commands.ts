@@ -48,12 +48,10 @@ export const commands = {
 
   'command.search': 'Search',
   'command.import.folder': 'Import a folder…',
-  'command.import.files': 'Import files…',
   'command.undo': 'Undo',
   'command.keys': 'Keyboard shortcuts',
   'command.window.fullscreen': 'Full screen',
   'command.window.close': 'Close window',
-  'command.window.quit': 'Quit',
   'command.move.left': 'Photo to the left',
   'command.move.right': 'Photo to the right',
   'command.move.up': 'Photo above',

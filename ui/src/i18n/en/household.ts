@@ -71,8 +71,6 @@ export const household = {
   'transfers.limit.none': 'None',
   'transfers.pause': 'Pause',
   'transfers.resume': 'Resume',
-  'device.full':
-    'Its disk is full, so new photos and changes don’t arrive there. Free some space on it, and it continues by itself.',
   'device.clock.ahead':
     'Its clock is {far} ahead of the other devices. Check which clock is wrong and correct it.',
   'device.clock.wrong': 'This device’s clock is at least {far} slow. Correct it.',

@@ -1,5 +1,8 @@
 /** Texts of the desktop around the window: menu, tray, notifications and their settings, in English. */
+import desktop from './desktop.json';
+
 export const shell = {
+  ...desktop,
   'window.title': '{household} – Kinfolio',
   'menu.file': '&File',
   'menu.edit': '&Edit',
@@ -15,23 +18,29 @@ export const shell = {
   'menu.help': '&Help',
   'menu.about': 'About Kinfolio',
 
+  'menu.check': 'Check this PC…',
+  'doctor.title': 'Check this PC',
+  'doctor.running':
+    'Kinfolio is trying what it needs on this PC, with test pictures. This can take a minute.',
+  'doctor.library': 'Creating a library',
+  'doctor.previews': 'Photos',
+  'doctor.video': 'Playing videos',
+  'doctor.models': 'Recognising people and things',
+  'doctor.disks': 'Telling disks apart',
+  'doctor.renaming': 'Saving files',
+  'doctor.network': 'Network',
+  'doctor.power': 'Staying awake',
+  'doctor.works': 'Works',
+  'doctor.limited': 'Limited',
+  'doctor.failed': 'Does not work',
+  'doctor.saved':
+    'The details are saved in “{name}”. The file has no names of your photos or folders and no passwords, and nothing was sent. If you ask for help, send it along.',
+  'doctor.show': 'Show the file',
+  'doctor.unsaved': 'The report was not saved: {reason}',
   'about.title': 'About Kinfolio',
   'about.version': 'Version {version}',
   'about.what': 'Your family’s photos, on your own devices.',
   'about.licence': 'Free software under the MIT or Apache 2.0 licence, at your choice.',
-
-  'tray.opening': 'Opening the library…',
-  'tray.first': 'Not set up yet',
-  'tray.offline': 'Kinfolio is not responding',
-  'tray.scanning': 'Importing: looking for photos…',
-  'tray.importing': 'Importing: {processed} of {found}',
-  'tray.show': 'Show Kinfolio',
-
-  'notice.full': 'The disk of {device} is full',
-  'notice.clock': 'The clock of {device} is wrong',
-  'notice.silent': '{device} has been offline for a while',
-  'notice.device': '{device} needs attention',
-  'notice.ledger': 'Your household needs attention',
 
   'handed.missing': {
     one: 'Not imported because it no longer exists: {names}',

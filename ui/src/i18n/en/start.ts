@@ -22,6 +22,8 @@ export const start = {
   'join.nearby.looking': 'Looking for computers nearby…',
   'join.nearby.alike':
     'Some have the same name. Try one: if your other computer shows no words, cancel and try the next.',
+  'join.nearby.unreachable':
+    'A computer with Kinfolio is in this network, but does not answer. Its firewall is the likely cause: allow Kinfolio there for private networks. On a Mac, also allow it under “Local Network”.',
   'join.nearby.failed': 'Kinfolio cannot look for computers nearby: {reason}',
   'join.paste': 'Paste an invitation instead',
   'join.invitation': 'Invitation',

@@ -19,10 +19,8 @@ export const timeline = {
   'badge.raw': 'RAW',
   'badge.edited': 'Edited',
   'badge.extras': 'Extras',
-  'day.title': 'On this day',
   'day.hide': 'Hide for today',
   'day.setting': 'Shows photos from this day in earlier years above the timeline.',
-  'day.notice': { one: '{count} photo from {years}', other: '{count} photos from {years}' },
   'day.notices': 'Remind me of “On this day”',
   'day.notices.hint': 'One notification on days with photos from earlier years.',
   'burst.closed': '{photo}. A stack of {count} photos: S opens it',
@@ -49,6 +47,5 @@ export const timeline = {
   'story.left.out': 'Memories will not show {name} again. You can change that in Settings.',
   'story.left.title': 'Left out of memories',
   'story.left.show': 'Show again',
-  'day.birthday': 'It’s {name}’s birthday',
   'day.born': { one: 'Born {count} year ago today', other: 'Born {count} years ago today' },
 } as const;

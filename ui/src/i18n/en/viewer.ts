@@ -91,6 +91,7 @@ export const viewer = {
   'viewer.motion': 'Play the short video',
   'viewer.unplayable': 'This type of video cannot be played here.',
   'viewer.preparing': 'This type of video is converted before it plays…',
+  'viewer.preparing.progress': 'This type of video is converted before it plays: {percent} %',
   'viewer.converting':
     'The video is still being converted. You can skip forward and back once that is finished.',
   'original.loading': 'Loading the original…',

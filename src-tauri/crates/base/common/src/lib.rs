@@ -6,7 +6,6 @@ pub mod files;
 mod id;
 pub mod limits;
 pub mod platform;
-pub mod power;
 pub mod text;
 
 pub use id::{NotAnId, parse_id};

@@ -26,8 +26,6 @@ pub use signals::StopSignals;
 use unix as native;
 #[cfg(windows)]
 use windows as native;
-#[cfg(windows)]
-pub(crate) use windows::is_on_battery;
 
 pub use memory::{limit_freed_memory, release_freed_memory};
 pub use names::is_reserved_name;

@@ -1,5 +1,5 @@
-//! What a running Kinfolio gets from its surroundings: the clock, random numbers, threads, connections, variables and
-//! the standard streams.
+//! What a running Kinfolio gets from its surroundings: the clock, random numbers, threads, connections, power,
+//! variables and the standard streams.
 //!
 //! A library has the environment of the tokio runtime on which it is opened, and so does every task and blocking
 //! thread that it starts. That is the operating system, except in a [simulated process](simulation), which only test
@@ -16,10 +16,12 @@ pub mod activity;
 mod deadline;
 pub mod net;
 mod per_process;
+pub mod power;
 mod signals;
 pub mod simulation;
 mod streams;
 pub mod threads;
+mod time_limit;
 
 use std::ffi::OsString;
 use std::path::PathBuf;
@@ -31,6 +33,7 @@ pub use deadline::Deadline;
 pub use per_process::PerProcess;
 pub use signals::{StopSignals, interrupted};
 pub use streams::{Input, Output, stderr, stdin, stdout};
+pub use time_limit::TimeLimit;
 
 /// Whether tests can simulate processes and hold workers. Without it, the compiler drops that code.
 pub const IS_TEST_BUILD: bool = cfg!(feature = "testing");

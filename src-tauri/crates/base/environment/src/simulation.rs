@@ -22,6 +22,7 @@ use tokio::time::Instant;
 
 use crate::IS_TEST_BUILD;
 use crate::net::memory::Network;
+use crate::power::Machine;
 use crate::streams::Captured;
 #[cfg(feature = "testing")]
 pub use process::{Main, Process, Start};
@@ -34,6 +35,7 @@ thread_local! {
 pub(crate) struct Environment {
     pub(crate) variables: BTreeMap<OsString, OsString>,
     pub(crate) network: Network,
+    pub(crate) machine: Arc<Machine>,
     pub(crate) stdin: Arc<Mutex<VecDeque<u8>>>,
     pub(crate) stdout: Captured,
     pub(crate) stderr: Captured,

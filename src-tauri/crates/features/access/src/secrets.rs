@@ -15,6 +15,7 @@ use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::household::peers::FileKind;
 use kinfolio_core::household::settings::settings;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::record_settings;
@@ -235,6 +236,7 @@ pub(crate) struct Fetching {
 }
 
 impl Worker<Access> for Fetching {
+    const WORK: Work = Work::Essential;
     const ERRORS: Errors<Access> =
         Errors::Log("the household's secrets cannot be stored on this device");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Household];

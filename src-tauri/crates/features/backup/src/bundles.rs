@@ -18,6 +18,7 @@ use kinfolio_core::gate::Gate;
 use kinfolio_core::household::peers;
 use kinfolio_core::pending::{self, Finding, Listing, Source};
 use kinfolio_core::projection::updating;
+use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_messages::Message;
 use kinfolio_node::{BundleError, DeviceId, EditRange, Holding, Intake, Owner, Role};
@@ -339,6 +340,7 @@ pub(crate) struct Carrying {
 }
 
 impl Worker<Backup> for Carrying {
+    const WORK: power::Work = power::Work::Essential;
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Bundles, error));
     const TRIGGERS: &'static [Trigger] = &[

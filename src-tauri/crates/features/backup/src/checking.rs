@@ -20,6 +20,7 @@ use kinfolio_core::error::{IoContext, Result};
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::projection::updating;
 use kinfolio_core::services::BackupPlace;
+use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
 use kinfolio_environment::now_ms;
@@ -58,6 +59,7 @@ pub(crate) struct Checking {
 }
 
 impl Worker<Backup> for Checking {
+    const WORK: power::Work = power::Work::Essential;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Check, error));

@@ -12,12 +12,14 @@ use kinfolio_backup_branches::bucket_error;
 use kinfolio_backup_store::{Bucket, BucketError};
 use kinfolio_catalog::CHECKPOINT_FORMAT;
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_node::TaskName;
 
 use crate::checkpoint_manifest::{last_manifest, read_manifest};
 use crate::claim::{Turn, claim, finish, may_claim, while_held, whose_turn};
 use crate::error::BackupError;
+use crate::metered::transfer_to;
 use crate::work::Work;
 use crate::{Backup, ledger, spool};
 
@@ -51,6 +53,8 @@ fn is_due(edits: u64, last: Option<u64>) -> bool {
 }
 
 impl Worker<Backup> for Checkpoints {
+    const WORK: power::Work = power::Work::InternetTransfer;
+    const ASKS_POWER_ITSELF: bool = true;
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Checkpoints, error));
     const TRIGGERS: &'static [Trigger] = &[Trigger::Ledger, Trigger::Household];
@@ -66,6 +70,9 @@ impl Worker<Backup> for Checkpoints {
         let Some(bucket) = backup.link().open().await.transpose()? else {
             return Ok(Next::Change);
         };
+        if !backup.power().allows(transfer_to(&bucket)) {
+            return Ok(Next::Change);
+        }
         let address = bucket.to_string();
         if self.of.as_ref() != Some(&address) {
             *self = Self {

@@ -14,6 +14,7 @@ use kinfolio_core::error::Result;
 use kinfolio_core::gate::Gate;
 use kinfolio_core::household::standing;
 use kinfolio_core::projection::updating;
+use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_environment::now_ms;
 use kinfolio_node::DeviceId;
@@ -35,6 +36,7 @@ const NEWS_MS: i64 = 7 * 86_400 * 1000;
 pub(crate) struct Joining;
 
 impl Worker<Backup> for Joining {
+    const WORK: power::Work = power::Work::Essential;
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Reach, error));
     const TRIGGERS: &'static [Trigger] = &[Trigger::BackupDisk];

@@ -25,6 +25,7 @@ use kinfolio_backup_branches::segments::{SegmentError, has, read};
 use kinfolio_backup_branches::{self as branches, Part, bucket_error};
 use kinfolio_backup_store::{Bucket, BucketError};
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_node::{Excerpt, Height};
 use tokio::time::{Instant, sleep};
@@ -140,6 +141,7 @@ impl Default for Ledger {
 }
 
 impl Worker<Backup> for Ledger {
+    const WORK: power::Work = power::Work::Essential;
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Ledger, error));
     const TRIGGERS: &'static [Trigger] = &[Trigger::Ledger, Trigger::BackupDisk];

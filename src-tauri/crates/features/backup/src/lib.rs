@@ -28,6 +28,7 @@ pub mod link_files;
 mod local;
 mod marker;
 pub mod messages;
+mod metered;
 mod moving;
 mod new_blocks;
 mod new_versions;

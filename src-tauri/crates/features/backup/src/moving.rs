@@ -14,9 +14,11 @@ use kinfolio_core::backup_name::address_of;
 use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::Result;
 use kinfolio_core::services::ByteStream;
+use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use tokio::time::{Instant, sleep};
 
+use crate::metered::transfer_to;
 use crate::original_check::{open_at, original_id};
 use crate::work::Work;
 use crate::{Backup, messages, origin, storing};
@@ -55,6 +57,8 @@ struct Candidate {
 }
 
 impl Worker<Backup> for Moving {
+    const WORK: power::Work = power::Work::InternetTransfer;
+    const ASKS_POWER_ITSELF: bool = true;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Backup> = Errors::Log("cannot copy originals from an earlier backup");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::BackupDisk];
@@ -67,6 +71,9 @@ impl Worker<Backup> for Moving {
         let Some(bucket) = bucket.filter(|bucket| bucket.is_marked() && backup.may_record()) else {
             return Ok(Next::Change);
         };
+        if !backup.power().allows(transfer_to(&bucket)) {
+            return Ok(Next::Change);
+        }
         if self.opening != Some(bucket.opening()) {
             *self = Self {
                 opening: Some(bucket.opening()),
@@ -145,6 +152,7 @@ impl Moving {
         let mut stranded = Vec::new();
         let (candidates, awaited) = absent(backup, bucket.to_string(), ids.clone()).await?;
         for one in candidates {
+            let _permit = backup.power().wait_for(transfer_to(bucket)).await;
             let object = original_id(one.id, one.generation);
             let mut is_there = (bucket.is_folder() || !one.is_on_a_device)
                 && bucket.verify_original(object, one.size).await.is_ok();

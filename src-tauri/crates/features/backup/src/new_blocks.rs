@@ -10,6 +10,7 @@ use kinfolio_backup_branches::segments::{SegmentError, check, has, read};
 use kinfolio_backup_branches::{Part, entries, newest};
 use kinfolio_backup_store::Bucket;
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_node::Node;
 use kinfolio_node::engine::VotingStatus;
@@ -39,6 +40,7 @@ pub(crate) struct NewBlocks {
 }
 
 impl Worker<Backup> for NewBlocks {
+    const WORK: power::Work = power::Work::Essential;
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::NewBlocks, error));
     const TRIGGERS: &'static [Trigger] = &[Trigger::Household, Trigger::BackupDisk];

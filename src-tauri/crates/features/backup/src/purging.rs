@@ -17,6 +17,7 @@ use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::household::standing;
 use kinfolio_core::pending;
 use kinfolio_core::services::BackupPlace;
+use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::purge_conflict::{self, Fate, add_again, fate};
 use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
@@ -55,6 +56,7 @@ impl Purging {
 }
 
 impl Worker<Backup> for Purging {
+    const WORK: power::Work = power::Work::Essential;
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Purge, error));
     const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];

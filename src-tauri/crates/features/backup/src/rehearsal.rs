@@ -10,11 +10,13 @@ use kinfolio_backup_branches::bucket_error;
 use kinfolio_backup_store::Bucket;
 use kinfolio_catalog::Cursor;
 use kinfolio_core::error::{Code, FeatureError, LibraryError, Result};
+use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_environment::now_ms;
 use tokio::sync::watch;
 
 use crate::error::BackupError;
+use crate::metered::transfer_to;
 use crate::restore::{self, RestoreError};
 use crate::work::Work;
 use crate::{Backup, bundles, check_request, checking, ledger};
@@ -177,6 +179,8 @@ async fn read_files(
 pub(crate) struct Rehearsing;
 
 impl Worker<Backup> for Rehearsing {
+    const WORK: power::Work = power::Work::InternetTransfer;
+    const ASKS_POWER_ITSELF: bool = true;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Rehearsal, error));
@@ -197,7 +201,8 @@ impl Worker<Backup> for Rehearsing {
         }
         let _alone = backup.state.rehearsing.lock().await;
         let known = backup.link().knowledge.of(&bucket.to_string());
-        if known.is_read && !known.is_due {
+        let is_allowed = backup.power().allows(transfer_to(&bucket));
+        if known.is_read && !(known.is_due && is_allowed) {
             return Ok(Next::Change);
         }
         // A repair must not wait.

@@ -22,6 +22,7 @@ use kinfolio_backup_store::{Bucket, BucketError, Put};
 use kinfolio_catalog::{FileHash, LibraryEdit};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::services::{BackupPlace, PhotoFiles};
+use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
 use kinfolio_environment::now_ms;
@@ -32,6 +33,7 @@ use tokio_util::task::AbortOnDropHandle;
 
 use crate::claim::{self, RENEW_EVERY};
 use crate::disks::{Marked, marked};
+use crate::metered::transfer_to;
 use crate::original_check::original_id;
 use crate::upload_queue::UploadQueue;
 use crate::work::Work;
@@ -83,6 +85,8 @@ impl Storing {
 }
 
 impl Worker<Backup> for Storing {
+    const WORK: power::Work = power::Work::InternetTransfer;
+    const ASKS_POWER_ITSELF: bool = true;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Originals, error));
@@ -152,7 +156,8 @@ async fn round(
         Marked::Now => return Ok(true),
         Marked::NotYet => return Ok(false),
     }
-    if !bucket.is_folder() && backup.node().traffic().state().paused {
+    let is_paused = !bucket.is_folder() && backup.node().traffic().state().paused;
+    if is_paused || !backup.power().allows(transfer_to(&bucket)) {
         return Ok(false);
     }
     let limit = if after_trouble {
@@ -221,6 +226,7 @@ async fn store(
     bucket: &Bucket,
     claimed: Vec<Claimed>,
 ) -> Result<()> {
+    let _permit = backup.power().begin(transfer_to(bucket));
     let mut held = claimed.clone();
     let mut stored = Vec::new();
     let mut recorded = Instant::now();
@@ -247,6 +253,7 @@ async fn store(
                 continue;
             }
             () = backup.node().traffic().paused(), if !bucket.is_folder() => break Ok(()),
+            () = backup.power().forbids(transfer_to(bucket)) => break Ok(()),
             uploaded = uploads.next() => match uploaded {
                 Some(Ok(uploaded)) => uploaded,
                 Some(Err(ended)) if ended.is_panic() => resume_unwind(ended.into_panic()),

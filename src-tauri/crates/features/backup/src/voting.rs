@@ -8,6 +8,7 @@ use bytes::Bytes;
 use kinfolio_backup_branches::bucket_error;
 use kinfolio_backup_store::{Bucket, BucketError, Version};
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_environment::activity;
 use kinfolio_node::{DeviceId, Height, Member, Registers, VoteError};
@@ -81,6 +82,7 @@ impl Registers for Votes<'_> {
 pub(crate) struct Voting;
 
 impl Worker<Backup> for Voting {
+    const WORK: power::Work = power::Work::Essential;
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.link().report(Work::Vote, error));
     const TRIGGERS: &'static [Trigger] = &[Trigger::Household];

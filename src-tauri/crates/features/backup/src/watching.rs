@@ -7,6 +7,7 @@ use kinfolio_backup_store::{Bucket, BucketError, Contents};
 use kinfolio_core::error::Result;
 use kinfolio_core::household::peers;
 use kinfolio_core::services::{BackupPlace, Presence};
+use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_environment::now_ms;
 
@@ -25,6 +26,7 @@ const RECORD_AGE_MS: u64 = 30 * 86_400_000;
 pub(crate) struct Watching;
 
 impl Worker<Backup> for Watching {
+    const WORK: power::Work = power::Work::Essential;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Backup> = Errors::Log("cannot record that the backup is still there");
     const TRIGGERS: &'static [Trigger] = &[Trigger::BackupDisk];

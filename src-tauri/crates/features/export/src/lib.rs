@@ -36,6 +36,7 @@ use kinfolio_core::reading::query::{self, Searcher};
 use kinfolio_core::reading::selection::Selection;
 use kinfolio_core::services::PhotoFiles;
 use kinfolio_core::tasks::jobs::{self, Entry, Jobs};
+use kinfolio_core::tasks::power::Work;
 use kinfolio_environment::activity;
 use kinfolio_environment::random;
 use tokio::sync::{Semaphore, SemaphorePermit, watch};
@@ -300,6 +301,11 @@ pub async fn start(exporter: &Exporter, request: Request) -> Result<Job> {
     let stop = exporter.tasks().closing().child_token();
     exporter.state.jobs.add(watcher, stop.clone());
     let run = run::run(exporter.clone(), request, publisher, stop);
+    let permit = exporter.power().begin(Work::Transfer);
+    let run = async move {
+        run.await;
+        drop(permit);
+    };
     exporter.tasks().spawn(activity::track("export", run));
     Ok(job)
 }

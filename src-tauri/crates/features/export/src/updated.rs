@@ -24,6 +24,7 @@ use std::{fs, io};
 use kinfolio_core::error::Result;
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::folder::layout::Layout;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{self, Errors, Next, Trigger, Worker};
 use kinfolio_messages::Trouble;
 use parking_lot::Mutex;
@@ -190,6 +191,7 @@ pub fn start(exporter: &Exporter) {
 struct UpdatingFolders;
 
 impl Worker<Exporter> for UpdatingFolders {
+    const WORK: Work = Work::Transfer;
     const ERRORS: Errors<Exporter> = Errors::Log("no folder is kept up to date");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue];
     const COLLECT: Duration = Duration::from_secs(2);

@@ -9,6 +9,7 @@ use kinfolio_catalog::{
 };
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::earlier_values::Past;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::send;
@@ -36,6 +37,7 @@ pub(crate) struct ReadingContents {
 }
 
 impl Worker<Ingest> for ReadingContents {
+    const WORK: Work = Work::Essential;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Ingest> = Errors::Log("the pictures of earlier photos are not hashed yet");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use kinfolio_catalog::FileHash;
 use kinfolio_core::error::Result;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Worker};
 use tokio::sync::watch;
 
@@ -128,6 +129,7 @@ fn unless_gone(result: Result<(), WatchError>) -> Result<()> {
 pub(crate) struct WatchingDamage;
 
 impl Worker<Ingest> for WatchingDamage {
+    const WORK: Work = Work::Essential;
     const ERRORS: Errors<Ingest> = Errors::Log("cannot stop following a folder with damaged files");
     const COLLECT: Duration = Duration::from_secs(1);
 

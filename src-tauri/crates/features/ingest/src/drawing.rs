@@ -24,6 +24,7 @@ use kinfolio_catalog::{Drawing, FeatureLevel, FileHash, LibraryEdit, Placement};
 use kinfolio_core::error::{Code, Result, preview_error};
 use kinfolio_core::household::peers::within_reach;
 use kinfolio_core::household::settings;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::send;
@@ -176,6 +177,7 @@ pub(crate) struct DrawingLeftovers {
 }
 
 impl Worker<Ingest> for DrawingLeftovers {
+    const WORK: Work = Work::Essential;
     const ERRORS: Errors<Ingest> = Errors::Log("some previews are not drawn yet");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];
     const COLLECT: Duration = Duration::from_millis(200);

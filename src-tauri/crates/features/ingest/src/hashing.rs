@@ -8,6 +8,7 @@ use std::time::Duration;
 use kinfolio_catalog::{DeviceId, FileHash, LibraryEdit, Sha1, UploadNote};
 use kinfolio_core::error::Result;
 use kinfolio_core::household::settings::allows_phones;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::submit::send;
 use ring::digest::{Context, SHA1_FOR_LEGACY_USE_ONLY, SHA256};
@@ -32,6 +33,7 @@ pub(crate) struct Hashing {
 }
 
 impl Worker<Ingest> for Hashing {
+    const WORK: Work = Work::Essential;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Ingest> = Errors::Log("the SHA-1 of photos is not recorded yet");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];

@@ -308,6 +308,14 @@ pub async fn room(ingest: &Ingest, paths: Vec<PathBuf>) -> Result<(Needed, u64)>
     ingest.tasks().blocking(measure).await
 }
 
+/// The final status of an import, once it is over.
+///
+/// # Errors
+/// [`IngestError::ImportUnknown`].
+pub async fn ended(ingest: &Ingest, id: ImportId) -> Result<Job> {
+    found(ingest, id)?.ended().await
+}
+
 /// Imports files that a worker has found, and returns when that has ended.
 pub(crate) async fn automatically(
     ingest: &Ingest,

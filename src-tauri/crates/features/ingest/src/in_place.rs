@@ -20,6 +20,7 @@ use std::time::Duration;
 use kinfolio_catalog::{FileHash, FolderId, LibraryEdit, View};
 use kinfolio_core::error::Result;
 use kinfolio_core::stores::in_place::{Absence, Instead, Mark};
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Worker};
 use kinfolio_core::writing::submit::send;
 use kinfolio_ingest_pipeline::arriving::{self, Arrival};
@@ -75,6 +76,7 @@ struct Settled {
 }
 
 impl Worker<Ingest> for FollowingFiles {
+    const WORK: Work = Work::Essential;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Ingest> = Errors::Log("cannot check the files that were left in place");
     const COLLECT: Duration = Duration::from_secs(1);

@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use kinfolio_catalog::{FeatureLevel, LibraryEdit, NAME_DATE_REVISION, READING_REVISION, View};
 use kinfolio_core::error::Result;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::{send, undoable_context};
@@ -21,6 +22,7 @@ const STEP: usize = 256;
 pub(crate) struct DatingByNames;
 
 impl Worker<Ingest> for DatingByNames {
+    const WORK: Work = Work::Essential;
     const ERRORS: Errors<Ingest> =
         Errors::Log("photos of an earlier version are not dated by their names yet");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Household];

@@ -25,6 +25,7 @@ use kinfolio_catalog::{
 use kinfolio_core::error::{Result, preview_error};
 use kinfolio_core::household::settings;
 use kinfolio_core::reading::earlier_values::Past;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send, undoable_context};
 use kinfolio_environment::threads::block_in_place;
@@ -54,6 +55,7 @@ pub(crate) struct Rereading {
 }
 
 impl Worker<Ingest> for Rereading {
+    const WORK: Work = Work::Optional;
     const ERRORS: Errors<Ingest> =
         Errors::Log("photos of an earlier version are not read again yet");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];

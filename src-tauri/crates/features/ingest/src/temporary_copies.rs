@@ -10,6 +10,7 @@ use std::time::Duration;
 
 use kinfolio_catalog::{Cursor, FileHash, View};
 use kinfolio_core::error::{IoContext, Result};
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_environment::now_ms;
 use kinfolio_stores::original_store::FilesInPlace;
@@ -52,6 +53,7 @@ fn store(ingest: &Ingest) -> OriginalStore {
 }
 
 impl Worker<Ingest> for KeepingCopies {
+    const WORK: Work = Work::Essential;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Ingest> =
         Errors::Log("cannot keep temporary copies of new files in place");

@@ -14,6 +14,7 @@ use kinfolio_catalog::{FileHash, ImportId, InboxFile, LibraryEdit, Sha1, UploadN
 use kinfolio_common::limits::{UPLOAD_NAME_BYTES_MAX, UPLOAD_PATH_BYTES_MAX};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::projection::Projection;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::writing::submit::CommitState;
 use kinfolio_environment::{now_ms, random};
 use kinfolio_formats::details::LibraryEntry;
@@ -140,6 +141,7 @@ where
         Origin::Guest(guest) => guest.bytes_max,
         _ => u64::MAX,
     };
+    let _permit = ingest.power().begin(Work::Transfer);
     let received = Received::with(ingest, bytes, max, upload.origin.sender().is_some()).await?;
     record(ingest, upload, received).await
 }

@@ -6,9 +6,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kinfolio_catalog::{Adjustments, FileHash, Kind, PhotoFile, View};
-use kinfolio_common::power;
 use kinfolio_core::error::{Code, Result};
 use kinfolio_core::stores::Stores;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_environment::now_ms;
 use kinfolio_node::Node;
@@ -29,8 +29,6 @@ use crate::{Recognizer, videos};
 /// After this time the device passes its findings on, and looks for changes.
 const ROUND: Duration = Duration::from_secs(1);
 const ROUND_PHOTOS_MAX: usize = 32;
-/// How often it asks whether it runs on its battery, while there is work.
-const BATTERY_INTERVAL: Duration = Duration::from_secs(10);
 const IMPORT_INTERVAL: Duration = Duration::from_secs(2);
 /// After this time it tries photos again whose previews it could not get.
 const LONG_PAUSE: Duration = Duration::from_secs(600);
@@ -46,7 +44,6 @@ type Queued = (Reverse<i64>, FileHash);
 pub(crate) struct Analysing {
     peers: Peers,
     backlog: Arc<Mutex<Backlog>>,
-    battery: Option<(Instant, bool)>,
     /// The job whose models are in memory.
     loaded: Option<Job>,
 }
@@ -63,6 +60,8 @@ struct Backlog {
 }
 
 impl Worker<Recognizer> for Analysing {
+    const WORK: Work = Work::Optional;
+    const ASKS_POWER_ITSELF: bool = true;
     const ERRORS: Errors<Recognizer> = Errors::Log("photos are not analysed at the moment");
     const TRIGGERS: &'static [Trigger] =
         &[Trigger::Catalogue, Trigger::Household, Trigger::InPlace];
@@ -83,11 +82,7 @@ impl Worker<Recognizer> for Analysing {
             .read(move |view| backlog.lock().follow(&here, view))
             .await?;
         let models: BTreeMap<_, _> = self.backlog.lock().open.keys().copied().collect();
-        let pause = if has_work {
-            self.pause(recognizer).await?
-        } else {
-            None
-        };
+        let pause = pause(recognizer).filter(|_| has_work);
         state.served.lock().plan.get_or_insert_default();
         let is_complete = self.peers.copy(recognizer, &jobs).await?;
         let mut plan = self.peers.offers();
@@ -118,7 +113,7 @@ impl Worker<Recognizer> for Analysing {
         let encoder_kept = free_encoder(recognizer).await?;
         Ok(match pause {
             Some(Pause::Import) => Next::Within(IMPORT_INTERVAL),
-            Some(Pause::Battery) => Next::Within(BATTERY_INTERVAL),
+            Some(Pause::Battery) => Next::Within(encoder_kept.unwrap_or(LONG_PAUSE)),
             None if has_work && !wait.is_zero() => Next::Within(wait.min(IMPORT_INTERVAL)),
             None if !is_complete => Next::Retry,
             None => Next::Within(encoder_kept.unwrap_or(LONG_PAUSE)),
@@ -127,28 +122,6 @@ impl Worker<Recognizer> for Analysing {
 }
 
 impl Analysing {
-    async fn pause(&mut self, recognizer: &Recognizer) -> Result<Option<Pause>> {
-        if (recognizer.is_importing)() {
-            return Ok(Some(Pause::Import));
-        }
-        if self
-            .battery
-            .is_none_or(|(asked, _)| asked.elapsed() >= BATTERY_INTERVAL)
-        {
-            self.battery = Some((
-                Instant::now(),
-                recognizer
-                    .tasks()
-                    .blocking(|| Ok(power::is_on_battery()))
-                    .await?,
-            ));
-        }
-        Ok(self
-            .battery
-            .filter(|(_, is_on_battery)| *is_on_battery)
-            .map(|_| Pause::Battery))
-    }
-
     /// Frees the memory of the last job's models, unless it goes on.
     async fn load(&mut self, recognizer: &Recognizer, job: Option<Job>) -> Result<()> {
         if std::mem::replace(&mut self.loaded, job).is_none_or(|last| Some(last) == job) {
@@ -186,6 +159,13 @@ impl Analysing {
         }
         Ok(!share.is_empty())
     }
+}
+
+fn pause(recognizer: &Recognizer) -> Option<Pause> {
+    if (recognizer.is_importing)() {
+        return Some(Pause::Import);
+    }
+    (!recognizer.power().allows(Work::Optional)).then_some(Pause::Battery)
 }
 
 fn search_pause(recognizer: &Recognizer) -> Duration {

@@ -15,6 +15,7 @@ use kinfolio_core::error::{IoContext, Result};
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::folder::layout::Layout;
 use kinfolio_core::household::peers::{self, PIECE_TIME_MAX};
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{self, Errors, Next, Trigger, Worker};
 use kinfolio_node::DeviceId;
 use kinfolio_vision::published;
@@ -223,6 +224,8 @@ struct Downloading {
 }
 
 impl Worker<Recognizer> for Downloading {
+    const WORK: Work = Work::InternetTransfer;
+    const ASKS_POWER_ITSELF: bool = true;
     const ERRORS: Errors<Recognizer> = Errors::Log("models are not downloaded at the moment");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Household];
 
@@ -351,7 +354,7 @@ async fn fetch(
     files.iter().try_for_each(Partial::install).map(|()| true)
 }
 
-/// Adds the rest of a file. Returns whether the source had it.
+/// Adds the rest of a file. Returns false if the source lacks it, or has to wait for a network that is not metered.
 async fn receive(
     recognizer: &Recognizer,
     partial: &Partial,
@@ -362,6 +365,14 @@ async fn receive(
         from: source.name(file),
         reason,
     };
+    let work = match source {
+        Source::Device(..) => Work::Transfer,
+        Source::Publisher => Work::InternetTransfer,
+    };
+    if !recognizer.power().allows(work) {
+        return Ok(false);
+    }
+    let _permit = recognizer.power().begin(work);
     let silent = |_| interrupted("it does not answer".to_owned());
     let opened = tokio::time::timeout(PIECE_TIME_MAX, source.open(recognizer, file, partial.len()));
     let Some((mut length, mut pieces)) = opened.await.map_err(silent)?.map_err(interrupted)? else {
@@ -373,6 +384,9 @@ async fn receive(
     recognizer.tell();
     let mut told = Instant::now();
     while length < file.bytes {
+        if !recognizer.power().allows(work) {
+            return writer.finish().map(|()| false);
+        }
         let piece = tokio::time::timeout(PIECE_TIME_MAX, pieces.next())
             .await
             .map_err(silent)?;

@@ -11,6 +11,7 @@ use kinfolio_catalog::{FaceMark, FileHash, LabelKind, PeopleInPhoto, Verdict, Vi
 use kinfolio_core::error::Result;
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::reading::earlier_values::Past;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Worker};
 use kinfolio_formats::xmp::{face_regions, packed};
 use kinfolio_vision::groups::{Groups, PhotoFaces};
@@ -60,6 +61,7 @@ struct Shown {
 pub(crate) struct Regrouping;
 
 impl Worker<Recognizer> for Regrouping {
+    const WORK: Work = Work::Essential;
     const ERRORS: Errors<Recognizer> = Errors::Log("faces are not grouped at the moment");
     const COLLECT: Duration = Duration::from_secs(1);
     const DELAY: Duration = Duration::from_secs(2);

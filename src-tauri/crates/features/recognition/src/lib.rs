@@ -64,8 +64,8 @@ impl State {
     }
 }
 
-/// What people have added comes before what was installed with the program.
-fn model_folders(layout: &Layout) -> Vec<PathBuf> {
+/// Where models are looked for. What people have added comes before what was installed with the program.
+pub fn model_folders(layout: &Layout) -> Vec<PathBuf> {
     let mut folders = vec![layout.models()];
     folders.extend(kinfolio_environment::variable("KINFOLIO_MODELS").map(PathBuf::from));
     folders.extend(

@@ -21,6 +21,7 @@ use kinfolio_core::household::former_folders;
 use kinfolio_core::household::peers::within_reach;
 use kinfolio_core::household::settings::placement;
 use kinfolio_core::projection::replay::next_blocks;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{self, Errors, Next, Trigger, Worker};
 use kinfolio_node::BlockHash;
 use kinfolio_node::engine::VotingStatus;
@@ -119,6 +120,8 @@ pub(crate) struct Downloads {
 }
 
 impl Worker<Replication> for Downloads {
+    const WORK: Work = Work::Transfer;
+    const ASKS_POWER_ITSELF: bool = true;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Replication> = Errors::Log("cannot download what other devices added");
     const TRIGGERS: &'static [Trigger] = &[

@@ -7,10 +7,11 @@ use std::sync::Arc;
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use futures_util::stream::{self, BoxStream};
-use futures_util::{FutureExt, StreamExt, TryStreamExt};
+use futures_util::{FutureExt, StreamExt};
 use kinfolio_catalog::FileHash;
 use kinfolio_core::household::peers::FileKind;
 use kinfolio_core::lifecycle::opening::Served;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_environment::threads;
 use kinfolio_node::{Checkpoint, FileRef, FileRefused, Files, Inspected, OpenedFile};
 use kinfolio_stores::preview_store::{PreviewError, PreviewSize};
@@ -123,10 +124,18 @@ impl FileProvider {
             .open_range(&id, Some(offset..u64::MAX))
             .await;
         match opened {
-            Ok(opened) => Ok(OpenedFile {
-                size: opened.size,
-                pieces: opened.stream.map_err(io::Error::other).boxed(),
-            }),
+            Ok(opened) => {
+                let permit = self.served.power.begin(Work::Transfer);
+                // The permit lasts until the other device has read the file or given up.
+                let pieces = opened.stream.map(move |piece| {
+                    let _permit = &permit;
+                    piece.map_err(io::Error::other)
+                });
+                Ok(OpenedFile {
+                    size: opened.size,
+                    pieces: pieces.boxed(),
+                })
+            }
             // A device that has the whole file and asks for the rest gets no bytes and no error.
             Err(OriginalError::Range { size, .. }) => Ok(OpenedFile {
                 size,

@@ -15,6 +15,7 @@ use kinfolio_common::{files, platform};
 use kinfolio_core::copies::safety::{CopyHolders, FoldersInPlace};
 use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_core::stores::in_place::{ListedFile, Location, Mark};
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::submit::send;
 use kinfolio_environment::activity;
@@ -70,6 +71,7 @@ fn note(replication: &Replication, folder: FolderId, change: impl FnOnce(&mut Pr
 pub(crate) struct WritingFolders;
 
 impl Worker<Replication> for WritingFolders {
+    const WORK: Work = Work::Transfer;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Replication> = Errors::Log("cannot write the files of a folder in place");
     const TRIGGERS: &'static [Trigger] = &[

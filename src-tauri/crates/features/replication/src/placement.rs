@@ -24,6 +24,7 @@ use kinfolio_catalog::{CopyLocations, Cursor, FileHash, Placement};
 use kinfolio_core::error::Result;
 use kinfolio_core::household::settings::placement;
 use kinfolio_core::stores::Stores;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::submit::CommitState;
 use kinfolio_environment::now_ms;
@@ -73,6 +74,8 @@ pub(crate) struct KeptOriginals {
 }
 
 impl Worker<Replication> for KeptOriginals {
+    const WORK: Work = Work::Transfer;
+    const ASKS_POWER_ITSELF: bool = true;
     const ERRORS: Errors<Replication> = Errors::Log("cannot update which originals are kept here");
     // A backup disk that was just connected may hold originals that can be deleted here.
     const TRIGGERS: &'static [Trigger] =

@@ -12,6 +12,7 @@ use kinfolio_catalog::{FileHash, Height, LibraryEdit, PhotoAdded};
 use kinfolio_core::error::{IoContext, Result, preview_error};
 use kinfolio_core::household::standing;
 use kinfolio_core::pending;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::purge_conflict::{self, Fate, add_again, fate};
 use kinfolio_core::writing::submit::send;
@@ -34,6 +35,7 @@ pub(crate) struct Purging {
 }
 
 impl Worker<Replication> for Purging {
+    const WORK: Work = Work::Essential;
     const ERRORS: Errors<Replication> = Errors::Log("cannot delete purged originals yet");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];
 

@@ -12,6 +12,7 @@ use kinfolio_core::copies::suspects::DOUBTS_MAX;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::household::settings::placement;
 use kinfolio_core::stores::in_place::Presence;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
 use kinfolio_stores::original_check;
@@ -46,6 +47,7 @@ pub(crate) struct Repairing {
 }
 
 impl Worker<Replication> for Repairing {
+    const WORK: Work = Work::Essential;
     const ERRORS: Errors<Replication> =
         Errors::Log("cannot look up the originals that were lost here earlier");
     const TRIGGERS: &'static [Trigger] = &[Trigger::SuspectCopy];

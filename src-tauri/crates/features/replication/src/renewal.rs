@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use kinfolio_catalog::{FileHash, Kind};
 use kinfolio_core::error::{Code, Result, preview_error};
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_node::Priority;
 use kinfolio_stores::{OriginalError, PreviewError, PreviewSize, Renewed};
@@ -23,6 +24,7 @@ pub(crate) struct RenewingPreviews {
 }
 
 impl Worker<Replication> for RenewingPreviews {
+    const WORK: Work = Work::Optional;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Replication> = Errors::Log("previews are not renewed yet");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue];

@@ -15,6 +15,7 @@ use std::time::Duration;
 use kinfolio_catalog::{Cursor, FileHash, Height, LibraryEdit, PhotoFile, Placement, photos_added};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::household::settings::{self, settings};
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{self, Errors, Next, Worker};
 use kinfolio_core::writing::submit::send;
 use kinfolio_environment::now_ms;
@@ -54,6 +55,7 @@ pub(crate) fn start(replication: &Replication) {
 }
 
 impl Worker<Replication> for Pass {
+    const WORK: Work = Work::Optional;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Replication> =
         Errors::Log("the scrub was interrupted and will continue later");
@@ -129,6 +131,8 @@ async fn look_at(
     id: FileHash,
     height: Option<Height>,
 ) -> Result<()> {
+    // A pass takes hours, and the laptop may be unplugged in the middle of it.
+    let _permit = replication.power().wait_for(Work::Optional).await;
     let found = replication
         .find_photo(id)
         .await?

@@ -12,6 +12,7 @@ use kinfolio_library::small_files::LostFile;
 use serde::{Deserialize, Serialize};
 
 use super::moment;
+use super::power::PowerBody;
 use super::safety::{OverdueBody, SafetyBody};
 use super::said::SaidBody;
 use super::tasks::BucketBody;
@@ -145,6 +146,9 @@ pub struct LedgerStatus {
     /// The copying of photos to and from this device.
     #[serde(default)]
     pub transfers: TransfersBody,
+    /// What waits because of the battery or a metered network, and whether the computer is kept awake.
+    #[serde(default)]
+    pub power: PowerBody,
     /// Where other machines reach this device.
     #[serde(default)]
     pub addresses: Vec<String>,
@@ -382,6 +386,7 @@ impl LedgerStatus {
             needs_update: status.features.need_update(),
             unknown_settings: status.unknown_settings.clone(),
             transfers: status.transfers.into(),
+            power: status.power.clone().into(),
             addresses: status.addresses.iter().map(ToString::to_string).collect(),
             members: status.devices.iter().map(MemberBody::new).collect(),
         };

@@ -54,6 +54,7 @@ pub mod offline;
 pub mod phones;
 pub mod photo;
 pub mod places;
+pub mod power;
 mod problem;
 pub mod recognition;
 pub mod record;
@@ -70,8 +71,10 @@ pub mod transfers;
 pub mod tv;
 pub mod updated;
 pub mod versions;
+pub mod warnings;
 pub mod watched;
 pub mod whole_photos;
+pub mod words;
 
 use jiff::Timestamp;
 use kinfolio_library::edit::CommitState;

@@ -155,6 +155,17 @@ impl TaskBody {
     }
 }
 
+impl BucketBody {
+    /// Whether it is a cloud, and no folder.
+    pub fn is_cloud(&self) -> bool {
+        let scheme = self
+            .bucket
+            .as_deref()
+            .and_then(|address| address.split_once("://"));
+        scheme.is_some_and(|(scheme, _)| scheme != "file")
+    }
+}
+
 impl From<Status> for BucketBody {
     fn from(status: Status) -> Self {
         Self {

@@ -9,6 +9,7 @@ pub(crate) mod chosen;
 mod copies;
 mod damaged;
 pub(crate) mod devices;
+mod doctor;
 pub(crate) mod edit;
 pub(crate) mod export;
 pub(crate) mod fields;
@@ -137,6 +138,8 @@ pub(crate) enum Command {
     Status,
     /// Check the whole chain without writing anything, or test the backup
     Verify(verify::VerifyArgs),
+    /// Try what depends on this computer in a temporary library, and save a report; ends with 1 if something fails
+    Doctor(doctor::DoctorArgs),
     /// Rebuild the search index and the catalogue from the chain; stop the node first
     Reindex,
     /// Move the library to another disk; stop the node first
@@ -215,6 +218,7 @@ pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode> {
         Command::Status => with_api!(status::run, output),
         Command::Verify(args) if args.backup => verify::backup(&root()?, output).await,
         Command::Verify(args) => verify::run(&root()?, &args, output),
+        Command::Doctor(args) => doctor::run(root().ok().as_deref(), &args, output).await,
         Command::Reindex => reindex::run(&root()?, output).await,
         Command::Move(args) => move_library::run(&data()?, &args, output),
         Command::Blocks(args) => with_api!(blocks::run, &args, output),

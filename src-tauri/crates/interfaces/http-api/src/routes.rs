@@ -33,6 +33,7 @@ mod phones;
 mod photos;
 mod pictures;
 mod places;
+mod power;
 mod recognition;
 mod recovery;
 mod rehearsal;
@@ -286,6 +287,7 @@ api! {
         DELETE "/api/v1/invitations/{id}" => household::withdraw,
         POST "/api/v1/invitations/{id}/let-in" => household::let_in,
         PATCH "/api/v1/transfers" => household::change_transfers,
+        POST "/api/v1/power/continue" => power::continue_anyway,
 
         POST "/api/v1/backup/prepare" => backup::prepare_backup,
 

@@ -87,6 +87,7 @@ pub(crate) struct Network {
     search_at: Option<Instant>,
     entered: watch::Receiver<BTreeMap<DeviceId, Address>>,
     traffic: watch::Receiver<TrafficState>,
+    wakings: watch::Receiver<()>,
 }
 
 impl Network {
@@ -154,6 +155,7 @@ impl Network {
             search_at: None,
             entered: published.entered_addresses.subscribe(),
             traffic: published.traffic.watch(),
+            wakings: kinfolio_environment::power::wakings(),
         };
         if let Some(listener) = listener {
             network.listen(root, listener)?;
@@ -187,6 +189,7 @@ impl Network {
                 contact = self.discovery.next(is_member) => break self.find(&contact),
                 Ok(()) = self.entered.changed() => break self.contacts.entered.clone_from(&self.entered.borrow()),
                 Ok(()) = self.traffic.changed() => self.conditions.set_traffic(*self.traffic.borrow()),
+                Ok(()) = self.wakings.changed() => break self.search_after_sleep(),
                 () = until(self.search_at) => break self.search(),
                 () = until(due) => self.send_condition(),
             }
@@ -200,6 +203,12 @@ impl Network {
         if let Some(local) = self.listens_at() {
             self.discovery.search(local);
         }
+    }
+
+    /// The others have given up their links during the sleep, which this device would notice only after a timeout.
+    fn search_after_sleep(&mut self) {
+        self.dialers.clear();
+        self.search();
     }
 
     /// An event of the links that is already there.

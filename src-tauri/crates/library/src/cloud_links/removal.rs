@@ -14,6 +14,7 @@ use kinfolio_backup::link_files::{LinkFolder, bucket_error};
 use kinfolio_catalog::View;
 use kinfolio_catalog::cloud_link::{CloudLink, CloudLinkId, Step};
 use kinfolio_core::error::Result;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_environment::now_ms;
 
@@ -206,6 +207,7 @@ pub(super) async fn try_now(library: &Library) {
 pub(crate) struct RemovingLinkFiles;
 
 impl Worker<Library> for RemovingLinkFiles {
+    const WORK: Work = Work::Essential;
     const ERRORS: Errors<Library> =
         Errors::Log("the files of a link are not deleted yet, and that will be tried again");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];

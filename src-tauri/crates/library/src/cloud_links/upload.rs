@@ -17,6 +17,7 @@ use kinfolio_catalog::cloud_link::{Contents, Step};
 use kinfolio_catalog::{FileHash, PhotoFile, Precision};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::tasks::jobs;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_environment::{activity, now_ms, random};
 use kinfolio_export::{Purpose, copy};
 use kinfolio_stores::PreviewSize;
@@ -287,7 +288,15 @@ impl Uploader {
 
     async fn upload_all(&self, page: &str) -> Result<String> {
         let photos = stream::iter((0..).zip(self.contents.photos.clone()));
-        let uploads = photos.map(|(position, id)| self.upload_photo(position, id));
+        let uploads = photos.map(|(position, id)| async move {
+            let _permit = self
+                .library
+                .core()
+                .power()
+                .wait_for(Work::InternetTransfer)
+                .await;
+            self.upload_photo(position, id).await
+        });
         let uploaded: Vec<_> = uploads.buffered(PHOTOS_AT_ONCE).try_collect().await?;
         let uploaded = self
             .without_withdrawn(uploaded.into_iter().flatten().collect())

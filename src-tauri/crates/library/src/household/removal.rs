@@ -12,6 +12,7 @@ use kinfolio_catalog::album::AlbumSetting;
 use kinfolio_core::error::Result;
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::folder::layout::Layout;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::reports;
 use kinfolio_core::writing::submit::{CommitState, record_settings};
@@ -234,6 +235,7 @@ async fn revoke(library: &Library, device: DeviceId, removal: &mut Removal) -> R
 pub(crate) struct FinishingRemovals;
 
 impl Worker<Library> for FinishingRemovals {
+    const WORK: Work = Work::Essential;
     const ERRORS: Errors<Library> =
         Errors::Log("the removal of a device is not finished and will be tried again");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Household];

@@ -12,6 +12,7 @@ use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::folder::layout::Layout;
 use kinfolio_core::pending;
 use kinfolio_core::reading::selection::PHOTOS_MAX;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::purge_conflict;
 use kinfolio_core::writing::submit::{CommitState, Done};
@@ -150,6 +151,7 @@ async fn release(library: &Library) -> Result<Next> {
 pub(crate) struct ReleasingPurges;
 
 impl Worker<Library> for ReleasingPurges {
+    const WORK: Work = Work::Essential;
     const ERRORS: Errors<Library> =
         Errors::Log("cannot carry out the purges that wait for an older device");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];

@@ -7,10 +7,11 @@ use std::time::Duration;
 use kinfolio_catalog::{FileHash, PhotoFile};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::reading::query::{self, Wanted};
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_pixels::{ffmpeg, playback};
 
-use super::{BYTES_MAX, Sound, State, convert};
+use super::{BYTES_MAX, Conversion, Sound, State, convert};
 use crate::Library;
 
 /// Videos that are looked up at once.
@@ -19,7 +20,7 @@ const PAGE: usize = 200;
 /// Pause while `ffmpeg` is missing or the space for converted videos is used up.
 const LONG_PAUSE: Duration = Duration::from_secs(600);
 
-/// Pause after a conversion was stopped because somebody opened another video.
+/// Pause after a conversion was stopped because somebody opened another video or unplugged the laptop.
 const PAUSE: Duration = Duration::from_secs(60);
 
 /// Free space on the disk that is left to other files, in bytes.
@@ -37,6 +38,7 @@ pub(crate) struct Converting {
 }
 
 impl Worker<Library> for Converting {
+    const WORK: Work = Work::Optional;
     const ERRORS: Errors<Library> = Errors::Log("videos are not converted for browsers yet");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue];
     /// An import should not have to share the processor.
@@ -60,9 +62,20 @@ impl Worker<Library> for Converting {
             return Ok(Next::After(LONG_PAUSE));
         }
         // Only the state is kept: a conversion that is kept whole counts as watched.
-        let mut state = convert(library, id, None, true, None)?.state;
-        let ended = state.wait_for(|state| !matches!(state, State::Written(_)));
-        let is_stopped = ended.await.is_err();
+        let Conversion {
+            mut state,
+            stop,
+            gently,
+            ..
+        } = convert(library, id, None, true, None)?;
+        let is_stopped = tokio::select! {
+            ended = state.wait_for(|state| !matches!(state, State::Written(_))) => ended.is_err(),
+            // A conversion that is not gentle belongs to somebody who has opened the video.
+            () = library.core().power().forbids(Work::Optional), if gently => {
+                stop.cancel();
+                true
+            }
+        };
         if is_stopped {
             return Ok(Next::After(PAUSE));
         }

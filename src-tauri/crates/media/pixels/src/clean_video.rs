@@ -1,7 +1,7 @@
 //! Copies of videos for other people: a new container with picture, sound, rotation and date, and nothing else.
 //!
 //! Progressive H.264 and HEVC in MP4, QuickTime, Matroska or MTS keep their frames, and Dolby Vision keeps only its
-//! base layer. All other videos, and trimmed ones that still hold the cut footage, are encoded again as H.264. A
+//! base layer. All other videos, and trimmed ones that still hold the cut footage, are encoded again. A
 //! download begins only after that.
 
 use std::path::Path;
@@ -11,6 +11,7 @@ use kinfolio_metadata::{Position, Precision, WallTime};
 use tokio::io::sink;
 use tokio::process::Command;
 
+use crate::ffmpeg::encoder::Encoder;
 use crate::ffmpeg::video::{Quality, Video, url};
 use crate::ffmpeg::{self, FfmpegError};
 
@@ -47,7 +48,14 @@ pub async fn write(original: &Path, to: &Path, container: Container) -> Result<(
             ended => return ended,
         }
     }
-    let encoding = video.encoding(Quality::Keeping, to.parent().unwrap_or(to), false)?;
+    let encoder = Encoder::find().await;
+    let encoding = video.encoding(encoder, Quality::Keeping, to.parent().unwrap_or(to), false)?;
+    // QuickTime cannot hold VP9. Players go by a file's content, so the name may stay.
+    let is_quicktime = container.is_quicktime && encoder != Encoder::Vp9;
+    let container = Container {
+        is_quicktime,
+        ..container
+    };
     finish(encoding, false, to, container).await
 }
 

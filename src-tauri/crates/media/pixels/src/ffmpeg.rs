@@ -1,6 +1,7 @@
 //! Runs the `ffmpeg` program for as long as it makes progress. Its output is passed on while it is written.
 
 pub(crate) mod colours;
+pub mod encoder;
 pub mod video;
 
 use std::collections::VecDeque;
@@ -12,11 +13,11 @@ use std::time::Duration;
 
 use kinfolio_common::limits::FFMPEG_FORMATS;
 use kinfolio_common::platform;
+use kinfolio_environment::TimeLimit;
 use kinfolio_environment::threads::outside;
 use thiserror::Error;
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
 use tokio::process::Command;
-use tokio::time::{Instant, timeout_at};
 
 /// Bytes of output that are read at once.
 const OUTPUT_BYTES: usize = 256 << 10;
@@ -127,7 +128,7 @@ async fn follow(
     let mut report = Report::default();
     let mut piece = vec![0; OUTPUT_BYTES];
     let mut text = vec![0; 4096];
-    let mut deadline = Instant::now() + timeout;
+    let mut limit = TimeLimit::new(timeout);
     let mut is_writing = true;
     let mut is_reporting = true;
     let mut bytes = 0;
@@ -138,7 +139,7 @@ async fn follow(
                 length = read(&mut errors, &mut text), if is_reporting => (length, false),
             }
         };
-        let Ok((length, is_output)) = timeout_at(deadline, next).await else {
+        let Some((length, is_output)) = limit.wait(next).await else {
             let seconds = timeout.as_secs();
             return Err(FfmpegError::Stalled { seconds });
         };
@@ -162,14 +163,14 @@ async fn follow(
             (length, false) => report.read(&text[..length]),
         };
         if is_progress {
-            deadline = Instant::now() + timeout;
+            limit = TimeLimit::new(timeout);
         }
     }
-    match timeout_at(deadline, child.wait()).await {
-        Ok(Ok(status)) if status.success() => Ok(bytes),
-        Ok(Ok(status)) => Err(report.error(status)),
-        Ok(Err(error)) => Err(failed(error)),
-        Err(_) => Err(FfmpegError::Stalled {
+    match limit.wait(child.wait()).await {
+        Some(Ok(status)) if status.success() => Ok(bytes),
+        Some(Ok(status)) => Err(report.error(status)),
+        Some(Err(error)) => Err(failed(error)),
+        None => Err(FfmpegError::Stalled {
             seconds: timeout.as_secs(),
         }),
     }

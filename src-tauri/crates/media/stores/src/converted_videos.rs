@@ -15,6 +15,7 @@ use bytes::Bytes;
 use futures_util::{Stream, StreamExt};
 use kinfolio_common::files::{self, ignore_missing};
 use kinfolio_metadata::{EmbeddedVideo, FileHash};
+use kinfolio_pixels::ffmpeg::encoder::Encoder;
 use kinfolio_pixels::ffmpeg::video::{Quality, Video, url};
 use kinfolio_pixels::ffmpeg::{self, FfmpegError};
 use tempfile::{NamedTempFile, TempPath};
@@ -40,6 +41,11 @@ impl Draft {
     /// Opens it for reading.
     pub fn open(&self) -> io::Result<File> {
         File::open(&*self.0)
+    }
+
+    /// How much of the video it has so far. It blocks.
+    pub fn duration(&self) -> Option<std::time::Duration> {
+        kinfolio_pixels::playback::duration(&self.0)
     }
 
     fn write(&self) -> io::Result<tokio::fs::File> {
@@ -179,7 +185,12 @@ impl ConvertedVideos {
         let store = FfmpegError::Store;
         let mut file = draft.write().map_err(store)?;
         let mut video = Video::open(original, within, timeout).await?;
-        let mut conversion = video.encoding(Quality::Playing, &self.drafts, gently)?;
+        let mut conversion = video.encoding(
+            Encoder::find().await,
+            Quality::Playing,
+            &self.drafts,
+            gently,
+        )?;
         conversion.args(["-c:a", "aac", "-b:a", "160k", "-ac", "2"]);
         // A fragment begins every two seconds.
         conversion.args(["-force_key_frames", "expr:gte(t,n_forced*2)"]);

@@ -43,6 +43,7 @@ use projection::rebuilding::Reporter;
 use services::{Findings, NoBackup};
 use stores::Stores;
 use tasks::Tasks;
+use tasks::power::Power;
 use writing::Writing;
 
 /// The core of an open library; clones share it. A function that needs only one of its parts takes that part.
@@ -62,6 +63,7 @@ struct Inner {
     /// Weak, because recognition holds on to the core.
     findings: OnceLock<Weak<dyn Findings>>,
     tasks: Tasks,
+    power: Power,
     listener: Listener<Event>,
     /// It is dropped last, so its lock is held until all files are closed.
     folder: Folder,
@@ -142,6 +144,11 @@ impl Core {
     /// The work that is running.
     pub fn tasks(&self) -> &Tasks {
         &self.inner.tasks
+    }
+
+    /// Which work may run on the battery and on a metered network.
+    pub fn power(&self) -> &Power {
+        &self.inner.power
     }
 
     /// Paths inside the library's folder.

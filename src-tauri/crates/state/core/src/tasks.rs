@@ -2,6 +2,7 @@
 
 pub mod jobs;
 pub mod log_limit;
+pub mod power;
 pub mod worker;
 
 use std::any::Any;

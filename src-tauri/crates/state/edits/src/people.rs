@@ -91,6 +91,15 @@ impl Birthday {
             .filter(|_| at.precision != Precision::Year)
     }
 
+    /// Whether the person gets a year older on this day. In years without 29 February, that birthday is on 1 March.
+    pub fn is_celebrated_on(self, day: Date) -> bool {
+        let date = match (self.1, self.2) {
+            (2, 29) if !day.in_leap_year() => (3, 1),
+            date => date,
+        };
+        self.0 < day.year() && date == (day.month(), day.day())
+    }
+
     /// Whether it lies after this day.
     pub fn is_after(self, day: Date) -> bool {
         self > Self(day.year(), day.month(), day.day())

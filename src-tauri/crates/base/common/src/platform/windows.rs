@@ -9,7 +9,6 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use winapi_util::{AsHandleRef, Handle};
-use windows_sys::Win32::System::Power::{GetSystemPowerStatus, SYSTEM_POWER_STATUS};
 use windows_sys::Win32::System::Threading::{
     GetCurrentThread, SetThreadPriority, THREAD_PRIORITY_BELOW_NORMAL,
 };
@@ -179,14 +178,6 @@ pub fn has_online_only_mark(found: &fs::Metadata) -> bool {
     const OFFLINE: u32 = 0x1000;
     const RECALL_ON_DATA_ACCESS: u32 = 0x40_0000;
     found.file_attributes() & (OFFLINE | RECALL_ON_DATA_ACCESS) != 0
-}
-
-#[expect(unsafe_code, reason = "the standard library does not wrap this call")]
-pub(crate) fn is_on_battery() -> bool {
-    let mut status = SYSTEM_POWER_STATUS::default();
-    // SAFETY: The call only writes into `status`, which has the type that it expects.
-    let is_known = unsafe { GetSystemPowerStatus(&raw mut status) } != 0;
-    is_known && status.ACLineStatus == 0
 }
 
 /// The name of this machine, if it is known.

@@ -17,6 +17,7 @@ use tokio::time::Instant;
 
 use super::{CURRENT, Environment, Inherited};
 use crate::net::memory::Network;
+use crate::power::Machine;
 
 /// A program. It returns its exit code.
 pub type Main = Pin<Box<dyn Future<Output = u8>>>;
@@ -26,6 +27,8 @@ pub type Main = Pin<Box<dyn Future<Output = u8>>>;
 pub struct Start {
     /// The network that it shares with the others.
     pub network: Network,
+    /// The computer that it runs on.
+    pub machine: Arc<Machine>,
     /// What its clock shows at first.
     pub time: Timestamp,
     /// Decides its random numbers.
@@ -67,6 +70,7 @@ impl Process {
         let environment = Arc::new(Environment {
             variables: start.variables,
             network: start.network,
+            machine: start.machine,
             stdin: Arc::new(Mutex::new(start.stdin.into())),
             stdout: Default::default(),
             stderr: Default::default(),
@@ -120,6 +124,12 @@ impl Process {
     /// Moves only its wall clock forward, as the sleep of a Mac or a Linux laptop does. No timer fires.
     pub fn sleep(&mut self, time: Duration) {
         *self.environment.slept.lock() += time;
+        self.environment.machine.wake();
+    }
+
+    /// The computer that it runs on.
+    pub fn machine(&self) -> Arc<Machine> {
+        Arc::clone(&self.environment.machine)
     }
 
     /// Moves both its clocks forward at once. All timers that are due fire together.

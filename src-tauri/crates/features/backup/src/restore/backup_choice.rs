@@ -6,6 +6,7 @@ use std::path::Path;
 use kinfolio_backup_store::Bucket;
 use kinfolio_catalog::{LibraryEdit, SettingsChange, library_edits};
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::submit::send;
 use kinfolio_node::{Node, Positions};
@@ -37,6 +38,7 @@ pub(super) async fn keep(root: &Path, node: &Node, bucket: &Bucket, has_gap: boo
 pub(crate) struct RecordingBackupChoice;
 
 impl Worker<Backup> for RecordingBackupChoice {
+    const WORK: power::Work = power::Work::Essential;
     const ERRORS: Errors<Backup> = Errors::Log("cannot make the restored backup the household's");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Household];
 

@@ -13,6 +13,7 @@ use kinfolio_catalog::album::AlbumSetting;
 use kinfolio_catalog::{FileHash, LibraryEdit, PhotoChange, SettingsChange, View};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::folder::files::StateFile;
+use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{self, Errors, Next, Worker};
 use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
 use kinfolio_environment::random;
@@ -187,6 +188,7 @@ pub async fn resume_access(backup: &Backup) -> Result<bool> {
 pub(crate) struct RepeatingPurges;
 
 impl Worker<Backup> for RepeatingPurges {
+    const WORK: power::Work = power::Work::Essential;
     const ERRORS: Errors<Backup> = Errors::Log("cannot repeat the purges of the restored ledger");
     const TRIGGERS: &'static [worker::Trigger] = &[worker::Trigger::Household];
 

@@ -1,15 +1,17 @@
 //! Another program's SQLite database, within limits: a small file can describe endless rows and huge values.
 
 use std::path::Path;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{RecvTimeoutError, Sender, channel};
 use std::thread;
 use std::time::Duration;
 
 use kinfolio_common::budget::Budget;
 use kinfolio_common::limits::{DATABASE_GROWTH_MAX, DATABASE_MEMORY_BYTES_MAX, DATABASE_ROWS_MAX};
+use kinfolio_environment::TimeLimit;
 use rusqlite::config::DbConfig;
 use rusqlite::{Connection, Error, ErrorCode, Params, Result, Row, ffi};
-use tokio::time::Instant;
 
 /// What a value counts besides its text.
 pub(super) const VALUE_BYTES: usize = 16;
@@ -20,7 +22,7 @@ const INTERRUPT_INTERVAL: Duration = Duration::from_millis(100);
 pub(super) struct Database {
     connection: Connection,
     budget: Budget,
-    deadline: Instant,
+    is_time_up: Arc<AtomicBool>,
     /// Dropping it ends the thread that watches the time.
     _open: Sender<()>,
 }
@@ -32,9 +34,12 @@ impl Database {
         let connection = Connection::open(path)?;
         let interrupt = connection.get_interrupt_handle();
         let (open, closed) = channel();
+        let is_time_up = Arc::new(AtomicBool::new(time.is_zero()));
+        let alarm = Arc::clone(&is_time_up);
         thread::spawn(move || {
             let mut wait = time;
-            while closed.recv_timeout(wait) == Err(RecvTimeoutError::Timeout) {
+            while TimeLimit::new(wait).receive(&closed) == Err(RecvTimeoutError::Timeout) {
+                alarm.store(true, Ordering::Relaxed);
                 interrupt.interrupt();
                 wait = INTERRUPT_INTERVAL;
             }
@@ -46,7 +51,7 @@ impl Database {
         Ok(Self {
             connection,
             budget: Budget::new(DATABASE_ROWS_MAX, size.saturating_mul(DATABASE_GROWTH_MAX)),
-            deadline: Instant::now() + time,
+            is_time_up,
             _open: open,
         })
     }
@@ -80,7 +85,7 @@ impl Database {
 
     /// Counts bytes that were read or copied, and checks the time.
     pub(super) fn count(&self, bytes: usize) -> Result<()> {
-        if Instant::now() > self.deadline {
+        if self.is_time_up.load(Ordering::Relaxed) {
             return Err(excess());
         }
         self.budget.take_bytes(bytes as u64).map_err(|_| excess())

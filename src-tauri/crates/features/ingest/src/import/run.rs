@@ -12,6 +12,7 @@ use std::time::Duration;
 
 use kinfolio_catalog::{FileHash, Kind, View};
 use kinfolio_core::error::{Code, LibraryError, Result};
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::writing::wrong_clock;
 use kinfolio_environment::threads::spawn_streaming;
 use kinfolio_formats::names::escaped_path;
@@ -69,7 +70,10 @@ pub(super) async fn run(
     };
     crate::takeout_parts::wait_for_index(ingest.projection()).await;
     let ended = loop {
+        // An import that waits for its card does not keep the computer awake.
+        let permit = ingest.power().begin(Work::Transfer);
         let ended = import.work().await;
+        drop(permit);
         if ingest.tasks().closing().is_cancelled() {
             // The journal is kept, so that the next process resumes the import.
             return;
@@ -101,6 +105,7 @@ pub(super) async fn run(
     journal::remove(&ingest.layout().imports(), plan.id);
     let ended = match ended {
         Ok(summary) if !summary.cancelled && !plan.is_automatic() => {
+            let _permit = ingest.power().begin(Work::Transfer);
             import.draw_previews(summary).await
         }
         ended => ended,

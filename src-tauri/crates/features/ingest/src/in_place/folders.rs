@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use kinfolio_catalog::Revision;
 use kinfolio_core::error::Result;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Worker};
 use tokio::sync::watch;
 
@@ -19,6 +20,7 @@ pub(crate) struct LocatingFolders {
 }
 
 impl Worker<Ingest> for LocatingFolders {
+    const WORK: Work = Work::Essential;
     const ERRORS: Errors<Ingest> = Errors::Log("cannot check the folders that were left in place");
 
     fn own_changes(ingest: &Ingest) -> Option<watch::Receiver<()>> {

@@ -19,6 +19,7 @@ use kinfolio_common::files;
 use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::tasks::Tasks;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Worker};
 use kinfolio_environment::random;
 use parking_lot::Mutex;
@@ -210,6 +211,7 @@ where
         }
         if progress.offset < progress.length {
             let _reserved = space::reserve(&here, progress.length - offset).await?;
+            let _permit = here.power().begin(Work::Transfer);
             turn.receive(&mut progress, bytes).await?;
         }
         turn.finish(progress).await
@@ -397,6 +399,7 @@ impl Turn {
 pub(crate) struct Expiring;
 
 impl Worker<Ingest> for Expiring {
+    const WORK: Work = Work::Essential;
     const ERRORS: Errors<Ingest> = Errors::Log("expired uploads are not deleted yet");
 
     async fn round(&mut self, ingest: &Ingest) -> Result<Next> {

@@ -52,6 +52,14 @@ pub struct Summary {
 impl Summary {
     /// Decides from all other fields of the status.
     pub fn of(status: &LedgerStatus) -> Self {
+        let mut summary = Self::of_photos(status);
+        if status.power.keeps_awake {
+            summary.sentences.push(SentenceId::KeepingAwake.into());
+        }
+        summary
+    }
+
+    fn of_photos(status: &LedgerStatus) -> Self {
         let risks = risks::of(status);
         let worst = risks.first();
         let has_lost = worst.is_some_and(|risk| risk.kind == RiskKind::Lost);

@@ -127,6 +127,7 @@ fn describe(status: &LedgerStatus) -> String {
         );
     }
     text.push_str(&super::transfers::describe(&status.transfers));
+    text.push_str(&super::transfers::describe_power(&status.power));
     if status.members.len() > 1 && !status.addresses.is_empty() {
         push_line!(text, "address    {}", status.addresses.join(", "));
     }

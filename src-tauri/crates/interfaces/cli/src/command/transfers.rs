@@ -2,11 +2,12 @@
 
 use clap::Args;
 use kinfolio_api_types::ledger::LedgerStatus;
+use kinfolio_api_types::power::{ContinueAnyway, PowerBody};
 use kinfolio_api_types::transfers::{TransfersBody, TransfersChange};
 
 use crate::api::Api;
 use crate::failure::Result;
-use crate::output::{Output, grouped, push_line};
+use crate::output::{Output, grouped, push_line, safe};
 
 const BYTES_PER_MEGABIT: f64 = 125_000.0;
 
@@ -18,6 +19,9 @@ pub(crate) struct TransfersArgs {
     /// Continue after a pause
     #[arg(long, conflicts_with = "pause")]
     resume: bool,
+    /// Let the work run that waits because of the battery or a metered network, for as long as these last
+    #[arg(long)]
+    continue_anyway: bool,
     /// Limit all uploads together, in Mbit/s, or `none`
     #[arg(long, value_name = "MBIT", value_parser = limit)]
     upload_limit: Option<u64>,
@@ -34,6 +38,13 @@ fn limit(text: &str) -> std::result::Result<u64, &'static str> {
 }
 
 pub(crate) async fn run(api: &Api, args: &TransfersArgs, output: &Output) -> Result<()> {
+    if args.continue_anyway {
+        let despite = ContinueAnyway {
+            on_battery: true,
+            metered: true,
+        };
+        let _: PowerBody = api.post("/api/v1/power/continue", &despite).await?;
+    }
     let paused = (args.pause || args.resume).then_some(args.pause);
     let transfers = match (paused, args.upload_limit) {
         (None, None) => api.get::<LedgerStatus>("/api/v1/ledger").await?.transfers,
@@ -87,6 +98,32 @@ pub(super) fn describe(transfers: &TransfersBody) -> String {
             text,
             "{way:11}{} MB left, {pace}",
             grouped(flow.bytes_left.div_ceil(1_000_000))
+        );
+    }
+    text
+}
+
+/// The lines about what waits because of the battery or the network, if anything does.
+pub(super) fn describe_power(power: &PowerBody) -> String {
+    const CONTINUE: &str = "kinfolio transfers --continue-anyway";
+    let mut text = String::new();
+    if power.waits_for_power {
+        push_line!(
+            text,
+            "battery    recognition, converting videos and the scrub wait for power: {CONTINUE}"
+        );
+    }
+    if power.waits_for_network {
+        push_line!(
+            text,
+            "metered    uploads to a cloud and downloads of models wait: {CONTINUE}"
+        );
+    }
+    if let Some(reason) = &power.awake_refused {
+        push_line!(
+            text,
+            "sleep      the system refuses to stay awake, so copying pauses if it sleeps: {}",
+            safe(reason)
         );
     }
     text

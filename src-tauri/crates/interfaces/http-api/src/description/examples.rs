@@ -80,6 +80,7 @@ fn body(schema: &str) -> Option<Value> {
         "KeepBody" => json!({ "keep": PHOTO, "others": [OTHER_PHOTO] }),
         "RecoverBody" => json!({ "household": "The Millers" }),
         "DeviceChange" => json!({ "name": "Kitchen", "placement": "recent:90" }),
+        "ContinueAnyway" => json!({ "metered": true }),
         "TransfersChange" => json!({ "upload_limit": 1_250_000 }),
         "VersionChosen" => json!({ "choice": "use" }),
         "GoodFilesWanted" => {

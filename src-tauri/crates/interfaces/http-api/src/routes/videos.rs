@@ -42,6 +42,10 @@ pub enum VideoState {
 pub(crate) struct Prepared {
     /// Whether it is finished.
     state: VideoState,
+    /// While it is being converted: the share that is done, from 0 to 1. Absent if the video's length is unknown.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, schema(nullable = false))]
+    progress: Option<f64>,
 }
 
 /// Whether browsers play the sound of a video's original.
@@ -103,11 +107,14 @@ pub(crate) async fn prepare(
     State(library): State<Library>,
     Segment(id): Segment<FileHash>,
 ) -> Result<Json<Prepared>, Problem> {
-    let state = match videos::playable(&library, id).await? {
-        Playable::Ready { .. } => VideoState::Ready,
-        Playable::Converting(_) => VideoState::Converting,
+    let (state, progress) = match videos::playable(&library, id).await? {
+        Playable::Ready { .. } => (VideoState::Ready, None),
+        Playable::Converting(conversion) => (
+            VideoState::Converting,
+            videos::progress(&library, id, &conversion).await?,
+        ),
     };
-    Ok(Json(Prepared { state }))
+    Ok(Json(Prepared { state, progress }))
 }
 
 /// Returns a video that every browser plays
@@ -135,7 +142,24 @@ pub(crate) async fn video(
     converted(&library, id, &headers).await
 }
 
-pub(super) async fn converted(
+/// The same for visitors and TVs, whose pages cannot ask how far a conversion is. Safari first asks for two bytes, and
+/// refuses the video unless exactly those come. So that request waits until ranges can be answered.
+pub(super) async fn converted_for_guests(
+    library: &Library,
+    id: FileHash,
+    headers: &HeaderMap,
+) -> Result<Response, Problem> {
+    if headers
+        .get(header::RANGE)
+        .is_some_and(|range| range == "bytes=0-1")
+        && let Playable::Converting(conversion) = videos::playable(library, id).await?
+    {
+        conversion.ended().await;
+    }
+    converted(library, id, headers).await
+}
+
+async fn converted(
     library: &Library,
     id: FileHash,
     headers: &HeaderMap,

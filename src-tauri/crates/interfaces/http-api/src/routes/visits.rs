@@ -27,7 +27,7 @@ use super::photos::ASK_AGAIN;
 use super::pictures::jpeg_response;
 use super::search::{LIMIT_DEFAULT, bounded};
 use super::session::count_attempt;
-use super::videos::converted;
+use super::videos::converted_for_guests;
 use crate::App;
 use crate::extract::{self, Query, Segment, Segments};
 
@@ -220,7 +220,7 @@ async fn version_of(
         Version::Large => PreviewSize::Large,
         Version::Download => return copy_response(library, photo, download, headers).await,
         Version::Screen if !photo.is_picture() => {
-            return converted(library, photo.id, headers).await;
+            return converted_for_guests(library, photo.id, headers).await;
         }
         Version::Screen => {
             let copy = copy_response(library, photo, Purpose::LinkScreen, headers).await?;

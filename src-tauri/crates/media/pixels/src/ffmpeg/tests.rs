@@ -2,6 +2,8 @@
 
 #![cfg(unix)]
 
+use tokio::time::Instant;
+
 use super::*;
 
 /// Runs a script that may make no progress for `timeout`. Returns its output.

@@ -5,6 +5,7 @@ use std::path::Path;
 use std::time::Duration;
 use std::{fs, io, path};
 
+use kinfolio_environment::TimeLimit;
 use kinfolio_environment::threads::outside;
 use kinfolio_metadata::EmbeddedVideo;
 use tempfile::TempPath;
@@ -12,6 +13,7 @@ use tokio::io::AsyncReadExt;
 use tokio::process::Command;
 
 use super::colours::tone_table;
+use super::encoder::Encoder;
 use super::{FfmpegError, command, find, run};
 
 /// How much of ffmpeg's description of a file is read.
@@ -66,9 +68,10 @@ impl Video {
             let output = child.stderr.take().ok_or(io::ErrorKind::BrokenPipe)?;
             output.take(LOG_BYTES_MAX).read_to_end(&mut log).await
         };
-        tokio::time::timeout(timeout, outside(reading))
+        TimeLimit::new(timeout)
+            .wait(outside(reading))
             .await
-            .map_err(|_| FfmpegError::Stalled {
+            .ok_or(FfmpegError::Stalled {
                 seconds: timeout.as_secs(),
             })?
             .map_err(|error| FfmpegError::Failed {
@@ -184,17 +187,18 @@ impl Video {
         listed.is_err() || skipped.count() > SKIPPED_MAX
     }
 
-    /// A command that encodes the picture as H.264, with the colours of its previews. It may need a file in `scratch`.
+    /// A command that encodes the picture, with the colours of its previews. It may need a file in `scratch`.
     pub fn encoding(
         &mut self,
+        encoder: Encoder,
         quality: Quality,
         scratch: &Path,
         gently: bool,
     ) -> Result<Command, FfmpegError> {
         let mut command = self.command(gently)?;
-        let (mut filters, rate_factor) = match quality {
-            Quality::Playing => (format!("{SQUARE},{FULL_HD}"), "23"),
-            Quality::Keeping => (SQUARE.to_owned(), "18"),
+        let mut filters = match quality {
+            Quality::Playing => format!("{SQUARE},{FULL_HD}"),
+            Quality::Keeping => SQUARE.to_owned(),
         };
         if let Some(table) = tone_table(self.picture()) {
             let file = tempfile::Builder::new()
@@ -210,14 +214,7 @@ impl Video {
             filters.push_str(&format!(",format=gbrp10le,lut3d={name},{BT709}"));
         }
         command.args(["-vf", &format!("{filters},{EVEN},sidedata=delete")]);
-        command.args([
-            "-c:v",
-            "libx264",
-            "-preset",
-            "veryfast",
-            "-crf",
-            rate_factor,
-        ]);
+        command.args(encoder.options(quality));
         if gently {
             command.args(["-threads", "1"]);
         }

@@ -7,12 +7,11 @@ use std::path::Path;
 use std::process::{Child, Stdio};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, sync_channel};
 use std::thread;
-use std::time::Duration;
 
 use kinfolio_common::limits::{FFMPEG_FORMATS, FFMPEG_TIME_MAX};
 use kinfolio_common::platform::spawn_at_usual_priority;
+use kinfolio_environment::TimeLimit;
 use kinfolio_formats::messages;
-use tokio::time::Instant;
 
 use super::Reason;
 use super::canvas::{Canvas, SCALE_MAX};
@@ -56,7 +55,7 @@ pub(super) struct Ffmpeg {
     child: Child,
     parts: Receiver<Part>,
     log: Receiver<String>,
-    time_left: Duration,
+    time_left: TimeLimit,
 }
 
 impl Ffmpeg {
@@ -139,7 +138,7 @@ impl Ffmpeg {
             child,
             parts,
             log,
-            time_left: FFMPEG_TIME_MAX,
+            time_left: TimeLimit::new(FFMPEG_TIME_MAX),
         })
     }
 
@@ -192,11 +191,8 @@ impl Drop for Ffmpeg {
 }
 
 /// Waits for a value. Only the time spent here counts, because a caller can wait long for memory.
-fn receive<T>(receiver: &Receiver<T>, time_left: &mut Duration) -> Result<Option<T>, Reason> {
-    let started = Instant::now();
-    let received = receiver.recv_timeout(*time_left);
-    *time_left = time_left.saturating_sub(started.elapsed());
-    match received {
+fn receive<T>(receiver: &Receiver<T>, time_left: &mut TimeLimit) -> Result<Option<T>, Reason> {
+    match time_left.receive(receiver) {
         Ok(value) => Ok(Some(value)),
         Err(RecvTimeoutError::Disconnected) => Ok(None),
         Err(RecvTimeoutError::Timeout) => {
@@ -299,6 +295,9 @@ mod tests {
     #[cfg(unix)]
     mod programs {
         use std::os::unix::fs::PermissionsExt;
+        use std::time::Duration;
+
+        use tokio::time::Instant;
 
         use super::*;
 
@@ -313,7 +312,7 @@ mod tests {
                 at_ms: 0,
             };
             let mut ffmpeg = Ffmpeg::start(&program, input)?;
-            ffmpeg.time_left = time;
+            ffmpeg.time_left = TimeLimit::new(time);
             let mut parts = Vec::new();
             while let Some(part) = ffmpeg.next_part()? {
                 parts.push(part);

@@ -17,6 +17,7 @@ use crate::copies::safety::{
 };
 use crate::error::{IoContext, Result};
 use crate::household::settings;
+use crate::tasks::power::Work;
 use crate::tasks::worker::{Errors, Next, Trigger, Worker};
 
 /// Time between measurements of the free disk space.
@@ -295,6 +296,7 @@ pub async fn refresh(core: &Core) -> Result<()> {
 pub(crate) struct Measuring;
 
 impl Worker for Measuring {
+    const WORK: Work = Work::Essential;
     const ERRORS: Errors = Errors::Log("cannot measure the free disk space");
     const NEEDS_PROOF: bool = false;
 
@@ -315,6 +317,7 @@ impl Worker for Measuring {
 pub(crate) struct Counting;
 
 impl Worker for Counting {
+    const WORK: Work = Work::Essential;
     const ERRORS: Errors = Errors::Log("cannot count the originals");
     const TRIGGERS: &'static [Trigger] = &[
         Trigger::Catalogue,

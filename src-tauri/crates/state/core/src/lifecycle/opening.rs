@@ -36,6 +36,7 @@ use crate::stores::Stores;
 use crate::stores::claims::AddsInProgress;
 use crate::stores::in_place::InPlace;
 use crate::tasks::Tasks;
+use crate::tasks::power::Power;
 use crate::tasks::worker;
 use crate::writing::Writing;
 use crate::writing::feature_level;
@@ -66,6 +67,8 @@ pub struct Served {
     pub suspect_copies: Arc<SuspectCopies>,
     /// The pending edits.
     pub bundles: Arc<pending::Offer>,
+    /// Keeps the computer awake while it sends originals.
+    pub power: Power,
 }
 
 /// The second step: ledger, catalogue and index are open too, and no task runs yet.
@@ -110,6 +113,7 @@ impl Locked {
             catalog: Arc::default(),
             suspect_copies: Arc::default(),
             bundles: Arc::default(),
+            power: Power::default(),
         };
         Ok(Self {
             layout,
@@ -234,6 +238,7 @@ impl Parts {
                 suspects: served.suspect_copies,
             },
             tasks,
+            power: served.power,
             listener,
             folder: Folder {
                 layout,
@@ -250,6 +255,7 @@ impl Parts {
         updating::update(&core).await?;
         let opened_at = core.projection().view().revision();
         core.projection().opened_at.get_or_init(|| opened_at);
+        core.power().start(core.tasks(), self.is_node);
         worker::start(&core, followers::CatalogFollower);
         worker::start(&core, followers::IndexFollower { indexed });
         worker::start(&core, followers::DeviceEvents);

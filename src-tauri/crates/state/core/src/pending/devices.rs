@@ -17,6 +17,7 @@ use crate::error::{LibraryError, Result};
 use crate::gate::Gate;
 use crate::household::peers::{FileKind, read_whole, within_reach};
 use crate::projection::updating;
+use crate::tasks::power::Work;
 use crate::tasks::worker::{Errors, Next, Trigger, Worker};
 
 /// Time between two questions to a device.
@@ -157,6 +158,7 @@ pub async fn has_heard_all(core: &Core) -> Result<bool> {
 pub(crate) struct FromDevices;
 
 impl Worker for FromDevices {
+    const WORK: Work = Work::Essential;
     const ERRORS: Errors = Errors::Log("cannot take the pending changes of other devices");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Household];
     /// A majority usually forms within this time after the first device appears.

@@ -13,6 +13,7 @@ use crate::error::{LibraryError, Result};
 use crate::event::Event;
 use crate::projection::progress::Followed;
 use crate::projection::{checkpoint, updating};
+use crate::tasks::power::Work;
 use crate::tasks::worker::{Errors, Next, Trigger, Worker};
 
 /// How long the next block may take while many pending edits are being decided.
@@ -25,6 +26,7 @@ const RETRY_PAUSES: (Duration, Duration) = (Duration::from_secs(1), Duration::fr
 pub(crate) struct CatalogFollower;
 
 impl Worker for CatalogFollower {
+    const WORK: Work = Work::Essential;
     const ERRORS: Errors = Errors::Log("cannot update the catalogue from the ledger");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Ledger, Trigger::Pending];
     const PAUSES: (Duration, Duration) = RETRY_PAUSES;
@@ -60,6 +62,7 @@ async fn wait_while_draining(core: &Core) {
 pub(crate) struct DeviceEvents;
 
 impl Worker for DeviceEvents {
+    const WORK: Work = Work::Essential;
     const TRIGGERS: &'static [Trigger] = &[Trigger::Household];
     const NEEDS_PROOF: bool = false;
 
@@ -80,6 +83,7 @@ impl Worker for DeviceEvents {
 pub(crate) struct SettingsFollower;
 
 impl Worker for SettingsFollower {
+    const WORK: Work = Work::Essential;
     const NEEDS_PROOF: bool = false;
 
     async fn round(&mut self, core: &Core) -> Result<Next> {
@@ -96,6 +100,7 @@ pub(crate) struct IndexFollower {
 }
 
 impl Worker for IndexFollower {
+    const WORK: Work = Work::Essential;
     const ERRORS: Errors = Errors::Log("cannot update the search index from the catalogue");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue];
     /// So searches are at most this time and one commit behind.

@@ -9,11 +9,13 @@ use futures_util::future::{BoxFuture, ready};
 use futures_util::stream::{BoxStream, select_all};
 use futures_util::{FutureExt, StreamExt};
 use kinfolio_environment::activity::{self, idle};
+use kinfolio_environment::power::wakings;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 use tokio_stream::wrappers::WatchStream;
 
 use super::Tasks;
+use super::power::Work;
 use crate::Core;
 use crate::error::{Code, LibraryError, Result};
 use crate::tasks::log_limit::Repeated;
@@ -27,6 +29,10 @@ const CHARGED_PAUSE_MAX: Duration = Duration::from_hours(1);
 
 /// A device counts as busy during pauses up to this long that come before work which is already due.
 const SHORT_PAUSE: Duration = Duration::from_secs(2);
+
+/// Waking from sleep ends a pause, because disks and networks may have changed. A fixed pause that is longer than this
+/// goes on, because it limits what a cloud charges.
+const PAUSE_ENDED_BY_WAKING: Duration = Duration::from_hours(1);
 
 /// What a worker works with: the core, or a feature, which gives access to the core.
 pub trait Host: Clone + Send + Sync + 'static {
@@ -48,6 +54,12 @@ impl<T: Deref<Target = Core> + Clone + Send + Sync + 'static> Host for T {
 
 /// A kind of background work.
 pub trait Worker<H: Host = Core>: Send + 'static {
+    /// Its kind of work, which decides what it does on the battery and on a metered network.
+    const WORK: Work;
+    /// Whether only a part of a round is of that kind. Then every round begins, and asks
+    /// [`Power`](super::power::Power) before that part. For example, recognition fetches the findings of other devices
+    /// also on the battery.
+    const ASKS_POWER_ITSELF: bool = false;
     /// Where errors are reported.
     const ERRORS: Errors<H> = Errors::Log("background work failed and will be tried again");
     /// The changes that it waits for. A change of the household's settings always wakes it.
@@ -170,6 +182,8 @@ fn spawn(tasks: &Tasks, name: &'static str, is_bulk: bool, work: BoxFuture<'stat
 pub fn run<H: Host, W: Worker<H>>(host: &H, worker: W) -> BoxFuture<'static, ()> {
     let schedule = Schedule {
         name: name::<W>(),
+        work: W::WORK,
+        asks_power_itself: W::ASKS_POWER_ITSELF,
         triggers: W::TRIGGERS,
         collect: W::COLLECT,
         pauses: W::PAUSES,
@@ -185,6 +199,8 @@ pub fn run<H: Host, W: Worker<H>>(host: &H, worker: W) -> BoxFuture<'static, ()>
 /// The constants of a [`Worker`].
 struct Schedule {
     name: &'static str,
+    work: Work,
+    asks_power_itself: bool,
     triggers: &'static [Trigger],
     collect: Duration,
     pauses: (Duration, Duration),
@@ -253,6 +269,15 @@ async fn run_rounds(core: &Core, schedule: &Schedule, worker: &mut dyn AnyWorker
     let kinds = schedule.triggers.iter().chain(&[Trigger::Settings]);
     let mut changes = select_all(kinds.map(|change| change.watch(core)));
     changes.extend(worker.own_changes().map(|own| watched(own, None)));
+    if matches!(schedule.work, Work::Optional | Work::InternetTransfer) {
+        changes.push(watched(core.power().watch(), Some(Trigger::Settings)));
+    }
+    let mut wakings = wakings();
+    let work_of_round = if schedule.asks_power_itself {
+        Work::Essential
+    } else {
+        schedule.work
+    };
     if schedule.needs_proof {
         // If the library is gone, it is closing.
         let _ = idle(
@@ -270,10 +295,12 @@ async fn run_rounds(core: &Core, schedule: &Schedule, worker: &mut dyn AnyWorker
     let mut failing_since = None;
     loop {
         activity::begin_round(schedule.name).await;
+        let permit = core.power().wait_for(work_of_round).await;
         // The next round sees everything that has changed so far.
         while changes.next().now_or_never().flatten().is_some() {}
         let began = Instant::now();
         let next = worker.round().await;
+        drop(permit);
         if began.elapsed() > longest {
             pause = Duration::ZERO;
         }
@@ -289,6 +316,7 @@ async fn run_rounds(core: &Core, schedule: &Schedule, worker: &mut dyn AnyWorker
         }
         // Catalogue and index try again so soon that they count as behind, and not as resting.
         let is_behind = next.is_err() && longest <= SHORT_PAUSE;
+        let outlasts_sleep = matches!(next, Ok(Next::After(time)) if time > PAUSE_ENDED_BY_WAKING);
         let (wait, is_woken) = match next {
             Ok(Next::Now) => continue,
             Ok(Next::Done) => return,
@@ -305,6 +333,7 @@ async fn run_rounds(core: &Core, schedule: &Schedule, worker: &mut dyn AnyWorker
             tokio::select! {
                 Some(change) = changes.next() => Some(change),
                 Ok(()) = recoveries.changed() => None,
+                Ok(()) = wakings.changed(), if !outlasts_sleep => Some(None),
                 () = sleep(wait) => None,
             }
         };

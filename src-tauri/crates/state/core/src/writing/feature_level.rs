@@ -10,6 +10,7 @@ use tokio::time::timeout;
 
 use crate::Core;
 use crate::error::{LibraryError, Result};
+use crate::tasks::power::Work;
 use crate::tasks::worker::{Errors, Next, Trigger, Worker};
 
 /// How long a change waits for a device that has just joined to announce its level.
@@ -131,6 +132,7 @@ async fn wait_for_newcomers(core: &Core) -> Result<()> {
 pub(crate) struct Announcing;
 
 impl Worker for Announcing {
+    const WORK: Work = Work::Essential;
     const ERRORS: Errors = Errors::Log("cannot record which feature level this device supports");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Household];
 

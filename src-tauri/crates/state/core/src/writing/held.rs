@@ -11,6 +11,7 @@ use crate::Core;
 use crate::error::Result;
 use crate::gate::{Cause, Gate, Kind, Share};
 use crate::reading::labels::shared_albums;
+use crate::tasks::power::Work;
 use crate::tasks::worker::{Errors, Next, Trigger, Worker};
 use crate::writing::submit::{CommitState, edit_context, send_for};
 
@@ -112,6 +113,7 @@ pub struct Releasing {
 }
 
 impl Worker for Releasing {
+    const WORK: Work = Work::Essential;
     const ERRORS: Errors = Errors::Log("cannot apply the changes that have waited for a link");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];
     const COLLECT: Duration = Duration::from_secs(1);

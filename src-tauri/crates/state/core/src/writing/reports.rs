@@ -7,6 +7,7 @@ use super::submit::{edit_context, send};
 use crate::Core;
 use crate::error::Result;
 use crate::household::standing::{older_file, older_reports};
+use crate::tasks::power::Work;
 use crate::tasks::worker::{Errors, Next, Trigger, Worker};
 
 /// Records a report, unless this device has made it before. That needs no majority.
@@ -39,6 +40,7 @@ async fn record(core: &Core, report: Report) -> Result<()> {
 pub(crate) struct Migrating;
 
 impl Worker for Migrating {
+    const WORK: Work = Work::Essential;
     const ERRORS: Errors =
         Errors::Log("cannot record the thefts that an earlier version has noted");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Household];

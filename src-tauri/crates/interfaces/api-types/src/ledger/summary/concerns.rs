@@ -280,10 +280,23 @@ fn backup(bucket: &BucketBody, status: &LedgerStatus) -> Option<Concern> {
         _ if has_trouble(bucket) => {
             Concern::new(Tone::Warning, SentenceId::CheckBackup).advising(AdviceId::Repair)
         }
+        _ if waits_for_network(bucket, status) => {
+            let tone = if status.not_backed_up_for_days {
+                Tone::Warning
+            } else {
+                Tone::Waiting
+            };
+            Concern::new(tone, SentenceId::Metered).advising(AdviceId::Metered)
+        }
         (Some(0), Some(0)) => return None,
         (_, None) | (None, Some(0)) => waiting(SentenceId::CheckingBackup),
         _ => waiting(SentenceId::BackingUp),
     })
+}
+
+/// Whether originals wait for a backup in a cloud because this device's network is metered.
+pub(super) fn waits_for_network(bucket: &BucketBody, status: &LedgerStatus) -> bool {
+    status.power.waits_for_network && bucket.waiting > Some(0) && bucket.is_cloud()
 }
 
 /// Whether somebody has to repair the backup. It still works if another PC merely goes on separately in it.

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::concerns::{has_trouble, is_new_disk, paused_device};
+use super::concerns::{has_trouble, is_new_disk, paused_device, waits_for_network};
 use super::{Advice, AdviceId, Sentence, SentenceId, Tone};
 use crate::ledger::{LedgerStatus, MemberBody};
 use crate::tasks::BucketBody;
@@ -121,6 +121,7 @@ fn risk(status: &LedgerStatus, sentence: Sentence, mut advice: Advice) -> Risk {
         tone: match advice.id {
             AdviceId::Lost => Tone::Trouble,
             AdviceId::WaitForDevice | AdviceId::WaitForDisk => Tone::Waiting,
+            AdviceId::Metered if !status.unsafe_for_days => Tone::Waiting,
             id if copies(id) => Tone::Waiting,
             _ => Tone::Warning,
         },
@@ -249,6 +250,7 @@ fn for_stopped_backup(status: &LedgerStatus, bucket: &BucketBody) -> Option<Advi
         true => AdviceId::WaitForDisk,
         false if is_new_disk(bucket) => AdviceId::NewDisk,
         false if has_trouble(bucket) || has_failed => AdviceId::Repair,
+        false if waits_for_network(bucket, status) => AdviceId::Metered,
         false => return None,
     }))
 }

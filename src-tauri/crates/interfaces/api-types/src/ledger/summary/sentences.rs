@@ -89,6 +89,8 @@ pub enum SentenceId {
     FoldersTrouble,
     FoldersComing,
     FoldersAway,
+    Metered,
+    KeepingAwake,
 }
 
 impl From<SentenceId> for Sentence {
@@ -138,7 +140,7 @@ pub struct Advice {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "snake_case")]
-#[expect(missing_docs, reason = "`status.ts` of the UI has the text of each")]
+#[expect(missing_docs, reason = "`advice.json` of the UI has the text of each")]
 pub enum AdviceId {
     Lost,
     Update,
@@ -177,6 +179,7 @@ pub enum AdviceId {
     FoldersAndOnePc,
     FoldersAndOtherPc,
     AwaitFolder,
+    Metered,
 }
 
 impl From<AdviceId> for Advice {

@@ -202,7 +202,9 @@ impl Process {
 
     fn decode(&self, packet: Vec<u8>) -> Option<Vec<u8>> {
         self.packets.send(packet).ok()?;
-        self.frames.recv_timeout(TILE_TIME_MAX).ok()
+        kinfolio_environment::TimeLimit::new(TILE_TIME_MAX)
+            .receive(&self.frames)
+            .ok()
     }
 }
 

@@ -15,6 +15,7 @@ struct Scripted(
 );
 
 impl Worker for Scripted {
+    const WORK: Work = Work::Essential;
     const TRIGGERS: &'static [Trigger] = &[Trigger::SuspectCopy];
     const PAUSES: (Duration, Duration) = (HOUR, HOUR.saturating_mul(3));
 
@@ -64,6 +65,7 @@ async fn backoff_grows_after_errors_and_a_change_interrupts_only_other_pauses() 
 struct Bulky(tokio::sync::mpsc::Sender<std::thread::Thread>);
 
 impl Worker for Bulky {
+    const WORK: Work = Work::Essential;
     const IS_BULK: bool = true;
 
     async fn round(&mut self, core: &Core) -> Result<Next> {

@@ -1,0 +1,16 @@
+//! Which work of the backup waits on a metered network.
+//!
+//! Originals, checkpoints and rehearsals are large, so they wait. Blocks, pending edits and votes go on: they are
+//! small, and an edit that waited could be lost with the laptop.
+
+use kinfolio_backup_store::Bucket;
+use kinfolio_core::tasks::power::Work;
+
+/// The kind of work that moving large files to or from this backup is.
+pub(crate) fn transfer_to(bucket: &Bucket) -> Work {
+    if bucket.is_folder() {
+        Work::Transfer
+    } else {
+        Work::InternetTransfer
+    }
+}

@@ -1,0 +1,256 @@
+//! Decides which work runs on the battery and on a metered network, and when the computer has to stay awake.
+//!
+//! This is the only place with these rules. Workers and jobs say what kind of [`Work`] they do, and never ask the
+//! system themselves.
+//!
+//! | work | on mains power | on the battery | on a metered network |
+//! |---|---|---|---|
+//! | `Essential` | runs | runs | runs |
+//! | `Transfer` | keeps the computer awake | runs | runs |
+//! | `InternetTransfer` | keeps the computer awake | runs | waits |
+//! | `Optional` | runs | waits | runs |
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use kinfolio_environment::power::{self, Conditions};
+use parking_lot::Mutex;
+use tokio::sync::watch;
+use tokio::time::{sleep, timeout};
+
+use super::Tasks;
+
+/// Only transfers that last this long keep the computer awake. Copying one photo is not worth a request.
+const LONG_TRANSFER: Duration = Duration::from_secs(5);
+
+/// Transfers with a shorter pause between them count as one, such as the files of a backup.
+const GAP_MAX: Duration = Duration::from_secs(1);
+
+/// A system that has not answered by then counts as plugged in and unmetered, so that no backup waits for ever.
+const FIRST_ANSWER_TIME: Duration = Duration::from_secs(5);
+
+/// The kinds of work.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Work {
+    /// It is short, or it protects people's edits, such as writing the ledger to the backup.
+    Essential,
+    /// It copies photos from or to a disk or another device. If the computer sleeps, they stay without a second copy.
+    Transfer,
+    /// It sends much data to a cloud, or downloads a model.
+    InternetTransfer,
+    /// It keeps a processor or a disk busy for hours, and nothing is lost if it comes later.
+    Optional,
+}
+
+/// What the policy has decided.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Status {
+    /// What the computer runs on.
+    pub conditions: Conditions,
+    /// Whether [`Work::Optional`] waits.
+    pub waits_for_power: bool,
+    /// Whether [`Work::InternetTransfer`] waits.
+    pub waits_for_network: bool,
+    /// Whether a transfer keeps the computer awake now.
+    pub keeps_awake: bool,
+    /// Why the system refuses to stay awake for the current transfer.
+    pub awake_refused: Option<String>,
+}
+
+/// The power policy of an open library; clones share it.
+#[derive(Clone, Debug, Default)]
+pub struct Power(Arc<Shared>);
+
+#[derive(Debug, Default)]
+struct Shared {
+    situation: watch::Sender<Situation>,
+    /// The number of [`Permit`]s for transfers.
+    transfers: watch::Sender<usize>,
+    /// The system's answer, while a long transfer runs on mains power.
+    awake: Mutex<Option<Result<power::Awake, String>>>,
+}
+
+/// Everything that decides whether work may run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Situation {
+    /// `None` until the system has answered.
+    conditions: Option<Conditions>,
+    /// The conditions in spite of which a person has chosen to continue.
+    overruled: Conditions,
+}
+
+/// Counts a transfer as running until it is dropped.
+#[derive(Debug)]
+#[must_use = "the computer may sleep once this is dropped"]
+pub struct Permit(Option<Power>);
+
+impl Drop for Permit {
+    fn drop(&mut self) {
+        if let Some(power) = &self.0 {
+            power.0.transfers.send_modify(|count| *count -= 1);
+        }
+    }
+}
+
+impl Situation {
+    fn allows(self, work: Work) -> bool {
+        match (work, self.conditions) {
+            (Work::Essential | Work::Transfer, _) => true,
+            (_, None) => false,
+            (Work::Optional, Some(now)) => !now.on_battery || self.overruled.on_battery,
+            (Work::InternetTransfer, Some(now)) => !now.metered || self.overruled.metered,
+        }
+    }
+
+    fn is_on_battery(&self) -> bool {
+        self.conditions.is_some_and(|now| now.on_battery)
+    }
+
+    /// A person's choice ends with its condition. Agreeing to one hotspot must not use up the data of the next.
+    fn change_to(&mut self, now: Conditions) {
+        self.conditions = Some(now);
+        self.overruled.on_battery &= now.on_battery;
+        self.overruled.metered &= now.metered;
+    }
+}
+
+impl Power {
+    /// Whether this kind of work may run now.
+    pub fn allows(&self, work: Work) -> bool {
+        self.0.situation.borrow().allows(work)
+    }
+
+    /// Counts work as running, whether or not it is allowed.
+    pub fn begin(&self, work: Work) -> Permit {
+        let is_transfer = matches!(work, Work::Transfer | Work::InternetTransfer);
+        if is_transfer {
+            self.0.transfers.send_modify(|count| *count += 1);
+        }
+        Permit(is_transfer.then(|| self.clone()))
+    }
+
+    /// Waits until the work may run, which may be never, and counts it as running.
+    pub async fn wait_for(&self, work: Work) -> Permit {
+        if !self.allows(work) {
+            let allowed = self.until(|situation| situation.allows(work));
+            kinfolio_environment::activity::idle(allowed).await;
+        }
+        self.begin(work)
+    }
+
+    /// Returns when running work has to stop.
+    pub async fn forbids(&self, work: Work) {
+        self.until(|situation| !situation.allows(work)).await;
+    }
+
+    /// Lets work run in spite of these conditions, for as long as they last.
+    pub fn continue_despite(&self, conditions: Conditions) {
+        self.change(|situation| {
+            situation.overruled.on_battery |= conditions.on_battery;
+            situation.overruled.metered |= conditions.metered;
+            if let Some(now) = situation.conditions {
+                situation.change_to(now);
+            }
+        });
+    }
+
+    /// What it has decided.
+    pub fn status(&self) -> Status {
+        let situation = *self.0.situation.borrow();
+        let conditions = situation.conditions.unwrap_or_default();
+        let awake = self.0.awake.lock();
+        Status {
+            conditions,
+            waits_for_power: conditions.on_battery && !situation.allows(Work::Optional),
+            waits_for_network: conditions.metered && !situation.allows(Work::InternetTransfer),
+            keeps_awake: matches!(*awake, Some(Ok(_))),
+            awake_refused: awake
+                .as_ref()
+                .and_then(|answer| answer.as_ref().err().cloned()),
+        }
+    }
+
+    pub(crate) fn watch(&self) -> watch::Receiver<Situation> {
+        self.0.situation.subscribe()
+    }
+
+    /// Follows the system until the library closes.
+    pub(crate) fn start(&self, tasks: &Tasks, is_node: bool) {
+        let mut system = power::conditions();
+        let power = self.clone();
+        let adopt = move |now: Conditions| {
+            // Somebody has just typed a short command, and has nowhere to choose "Continue anyway".
+            let metered = now.metered && is_node;
+            power.change(|situation| situation.change_to(Conditions { metered, ..now }));
+        };
+        if let Some(now) = *system.borrow() {
+            adopt(now);
+        }
+        let follow = async move {
+            let _ = timeout(FIRST_ANSWER_TIME, system.wait_for(Option::is_some)).await;
+            loop {
+                adopt(system.borrow_and_update().unwrap_or_default());
+                if system.changed().await.is_err() {
+                    return;
+                }
+            }
+        };
+        tasks.spawn(tasks.closing().run_until_cancelled_owned(follow));
+        let (power, closing) = (self.clone(), tasks.closing());
+        tasks.spawn(async move {
+            closing.run_until_cancelled(power.keep_awake()).await;
+            *power.0.awake.lock() = None;
+        });
+    }
+
+    /// Keeps the computer awake during each long transfer on mains power. On the battery that could drain it.
+    async fn keep_awake(&self) {
+        loop {
+            let _ = self
+                .0
+                .transfers
+                .subscribe()
+                .wait_for(|count| *count > 0)
+                .await;
+            self.until(|situation| !situation.is_on_battery()).await;
+            let hold = async {
+                sleep(LONG_TRANSFER).await;
+                let answer = tokio::task::spawn_blocking(power::stay_awake).await;
+                if let Ok(Err(reason)) = &answer {
+                    tracing::info!(%reason, "the system refuses to stay awake while photos are copied");
+                }
+                *self.0.awake.lock() = answer.ok();
+                std::future::pending::<()>().await;
+            };
+            tokio::select! {
+                () = hold => {}
+                () = self.transfers_end() => {}
+                () = self.until(Situation::is_on_battery) => {}
+            }
+            *self.0.awake.lock() = None;
+        }
+    }
+
+    async fn transfers_end(&self) {
+        let mut transfers = self.0.transfers.subscribe();
+        loop {
+            let _ = transfers.wait_for(|count| *count == 0).await;
+            if timeout(GAP_MAX, transfers.changed()).await.is_err() {
+                return;
+            }
+        }
+    }
+
+    async fn until(&self, holds: impl FnMut(&Situation) -> bool) {
+        // The sender lives as long as `self`.
+        let _ = self.watch().wait_for(holds).await;
+    }
+
+    fn change(&self, change: impl FnOnce(&mut Situation)) {
+        self.0.situation.send_if_modified(|situation| {
+            let before = *situation;
+            change(situation);
+            *situation != before
+        });
+    }
+}
