@@ -128,6 +128,12 @@ fn on_a_hotspot_photos_wait_for_the_cloud_until_somebody_says_to_continue_and_ed
     assert_eq!(waits["summary"]["advice"]["id"], "metered");
     assert_eq!(waits["summary"]["tone"], "waiting");
     assert!(status(&home).contains("uploads to a cloud and downloads of models wait"));
+    assert!(
+        status(&home).contains("1 photo is only on this PC · The backup waits for another network")
+    );
+    // Agreeing to work on the battery spends no mobile data.
+    home.run(["transfers", "--continue-anyway", "battery"])
+        .succeeded();
     house::advance(days(5));
     assert_eq!(ledger(&node)["summary"]["tone"], "warning");
 
@@ -141,6 +147,13 @@ fn on_a_hotspot_photos_wait_for_the_cloud_until_somebody_says_to_continue_and_ed
         house::settle();
     }
     import(&home, "still more", 4);
+    house::advance(minutes(5));
+    assert_eq!(waiting(), 1);
+    continue_anyway(&node, &json!({ "metered": true }));
+    house::advance(seconds(20));
+    house::close_lids(hours(8));
+    house::settle();
+    import(&home, "after the night", 5);
     house::advance(minutes(5));
     assert_eq!(waiting(), 1);
     node.machine().set_conditions(AT_HOME);
@@ -197,7 +210,8 @@ fn a_battery_that_is_never_charged_is_named_and_the_scrub_runs_when_somebody_ask
         "{said}"
     );
 
-    home.run(["transfers", "--continue-anyway"]).succeeded();
+    home.run(["transfers", "--continue-anyway", "battery"])
+        .succeeded();
     house::advance(minutes(1));
     assert_eq!(ledger(&node)["scrub"]["checked"], 2);
     assert!(!status(&home).contains("wait for power"));

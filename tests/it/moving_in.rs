@@ -185,13 +185,7 @@ fn photos_dragged_from_apple_photos_arrive_as_originals_with_their_details_or_no
     let [kept, only_in_icloud] = ['A', 'C'].map(|letter| dragged(&library, letter));
     let receipt = import(&home, &[kept, only_in_icloud], 3);
     let rejected = &receipt["rejected"];
-    assert_eq!(
-        names(rejected),
-        [
-            "CCCCCCCC-0000-4000-8000-000000000000_1_105_c.jpeg",
-            "IMG_1.JPG (MOV)"
-        ]
-    );
+    assert_eq!(names(rejected), ["IMG_1.JPG (MOV)", "IMG_3.JPG"]);
     assert!(
         rejected.to_string().contains("Export Unmodified Original"),
         "{rejected}"
@@ -209,10 +203,16 @@ fn photos_dragged_from_apple_photos_arrive_as_originals_with_their_details_or_no
 
 #[test]
 fn a_photo_that_is_hidden_in_apple_photos_stays_hidden_whichever_of_its_paths_is_named() {
-    for path in [
+    const ORIGINAL: &str = "originals/A/AAAAAAAA-0000-4000-8000-000000000000.jpeg";
+    const EDITED: &str = "resources/renders/A/AAAAAAAA-0000-4000-8000-000000000000_1_201_a.jpeg";
+    for way in [
         "preview",
         "originals",
-        "originals/A/AAAAAAAA-0000-4000-8000-000000000000.jpeg",
+        ORIGINAL,
+        EDITED,
+        "link",
+        "folder of links",
+        "renamed library",
     ] {
         let home = Household::found();
         let library = made("apple", &home).join("Photos Library.photoslibrary");
@@ -221,12 +221,20 @@ fn a_photo_that_is_hidden_in_apple_photos_stays_hidden_whichever_of_its_paths_is
             .args(["-c", hide])
             .current_dir(&library))
         .succeeded();
-        let path = if path == "preview" {
-            dragged(&library, 'A')
-        } else {
-            library.join(path)
+        let link = home.folder("links/picture.jpeg");
+        fs::create_dir(home.folder("links")).unwrap();
+        std::os::unix::fs::symlink(library.join(ORIGINAL), &link).unwrap();
+        let path = match way {
+            "preview" => dragged(&library, 'A'),
+            "link" => link,
+            "folder of links" => home.folder("links"),
+            "renamed library" => {
+                fs::rename(&library, home.folder("Photos backup")).unwrap();
+                dragged(&home.folder("Photos backup"), 'A')
+            }
+            _ => library.join(way),
         };
-        import(&home, &[path], 3);
+        ran(home.command(["import"]).arg(path));
         home.finds("is:hidden type:photo IMG_1 -edited", 1);
         home.finds("-is:hidden", 0);
     }
@@ -241,19 +249,22 @@ fn the_previews_of_other_programs_are_not_imported_although_they_are_named() {
         "DCIM/.thumbnails/1.jpg",
         "Catalog Previews.lrdata/0/2.jpg",
         "immich/thumbs/a/3.jpg",
+        "prism/storage/cache/5.jpg",
         "iPhoto Library.photolibrary/Thumbnails/2012/4.jpg",
     ];
     let others = [
         "nas/beach.jpg",
         "immich/thumbs/.immich",
         "Work/Thumbnails/logo.jpg",
+        "prism/storage/originals/harbour.jpg",
+        "prism/storage/.ppstorage",
     ];
     for (shade, path) in (0..).zip(previews.iter().chain(&others)) {
         put(&home.folder(path), &gradient(shade * 20));
     }
     let named = previews
         .iter()
-        .chain(&[others[2], "DCIM/.thumbnails"])
+        .chain(&[others[2], others[3], "DCIM/.thumbnails"])
         .map(|path| home.folder(path))
         .collect::<Vec<_>>();
     let receipt = import(&home, &named, 3);
@@ -265,11 +276,19 @@ fn the_previews_of_other_programs_are_not_imported_although_they_are_named() {
             "2.jpg",
             "3.jpg",
             "4.jpg",
+            "5.jpg",
             "SYNOPHOTO_THUMB_XL.jpg"
         ]
     );
-    expect(&home, &[("beach", "beach.jpg"), ("logo", "logo.jpg")]);
-    home.finds("", 2);
+    expect(
+        &home,
+        &[
+            ("beach", "beach.jpg"),
+            ("logo", "logo.jpg"),
+            ("harbour", "harbour.jpg"),
+        ],
+    );
+    home.finds("", 3);
 }
 
 #[test]

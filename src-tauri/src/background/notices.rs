@@ -44,6 +44,10 @@ impl Notice {
                 title: words.text("import.failed"),
                 body: format!("{}\n{receipt}", words.text("notice.import.why")),
             },
+            _ if job.rejected.count() > 0 => Self {
+                title: words.text("import.incomplete"),
+                body: receipt,
+            },
             _ => Self {
                 title: words.text("import.done"),
                 body: receipt,

@@ -97,7 +97,8 @@ fn system_a_download_waits_on_a_metered_network_until_somebody_says_to_continue(
         (&waiting["running"], &waiting["bytes_done"]),
         (&json!(true), &json!(0))
     );
-    home.run(["transfers", "--continue-anyway"]).succeeded();
+    home.run(["transfers", "--continue-anyway", "metered"])
+        .succeeded();
     wait_for_job(&node.client(), "faces", 2);
 }
 

@@ -24,13 +24,17 @@
 
   const { shared, bucket, isWriter, oncredentials }: Props = $props();
 
-  const { may } = getConnection();
+  const connection = getConnection();
+  const { may } = connection;
   const household = getHousehold();
 
   let replacing = $state.raw<BackupDisk | null>(null);
 
   const stands = $derived(standing(bucket));
   const waiting = $derived(bucket.waiting ?? 0);
+  const waitsForNetwork = $derived(
+    waiting > 0 && !isFolder(bucket) && connection.ledger?.power?.waits_for_network,
+  );
   const disks = $derived(bucket.disks ?? []);
   /** Not shown as a number, because it includes bookkeeping. */
   const lacksChanges = $derived(Boolean(bucket.changes_behind) || Boolean(bucket.blocks_behind));
@@ -73,7 +77,7 @@
       <h3>{t('bucket.title')}</h3>
       <p class="presence">
         <span class="dot"></span>
-        {t(`bucket.stands.${shown}`)}
+        {t(`bucket.stands.${shown === 'behind' && waitsForNetwork ? 'metered' : shown}`)}
       </p>
       {#if bucket.lacks_credentials}
         <p class="trouble" role="alert" data-testid="bucket-no-credentials">{t('credentials.missing')}</p>

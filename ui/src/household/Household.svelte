@@ -206,6 +206,7 @@
       <Newcomer {given} moving={steady.moving} ondiffer={(member) => (removing = member)} />
     {/each}
 
+    <PowerNote about="metered" />
     <ul class="cards" aria-label={t('household.devices')}>
       {#each devices as member (member.id)}
         <li>
@@ -227,7 +228,6 @@
       {/if}
     </ul>
 
-    <PowerNote about="metered" />
     <PowerNote about="battery" />
     {#if ledger.power?.awake_refused}<p role="status" data-testid="power-refused">
         {t('power.refused')}

@@ -27,8 +27,10 @@
         class="button"
         type="button"
         disabled={acting.busy}
-        onclick={() => acting.run(continueAnyway, messageOf)}>{t('power.continue')}</button
+        onclick={() => acting.run(continueAnyway, messageOf)}>{t(`power.continue.${about}`)}</button
       >
+    {:else}
+      <p>{t('power.elsewhere')}</p>
     {/if}
     {#if acting.fault}<p class="fault" role="alert">{acting.fault}</p>{/if}
   </div>

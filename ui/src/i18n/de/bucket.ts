@@ -8,6 +8,7 @@ export const bucket: In<typeof english> = {
   'bucket.stands.well': 'Aktuell',
   'bucket.stands.same-disk': 'Auf der Festplatte der Bibliothek',
   'bucket.stands.behind': 'Wird gesichert',
+  'bucket.stands.metered': 'Wartet auf ein anderes Netzwerk',
   'bucket.stands.looking': 'Verbindung wird geprüft',
   'bucket.stands.trouble': 'Es gibt ein Problem',
   'bucket.attention.show': 'Backup anzeigen',

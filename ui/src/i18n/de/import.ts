@@ -86,7 +86,6 @@ export const importing: In<typeof english> = {
   },
   'import.start.failed': 'Der Import konnte nicht gestartet werden: {reason}',
   'import.cancel.failed': 'Der Import konnte nicht abgebrochen werden: {reason}',
-  'import.incomplete': 'Import unvollständig',
   'import.more': { one: 'und {count} weitere', other: 'und {count} weitere' },
   'import.sidecar': 'Sie wurde mit ihrem Foto gelesen und wird nicht als Datei aufbewahrt.',
   'import.passed-over': 'Sie gehört zum Papierkorb oder zu den eigenen Daten eines anderen Programms.',

@@ -98,10 +98,12 @@ export const libraryMessages: Record<MessageText, string> = {
   'the link leads back to {path}, a loop': 'der Link führt im Kreis zurück zu {path}',
   'it is only a small preview that another program has made: import the photo itself. If the preview is all that is left, copy it to another folder and import the copy':
     'es ist nur eine kleine Vorschau, die ein anderes Programm erstellt hat: Importieren Sie das Foto selbst. Wenn nur noch die Vorschau übrig ist, kopieren Sie sie in einen anderen Ordner, und importieren Sie die Kopie',
-  'Photos handed over only a small preview, and the original is not in its library, probably because it is only in iCloud. In Photos, choose File, Export, Export Unmodified Original, and import that folder':
-    '„Fotos“ hat nur eine kleine Vorschau übergeben, und das Original fehlt in der Mediathek, wahrscheinlich weil es nur in iCloud liegt. Wählen Sie in „Fotos“ Ablage, Exportieren, Unbearbeitetes Original exportieren, und importieren Sie diesen Ordner',
+  'Photos handed over only a small preview, and the original is not in its library: it may be only in iCloud, or on another disk. In Photos, choose File, Export, Export Unmodified Original, and import that folder':
+    '„Fotos“ hat nur eine kleine Vorschau übergeben, und das Original fehlt in der Mediathek: Es liegt vielleicht nur in iCloud oder auf einer anderen Festplatte. Wählen Sie in „Fotos“ Ablage, Exportieren, Unbearbeitetes Original exportieren, und importieren Sie diesen Ordner',
   'Photos handed over only a small preview, and macOS does not let Kinfolio read the original. In Photos, choose File, Export, Export Unmodified Original, and import that folder':
     '„Fotos“ hat nur eine kleine Vorschau übergeben, und macOS lässt Kinfolio das Original nicht lesen. Wählen Sie in „Fotos“ Ablage, Exportieren, Unbearbeitetes Original exportieren, und importieren Sie diesen Ordner',
+  'another program keeps its small previews in {name}':
+    'ein anderes Programm speichert in {name} seine kleinen Vorschauen',
   'a system or another program keeps {name} for itself. If you want it, import it by itself':
     'ein System oder ein anderes Programm legt {name} für sich an. Wenn Sie sie möchten, importieren Sie sie einzeln',
   'it only accompanies a photo or video, and is not kept as a file':

@@ -13,7 +13,9 @@ export const status: In<typeof english> = {
     'Im Netzwerk dieses PCs können Daten Geld kosten. Uploads in eine Cloud und große Downloads warten auf ein anderes Netzwerk.',
   'power.refused':
     'Kinfolio kann diesen PC nicht wach halten. Wenn er in den Ruhezustand geht, wird nach dem Aufwecken weiterkopiert.',
-  'power.continue': 'Trotzdem fortsetzen',
+  'power.continue.metered': 'Trotzdem fortsetzen',
+  'power.continue.battery': 'Im Akkubetrieb fortsetzen',
+  'power.elsewhere': 'Um trotzdem fortzusetzen, verwenden Sie die Kinfolio-App auf jenem PC.',
   'status.label': 'Status',
   'absent.disk': 'die Backup-Festplatte',
   'absent.disk.other': 'die Backup-Festplatte {disk}',

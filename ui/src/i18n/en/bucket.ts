@@ -5,6 +5,7 @@ export const bucket = {
   'bucket.stands.well': 'Up to date',
   'bucket.stands.same-disk': 'On the library’s disk',
   'bucket.stands.behind': 'Backing up',
+  'bucket.stands.metered': 'Waits for another network',
   'bucket.stands.looking': 'Checking the connection',
   'bucket.stands.trouble': 'Needs attention',
   'bucket.attention.show': 'Show the backup',

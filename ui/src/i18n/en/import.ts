@@ -77,7 +77,6 @@ export const importing = {
   },
   'import.start.failed': 'The import could not be started: {reason}',
   'import.cancel.failed': 'The import could not be cancelled: {reason}',
-  'import.incomplete': 'Import incomplete',
   'import.more': { one: 'and {count} more', other: 'and {count} more' },
   'import.sidecar': 'It was read with its photo, and is not kept as a file.',
   'import.passed-over': 'It belongs to the trash or the own data of another program.',

@@ -11,7 +11,9 @@ export const status = {
     'Data may cost money on this PC’s network. Uploads to a cloud and large downloads wait for another network.',
   'power.refused':
     'Kinfolio cannot keep this PC awake. If it goes to sleep, copying continues when you wake it.',
-  'power.continue': 'Continue anyway',
+  'power.continue.metered': 'Continue anyway',
+  'power.continue.battery': 'Continue on the battery',
+  'power.elsewhere': 'To continue anyway, use the Kinfolio app on that PC.',
   'status.label': 'Status',
   'absent.disk': 'the backup disk',
   'absent.disk.other': 'the backup disk {disk}',

@@ -175,6 +175,8 @@ async fn round(
     if free.is_empty() && !after_trouble {
         return Ok(false);
     }
+    // Claiming takes a moment between two uploads. A backup that fails again and again must not prevent sleep.
+    let _permit = (!after_trouble).then(|| backup.power().begin(transfer_to(&bucket)));
     // Do not claim work that cannot be done.
     bucket.reach().await.map_err(bucket_error)?;
     if !backup.may_record() {

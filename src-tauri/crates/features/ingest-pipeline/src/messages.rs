@@ -38,8 +38,9 @@ kinfolio_messages::messages! {
     COLLECTION_MISSING = "this folder of digiKam was not found: connect its disk and import the database again";
     ONLY_IN_ICLOUD = "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again";
     PREVIEW = "it is only a small preview that another program has made: import the photo itself. If the preview is all that is left, copy it to another folder and import the copy";
-    PREVIEW_ORIGINAL_MISSING = "Photos handed over only a small preview, and the original is not in its library, probably because it is only in iCloud. In Photos, choose File, Export, Export Unmodified Original, and import that folder";
+    PREVIEW_ORIGINAL_MISSING = "Photos handed over only a small preview, and the original is not in its library: it may be only in iCloud, or on another disk. In Photos, choose File, Export, Export Unmodified Original, and import that folder";
     PREVIEW_ORIGINAL_DENIED = "Photos handed over only a small preview, and macOS does not let Kinfolio read the original. In Photos, choose File, Export, Export Unmodified Original, and import that folder";
+    AMONG_PREVIEWS = "another program keeps its small previews in {name}";
     PASSED_OVER = "a system or another program keeps {name} for itself. If you want it, import it by itself";
     DESCRIBES = "it only accompanies a photo or video, and is not kept as a file";
     DELETED_THERE = "it is in the trash of the program that it comes from";

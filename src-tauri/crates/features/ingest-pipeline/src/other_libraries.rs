@@ -42,6 +42,8 @@ pub(crate) struct Libraries {
     opened: HashSet<PathBuf>,
     /// The libraries of Apple Photos whose database cannot be read.
     in_doubt: Vec<PathBuf>,
+    /// The libraries of Apple Photos that were read for only some of their photos.
+    partly_read: HashSet<PathBuf>,
     /// The ids of the named photos, while a library of Apple Photos is read only for those.
     named_ids: Option<HashSet<String>>,
 }
@@ -98,17 +100,38 @@ impl Libraries {
     fn read_around(&mut self, paths: &[PathBuf], scratch: &Path) {
         let mut named = BTreeMap::<PathBuf, HashSet<String>>::new();
         for path in paths.iter().filter_map(|path| fs::canonicalize(path).ok()) {
-            if let Some(library) = apple_library_around(&path) {
+            if let Some(library) = apple_library_around(&path, Path::exists) {
                 let files = walkdir::WalkDir::new(&path).into_iter().flatten();
                 let ids = files.filter_map(|file| apple_id_of(file.path()).map(str::to_owned));
                 named.entry(library.to_owned()).or_default().extend(ids);
             }
         }
         for (library, ids) in named {
+            self.read_partly(&library, ids, scratch);
+        }
+    }
+
+    /// Reads the library of Apple Photos that a link in an imported folder leads into, if it does.
+    pub(crate) fn read_behind_link(&mut self, target: &Path, scratch: &Path) {
+        if let Some(library) = apple_library_around(target, Path::exists) {
+            self.read_partly(library, HashSet::new(), scratch);
+        }
+    }
+
+    /// What Apple Photos calls the photo of a file in its library, whose own name is only an id.
+    pub(crate) fn name_in_apple_photos(&mut self, file: &Path, scratch: &Path) -> Option<String> {
+        let file = fs::canonicalize(file).ok()?;
+        self.read_behind_link(&file, scratch);
+        self.by_id.get(apple_id_of(&file)?)?.name.clone()
+    }
+
+    /// Learns the details of all photos of a library, and reports what is missing only for those with these ids.
+    fn read_partly(&mut self, library: &Path, ids: HashSet<String>, scratch: &Path) {
+        if self.partly_read.insert(library.to_owned()) {
             // The search may still come to the whole library, and then has to report on all of its photos.
             let opened = self.opened.clone();
             self.named_ids = Some(ids);
-            self.read_apple(&library, scratch);
+            self.read_apple(library, scratch);
             (self.named_ids, self.opened) = (None, opened);
         }
     }
@@ -231,8 +254,13 @@ impl Libraries {
 
     /// What they say about a file.
     pub(crate) fn take_entry(&mut self, path: &Path) -> Option<LibraryEntry> {
+        // A link can have any name, but the file that it leads to has the id of its photo.
+        let of_apple = |by_id: &HashMap<_, _>| {
+            let behind_link = || apple::entry(by_id, &fs::canonicalize(path).ok()?);
+            (!by_id.is_empty()).then(|| apple::entry(by_id, path).or_else(behind_link))?
+        };
         if self.by_path.is_empty() {
-            return apple::entry(&self.by_id, path);
+            return of_apple(&self.by_id);
         }
 
         let in_real_folder = fs::canonicalize(path.parent()?)
@@ -240,7 +268,7 @@ impl Libraries {
             .join(path.file_name()?);
         self.by_path
             .remove(&in_real_folder)
-            .or_else(|| apple::entry(&self.by_id, path))
+            .or_else(|| of_apple(&self.by_id))
     }
 }
 

@@ -10,7 +10,6 @@ use kinfolio_core::copies::safety::{CopyHolders, Safety};
 use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_core::household::former_folders;
 use kinfolio_core::household::peers::within_reach;
-use kinfolio_core::tasks::power::Work;
 use kinfolio_node::Node;
 use kinfolio_node::Priority;
 use kinfolio_stores::PreviewSize;
@@ -61,7 +60,6 @@ pub(crate) async fn previews(
     if is_paused(replication.node()) {
         return Ok(Came::Not(None));
     }
-    let _permit = replication.power().begin(Work::Transfer);
     for size in [PreviewSize::Small, PreviewSize::Large] {
         match preview::download(replication, id, size, added_by).await {
             Ok(_) | Err(LibraryError::NoPreview { .. }) => {}
@@ -83,7 +81,6 @@ pub(crate) async fn original(replication: &Replication, id: FileHash) -> Result<
     let Some(photo) = replication.find_photo(id).await? else {
         return Ok(Came::Not(None));
     };
-    let _permit = replication.power().begin(Work::Transfer);
     match fetch(replication, &photo, Priority::Background).await {
         // It has just been left in place, which the ledger is about to record.
         Ok(()) if !replication.stores().originals.holds(&id) => Ok(Came::Not(None)),

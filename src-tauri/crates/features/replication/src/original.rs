@@ -14,6 +14,7 @@ use futures_util::{Stream, StreamExt, TryStreamExt};
 use kinfolio_catalog::{FileHash, PhotoFile};
 use kinfolio_core::error::{IoContext, LibraryError, Result, preview_error};
 use kinfolio_core::stores::in_place::Presence;
+use kinfolio_core::tasks::power::Work;
 use kinfolio_environment::activity;
 use kinfolio_node::Priority;
 use kinfolio_stores::OriginalError;
@@ -281,6 +282,7 @@ async fn store(
     offset: u64,
     pieces: impl Stream<Item = io::Result<Bytes>> + Send,
 ) -> Result<()> {
+    let _permit = replication.power().begin(Work::Transfer);
     let stored = replication
         .stores()
         .originals

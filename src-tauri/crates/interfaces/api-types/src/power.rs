@@ -42,7 +42,7 @@ impl From<Status> for PowerBody {
 pub struct ContinueAnyway {
     /// Continue until the computer is plugged in again.
     pub on_battery: bool,
-    /// Continue until the computer is on a network that is not metered.
+    /// Continue until the computer sleeps, or is on a network that is not metered.
     pub metered: bool,
 }
 

@@ -254,7 +254,7 @@ mod tests {
             (
                 metered,
                 none.clone(),
-                "The backup waits, because this network is metered",
+                "The backup waits for another network",
             ),
             (late, none.clone(), "Changes wait for your decision"),
         ];

@@ -93,6 +93,11 @@ pub(crate) enum Failure {
     /// A sign-in code is only in the memory of a node.
     #[error("a sign-in code needs a running node: start `kinfolio serve` first")]
     NotServing,
+    /// Background work runs only in a node.
+    #[error(
+        "no work is waiting, because Kinfolio is not running: start the app or `kinfolio serve` first"
+    )]
+    NothingWaits,
     /// No password was typed.
     #[error("{0}")]
     NoPassword(String),

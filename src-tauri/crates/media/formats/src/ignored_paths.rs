@@ -192,7 +192,7 @@ const IN_APPLE_RESOURCES: [&str; 1] = ["renders"];
 
 /// Folders with nothing but small copies of photos that are elsewhere. [`is_passed_over`] decides whether a folder with
 /// such a name really is one, such as `thumbs` with Immich's marker in it.
-const PREVIEW_FOLDERS: [&str; 15] = [
+const PREVIEW_FOLDERS: [&str; 14] = [
     ".thumbnails",
     "@eaDir",
     ".@__thumb",
@@ -206,7 +206,6 @@ const PREVIEW_FOLDERS: [&str; 15] = [
     "Thumbs",
     "Previews",
     "encoded-video",
-    "storage",
     ".photostructure",
 ];
 
@@ -215,22 +214,29 @@ const PREVIEW_FOLDERS: [&str; 15] = [
 pub fn is_preview(path: &Path, exists: impl Fn(&Path) -> bool) -> bool {
     path.ancestors().any(|part| {
         let name = part.file_name().unwrap_or_default();
-        let may_be = PREVIEW_FOLDERS.iter().any(|known| is(name, known));
-        may_be && is_passed_over(part, true, &exists)
+        let is_one_of = |known: &[&str]| known.iter().any(|known| is(name, known));
+        is_one_of(&PREVIEW_FOLDERS) && is_passed_over(part, true, &exists)
             || ends(name, ".lrdata")
             || begins(name, "appdata_oc")
-            || (is(name, "derivatives") || is(name, "proxies"))
-                && apple_library_around(part).is_some()
+            // PhotoPrism. Some people keep their originals beside these two.
+            || is_one_of(&["cache", "sidecar"]) && exists(&part.with_file_name(".ppstorage"))
+            || is_one_of(&["derivatives", "proxies", "caches"]) && apple_library_around(part, &exists).is_some()
     })
 }
 
-/// The library of Apple Photos, iPhoto or Aperture that a path is inside of.
-pub fn apple_library_around(path: &Path) -> Option<&Path> {
-    let is_library = |folder: &&Path| {
-        let name = folder.file_name().unwrap_or_default();
-        APPLE_LIBRARIES.iter().any(|end| ends(name, end))
-    };
-    path.ancestors().skip(1).find(is_library)
+/// The library of Apple Photos, iPhoto or Aperture that a path is inside of. A copy may have another name.
+pub fn apple_library_around(path: &Path, exists: impl Fn(&Path) -> bool) -> Option<&Path> {
+    path.ancestors().find_map(|part| {
+        let (folder, name) = (part.parent()?, part.file_name()?);
+        let has_ending = APPLE_LIBRARIES
+            .iter()
+            .any(|end| ends(parent_name(part), end));
+        let has_database = || {
+            (is(name, "originals") || is(name, "resources"))
+                && exists(&folder.join("database/Photos.sqlite"))
+        };
+        (has_ending || has_database()).then_some(folder)
+    })
 }
 
 /// Whether an entry of a folder is not imported. `exists` tells whether there is something at another path.

@@ -11,7 +11,6 @@ use std::{fs, io};
 use kinfolio_formats::ignored_paths::{apple_library_around, is_preview};
 use kinfolio_messages::MessageText;
 
-use super::walk::{Found, rejected};
 use crate::messages;
 use crate::other_libraries::apple_id_of;
 
@@ -19,22 +18,24 @@ use crate::other_libraries::apple_id_of;
 type ById = HashMap<String, Vec<PathBuf>>;
 
 /// Replaces each preview among `paths` by the files of its photo. Returns the previews for which there are none.
-pub(super) fn replace(paths: &mut Vec<PathBuf>) -> Vec<Found> {
+///
+/// Any other file of a Photos library gets the further files of its photo too. An edited version alone would leave the
+/// original behind.
+pub(super) fn replace(paths: &mut Vec<PathBuf>) -> Vec<(PathBuf, MessageText)> {
     let mut finder = Finder::default();
     let (mut originals, mut refused) = (Vec::new(), Vec::new());
     paths.retain(|path| {
         // The search reports a path that does not exist.
-        let Some(real) = fs::canonicalize(path)
-            .ok()
-            .filter(|real| is_preview(real, Path::exists))
-        else {
+        let Ok(real) = fs::canonicalize(path) else {
             return true;
         };
+        let is_preview = is_preview(&real, Path::exists);
         match finder.originals_of(&real) {
             Ok(found) => originals.extend(found),
-            Err(reason) => refused.push(rejected(path, reason)),
+            Err(reason) if is_preview => refused.push((path.clone(), reason)),
+            Err(_) => {}
         }
-        false
+        !is_preview
     });
     if !originals.is_empty() {
         let mut named: HashSet<_> = paths
@@ -59,12 +60,12 @@ struct Finder {
 }
 
 impl Finder {
-    fn originals_of(&mut self, preview: &Path) -> Result<Vec<PathBuf>, MessageText> {
-        if let Some(library) = apple_library_around(preview) {
-            let id = apple_id_of(preview).ok_or(messages::PREVIEW)?;
+    fn originals_of(&mut self, file: &Path) -> Result<Vec<PathBuf>, MessageText> {
+        if let Some(library) = apple_library_around(file, Path::exists) {
+            let id = apple_id_of(file).ok_or(messages::PREVIEW)?;
             return self.in_apple_library(library, id);
         }
-        let original = beside_synology_preview(preview).filter(|original| original.is_file());
+        let original = beside_synology_preview(file).filter(|original| original.is_file());
         original
             .map(|original| vec![original])
             .ok_or(messages::PREVIEW)

@@ -14,6 +14,8 @@ use std::{fs, io};
 
 use kinfolio_common::platform::is_online_only;
 use kinfolio_formats::details::LibraryEntry;
+use kinfolio_formats::ignored_paths::is_preview;
+use kinfolio_formats::names::escaped_path;
 use kinfolio_stores::cancel::Cancel;
 
 use super::archives::{self, Unpacked};
@@ -44,15 +46,30 @@ impl Scan<'_> {
             .iter()
             .filter_map(|dir| fs::canonicalize(dir).ok())
             .collect();
-        for refused in named_previews::replace(&mut paths) {
-            (self.pass_on)(refused, None);
-        }
+        let refused = named_previews::replace(&mut paths);
         let mut libraries = Libraries::read(&mut paths, self.scratch);
+        for (preview, reason) in refused {
+            let name = libraries.name_in_apple_photos(&preview, self.scratch);
+            let (path, reason) = (
+                name.unwrap_or_else(|| escaped_path(&preview)),
+                reason.into(),
+            );
+            (self.pass_on)(Found::Rejected { path, reason }, None);
+        }
         let mut opened = Vec::new();
         let mut folders = Vec::new();
         for mut found in Walk::new(&paths, excluded).found() {
             if self.stop.is_cancelled() {
                 return Ok(());
+            }
+            if let Found::File { path, .. } | Found::Folder(path) = &found
+                && path.is_symlink()
+                && let Ok(target) = fs::canonicalize(path)
+            {
+                libraries.read_behind_link(&target, self.scratch);
+                if target.is_file() && is_preview(&target, Path::exists) {
+                    found = rejected(path, messages::PREVIEW);
+                }
             }
             match &mut found {
                 Found::Folder(path) => {

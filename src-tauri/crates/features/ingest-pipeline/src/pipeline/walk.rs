@@ -216,7 +216,12 @@ impl<'a> Walk<'a> {
                     && depth > 0
                     && is_passed_over(path, is_folder, Path::exists)
                 {
-                    passed_over = Some((depth, messages::PASSED_OVER.with("name", escaped(name))));
+                    let reason = if ignored_paths::is_preview(path, Path::exists) {
+                        messages::AMONG_PREVIEWS
+                    } else {
+                        messages::PASSED_OVER
+                    };
+                    passed_over = Some((depth, reason.with("name", escaped(name))));
                 }
                 let is_of_backup = backups::is_encrypted_part(path);
                 if is_folder && let Ok(entry) = &next {

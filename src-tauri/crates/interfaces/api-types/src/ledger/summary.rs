@@ -73,7 +73,8 @@ impl Summary {
             let work = urgent.or_else(|| concerns::progress(status));
             let sentences = [risk.sentence.clone()]
                 .into_iter()
-                .chain(work.map(|one| one.sentence));
+                .chain(work.map(|one| one.sentence))
+                .chain((risk.advice.id == AdviceId::Metered).then(|| SentenceId::Metered.into()));
             return Self {
                 tone: risk.tone,
                 sentences: sentences.collect(),

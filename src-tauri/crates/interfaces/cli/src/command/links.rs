@@ -9,6 +9,7 @@ use kinfolio_api_types::cloud_links::{
     CloudLinkState, CloudLinks, LinkBucket, LinkUpload, NewCloudLink,
 };
 use kinfolio_api_types::labels::Defined;
+use kinfolio_api_types::ledger::LedgerStatus;
 use kinfolio_api_types::links::{LinkCreated, Links, NewLinkBody};
 use kinfolio_library::catalog::Span;
 
@@ -148,6 +149,16 @@ async fn upload(api: &Api, album: &str) -> Result<LinkUpload> {
             "{videos} larger than {} MB, and left out.",
             estimate.video_bytes_max / 1_000_000
         ));
+    }
+    if api
+        .get::<LedgerStatus>("/api/v1/ledger")
+        .await?
+        .power
+        .waits_for_network
+    {
+        print_error(
+            "The upload waits on this metered network: run `kinfolio transfers --continue-anyway metered`.",
+        );
     }
     while upload.url.is_none() {
         if let Some(reason) = upload.error {

@@ -1,12 +1,12 @@
 //! `kinfolio transfers`: shows, pauses or limits the copying of photos.
 
-use clap::Args;
+use clap::{Args, ValueEnum};
 use kinfolio_api_types::ledger::LedgerStatus;
 use kinfolio_api_types::power::{ContinueAnyway, PowerBody};
 use kinfolio_api_types::transfers::{TransfersBody, TransfersChange};
 
 use crate::api::Api;
-use crate::failure::Result;
+use crate::failure::{Failure, Result};
 use crate::output::{Output, grouped, push_line, safe};
 
 const BYTES_PER_MEGABIT: f64 = 125_000.0;
@@ -19,12 +19,18 @@ pub(crate) struct TransfersArgs {
     /// Continue after a pause
     #[arg(long, conflicts_with = "pause")]
     resume: bool,
-    /// Let the work run that waits because of the battery or a metered network, for as long as these last
-    #[arg(long)]
-    continue_anyway: bool,
+    /// Let the work run that waits because of the battery, or because of a metered network; needs a running node
+    #[arg(long, value_name = "DESPITE", conflicts_with_all = ["pause", "resume", "upload_limit"])]
+    continue_anyway: Option<Despite>,
     /// Limit all uploads together, in Mbit/s, or `none`
     #[arg(long, value_name = "MBIT", value_parser = limit)]
     upload_limit: Option<u64>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum Despite {
+    Battery,
+    Metered,
 }
 
 fn limit(text: &str) -> std::result::Result<u64, &'static str> {
@@ -38,12 +44,8 @@ fn limit(text: &str) -> std::result::Result<u64, &'static str> {
 }
 
 pub(crate) async fn run(api: &Api, args: &TransfersArgs, output: &Output) -> Result<()> {
-    if args.continue_anyway {
-        let despite = ContinueAnyway {
-            on_battery: true,
-            metered: true,
-        };
-        let _: PowerBody = api.post("/api/v1/power/continue", &despite).await?;
+    if let Some(despite) = args.continue_anyway {
+        return continue_anyway(api, despite, output).await;
     }
     let paused = (args.pause || args.resume).then_some(args.pause);
     let transfers = match (paused, args.upload_limit) {
@@ -64,6 +66,26 @@ pub(crate) async fn run(api: &Api, args: &TransfersArgs, output: &Output) -> Res
             "Nothing is being copied, and there is no pause or limit.\n".to_owned()
         }
         text => text,
+    })
+}
+
+async fn continue_anyway(api: &Api, despite: Despite, output: &Output) -> Result<()> {
+    if !api.is_running_node() {
+        return Err(Failure::NothingWaits);
+    }
+    let body = ContinueAnyway {
+        on_battery: despite == Despite::Battery,
+        metered: despite == Despite::Metered,
+    };
+    let power: PowerBody = api.post("/api/v1/power/continue", &body).await?;
+    output.print(&power, |power| {
+        let text = match despite {
+            Despite::Battery if power.on_battery => "The work goes on although this computer runs on its battery.\n",
+            Despite::Battery => "This computer is plugged in, so nothing waits for power.\n",
+            Despite::Metered if power.metered => "Uploads and downloads go on, until this computer sleeps or leaves the metered network.\n",
+            Despite::Metered => "This network is not metered, so nothing waits for another one.\n",
+        };
+        text.to_owned()
     })
 }
 
@@ -110,13 +132,13 @@ pub(super) fn describe_power(power: &PowerBody) -> String {
     if power.waits_for_power {
         push_line!(
             text,
-            "battery    recognition, converting videos and the scrub wait for power: {CONTINUE}"
+            "battery    recognition, converting videos and the scrub wait for power: {CONTINUE} battery"
         );
     }
     if power.waits_for_network {
         push_line!(
             text,
-            "metered    uploads to a cloud and downloads of models wait: {CONTINUE}"
+            "metered    uploads to a cloud and downloads of models wait: {CONTINUE} metered"
         );
     }
     if let Some(reason) = &power.awake_refused {

@@ -24,7 +24,7 @@ use super::Tasks;
 const LONG_TRANSFER: Duration = Duration::from_secs(5);
 
 /// Transfers with a shorter pause between them count as one, such as the files of a backup.
-const GAP_MAX: Duration = Duration::from_secs(1);
+const GAP_MAX: Duration = Duration::from_secs(2);
 
 /// A system that has not answered by then counts as plugged in and unmetered, so that no backup waits for ever.
 const FIRST_ANSWER_TIME: Duration = Duration::from_secs(5);
@@ -196,6 +196,14 @@ impl Power {
             }
         };
         tasks.spawn(tasks.closing().run_until_cancelled_owned(follow));
+        let (power, mut wakings) = (self.clone(), power::wakings());
+        // The laptop may have woken on another hotspot, without any other network in between.
+        let forget_choice = async move {
+            while wakings.changed().await.is_ok() {
+                power.change(|situation| situation.overruled.metered = false);
+            }
+        };
+        tasks.spawn(tasks.closing().run_until_cancelled_owned(forget_choice));
         let (power, closing) = (self.clone(), tasks.closing());
         tasks.spawn(async move {
             closing.run_until_cancelled(power.keep_awake()).await;

@@ -68,6 +68,9 @@ pub(super) fn describe(status: &LedgerStatus, summary: &Summary) -> String {
         Some(AdviceId::ConnectDisk | AdviceId::WaitForDisk) => "connect the backup disk",
         Some(AdviceId::Repair | AdviceId::NewDisk) => "correct the problem with the backup below",
         Some(AdviceId::Resume) => "run `kinfolio transfers --resume` on the device that is paused",
+        Some(AdviceId::Metered) => {
+            "leave the metered network, or run `kinfolio transfers --continue-anyway metered`"
+        }
         Some(AdviceId::CopyingToDevice) => {
             "keep the app or `kinfolio serve` running until they are copied"
         }
