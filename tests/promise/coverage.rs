@@ -115,12 +115,14 @@ fn every_kind_of_edit_and_every_way_in_has_a_step() {
         "enum Origin {",
     );
     let calls = r"upload::(store|record)\(|import::(start|automatically)\(|resumable::create|Download::begin|UploadedArchives::new";
+    // The doctor imports only its own samples, into a temporary library.
     let callers = ran(Command::new("grep")
         .args([
             "-rlE",
             "--include=*.rs",
             "--exclude=tests.rs",
             "--exclude-dir=tests",
+            "--exclude-dir=doctor",
             calls,
         ])
         .arg(project("src-tauri")))
