@@ -6,8 +6,9 @@
 mod text;
 
 use std::ops::{Bound, RangeInclusive};
+use std::sync::Arc;
 
-use kinfolio_catalog::{DeviceId, FileHash, Position};
+use kinfolio_catalog::{DeviceId, FileHash};
 use tantivy::query::{EnableScoring, Query as _, RangeQuery, TermSetQuery};
 use tantivy::schema::Field;
 use tantivy::{Term, i64_to_u64};
@@ -16,7 +17,7 @@ use crate::alike::Alike;
 use crate::filter::Filter;
 use crate::fold;
 use crate::geo::{self, Circle, Rectangle};
-use crate::homes::{AWAY_KM, HOME_KM, Homes};
+use crate::homes::Homes;
 use kinfolio_catalog::senders::NamedSender;
 
 use crate::label_parts::{self, LabelNames};
@@ -27,6 +28,7 @@ use crate::query::{
 };
 use crate::schema::Fields;
 use crate::vocabulary::Vocabulary;
+use crate::whereabouts::FromHome;
 use text::SCORE_TYPO;
 
 /// Each rank takes a pass over the index, so photos after the best ones share theirs.
@@ -44,7 +46,7 @@ pub(crate) struct Compiler<'a> {
     /// Photos that look alike, if the query asks for them.
     pub(crate) alike: &'a Alike,
     /// Where the family lives, if the query asks for that.
-    pub(crate) homes: &'a Homes,
+    pub(crate) homes: &'a Arc<Homes>,
     pub(crate) labels: &'a LabelNames,
     /// Whether hidden photos are left out, whatever the query says.
     pub(crate) withholds_hidden: bool,
@@ -150,15 +152,12 @@ impl Compiler<'_> {
             Node::Flag(Flag::Duplicate) => {
                 self.any_term(self.alike.photos().map(|id| self.fields.id_term(id)))
             }
-            Node::Flag(Flag::Home) => self.by_homes(|homes| self.near_any(homes, HOME_KM)),
+            Node::Flag(Flag::Home) => self.by_homes(FromHome::AtHome),
             Node::Flag(Flag::Away) => {
-                let far = self.by_homes(|homes| {
-                    let near = self.near_any(homes, AWAY_KM);
-                    Filter::all([
-                        self.node(&Node::Flag(Flag::Gps)),
-                        Filter::Not(Box::new(near)),
-                    ])
-                });
+                let far = Filter::all([
+                    self.by_homes(FromHome::NotNearby),
+                    self.node(&Node::Flag(Flag::Gps)),
+                ]);
                 let placed = token(self.fields.flag, Flag::Away.token());
                 Filter::Any(vec![placed, far, self.on_trips_without_home()])
             }
@@ -176,12 +175,8 @@ impl Compiler<'_> {
         }
     }
 
-    /// Photos that match the filter for the homes of their time. None does while no home is known.
-    fn by_homes(&self, filter: impl Fn(&[Position]) -> Filter) -> Filter {
-        let known = self.homes.periods().filter(|(_, homes)| !homes.is_empty());
-        let periods = known
-            .map(|(period, homes)| Filter::all([self.node(&Node::Taken(period)), filter(homes)]));
-        Filter::Any(periods.collect())
+    fn by_homes(&self, wanted: FromHome) -> Filter {
+        Filter::FromHome(Arc::clone(self.homes), wanted)
     }
 
     /// The photos in the albums of trips, from the times for which no home is known.
@@ -190,14 +185,8 @@ impl Compiler<'_> {
             return Filter::NOTHING;
         }
         let albums = self.vocabulary.labels.trips().iter().copied().collect();
-        let with_home = self.by_homes(|_| Filter::EVERYTHING);
+        let with_home = self.by_homes(FromHome::Anywhere);
         Filter::all([Filter::Labelled(albums), Filter::Not(Box::new(with_home))])
-    }
-
-    fn near_any(&self, centres: &[Position], km: f64) -> Filter {
-        let radius_m = km * 1000.0;
-        let near = |&Position { lat, lon }| within(self.fields, Circle { lat, lon, radius_m });
-        Filter::Any(centres.iter().map(near).collect())
     }
 
     fn label(&self, field: Field, label: &Label, names: &[String]) -> Filter {

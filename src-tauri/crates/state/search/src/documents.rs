@@ -12,6 +12,7 @@ use crate::marks::sets::MarkSets;
 use crate::marks::store::MarkStore;
 use crate::schema::Fields;
 use crate::time_order::TimeOrder;
+use crate::whereabouts::Whereabouts;
 
 /// With more changed photos, reading the marks of all segments again is faster than looking for these photos.
 const LOOKED_UP_MAX: usize = if cfg!(test) { 4 } else { 5_000 };
@@ -27,6 +28,7 @@ pub(crate) struct Segment {
     reader: SegmentReader,
     pub(crate) order: Arc<TimeOrder>,
     pub(crate) marks: Arc<MarkSets>,
+    pub(crate) whereabouts: Arc<Whereabouts>,
 }
 
 impl Deref for Segment {
@@ -47,6 +49,7 @@ impl Documents {
             Ok(Segment {
                 order: Arc::new(TimeOrder::read(reader)?),
                 marks: Arc::new(MarkSets::read(reader, store, &numbering)?),
+                whereabouts: Arc::default(),
                 reader: reader.clone(),
             })
         };
@@ -78,6 +81,8 @@ impl Documents {
                     Some(known) if !may_have(reader, fields, marked)? => Arc::clone(&known.marks),
                     _ => Arc::new(MarkSets::read(reader, store, &self.numbering)?),
                 },
+                whereabouts: known
+                    .map_or_else(Arc::default, |known| Arc::clone(&known.whereabouts)),
                 reader: reader.clone(),
             })
         };

@@ -6,6 +6,7 @@
 use std::any::Any;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
+use std::sync::Arc;
 
 use tantivy::collector::{Collector, SegmentCollector};
 use tantivy::query::Weight;
@@ -14,9 +15,11 @@ use tantivy::{Result, Score, SegmentReader, Term};
 
 use crate::doc_set::DocSet;
 use crate::documents::{Documents, Segment};
+use crate::homes::Homes;
 use crate::marks::Bit;
 use crate::marks::terms::Labels;
 use crate::schema::{LAT, LON};
+use crate::whereabouts::FromHome;
 
 /// Reading one value of a column takes about as long as scanning this many.
 const SCANNED_PER_LOOKUP: usize = 8;
@@ -38,6 +41,8 @@ pub(crate) enum Filter {
     Range(Field, RangeInclusive<u64>),
     /// Photos whose latitude and longitude pass a test.
     Position(Box<dyn Fn(f64, f64) -> bool + Send + Sync>),
+    /// Photos at this distance from the homes of their time.
+    FromHome(Arc<Homes>, FromHome),
     /// Matches of all of these; the scores are added.
     All(Vec<Filter>),
     /// Matches of any of these; the scores are added.
@@ -132,6 +137,9 @@ impl Filter {
                 });
                 Ok(candidates)
             }
+            Filter::FromHome(homes, wanted) => segment
+                .whereabouts
+                .matches(segment, homes, *wanted, candidates),
             Filter::All(filters) => filters
                 .iter()
                 .try_fold(candidates, |left, filter| filter.matches(segment, left)),
@@ -175,6 +183,7 @@ impl Filter {
             | Filter::Rated(_)
             | Filter::Range(..)
             | Filter::Position(_)
+            | Filter::FromHome(..)
             | Filter::All(_)
             | Filter::Not(_) => {
                 let left = candidates.clone().without(found);

@@ -92,7 +92,7 @@ impl Visits {
 }
 
 /// The homes over time: each entry holds from its local time until the next one.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Homes(Vec<(i64, Vec<Position>)>);
 
 impl Homes {
@@ -135,11 +135,18 @@ impl Homes {
             .all(|home| km(*home, position) > AWAY_KM)
     }
 
-    pub(crate) fn periods(&self) -> impl Iterator<Item = (Range<i64>, &[Position])> {
-        self.0.iter().enumerate().map(|(at, (start_ms, homes))| {
-            let end_ms = self.0.get(at + 1).map_or(i64::MAX, |(next_ms, _)| *next_ms);
-            (*start_ms..end_ms, &homes[..])
-        })
+    /// The homes of a photo whose local time is only known to lie between these two. It is empty before the first home,
+    /// and if the family may have moved in between.
+    pub(crate) fn during(&self, first_ms: i64, last_ms: i64) -> &[Position] {
+        let next = self
+            .0
+            .partition_point(|(start_ms, _)| *start_ms <= first_ms);
+        let is_before_next = self
+            .0
+            .get(next)
+            .is_none_or(|(next_ms, _)| last_ms < *next_ms);
+        let period = next.checked_sub(1).filter(|_| is_before_next);
+        period.map_or(&[], |at| &self.0[at].1)
     }
 }
 

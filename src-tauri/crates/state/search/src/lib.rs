@@ -36,6 +36,7 @@ pub mod spots;
 mod time_order;
 mod typed_word;
 mod vocabulary;
+mod whereabouts;
 mod words;
 
 pub use alike::Alike;

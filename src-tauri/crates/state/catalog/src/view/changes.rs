@@ -1,11 +1,18 @@
 //! Lets a reader follow the photos that change, by blocks and by pending edits.
 
+use std::collections::HashSet;
+
+use foldhash::fast::RandomState;
 use kinfolio_chain::Height;
 use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::merge::PENDING;
 
 use super::View;
-use crate::CatalogError;
+use crate::storage::ReadableTable;
+use crate::{CatalogError, tables};
+
+/// Looking up the row of one photo takes about as long as reading this many rows of the timeline in their order.
+const SCANNED_PER_LOOKUP: u64 = 16;
 
 /// How far a reader has come. It stays valid across restarts. The default is before everything.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -94,17 +101,32 @@ impl View {
     /// unless `shows_trash`. This is much faster than reading their records.
     pub fn not_shown(
         &self,
-        ids: &[FileHash],
+        ids: Vec<FileHash>,
         shows_trash: bool,
     ) -> Result<Vec<FileHash>, CatalogError> {
-        let rows = self.rows()?;
         let mut found = Vec::new();
-        for id in ids {
+        let mut doubted = HashSet::<_, RandomState>::from_iter(ids);
+        if self.withholds_any()? {
+            found.extend(self.hidden()?.into_iter().filter(|id| doubted.remove(id)));
+        }
+        // The timeline has exactly the current versions outside the trash. After a change of most photos, reading it
+        // from start to end leaves only the few rows of the others to look up.
+        let timeline = self.transaction.open_table(tables::BY_TIME)?;
+        if doubted.len() as u64 * SCANNED_PER_LOOKUP > timeline.len()? {
+            for row in timeline.iter()? {
+                doubted.remove(&FileHash(*row?.0.value().1));
+            }
+            if !shows_trash {
+                found.extend(doubted.drain());
+            }
+        }
+        let rows = self.rows()?;
+        for id in rows.in_import_order(doubted)? {
             let is_shown = rows
-                .get(id)?
+                .get(&id)?
                 .is_some_and(|row| row.is_current() && (shows_trash || !row.annotations.trashed()));
-            if !is_shown || self.withholds(id)? {
-                found.push(*id);
+            if !is_shown {
+                found.push(id);
             }
         }
         Ok(found)

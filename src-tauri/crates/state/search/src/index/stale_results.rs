@@ -32,7 +32,7 @@ impl Index {
         let wrong = match changed.len() {
             0 => return Ok((documents, filter)),
             1..=COMPARED_MAX => self.former_matches(&documents, view, query, changed)?,
-            _ => view.not_shown(&changed, query.mentions_trash())?,
+            _ => view.not_shown(changed, query.mentions_trash())?,
         };
         let others = Filter::Not(Box::new(any_photo(&self.inner.fields, &wrong)));
         Ok((documents, Filter::all([filter, others])))

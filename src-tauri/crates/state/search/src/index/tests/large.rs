@@ -103,3 +103,31 @@ fn index_progress_counts_each_photo_of_a_bulk_edit() {
     library.append([LibraryEdit::Change { photos, change }]);
     assert_eq!(library.page("", Sort::Newest, None, 1).total, 100);
 }
+
+#[test]
+fn a_search_behind_a_large_change_leaves_out_what_is_trashed_or_purged() {
+    let mut library = Library::of((0..2_500).map(numbered));
+    let ids = |numbers: std::ops::Range<u32>| Vec::from_iter(numbers.map(|n| numbered(n).id));
+    let tag = PhotoChange {
+        add_tags: vec!["all".to_owned()],
+        ..PhotoChange::default()
+    };
+    let trash = PhotoChange {
+        trash: Some(true),
+        ..PhotoChange::default()
+    };
+    library.append([
+        LibraryEdit::Change {
+            photos: ids(0..2_400),
+            change: tag,
+        },
+        LibraryEdit::Change {
+            photos: ids(0..30),
+            change: trash,
+        },
+    ]);
+    library.append([LibraryEdit::Purged { photos: ids(0..10) }]);
+    let total = |query| library.page(query, Sort::Newest, None, 1).total;
+    assert_eq!(total(""), 2_470);
+    assert_eq!(total("is:trashed OR -is:trashed"), 2_490);
+}
