@@ -5,6 +5,7 @@ mod descriptions;
 mod devices;
 mod downloads;
 mod models;
+mod order;
 
 use harness::http::Client;
 use harness::library::eventually;

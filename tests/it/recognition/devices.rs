@@ -117,6 +117,18 @@ fn system_the_others_finish_the_share_of_a_device_that_stays_away() {
 }
 
 #[test]
+fn system_the_others_finish_the_share_of_a_device_that_goes_to_sleep() {
+    let three = at_work();
+    three.node(2).signal("STOP");
+    for n in 0..2 {
+        wait_for_job(&three.client(n), "faces", photos());
+    }
+    three.node(2).signal("CONT");
+    wait_for_job(&three.client(2), "faces", photos());
+    have_equal_groups(&three);
+}
+
+#[test]
 fn system_a_laptop_waits_for_power_and_a_device_without_models_shows_its_results() {
     let home = Household::found();
     let node = home.serve();

@@ -5192,6 +5192,11 @@ export interface components {
             processed_here: number;
             /**
              * Format: int64
+             * @description About how long it takes until all are analysed. It is left out while that is not known.
+             */
+            seconds_left?: number | null;
+            /**
+             * Format: int64
              * @description All pictures. For faces and scenes, videos count too.
              */
             total: number;
@@ -6561,6 +6566,8 @@ export interface components {
         };
         /** @description How far recognition is. */
         RecognitionStatus: {
+            /** @description The number of cores on which this device analyses at the moment. It is left out if there are none. */
+            cores?: number | null;
             download?: null | components["schemas"]["ModelDownload"];
             /** @description The folder for models that people add. */
             folder: string;

@@ -3,6 +3,7 @@
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
   import Progress from './Progress.svelte';
+  import { timeLeft } from './time-left';
 
   interface Props {
     job: JobStatus;
@@ -37,6 +38,8 @@
     <Progress label={progress} {done} {total} />
     {#if status.waiting_for && !problem}
       <p data-testid="recognition-waits">{t(`recognition.waits.${status.waiting_for}`)}</p>
+    {:else if timeLeft(job)}
+      <p data-testid="recognition-left">{timeLeft(job)}</p>
     {/if}
   {:else if done > 0}
     <p>{t('recognition.done', { count: total })}</p>

@@ -186,6 +186,11 @@ describe('the People page', () => {
     expect(await said('people-status')).toMatch(/10 of 30 photos.*on battery.*Laptop has another model/s);
   });
 
+  it('says how long the rest will take', async () => {
+    await open({ name: 'people' }, () => faceJob({ done: 10, total: 9000, seconds_left: 1500 }));
+    expect(await said('recognition-left')).toBe('The rest takes about 25 minutes.');
+  });
+
   it('says how to get a missing model, and still shows the groups', async () => {
     await open({ name: 'people' }, () => faceJob({ total: 30, problem: { code: 'no_model', detail: '' } }));
     expect(await said('recognition-problem')).toContain('Install a Kinfolio package');

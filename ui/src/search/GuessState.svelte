@@ -4,6 +4,7 @@
   import { Live } from '../backend/live.svelte';
   import { t } from '../i18n/i18n';
   import ModelDownload from '../people/ModelDownload.svelte';
+  import { timeLeft } from '../people/time-left';
 
   interface Props {
     /** Whether to offer a missing model. Beside results, that would be in the way. */
@@ -35,7 +36,10 @@
 {:else if fault}
   <p data-testid="guesses-fault">{t('guesses.failed', { reason: fault })}</p>
 {:else if job && !job.problem && job.done < job.total}
-  <p data-testid="guesses-progress">{t('guesses.progress', { done: job.done, total: job.total })}</p>
+  <p data-testid="guesses-progress">
+    {t('guesses.progress', { done: job.done, total: job.total })}
+    {timeLeft(job)}
+  </p>
 {/if}
 
 <style>

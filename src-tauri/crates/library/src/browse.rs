@@ -152,14 +152,7 @@ pub async fn stacked_month(
     let previews = library.tidy().previews().clone();
     let read = move |catalog: &View| {
         let rows = part.read(catalog)?;
-        // A photo whose record cannot be read counts as tiny, and so is in no stack with the others.
-        let pixels = |id: &FileHash| {
-            let photo = catalog.photo(id).ok().flatten();
-            photo.map_or(0, |photo| {
-                u64::from(photo.metadata.width) * u64::from(photo.metadata.height)
-            })
-        };
-        let stacks = kinfolio_tidy::stacks::of_rows(&rows, pixels, &previews);
+        let stacks = kinfolio_tidy::stacks::of_rows(catalog, &rows, &previews);
         Ok((rows, stacks))
     };
     library.core().read_at(read).await

@@ -155,10 +155,12 @@ impl Opened {
         );
         let files = Arc::new(replication.clone());
         let imports = ingest.clone();
+        let previews = kinfolio_tidy::Previews::new(core.stores().previews.clone());
         let recognizer = Recognizer::new(
             core.clone(),
             self.findings,
             files.clone(),
+            Arc::new(previews.clone()),
             Arc::new(move || imports.is_importing()),
             listener(&events, |()| Event::Recognition),
         );
@@ -184,7 +186,7 @@ impl Opened {
             ingest,
             replication,
             events,
-            tidy: kinfolio_tidy::Tidy::new(&core, Arc::new(recognizer.clone())),
+            tidy: kinfolio_tidy::Tidy::new(&core, Arc::new(recognizer.clone()), previews),
             is_node,
             albums: Default::default(),
             suggestions: Default::default(),

@@ -145,6 +145,7 @@ export const people: In<typeof english> = {
   'recognition.text.off.lead': 'Alle Geräte löschen den gelesenen Text. Beschreibungen bleiben.',
   'recognition.off.again': 'Wenn Sie es später einschalten, werden alle Fotos neu angesehen.',
   'recognition.progress': '{done} von {total} Fotos angesehen',
+  'recognition.left': 'Der Rest dauert etwa {time}.',
   'recognition.done': { one: '{count} Foto angesehen', other: 'Alle {count} Fotos angesehen' },
   'recognition.waits.battery':
     'Dieses Gerät wartet, solange es mit Akku läuft. Schließen Sie es an den Strom an, damit es weitergeht.',

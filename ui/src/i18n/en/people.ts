@@ -135,6 +135,7 @@ export const people = {
   'recognition.text.off.lead': 'All devices delete the text they read. Captions stay.',
   'recognition.off.again': 'If you switch it on later, all photos are looked at again.',
   'recognition.progress': 'Looked at {done} of {total} photos',
+  'recognition.left': 'The rest takes about {time}.',
   'recognition.done': { one: 'Looked at {count} photo', other: 'Looked at all {count} photos' },
   'recognition.waits.battery': 'This device waits while it runs on battery. Plug it in to continue.',
   'recognition.waits.import': 'This device continues after the import.',

@@ -1,4 +1,4 @@
-//! The computer's battery, the cost of its network, and its sleep.
+//! The computer's battery, the cost of its network, its sleep, and its idle cores.
 //!
 //! `KINFOLIO_POWER_SUPPLY` names a folder that is read instead of asking the system. It has the layout of Linux's
 //! `/sys/class/power_supply`, and a file `metered` in it marks the network as metered. So an empty folder means that
@@ -11,7 +11,8 @@ use std::sync::{Arc, mpsc};
 use std::thread;
 use std::time::{Duration, SystemTime};
 
-use kinfolio_power::supplies;
+pub use kinfolio_power::Spare;
+use kinfolio_power::{LoadMeter, supplies};
 use tokio::sync::watch;
 
 use crate::{simulation, variable};
@@ -46,6 +47,8 @@ pub struct Machine {
     awake_requests: AtomicUsize,
     /// Why a simulated computer refuses such requests.
     refusal: parking_lot::Mutex<Option<String>>,
+    /// What other programs leave unused on a simulated computer.
+    spare: parking_lot::Mutex<Spare>,
 }
 
 /// Keeps the computer awake until it is dropped.
@@ -80,6 +83,15 @@ pub fn wakings() -> watch::Receiver<()> {
     machine().wakings.subscribe()
 }
 
+/// The cores and the memory that other programs have left unused since the last call. It blocks.
+pub fn spare() -> Spare {
+    static METER: LazyLock<parking_lot::Mutex<LoadMeter>> = LazyLock::new(Default::default);
+    match simulation::current() {
+        Some(process) => *process.machine.spare.lock(),
+        None => METER.lock().measure(),
+    }
+}
+
 /// Asks the computer not to go to sleep while nobody uses it. It blocks.
 ///
 /// # Errors
@@ -102,6 +114,11 @@ impl Machine {
     /// Plugs the computer in or out, and changes its network.
     pub fn set_conditions(&self, conditions: Conditions) {
         self.conditions.send_replace(Some(conditions));
+    }
+
+    /// Sets the cores and the memory that other programs leave unused.
+    pub fn set_spare(&self, spare: Spare) {
+        *self.spare.lock() = spare;
     }
 
     /// Makes the system refuse further requests to stay awake.

@@ -1,4 +1,4 @@
-//! The operating system's calls about power: the battery, the cost of the network, and staying awake.
+//! The operating system's calls about power: the battery, the cost of the network, staying awake, and idle cores.
 //!
 //! Every function may block. Only `environment/power.rs` calls them, and `core/tasks/power.rs` decides what follows
 //! from the answers.
@@ -6,6 +6,7 @@
 mod awake;
 #[cfg(target_os = "linux")]
 mod linux;
+mod load;
 #[cfg(target_os = "macos")]
 mod macos;
 pub mod supplies;
@@ -15,6 +16,7 @@ mod windows;
 pub use awake::{Awake, stay_awake};
 #[cfg(target_os = "linux")]
 pub use linux::{is_metered, is_on_battery};
+pub use load::{LoadMeter, Spare};
 #[cfg(target_os = "macos")]
 pub use macos::{is_metered, is_on_battery};
 

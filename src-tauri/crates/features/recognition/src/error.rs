@@ -28,7 +28,7 @@ fn advice(error: &VisionError) -> &'static str {
     match error {
         VisionError::NoModel => "get it under Settings, or with `kinfolio recognition --download`",
         VisionError::NoRuntime => "install a package of Kinfolio, which includes it",
-        VisionError::Unusable { .. } | VisionError::Picture(_) => {
+        VisionError::Unusable { .. } | VisionError::Picture(_) | VisionError::FailsOnPicture(_) => {
             "remove its folder, and get the model under Settings if it is offered there"
         }
     }

@@ -39,6 +39,13 @@ pub(crate) struct Offer {
     pub(crate) is_paused: bool,
 }
 
+impl Offer {
+    /// Whether the device takes a share of this work at the moment.
+    pub(crate) fn can_do(&self, job: Job, model: ModelId) -> bool {
+        !self.is_paused && self.models.get(&job) == Some(&model)
+    }
+}
+
 /// The offers of the devices that have any model.
 pub(crate) type Plan = BTreeMap<[u8; 16], Offer>;
 

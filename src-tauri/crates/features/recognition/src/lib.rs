@@ -10,6 +10,7 @@ pub mod download;
 mod error;
 mod exchange;
 mod grouping;
+mod pace;
 pub mod people;
 mod search;
 mod status;
@@ -23,7 +24,7 @@ use std::sync::Arc;
 use kinfolio_core::Core;
 use kinfolio_core::event::Listener;
 use kinfolio_core::folder::layout::Layout;
-use kinfolio_core::services::PhotoFiles;
+use kinfolio_core::services::{PhotoFiles, Stacks};
 use kinfolio_core::tasks::worker;
 use kinfolio_vision::Models;
 use parking_lot::Mutex;
@@ -83,6 +84,7 @@ pub struct Recognizer {
     core: Core,
     state: Arc<State>,
     files: Arc<dyn PhotoFiles>,
+    stacks: Arc<dyn Stacks>,
     is_importing: Arc<dyn Fn() -> bool + Send + Sync>,
     listener: Listener<()>,
 }
@@ -93,6 +95,7 @@ impl Recognizer {
         core: Core,
         state: Arc<State>,
         files: Arc<dyn PhotoFiles>,
+        stacks: Arc<dyn Stacks>,
         is_importing: Arc<dyn Fn() -> bool + Send + Sync>,
         listener: Listener<()>,
     ) -> Self {
@@ -100,6 +103,7 @@ impl Recognizer {
             core,
             state,
             files,
+            stacks,
             is_importing,
             listener,
         }
@@ -116,7 +120,7 @@ impl Recognizer {
 
     /// Starts the background work of a device.
     pub fn start(&self) {
-        worker::start(self, analysing::Analysing::default());
+        worker::start(self, analysing::Analysing::new(self));
         worker::start(self, grouping::Regrouping);
         download::start(self);
     }

@@ -215,7 +215,11 @@ fn unanalysed(state: &State, view: &View) -> Result<Vec<FileHash>> {
     pictures.follow(view)?;
     let contents = state.store.contents()?;
     let model = ModelId::built_in();
-    let is_open = |photo: &FileHash| contents.get(Job::Scenes, model, photo).is_none();
+    // A photo that the model has given up has a record without an embedding, and may show anything.
+    let is_open = |photo: &FileHash| {
+        let entry = contents.get(Job::Scenes, model, photo);
+        entry.is_none_or(|entry| !entry.has_embedding)
+    };
     let photos = pictures.all.keys().chain(&pictures.skipped);
     Ok(photos.copied().filter(is_open).collect())
 }

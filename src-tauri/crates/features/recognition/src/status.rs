@@ -1,6 +1,7 @@
 //! How far recognition is, and what holds it up.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use kinfolio_catalog::View;
 use kinfolio_core::error::Result;
@@ -8,8 +9,10 @@ use kinfolio_vision::{Job, ModelId, VisionError};
 
 use crate::Recognizer;
 use crate::download::{self, Download};
+use crate::exchange::Plan;
+use crate::pace::Pace;
 use crate::store::Results;
-use crate::switches::jobs;
+use crate::switches::{MOST_WANTED_FIRST, jobs};
 
 /// Why this device leaves its photos to the others, or for later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,6 +28,8 @@ pub enum Pause {
 pub(crate) struct Activity {
     pub(crate) pause: Option<Pause>,
     pub(crate) processed: BTreeMap<Job, u64>,
+    pub(crate) cores: usize,
+    pub(crate) pace: Pace,
 }
 
 /// The state of recognition.
@@ -34,6 +39,8 @@ pub struct Status {
     pub jobs: Vec<JobStatus>,
     /// Why this device waits.
     pub pause: Option<Pause>,
+    /// The number of cores on which it analyses at the moment.
+    pub cores: usize,
     /// The models that this device lacks and can get.
     pub download: Option<Download>,
 }
@@ -51,6 +58,8 @@ pub struct JobStatus {
     pub total: u64,
     /// Pictures that this process has analysed.
     pub processed: u64,
+    /// About how long it takes until this job and those before it are done, while this device works.
+    pub time_left: Option<Duration>,
     /// This device's model.
     pub model: Result<ModelId, VisionError>,
     /// The names of the devices that have a different one.
@@ -72,7 +81,12 @@ fn read(recognizer: &Recognizer, view: &View) -> Result<Status> {
     let state = &recognizer.state;
     let on = jobs(view.recognition()?);
     let devices = view.devices()?;
-    let Activity { pause, processed } = state.activity.lock().clone();
+    let Activity {
+        pause,
+        processed,
+        cores,
+        pace,
+    } = state.activity.lock().clone();
     let plan = state.served.lock().plan.clone().unwrap_or_default();
     state.pictures.lock().follow(view)?;
     let mut all = Vec::new();
@@ -115,13 +129,43 @@ fn read(recognizer: &Recognizer, view: &View) -> Result<Status> {
                 .filter(|one| job.takes_videos() || !one.is_video)
                 .count() as u64,
             processed: processed.get(&job).copied().unwrap_or(0),
+            time_left: None,
             model,
             other_models,
         });
     }
+    if pause.is_none() {
+        estimate(&mut all, &plan, pace);
+    }
     Ok(Status {
         jobs: all,
         pause,
+        cores,
         download: download::status(recognizer, &on),
     })
+}
+
+/// Fills in the time that each job has left. The other devices are assumed to be as fast as this one.
+fn estimate(all: &mut [JobStatus], plan: &Plan, pace: Pace) {
+    let mut time = Duration::ZERO;
+    for job in MOST_WANTED_FIRST {
+        let is_open = |status: &&mut JobStatus| {
+            status.job == job && status.is_on && status.done < status.total
+        };
+        let Some(status) = all.iter_mut().find(is_open) else {
+            continue;
+        };
+        let Ok(model) = &status.model else {
+            continue;
+        };
+        let devices = plan
+            .values()
+            .filter(|offer| offer.can_do(job, *model))
+            .count();
+        let own_photos = (status.total - status.done).div_ceil(devices.max(1) as u64);
+        status.time_left = pace.time_for(job, own_photos).map(|own| {
+            time += own;
+            time
+        });
+    }
 }

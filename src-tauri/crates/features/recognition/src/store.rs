@@ -311,6 +311,28 @@ impl Store {
         Ok(())
     }
 
+    /// The whole record of one photo, from the log.
+    pub(crate) fn record(
+        &self,
+        job: Job,
+        model: ModelId,
+        photo: &FileHash,
+    ) -> Result<Option<Record>> {
+        let _writing = self.writing.lock();
+        let span = self
+            .contents()?
+            .get(job, model, photo)
+            .map(|entry| entry.span);
+        let mut record = None;
+        self.with_log(|log| {
+            log.read_spans(span.as_slice(), |bytes| {
+                record = decode_one(bytes).filter(|record| record.photo == *photo);
+                record.is_some()
+            })
+        })?;
+        Ok(record)
+    }
+
     /// The embedding of one photo.
     pub(crate) fn embedding(
         &self,

@@ -15,7 +15,10 @@ pub(crate) fn orientation(turns: u8) -> u8 {
     [1, 6, 3, 8][usize::from(turns % 4)]
 }
 
-/// The jobs that are switched on, the most wanted first.
+/// The order in which the jobs are done. People search for faces and descriptions first.
+pub(crate) const MOST_WANTED_FIRST: [Job; 4] = [Job::Faces, Job::Scenes, Job::Things, Job::Text];
+
+/// The jobs that are switched on. This list is stored with the cursors, so another order would copy all findings again.
 pub(crate) fn jobs(on: Recognition) -> Vec<Job> {
     let jobs = [
         (Job::Faces, on.faces),

@@ -98,12 +98,12 @@ struct State {
 
 impl Tidy {
     /// Nothing is read until somebody asks.
-    pub fn new(core: &Core, findings: Arc<dyn Findings>) -> Self {
+    pub fn new(core: &Core, findings: Arc<dyn Findings>, previews: Previews) -> Self {
         Self {
             core: core.showing_hidden(false),
             findings,
             state: Arc::default(),
-            previews: Previews::new(core.stores().previews.clone()),
+            previews,
         }
     }
 

@@ -21,7 +21,8 @@ pub struct Previews {
 }
 
 impl Previews {
-    pub(crate) fn new(store: PreviewStore) -> Self {
+    /// Decodes nothing yet.
+    pub fn new(store: PreviewStore) -> Self {
         Self {
             store,
             known: Arc::default(),

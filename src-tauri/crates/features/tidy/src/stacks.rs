@@ -1,7 +1,9 @@
 //! Stacks with their best shots, for the timeline, for look-alikes and for the card `stacks`.
 
 use kinfolio_catalog::burst::{self, Exposure};
-use kinfolio_catalog::{FileHash, TimelineRow};
+use kinfolio_catalog::{FileHash, TimelineRow, View, YearMonth};
+use kinfolio_core::error::Result;
+use kinfolio_core::services::Stacks;
 
 use crate::liking::liking;
 use crate::pictures::Previews;
@@ -10,6 +12,9 @@ use crate::shot::{MINUTE_MS, Shot};
 
 /// A longer series is a time-lapse, or somebody's work. It is stacked, but nobody is asked to trash it.
 const PROPOSED_MS_MAX: i64 = 5 * MINUTE_MS;
+
+/// Recognition asks for the stacks of a whole month. A month with more photos has its older ones treated as unstacked.
+const MONTH_ROWS_MAX: usize = 20_000;
 
 /// The shots of one moment, as indexes into the list in which they were found.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,12 +32,15 @@ struct Merits {
     pixels: u64,
 }
 
-/// The stacks among rows of the timeline. `pixels` returns the size of a photo's original. It blocks.
-pub fn of_rows(
-    rows: &[TimelineRow],
-    pixels: impl Fn(&FileHash) -> u64,
-    previews: &Previews,
-) -> Vec<Stack> {
+/// The stacks among rows of the timeline. It blocks.
+pub fn of_rows(view: &View, rows: &[TimelineRow], previews: &Previews) -> Vec<Stack> {
+    // A photo whose record cannot be read counts as tiny, and so is in no stack with the others.
+    let pixels = |id: &FileHash| {
+        let photo = view.photo(id).ok().flatten();
+        photo.map_or(0, |photo| {
+            u64::from(photo.metadata.width) * u64::from(photo.metadata.height)
+        })
+    };
     let exposures = Vec::from_iter(rows.iter().map(Exposure::from));
     let merits = |at: usize| {
         let row = &rows[at];
@@ -47,6 +55,22 @@ pub fn of_rows(
     stacks
         .filter_map(|shots| with_best(shots, merits, previews))
         .collect()
+}
+
+impl Stacks for Previews {
+    fn covered_shots(&self, view: &View, month: YearMonth) -> Result<Vec<FileHash>> {
+        let rows = view.whole_photo_month(month, 0, MONTH_ROWS_MAX)?;
+        let mut covered = Vec::new();
+        for Stack { shots, best } in of_rows(view, &rows, self) {
+            covered.extend(
+                shots
+                    .into_iter()
+                    .filter(|&at| at != best)
+                    .map(|at| rows[at].id),
+            );
+        }
+        Ok(covered)
+    }
 }
 
 /// `None` for documents: a parent who photographs five receipts on one table has five different papers.

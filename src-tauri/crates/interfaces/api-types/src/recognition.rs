@@ -15,6 +15,9 @@ pub struct RecognitionStatus {
     /// Why this device analyses nothing at the moment.
     #[cfg_attr(feature = "openapi", schema(required = true))]
     pub waiting_for: Option<WaitingFor>,
+    /// The number of cores on which this device analyses at the moment. It is left out if there are none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cores: Option<usize>,
     /// The folder for models that people add.
     pub folder: String,
     /// The models that this device lacks and can get.
@@ -159,6 +162,9 @@ pub struct JobStatus {
     pub total: u64,
     /// Pictures that this device has analysed since it started.
     pub processed_here: u64,
+    /// About how long it takes until all are analysed. It is left out while that is not known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub seconds_left: Option<u64>,
     /// Identifies this device's model.
     #[cfg_attr(feature = "openapi", schema(required = true))]
     pub model: Option<String>,
@@ -198,9 +204,9 @@ impl From<recognition::JobStatus> for JobStatus {
             code: match error {
                 VisionError::NoModel => ModelProblemCode::NoModel,
                 VisionError::NoRuntime => ModelProblemCode::NoRuntime,
-                VisionError::Unusable { .. } | VisionError::Picture(_) => {
-                    ModelProblemCode::Unusable
-                }
+                VisionError::Unusable { .. }
+                | VisionError::Picture(_)
+                | VisionError::FailsOnPicture(_) => ModelProblemCode::Unusable,
             },
             detail: error.to_string(),
         };
@@ -210,6 +216,7 @@ impl From<recognition::JobStatus> for JobStatus {
             done: status.done,
             total: status.total,
             processed_here: status.processed,
+            seconds_left: status.time_left.map(|time| time.as_secs()),
             model: status.model.as_ref().ok().map(ToString::to_string),
             problem: status.model.as_ref().err().map(problem),
             other_models: status.other_models,

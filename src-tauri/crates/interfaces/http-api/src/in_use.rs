@@ -1,4 +1,5 @@
-//! Tells the backup when a person uses the app, so that it asks a cloud more often for the changes of other devices.
+//! Notes when a person uses the app. The backup then asks a cloud more often for the changes of other devices, and
+//! recognition leaves cores free.
 
 use axum::extract::Request;
 use kinfolio_library::{Library, backup};
@@ -12,5 +13,6 @@ pub(crate) fn note(library: &Library, request: &Request) {
         && (!request.method().is_safe() || BROWSING.iter().any(|one| route.starts_with(one)))
     {
         backup::note_use(library.backup());
+        library.core().power().note_use();
     }
 }

@@ -5,6 +5,7 @@
     reason = "models keep their threads, and the real clock"
 )]
 
+mod analyst;
 mod faces;
 mod files;
 mod labels;
@@ -23,8 +24,8 @@ use std::sync::OnceLock;
 use std::time::{Duration, Instant};
 
 use parking_lot::Mutex;
-use rayon_core::{ThreadPool, ThreadPoolBuilder};
 
+use self::analyst::{Analyst, OwnThread};
 use self::faces::FaceFinder;
 use self::files::Files;
 use self::labels::Labeller;
@@ -59,6 +60,9 @@ pub enum VisionError {
     /// This picture cannot be decoded. Others can.
     #[error("the picture cannot be read: {0}")]
     Picture(String),
+    /// The model fails on this picture, although it works with another one.
+    #[error("the model fails on this picture: {0}")]
+    FailsOnPicture(String),
 }
 
 fn unusable(path: &Path, why: impl fmt::Display) -> VisionError {
@@ -75,8 +79,8 @@ pub struct Models {
     folders: Vec<PathBuf>,
     /// For each job, the result of the trial run.
     tried: [Kept<Result<ModelId, VisionError>>; Job::ALL.len()],
-    /// For each job, its loaded models. Locked while they run.
-    analysers: [Kept<Analyser>; Job::ALL.len()],
+    /// The analysts that have no picture at the moment. The last one has worked most recently.
+    idle: Mutex<Vec<Analyst>>,
     text_encoder: Kept<TextEncoder>,
     /// When the text encoder was last asked, while it may be loaded.
     last_described: Mutex<Option<Instant>>,
@@ -84,7 +88,9 @@ pub struct Models {
     described: Kept<VecDeque<(String, Description)>>,
     /// Whether the files of the built-in model have their hashes, once that is known.
     hashed: Mutex<Option<(Files, Result<(), VisionError>)>>,
-    thread: OnceLock<Option<ThreadPool>>,
+    /// Held while these files are hashed, so that one analyst does that and the others wait.
+    hashing: Mutex<()>,
+    thread: OnceLock<OwnThread>,
 }
 
 impl Models {
@@ -93,11 +99,12 @@ impl Models {
         Models {
             folders,
             tried: Job::ALL.map(|_| Kept::empty()),
-            analysers: Job::ALL.map(|_| Kept::empty()),
+            idle: Mutex::default(),
             text_encoder: Kept::empty(),
             last_described: Mutex::default(),
             described: Kept::empty(),
             hashed: Mutex::default(),
+            hashing: Mutex::default(),
             thread: OnceLock::new(),
         }
     }
@@ -129,9 +136,10 @@ impl Models {
     }
 
     /// Does a job on an upright JPEG. Returns the model that did it.
+    ///
+    /// It runs on one core, at a low priority. Calls that overlap use further cores, each with its own loaded models.
     pub fn analyse(&self, job: Job, jpeg: &[u8]) -> Result<(ModelId, Findings), VisionError> {
         let Usable { id, files, runtime } = self.usable(job)?;
-        let picture = Picture::decode(jpeg)?;
         if files.is_built_in {
             self.expect_hashes(&files)?;
         }
@@ -150,10 +158,38 @@ impl Models {
             .cloned()
             .collect();
         let load = || files.read(|_| Analyser::load(&runtime, &files, things.as_ref()));
-        let findings = self.on_own_thread(|| {
-            self.analysers[job as usize].with(sources, load, |analyser| analyser.analyse(&picture))
-        })?;
-        Ok((id, findings))
+        let idle = self.idle.lock().pop();
+        let analyst = idle.unwrap_or_else(Analyst::new);
+        let findings = analyst.analyse(sources, load, jpeg);
+        self.idle.lock().push(analyst);
+        Ok((id, findings?))
+    }
+
+    /// About how much memory a job needs on each core. All cores share the weights of the built-in model for
+    /// descriptions, because those are pages of its file.
+    pub fn bytes_per_core(&self, job: Job) -> u64 {
+        let megabytes = match job {
+            Job::Faces | Job::Things => 250,
+            Job::Text => 400,
+            Job::Scenes if self.has_own_scenes() => 700,
+            Job::Scenes => 50,
+        };
+        megabytes << 20
+    }
+
+    /// The number of cores whose models are in memory, while no picture is analysed.
+    pub fn cores_in_memory(&self) -> usize {
+        self.idle.lock().len()
+    }
+
+    /// Frees the memory of the models that analyse pictures, except on this many cores.
+    pub fn keep_in_memory(&self, cores: usize) {
+        let mut idle = self.idle.lock();
+        let too_many = idle.len().saturating_sub(cores);
+        let dropped = Vec::from_iter(idle.drain(..too_many));
+        // Freeing takes a while, and a search must not wait for that.
+        drop(idle);
+        drop(dropped);
     }
 
     /// What a text means to the model for [`Job::Scenes`].
@@ -197,20 +233,34 @@ impl Models {
         self.last_described.lock().map(|time| time.elapsed())
     }
 
-    /// Frees its memory. It is loaded again when needed.
+    /// The graphs of the models for faces and of the built-in one for descriptions, as ONNX Runtime gets them, by name.
+    /// The benchmarks run them without Kinfolio.
+    pub fn graphs(&self) -> Result<Vec<(&'static str, Vec<u8>)>, VisionError> {
+        let folder = |job| self.usable(job).map(|usable| usable.files.folder);
+        let mut graphs = vec![("describe.onnx", siglip::image_graph(&folder(Job::Scenes)?)?)];
+        for name in [faces::DETECTOR, faces::EMBEDDER] {
+            let graph = quantised::converted(&folder(Job::Faces)?.join(name))?;
+            graphs.extend(graph.map(|graph| (name, graph)));
+        }
+        Ok(graphs)
+    }
+
+    /// Frees the memory of the text encoder. It is loaded again when needed.
     pub fn unload_text_encoder(&self) {
         *self.last_described.lock() = None;
         self.text_encoder.clear();
     }
 
-    /// Frees the memory of the models that analyse pictures. They are loaded again when needed.
+    /// Frees the memory of the models that analyse pictures. They are loaded again when needed. Models that are
+    /// running stay, so that a search does not wait for them.
     pub fn unload(&self) {
-        self.analysers.iter().for_each(Kept::clear);
+        self.keep_in_memory(0);
     }
 
     /// The id of the built-in model is a constant, and damaged weights would spoil the findings of the whole household.
     /// Hashing them takes seconds, so it waits until a picture is analysed.
     fn expect_hashes(&self, files: &Files) -> Result<(), VisionError> {
+        let _hashing = self.hashing.lock();
         self.known_hashes(files).unwrap_or_else(|| {
             let result = files.read(|_| files.expect_published(Published::has_hash_of));
             *self.hashed.lock() = Some((files.clone(), result.clone()));
@@ -225,20 +275,11 @@ impl Models {
             .map(|(_, result)| result)
     }
 
-    /// The C library keeps freed memory for each thread, so models that run on changing threads need it many times.
+    /// Runs a model for which somebody waits, at the usual priority.
     fn on_own_thread<T: Send>(&self, work: impl FnOnce() -> T + Send) -> T {
-        let builder = || {
-            ThreadPoolBuilder::new()
-                .num_threads(1)
-                .thread_name(|_| "models".to_owned())
-        };
-        match self
-            .thread
-            .get_or_init(|| builder().stack_size(8 << 20).build().ok())
-        {
-            Some(thread) => thread.install(work),
-            None => work(),
-        }
+        self.thread
+            .get_or_init(|| OwnThread::start("models", || ()))
+            .run(work)
     }
 
     fn usable(&self, job: Job) -> Result<Usable, VisionError> {

@@ -212,6 +212,22 @@ fn the_largest_of_300_faces_are_kept_and_other_jobs_do_not_wait() {
 }
 
 #[test]
+fn calls_that_overlap_find_the_same_and_their_memory_can_be_freed() {
+    let models = Models::new(vec![cached("test-models")]);
+    let jpegs = ["01", "02", "03", "04"].map(|number| picture(&format!("faces/s01/{number}")));
+    let faces = |jpeg: &Vec<u8>| models.analyse(Job::Faces, jpeg).unwrap();
+    let one_by_one = jpegs.each_ref().map(faces);
+    assert_eq!(models.cores_in_memory(), 1);
+    let at_once = thread::scope(|scope| {
+        let threads = jpegs.each_ref().map(|jpeg| scope.spawn(|| faces(jpeg)));
+        threads.map(|thread| thread.join().unwrap())
+    });
+    assert_eq!(at_once, one_by_one);
+    models.keep_in_memory(1);
+    assert_eq!(models.cores_in_memory(), 1);
+}
+
+#[test]
 fn things_are_named_and_similar_pictures_have_similar_embeddings() {
     let [cat, coffee] =
         ["things/cat", "things/coffee"].map(|name| analyse(Job::Things, &picture(name)));

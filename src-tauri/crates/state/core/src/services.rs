@@ -9,7 +9,7 @@ use std::path::PathBuf;
 use async_trait::async_trait;
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
-use kinfolio_catalog::{FileHash, PhotoFile};
+use kinfolio_catalog::{FileHash, PhotoFile, View, YearMonth};
 use kinfolio_search::Query;
 use kinfolio_stores::PreviewSize;
 use tokio::sync::watch;
@@ -205,6 +205,15 @@ pub trait PhotoFiles: Send + Sync {
 
     /// The same, but no original is downloaded.
     async fn available_preview(&self, id: FileHash, size: PreviewSize) -> Result<Bytes>;
+}
+
+/// The stacks of the timeline.
+pub trait Stacks: Send + Sync {
+    /// The shots of a month that lie in a stack below its top. It blocks.
+    ///
+    /// # Errors
+    /// The catalogue cannot be read.
+    fn covered_shots(&self, view: &View, month: YearMonth) -> Result<Vec<FileHash>>;
 }
 
 /// What was recognised in photos, for searches.

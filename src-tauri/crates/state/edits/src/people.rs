@@ -29,6 +29,8 @@ pub struct ShownPicture {
     pub is_video: bool,
     /// Its local capture time.
     pub taken_ms: i64,
+    /// The month of that time.
+    pub month: kinfolio_metadata::YearMonth,
 }
 
 /// What the devices recognise in photos.

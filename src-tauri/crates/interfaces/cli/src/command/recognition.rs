@@ -114,6 +114,10 @@ fn describe(status: &RecognitionStatus, is_running: bool) -> String {
             grouped(job.total)
         )];
         parts.extend(
+            job.seconds_left
+                .map(|seconds| format!("about {} min left", seconds.div_ceil(60).max(1))),
+        );
+        parts.extend(
             job.problem
                 .iter()
                 .map(|problem| format!("on this device {}", problem.detail)),

@@ -164,6 +164,7 @@ pub(crate) async fn recognition_status(
     Ok(Json(RecognitionStatus {
         jobs: status.jobs.into_iter().map(Into::into).collect(),
         waiting_for: status.pause.map(Into::into),
+        cores: (status.cores > 0).then_some(status.cores),
         folder: std::path::absolute(&folder)
             .unwrap_or(folder)
             .display()

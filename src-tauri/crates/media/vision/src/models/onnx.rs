@@ -101,13 +101,6 @@ impl Attribute {
         }
     }
 
-    pub(super) fn of_float(name: &str, value: f32) -> Attribute {
-        Attribute {
-            float: Some(value),
-            ..Attribute::named(name, 1)
-        }
-    }
-
     pub(super) fn of_integer(name: &str, value: i64) -> Attribute {
         Attribute {
             integer: Some(value),

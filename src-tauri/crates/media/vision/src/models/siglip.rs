@@ -6,9 +6,11 @@
 //! any search was run, and pictures that it found unclear count neither way. The labels are in
 //! `bench/parts/descriptions.tsv`.
 //!
-//! The weights stay floats. With 8 bits in blocks they are slower. With one scale for each row they are faster, but the
-//! cosine with the exact result falls to 0.96 for texts and 0.70 for pictures. The padding of a text cannot be skipped
-//! either: with 48 of its 64 tokens, the cosine falls to 0.98.
+//! The weights stay floats. With 8 bits in blocks of 128, a picture is slower on a processor without VNNI, and 1.3
+//! times as fast on one that has it, with a cosine of 0.994 to the exact result. With one scale for each row, the
+//! cosine falls to 0.96 for texts and 0.70 for pictures. The padding of a text cannot be skipped either: with 48 of its
+//! 64 tokens, the cosine falls to 0.98. Fused GELU, fused attention and packed weights gain nothing, because the
+//! products of matrices take nine tenths of the time.
 //!
 //! While the text encoder is loaded, about 340 MB of the resident memory are pages of the model's file, which the
 //! system can take back at any time. Tests compare both encoders and the tokenizer with values from `transformers`
@@ -47,7 +49,7 @@ const CHANNELS: Channels = Channels {
     deviation: [127.5; 3],
 };
 
-/// Somebody waits for a search, so it may use more cores than the analysis does.
+/// Somebody waits for a search, so one run of its model uses several cores.
 const TEXT_THREADS_MAX: usize = 4;
 
 /// Some pictures resemble every text a little. This share of the mean text is subtracted from each description.
@@ -92,23 +94,22 @@ fn description(text: &[f32]) -> Description {
     Description::new(ModelId::built_in(), own, CUT_OFF)
 }
 
-fn load(
-    runtime: &Runtime,
-    folder: &Path,
-    build: impl FnOnce(Builder) -> Vec<u8>,
-    threads: usize,
-) -> Result<Network, VisionError> {
+fn builder(folder: &Path) -> Result<Builder, VisionError> {
     let path = folder.join(WEIGHTS);
-    let builder = Builder::open(&path)
-        .map_err(|error| unusable(&path, format!("it is damaged ({error})")))?;
-    runtime.load_mapped(path, &build(builder), threads)
+    Builder::open(&path).map_err(|error| unusable(&path, format!("it is damaged ({error})")))
+}
+
+pub(super) fn image_graph(folder: &Path) -> Result<Vec<u8>, VisionError> {
+    builder(folder).map(Builder::image_encoder)
 }
 
 pub(super) struct ImageEncoder(Network);
 
 impl ImageEncoder {
     pub(super) fn load(runtime: &Runtime, folder: &Path) -> Result<ImageEncoder, VisionError> {
-        load(runtime, folder, Builder::image_encoder, 1).map(ImageEncoder)
+        runtime
+            .load_mapped(folder.join(WEIGHTS), &image_graph(folder)?, 1)
+            .map(ImageEncoder)
     }
 
     /// The embedding of a picture, and those of its things that ImageNet lacks.
@@ -147,10 +148,9 @@ impl TextEncoder {
         Ok(TextEncoder {
             vocabulary: Vocabulary::decode(&bytes)
                 .ok_or_else(|| unusable(&path, "it is damaged"))?,
-            network: load(
-                runtime,
-                folder,
-                Builder::text_encoder,
+            network: runtime.load_mapped(
+                folder.join(WEIGHTS),
+                &builder(folder)?.text_encoder(),
                 cores.min(TEXT_THREADS_MAX),
             )?,
         })

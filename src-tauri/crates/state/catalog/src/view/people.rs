@@ -37,6 +37,7 @@ impl View {
             turns: row.annotations.adjustments().turns,
             is_video: row.is_video(),
             taken_ms: row.taken_at().wall_ms,
+            month: row.taken_at().month(),
         };
         Ok((!self.is_part(id)? && !self.is_hidden(id)?).then_some(picture))
     }

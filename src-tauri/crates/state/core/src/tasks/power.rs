@@ -9,14 +9,16 @@
 //! | `Transfer` | keeps the computer awake | runs | runs |
 //! | `InternetTransfer` | keeps the computer awake | runs | waits |
 //! | `Optional` | runs | waits | runs |
+//!
+//! It also decides how many cores optional work may use, see [`Power::cores_for`].
 
 use std::sync::Arc;
 use std::time::Duration;
 
-use kinfolio_environment::power::{self, Conditions};
+use kinfolio_environment::power::{self, Conditions, Spare};
 use parking_lot::Mutex;
 use tokio::sync::watch;
-use tokio::time::{sleep, timeout};
+use tokio::time::{Instant, sleep, timeout};
 
 use super::Tasks;
 
@@ -28,6 +30,15 @@ const GAP_MAX: Duration = Duration::from_secs(2);
 
 /// A system that has not answered by then counts as plugged in and unmetered, so that no backup waits for ever.
 const FIRST_ANSWER_TIME: Duration = Duration::from_secs(5);
+
+/// A person counts as using the app for this long after a request. Most pauses between two clicks are shorter.
+const IN_USE_TIME: Duration = Duration::from_secs(10);
+
+/// Optional work takes at most this part of the free memory, so that another program can start without swapping.
+const MEMORY_PART: u64 = 3;
+
+/// With more cores, the models would mostly wait for the memory.
+const CORES_MAX: usize = 32;
 
 /// The kinds of work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -68,6 +79,8 @@ struct Shared {
     transfers: watch::Sender<usize>,
     /// The system's answer, while a long transfer runs on mains power.
     awake: Mutex<Option<Result<power::Awake, String>>>,
+    /// When a person has last asked for photos or changed something.
+    used: Mutex<Option<Instant>>,
 }
 
 /// Everything that decides whether work may run.
@@ -77,6 +90,29 @@ pub(crate) struct Situation {
     conditions: Option<Conditions>,
     /// The conditions in spite of which a person has chosen to continue.
     overruled: Conditions,
+}
+
+/// How many cores optional work may use. Both numbers are at least 1, so that the work always ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Cores {
+    /// The cores that may work now.
+    pub working: usize,
+    /// The cores whose data may stay in memory, so that they can go on as soon as the computer is idle again.
+    pub in_memory: usize,
+}
+
+impl Cores {
+    fn of(spare: Spare, bytes_each: u64, in_memory_now: usize, is_modest: bool) -> Self {
+        // Without its own memory, the work would see less of it with each core that it starts, and stop them again.
+        let free_bytes = spare.memory_bytes + bytes_each * in_memory_now as u64;
+        let fitting = free_bytes / MEMORY_PART / bytes_each.max(1);
+        let in_memory = fitting.clamp(1, CORES_MAX as u64) as usize;
+        let wanted = spare.cores / if is_modest { 2 } else { 1 };
+        Self {
+            working: wanted.clamp(1, in_memory),
+            in_memory,
+        }
+    }
 }
 
 /// Counts a transfer as running until it is dropped.
@@ -152,6 +188,29 @@ impl Power {
                 situation.change_to(now);
             }
         });
+    }
+
+    /// Notes that a person uses the app.
+    pub fn note_use(&self) {
+        *self.0.used.lock() = Some(Instant::now());
+    }
+
+    /// Whether optional work leaves half of the spare cores alone: while a person uses the app, and on the battery.
+    pub fn saves_cores(&self) -> bool {
+        let used = *self.0.used.lock();
+        used.is_some_and(|at| at.elapsed() < IN_USE_TIME)
+            || self.0.situation.borrow().is_on_battery()
+    }
+
+    /// The cores for optional work that needs `bytes_each` of memory on each core, and has that for `in_memory_now`
+    /// cores already. It blocks.
+    pub fn cores_for(&self, bytes_each: u64, in_memory_now: usize) -> Cores {
+        Cores::of(
+            power::spare(),
+            bytes_each,
+            in_memory_now,
+            self.saves_cores(),
+        )
     }
 
     /// What it has decided.
@@ -260,5 +319,37 @@ impl Power {
             change(situation);
             *situation != before
         });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn optional_work_takes_the_idle_cores_that_fit_into_a_third_of_the_free_memory() {
+        let working = |cores, free_mb: u64, in_memory_now, is_modest| {
+            let memory_bytes = free_mb << 20;
+            let spare = Spare {
+                cores,
+                memory_bytes,
+            };
+            Cores::of(spare, 300 << 20, in_memory_now, is_modest).working
+        };
+        assert_eq!(working(8, 12_000, 0, false), 8);
+        assert_eq!(working(8, 12_000, 0, true), 4, "somebody uses the app");
+        assert_eq!(working(0, 12_000, 8, false), 1, "a game uses all cores");
+        assert_eq!(working(4, 2_000, 0, false), 2, "a PC with 4 GB");
+        assert_eq!(
+            working(4, 1_400, 2, false),
+            2,
+            "the same PC after both have started"
+        );
+        assert_eq!(
+            working(4, 0, 2, false),
+            1,
+            "another program has taken its memory"
+        );
+        assert_eq!(working(64, 250_000, 0, false), CORES_MAX);
     }
 }

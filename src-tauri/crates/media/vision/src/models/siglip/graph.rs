@@ -125,11 +125,7 @@ impl Builder {
                 let x = self.reshaped(x, &[-1, HEADS, head_width]);
                 self.with("Transpose", &[&x], order.clone())
             });
-        let scale = self.constant(Constant {
-            data_type: FLOAT,
-            float_data: vec![(head_width as f32).sqrt().recip()],
-            ..Constant::default()
-        });
+        let scale = self.float((head_width as f32).sqrt().recip());
         let scores = self.add("MatMul", &[&query, &key]);
         let scores = self.add("Mul", &[&scores, &scale]);
         let shares = self.add("Softmax", &[&scores]);
@@ -148,10 +144,21 @@ impl Builder {
         self.add("Add", &[x, &y])
     }
 
+    /// Layer normalisation from basic operators. ONNX Runtime's own operator for it takes one number at a time, which
+    /// costs 7 % of the time for a picture.
     fn norm(&mut self, x: &str, name: &str) -> String {
         let [scale, bias] = self.pair(name);
-        let epsilon = Attribute::of_float("epsilon", 1e-6);
-        self.with("LayerNormalization", &[x, &scale, &bias], epsilon)
+        let last_axis = self.integers(&[-1]);
+        let epsilon = self.float(1e-6);
+        let mean = self.add("ReduceMean", &[x, &last_axis]);
+        let centred = self.add("Sub", &[x, &mean]);
+        let squares = self.add("Mul", &[&centred, &centred]);
+        let variance = self.add("ReduceMean", &[&squares, &last_axis]);
+        let variance = self.add("Add", &[&variance, &epsilon]);
+        let deviation = self.add("Sqrt", &[&variance]);
+        let normalised = self.add("Div", &[&centred, &deviation]);
+        let scaled = self.add("Mul", &[&normalised, &scale]);
+        self.add("Add", &[&scaled, &bias])
     }
 
     fn linear(&mut self, x: &str, name: &str) -> String {
@@ -216,6 +223,14 @@ impl Builder {
             data_type: FLOAT,
             external_data: entries.into(),
             data_location: 1,
+            ..Constant::default()
+        })
+    }
+
+    fn float(&mut self, value: f32) -> String {
+        self.constant(Constant {
+            data_type: FLOAT,
+            float_data: vec![value],
             ..Constant::default()
         })
     }

@@ -1,0 +1,171 @@
+//! Does one job on one photo, and stores the findings.
+
+use std::sync::Arc;
+
+use kinfolio_catalog::{Adjustments, FileHash, Kind, PhotoFile, View};
+use kinfolio_core::error::{Code, Result};
+use kinfolio_core::stores::Stores;
+use kinfolio_environment::now_ms;
+use kinfolio_pixels::preview;
+use kinfolio_stores::PreviewSize;
+use kinfolio_vision::{Findings, Job, ModelId, Models, VisionError};
+
+use super::attempts::Attempts;
+use crate::store::Record;
+use crate::switches::orientation;
+use crate::{Recognizer, videos};
+
+/// The model that did a job, what it found, and for a video a JPEG of each face.
+type Analysed = (ModelId, Findings, Vec<Vec<u8>>);
+
+/// Returns whether the photo is done. If not, it is tried again later.
+pub(super) async fn analyse(
+    recognizer: &Recognizer,
+    attempts: &Arc<Attempts>,
+    job: Job,
+    photo: FileHash,
+) -> Result<bool> {
+    let preview = recognizer
+        .files
+        .available_preview(photo, PreviewSize::Large);
+    let jpeg = match preview.await {
+        Ok(jpeg) => jpeg,
+        Err(error) if matches!(error.code(), Code::DiskFull | Code::Unavailable) => {
+            return Err(error);
+        }
+        Err(_) => return Ok(false),
+    };
+    let (here, attempts) = (recognizer.clone(), Arc::clone(attempts));
+    let work = move || {
+        let view = here.projection().view();
+        let Some(file) = view.photo(&photo)? else {
+            return Ok(false);
+        };
+        let known = of_same_picture(&here, &view, job, &file)?;
+        // An old view keeps the catalogue from reusing its pages, and a model can take seconds.
+        drop(view);
+        if let Some(known) = known {
+            return store(&here, job, &file, known).map(|()| true);
+        }
+        let Some(analysed) = attempt(&here, &attempts, job, &file, &jpeg) else {
+            return Ok(false);
+        };
+        let stored = store(&here, job, &file, analysed);
+        // A full disk is no fault of the photo.
+        attempts.forget(job, photo);
+        stored?;
+        *here.state.activity.lock().processed.entry(job).or_default() += 1;
+        Ok(true)
+    };
+    recognizer.tasks().blocking(work).await
+}
+
+/// The findings of another file with the same picture, such as the version before another program wrote a tag into it.
+fn of_same_picture(
+    recognizer: &Recognizer,
+    view: &View,
+    job: Job,
+    file: &PhotoFile,
+) -> Result<Option<Analysed>> {
+    let state = &recognizer.state;
+    let Ok(model) = state.models.model(job) else {
+        return Ok(None);
+    };
+    for other in view.with_picture_of(&file.id)? {
+        // A program can turn a photo by changing only its orientation. The faces are elsewhere then.
+        let is_turned_alike =
+            |other: PhotoFile| other.metadata.orientation == file.metadata.orientation;
+        if other != file.id
+            && let Some(record) = state.store.record(job, model, &other)?
+            && record.turns == file.adjustments.turns
+            && view.photo(&other)?.is_some_and(is_turned_alike)
+        {
+            return Ok(Some((model, record.findings, record.portraits.into())));
+        }
+    }
+    Ok(None)
+}
+
+/// Runs the models. A photo that cannot be analysed gets empty findings, so that no device tries it for ever. `None`
+/// means that it should be tried again.
+fn attempt(
+    recognizer: &Recognizer,
+    attempts: &Attempts,
+    job: Job,
+    file: &PhotoFile,
+    jpeg: &[u8],
+) -> Option<Analysed> {
+    let models = &recognizer.state.models;
+    let nothing = || Some((models.model(job).ok()?, Findings::default(), Vec::new()));
+    let photo = file.id;
+    if !attempts.begin(job, photo) {
+        tracing::warn!(%photo, job = job.name(), "a photo is not analysed, because the model keeps failing on it");
+        return nothing();
+    }
+    let result = match file.metadata.kind {
+        Kind::Video => videos::analyse(models, job, &frames(recognizer.stores(), file, jpeg)),
+        _ => picture(models, job, jpeg, file.adjustments.turns)
+            .map(|(model, findings)| (model, findings, Vec::new())),
+    };
+    match result {
+        Ok(analysed) => Some(analysed),
+        Err(VisionError::Picture(_)) => nothing(),
+        Err(error) => {
+            tracing::debug!(%photo, %error, "a photo was not analysed");
+            if !matches!(error, VisionError::FailsOnPicture(_)) {
+                attempts.forget(job, photo);
+            }
+            None
+        }
+    }
+}
+
+fn store(recognizer: &Recognizer, job: Job, file: &PhotoFile, analysed: Analysed) -> Result<()> {
+    let store = &recognizer.state.store;
+    let (model, findings, portraits) = analysed;
+    let attempt = store
+        .contents()?
+        .get(job, model, &file.id)
+        .map_or(0, |before| before.attempt + 1);
+    store.add(vec![Record {
+        photo: file.id,
+        job,
+        model,
+        turns: file.adjustments.turns,
+        attempt,
+        made: (now_ms(), recognizer.device().0),
+        findings,
+        portraits: portraits.into(),
+    }])
+}
+
+fn picture(
+    models: &Models,
+    job: Job,
+    jpeg: &[u8],
+    turns: u8,
+) -> Result<(ModelId, Findings), VisionError> {
+    // Models find nothing in a scan that lies on its side.
+    let turned = Adjustments {
+        turns,
+        ..Adjustments::default()
+    };
+    let turned = (turns > 0).then(|| preview::adjusted(jpeg, turned, PreviewSize::Large.px()).ok());
+    let (model, mut findings) = models.analyse(job, turned.flatten().as_deref().unwrap_or(jpeg))?;
+    for face in &mut findings.faces {
+        face.area = face.area.stored(orientation(turns));
+    }
+    Ok((model, findings))
+}
+
+/// Some frames of a video, or else its preview.
+fn frames(stores: &Stores, video: &PhotoFile, preview: &[u8]) -> Vec<Vec<u8>> {
+    let path = stores.originals.path(&video.id);
+    let frames = video
+        .metadata
+        .duration_ms
+        .map(|ms| stores.previews.frames(&path, ms, videos::FRAMES));
+    frames
+        .filter(|frames| !frames.is_empty())
+        .unwrap_or_else(|| vec![preview.to_vec()])
+}
