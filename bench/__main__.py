@@ -35,6 +35,7 @@ PARTS = {
     "offline": "offline:measure",
     "faces": "faces:measure",
     "descriptions": "descriptions:measure",
+    "recognition": "recognition:measure",
     "ui": "ui:measure",
     "copies": "copies:measure",
     "window": "window:measure",

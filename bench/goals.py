@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from bench.parts.rebuild import LARGER
-from bench.support import released
+from bench.support.released import VERSION_0_3, VERSION_0_4
 from bench.support.results import Json, document, table, three_digits, verdict
 from bench.support.rounds import with_range
 
@@ -71,6 +71,14 @@ def slowest_search(part: Json) -> Figure:
     return beside(slowest("kinfolio"), "SQLite", slowest("sqlite"))
 
 
+def search_with_meaning(part: Json) -> Figure:
+    return Figure(next(kind for kind in part["kinds"] if kind["kind"] == "trips and home")["kinfolio"]["p99_ms"])
+
+
+def search_behind(part: Json) -> Figure:
+    return Figure(max(work["search_ms"][1] for work in part["works"]) / 1000)
+
+
 def memory_growth(part: Json) -> Figure:
     return ratio(part["sizes"][-1]["own_mb"], part["sizes"][0]["own_mb"], "MB")
 
@@ -100,15 +108,19 @@ GOALS: list[tuple[str, str, Callable[[Json], Figure | None]]] = [
     ("1 GB into an encrypted folder and read back, × restic", "transfers", lambda part: transferred(part, "backup")),
     ("2,000 small files into that folder, × restic", "transfers", lambda part: transferred(part, "backup", 2000)),
     ("search during import, sync and backup, p95 ms", "household", lambda part: Figure(part[-1]["search p95 ms"])),
-    ("one tag on 100,000 photos until it is found, × version 0.3", "tagging", of_program(released.NAME, "tag_speedup")),
-    ("its undo, × version 0.3", "tagging", of_program(released.NAME, "undo_speedup")),
+    ("one tag on 100,000 photos until it is found, × version 0.3", "tagging", of_program(VERSION_0_3, "tag_speedup")),
+    ("its undo, × version 0.3", "tagging", of_program(VERSION_0_3, "undo_speedup")),
     ("growth of the catalogue by both, %", "tagging", of_program("kinfolio", "growth_percent")),
     ("one tag on a million photos until it shows, s", "crowd", tagged),
     ("longest pause when one of three nodes is killed, ms", "ledger", longest_pause),
-    ("rebuilding from 100,000 records, × version 0.3", "rebuild", of_program(released.NAME, "speedup")),
+    ("rebuilding from 100,000 records, × version 0.3", "rebuild", of_program(VERSION_0_3, "speedup")),
     ("rebuilding from a million, share of that rate", "rebuild", of_program(LARGER, "share")),
     ("rebuilding from a million, records/s", "rebuild", of_program(LARGER, "records_per_s")),
     ("slowest kind of search in a million photos, p95 ms", "search", slowest_search),
+    ("a search for trips or home in them, p99 ms", "search", search_with_meaning),
+    ("slowest search while the index is behind a million changes, s", "crowd", search_behind),
+    ("faces and descriptions after an import, × version 0.4", "recognition", of_program(VERSION_0_4, "speedup")),
+    ("the same, × ONNX Runtime alone", "recognition", of_program("ONNX Runtime alone", "speedup_of_larger")),
     ("memory of `reindex`, 100,000 ÷ 10,000 photos", "reindex", memory_growth),
     ("window with 100,000 photos until the first thumbnail, s", "window", lambda part: Figure(part["script_s"])),
     ("one of three idle devices, % of a core", "idle", lambda part: idle(part, "cpu_percent")),

@@ -59,7 +59,7 @@ def measure(stack: ExitStack) -> Result:
     small.init()
     small.run("import", folder)
     server = ServerWithModels(stack, small)
-    tables = {"Analysis on one core": analyse(server, len(pictures))}
+    tables = {"Analysis": analyse(server, len(pictures))}
     server.wait_until_idle()
     memory = {"MB after the analysis": server.mb("VmRSS")}
     system.reset_peak_memory(server.pid)
@@ -149,7 +149,7 @@ class ServerWithModels(Server):
 def analyse(server: ServerWithModels, count: int) -> list[Row]:
     """Waits for the jobs, which run one after the other."""
     rows = []
-    for name in ("faces", "things", "scenes"):
+    for name in ("faces", "scenes", "things"):
         first: tuple[float, int] | None = None
         while (done := next(job for job in server.get("recognition")["jobs"] if job["job"] == name)["done"]) < count:
             first = first or ((time.monotonic(), done) if done else None)

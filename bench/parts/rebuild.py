@@ -11,6 +11,7 @@ from pathlib import Path
 
 from bench.support import folders, released, system
 from bench.support.device import Device, Server, generate_indexed_library
+from bench.support.released import VERSION_0_3
 from bench.support.results import Json, Result, Row, document, expect, keyed_table
 from bench.support.rounds import alternate, speedup, spread, with_range
 from bench.support.settings import KINFOLIO, amount
@@ -25,8 +26,8 @@ def measure(stack: ExitStack) -> Result:
     generate_indexed_library(small, records)
     generate_indexed_library(large, 10 * records)
     programs: dict[str, Callable[[], Row]] = {"kinfolio": partial(rebuild, small, KINFOLIO, records)}
-    if program := released.program():
-        programs[released.NAME] = partial(rebuild, small, program, records)
+    if program := released.program(VERSION_0_3):
+        programs[VERSION_0_3] = partial(rebuild, small, program, records)
     programs[LARGER] = partial(rebuild, large, KINFOLIO, 10 * records)
     runs = alternate(programs)
     own = [1 / run["records_per_s"] for run in runs["kinfolio"]]
@@ -68,6 +69,6 @@ def markdown(figures: Json) -> str:
         for name, program in programs.items()
     ]
     ratios = [f"With ten times as many, the rate is {with_range(programs[LARGER]['share'])} times as high."]
-    if released.NAME in programs:
-        ratios.append(f"Kinfolio is {with_range(programs[released.NAME]['speedup'])} × {released.NAME}.")
+    if VERSION_0_3 in programs:
+        ratios.append(f"Kinfolio is {with_range(programs[VERSION_0_3]['speedup'])} × {VERSION_0_3}.")
     return document(f"# Rebuilding from {figures['records']} records", keyed_table(rows), " ".join(ratios))

@@ -12,6 +12,7 @@ from pathlib import Path
 
 from bench.support import folders, released, sqlite_search, system
 from bench.support.device import Device, Server, generate_indexed_library
+from bench.support.released import VERSION_0_3
 from bench.support.results import Json, Result, Row, document, expect, keyed_table
 from bench.support.rounds import alternate, speedup, spread, with_range
 from bench.support.settings import KINFOLIO, amount
@@ -25,8 +26,8 @@ def measure(stack: ExitStack) -> Result:
     generate_indexed_library(work / "device", records, crowd=records)
     sqlite_search.create(work / "untouched.db", work / "device/records.jsonl")
     programs: dict[str, Callable[[], Row]] = {"kinfolio": partial(kinfolio, work, KINFOLIO, records)}
-    if program := released.program():
-        programs[released.NAME] = partial(kinfolio, work, program, records)
+    if program := released.program(VERSION_0_3):
+        programs[VERSION_0_3] = partial(kinfolio, work, program, records)
     programs["SQLite"] = partial(sqlite, work)
     runs = alternate(programs)
     figures = {"photos": records, "programs": {name: summary(runs["kinfolio"], some) for name, some in runs.items()}}

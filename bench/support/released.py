@@ -1,4 +1,4 @@
-"""Version 0.3, as a peer. It is not part of the project."""
+"""Released versions, as peers. They are not part of the project."""
 
 import lzma
 import os
@@ -7,16 +7,17 @@ from pathlib import Path
 from bench.support import folders
 from bench.support.settings import SHARED
 
-NAME = "bbfd3aa"
+VERSION_0_3 = "bbfd3aa"
+VERSION_0_4 = "68e0502"
 
 
-def program() -> Path | None:
-    """The program that `RELEASED` names, or else the one beside the project."""
+def program(commit: str) -> Path | None:
+    """The program that `RELEASED` names, or else the one of this commit beside the project."""
     if named := os.environ.get("RELEASED"):
         return Path(named).absolute()
-    packed = SHARED / "released" / NAME / "kinfolio.xz"
+    packed = SHARED / "released" / commit / "kinfolio.xz"
     if not packed.is_file():
-        print(f"{NAME} is left out, because neither RELEASED nor {packed} is there.")
+        print(f"{commit} is left out, because neither RELEASED nor {packed} is there.")
         return None
 
     def unpack(folder: Path) -> None:
@@ -24,4 +25,4 @@ def program() -> Path | None:
         (folder / "kinfolio").write_bytes(lzma.decompress(packed.read_bytes()))
         (folder / "kinfolio").chmod(0o755)
 
-    return folders.cached(NAME, unpack) / "kinfolio"
+    return folders.cached(commit, unpack) / "kinfolio"

@@ -2,10 +2,12 @@
 //!
 //! - `vision_bench faces|things|text|scenes MODELS JPEG...`: the findings and the time for each picture, and for
 //!   faces their clusters at several thresholds.
+//! - `vision_bench graphs FOLDER MODELS...`: saves the graphs for faces and descriptions, for `recognition.py`.
 //! - `vision_bench clusters COUNT`: the time to cluster generated faces.
 
 use std::error::Error;
 use std::io::{self, Write};
+use std::path::PathBuf;
 use std::time::Instant;
 use std::{env, fs};
 
@@ -23,6 +25,12 @@ fn main() -> Result<(), Box<dyn Error>> {
     let arguments: Vec<String> = env::args().skip(1).collect();
     let mut result = match &arguments[..] {
         [task, count] if task == "clusters" => clusters(count.parse()?),
+        [task, folder, models @ ..] if task == "graphs" => {
+            for (name, graph) in Models::new(models.iter().map(PathBuf::from).collect()).graphs()? {
+                fs::write(PathBuf::from(folder).join(name), graph)?;
+            }
+            json!({})
+        }
         [job, models, pictures @ ..] => {
             let job = Job::ALL
                 .into_iter()

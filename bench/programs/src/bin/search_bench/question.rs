@@ -28,6 +28,7 @@ pub(crate) enum Kind {
     HasGps,
     WithoutTag,
     Or,
+    Whereabouts,
 }
 
 pub(crate) const KINDS: &[Kind] = &[
@@ -54,6 +55,7 @@ pub(crate) const KINDS: &[Kind] = &[
     Kind::HasGps,
     Kind::WithoutTag,
     Kind::Or,
+    Kind::Whereabouts,
 ];
 
 impl Kind {
@@ -77,6 +79,7 @@ impl Kind {
             Kind::Box => "in a box".to_owned(),
             Kind::HasGps => "has:gps".to_owned(),
             Kind::WithoutTag => "rating without a tag".to_owned(),
+            Kind::Whereabouts => "trips and home".to_owned(),
             Kind::Or => "one tag or another".to_owned(),
         }
     }
@@ -93,6 +96,7 @@ impl Kind {
                 | Kind::Phrase
                 | Kind::Place
                 | Kind::TagPlaceDate
+                | Kind::Whereabouts
         )
     }
 }
@@ -192,6 +196,12 @@ impl Asker {
                     format!("in:{south},{west},{north},{east}"),
                     json!({ "box": [south, west, north, east] }),
                 )
+            }
+            Kind::Whereabouts => {
+                let word = self
+                    .prng
+                    .pick(&["holiday", "trip", "urlaub", "home", "sommerurlaub"]);
+                (format!("{word} "), json!({ "words": [word] }))
             }
             Kind::HasGps => ("has:gps".to_owned(), json!({ "gps": true })),
             Kind::WithoutTag => {
