@@ -98,10 +98,15 @@ pub(super) fn read(
         |entry, id| entry.grouping.asset = id,
     ))?;
 
-    if let Some(named) = &all.named_ids {
-        let is_named = |text: &str| text.get(..ID_LENGTH).is_some_and(|id| named.contains(id));
-        photos.retain(|_, (_, file, entry)| is_named(file) || is_named(&entry.grouping.asset));
-    }
+    // Only the named photos are reported as missing. The details of all are kept, because a link that the search meets
+    // later can lead to any of them, and a hidden one has to stay hidden.
+    let named_ids = all.named_ids.take();
+    let is_wanted = |file: &str, entry: &LibraryEntry| {
+        named_ids.as_ref().is_none_or(|named| {
+            let is_named = |text: &str| text.get(..ID_LENGTH).is_some_and(|id| named.contains(id));
+            is_named(file) || is_named(&entry.grouping.asset)
+        })
+    };
     let originals = beside.with_file_name(ORIGINALS);
     if find("ZINTERNALRESOURCE", "ZDATASTORESUBTYPE").is_ok() {
         let files = WalkDir::new(&originals).max_depth(2).into_iter().flatten();
@@ -119,7 +124,7 @@ pub(super) fn read(
                 let id = file.get(..ID_LENGTH).unwrap_or(file);
                 // A photo that is missing itself is named below.
                 let is_here = folder.len() <= 1 && !entry.is_deleted && stems.contains(id);
-                if is_here && !stems.contains(&format!("{id}{suffix}")) {
+                if is_here && is_wanted(file, entry) && !stems.contains(&format!("{id}{suffix}")) {
                     let name = format!("{} ({called})", entry.name.as_ref().unwrap_or(file));
                     all.faults.push((name, messages::ONLY_IN_ICLOUD.into()));
                 }
@@ -135,7 +140,7 @@ pub(super) fn read(
         let name = entry.name.clone().unwrap_or_else(|| file.clone());
         let path = originals.join(&folder).join(&file);
         match folder.len() {
-            _ if entry.is_deleted => {}
+            _ if entry.is_deleted || !is_wanted(&file, &entry) => {}
             // The folders of the library's own originals have one letter.
             0 | 1 if path.is_file() => {}
             0 | 1 => all.faults.push((name, messages::ONLY_IN_ICLOUD.into())),
