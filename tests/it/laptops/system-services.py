@@ -30,7 +30,13 @@ NM_METERED_GUESS_YES = 3
 
 
 def inhibit(
-    _bus: object, _sender: str, _path: str, _interface: str, _method: str, given: GLib.Variant, call: Gio.DBusMethodInvocation
+    _bus: object,
+    _sender: str,
+    _path: str,
+    _interface: str,
+    _method: str,
+    given: GLib.Variant,
+    call: Gio.DBusMethodInvocation,
 ) -> None:
     what, who, _why, mode = given.unpack()
     watched, handed_over = os.pipe()

@@ -6,16 +6,7 @@ import type { InvitationEntry } from '../backend/types';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
 import { scriptedBackend, type BackendOptions, type ScriptedBackend } from '../testing/backend';
-import {
-  aMember,
-  aNewcomer,
-  anInvitation,
-  CHAIN,
-  CHECK_WORDS,
-  deviceId,
-  JOINED,
-  ON_MAINS,
-} from '../testing/fixtures';
+import { aMember, aNewcomer, anInvitation, CHAIN, CHECK_WORDS, deviceId, JOINED } from '../testing/fixtures';
 import { expectSent, holdNext, onNext } from '../testing/requests';
 
 let app: App | undefined;
@@ -194,17 +185,6 @@ describe('joining', () => {
 });
 
 describe('the household', () => {
-  it('says what waits on a metered network, and continues on request', async () => {
-    const backend = await openHousehold();
-    expect(screen.queryByTestId('power-metered')).toBeNull();
-    backend.setStatus({ power: { ...ON_MAINS, metered: true, waits_for_network: true } });
-    const note = await screen.findByTestId('power-metered');
-    expect(screen.queryByTestId('power-battery')).toBeNull();
-    expect(await faults()).toEqual([]);
-    await fireEvent.click(within(note).getByRole('button', { name: 'Continue anyway' }));
-    await expectSent(backend.continueAnyway, { metered: true });
-  });
-
   it('is opened from the header, too, and left for another page', async () => {
     await open({ devices: 2 });
     await fireEvent.click(await screen.findByTestId('open-household'));

@@ -44,6 +44,7 @@ describe('the menu', () => {
       '  Full screen [F11]',
       '&Help',
       '  Keyboard shortcuts [F1]',
+      '  Check this PC…',
       '  –',
       '  About Kinfolio',
     ]);
@@ -64,6 +65,7 @@ describe('the menu', () => {
       '  Close window [Ctrl+W]',
       '  Quit [Ctrl+Q]',
       '  Full screen [F11]',
+      '  Check this PC…',
       '  About Kinfolio',
     ]);
   });
