@@ -22,6 +22,7 @@ use self::attempts::Attempts;
 use self::backlog::Backlog;
 use crate::Recognizer;
 use crate::exchange::{Offer, Peers, Plan};
+use crate::pace::Pace;
 use crate::status::Pause;
 
 /// After this time the device passes its findings on, and looks for changes. At the end of a round the cores wait for
@@ -112,6 +113,12 @@ impl Worker<Recognizer> for Analysing {
     }
 }
 
+impl Drop for Analysing {
+    fn drop(&mut self) {
+        self.attempts.close();
+    }
+}
+
 impl Analysing {
     pub(crate) fn new(recognizer: &Recognizer) -> Self {
         Self {
@@ -143,6 +150,8 @@ impl Analysing {
         let limit = ROUND_PHOTOS_PER_CORE * self.cores;
         let share = recognizer.read(move |view| backlog.lock().share(&here, view, &plan, limit));
         let Some((job, photos)) = share.await? else {
+            // What is left waits for a preview, an original or another device, and nobody knows for how long.
+            recognizer.state.activity.lock().pace = Pace::default();
             return Ok(false);
         };
         self.load(recognizer, Some(job)).await?;
@@ -173,19 +182,20 @@ impl Analysing {
             .collect()
             .await;
         let mut done = 0;
+        let mut failure = None;
         for (photo, result) in results {
-            if result? {
-                done += 1;
-            } else {
-                self.backlog.lock().postpone(recognizer.node(), job, photo);
+            match result {
+                Ok(true) => done += 1,
+                Ok(false) => self.backlog.lock().postpone(recognizer.node(), job, photo),
+                Err(error) => failure = Some(error),
             }
         }
-        recognizer
-            .state
-            .activity
-            .lock()
-            .pace
-            .note(job, done, began.elapsed());
+        let mut activity = recognizer.state.activity.lock();
+        if let Some(error) = failure {
+            (activity.cores, activity.pace) = (0, Pace::default());
+            return Err(error);
+        }
+        activity.pace.note(job, done, began.elapsed());
         Ok(true)
     }
 

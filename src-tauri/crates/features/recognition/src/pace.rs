@@ -60,7 +60,7 @@ mod tests {
         assert_eq!(minutes(pace, Job::Scenes), Some(45));
         // Another program takes half of the cores for ten minutes.
         (0..300).for_each(|_| pace.note(Job::Faces, 10, Duration::from_secs(2)));
-        assert_eq!(minutes(pace, Job::Faces), Some(19));
+        assert_eq!(minutes(pace, Job::Faces), Some(20));
     }
 
     #[test]

@@ -139,6 +139,20 @@ impl Models {
     ///
     /// It runs on one core, at a low priority. Calls that overlap use further cores, each with its own loaded models.
     pub fn analyse(&self, job: Job, jpeg: &[u8]) -> Result<(ModelId, Findings), VisionError> {
+        self.analyse_picture(job, || Picture::decode(jpeg))
+    }
+
+    /// Does a job on a grey picture. That shows whether its models work on this computer at all.
+    pub fn try_out(&self, job: Job) -> Result<(), VisionError> {
+        self.analyse_picture(job, || Ok(Picture::harmless()))
+            .map(drop)
+    }
+
+    fn analyse_picture(
+        &self,
+        job: Job,
+        picture: impl FnOnce() -> Result<Picture, VisionError> + Send,
+    ) -> Result<(ModelId, Findings), VisionError> {
         let Usable { id, files, runtime } = self.usable(job)?;
         if files.is_built_in {
             self.expect_hashes(&files)?;
@@ -160,7 +174,7 @@ impl Models {
         let load = || files.read(|_| Analyser::load(&runtime, &files, things.as_ref()));
         let idle = self.idle.lock().pop();
         let analyst = idle.unwrap_or_else(Analyst::new);
-        let findings = analyst.analyse(sources, load, jpeg);
+        let findings = analyst.analyse(sources, load, picture);
         self.idle.lock().push(analyst);
         Ok((id, findings?))
     }

@@ -3,7 +3,7 @@
 //! A model is C++ code, and a picture that crashes it ends the whole process. Without this count, the app would crash
 //! on the same photo after every start.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use kinfolio_catalog::FileHash;
@@ -20,54 +20,89 @@ type Counts = BTreeMap<(Job, FileHash), u8>;
 pub(super) struct Attempts {
     file: StateFile<Counts>,
     /// `None` until the file is read.
-    counts: Mutex<Option<Counts>>,
+    state: Mutex<Option<State>>,
+}
+
+#[derive(Default)]
+struct State {
+    counts: Counts,
+    running: BTreeSet<(Job, FileHash)>,
+    is_closed: bool,
 }
 
 impl Attempts {
     pub(super) fn new(path: PathBuf) -> Self {
         Self {
             file: StateFile::binary(path),
-            counts: Mutex::default(),
+            state: Mutex::default(),
         }
     }
 
     /// Whether an earlier attempt has failed. Such a photo is analysed alone, so that a further crash is its own.
     pub(super) fn is_suspect(&self, job: Job, photo: FileHash) -> bool {
-        self.counts().contains_key(&(job, photo))
+        self.state().counts.contains_key(&(job, photo))
     }
 
     /// Counts an attempt. Returns false instead if the photo has had all of them.
     pub(super) fn begin(&self, job: Job, photo: FileHash) -> bool {
-        let mut counts = self.counts();
-        let count = counts.entry((job, photo)).or_default();
-        if *count >= ATTEMPTS_MAX {
+        let state = &mut *self.state();
+        if state.counts.get(&(job, photo)) >= Some(&ATTEMPTS_MAX) {
             return false;
         }
-        *count += 1;
-        self.save(&counts);
+        if !state.is_closed {
+            *state.counts.entry((job, photo)).or_default() += 1;
+            state.running.insert((job, photo));
+            self.save(&state.counts);
+        }
         true
+    }
+
+    /// Ends an attempt that has failed because of its photo. It stays counted.
+    pub(super) fn fail(&self, job: Job, photo: FileHash) {
+        self.state().running.remove(&(job, photo));
     }
 
     /// Forgets the attempts of a photo that is done, or that has failed for a reason outside of it.
     pub(super) fn forget(&self, job: Job, photo: FileHash) {
-        let mut counts = self.counts();
-        if counts.remove(&(job, photo)).is_some() {
-            self.save(&counts);
+        let mut state = self.state();
+        state.running.remove(&(job, photo));
+        if state.counts.remove(&(job, photo)).is_some() {
+            self.save(&state.counts);
         }
     }
 
     /// Forgets all attempts. Call it when no photo is open: another device has done them, or they are deleted.
     pub(super) fn forget_all(&self) {
-        let mut counts = self.counts();
+        let counts = &mut self.state().counts;
         if !counts.is_empty() {
             counts.clear();
-            self.save(&counts);
+            self.save(counts);
         }
     }
 
-    fn counts(&self) -> MappedMutexGuard<'_, Counts> {
-        MutexGuard::map(self.counts.lock(), |counts| {
-            counts.get_or_insert_with(|| self.file.read_cache().unwrap_or_default())
+    /// Takes back the running attempts, because the app is quitting and may not wait for them. Otherwise three short
+    /// starts on a slow PC would give up a long video.
+    pub(super) fn close(&self) {
+        let Some(state) = &mut *self.state.lock() else {
+            return;
+        };
+        state.is_closed = true;
+        if state.running.is_empty() {
+            return;
+        }
+        for attempt in std::mem::take(&mut state.running) {
+            state.counts.entry(attempt).and_modify(|count| *count -= 1);
+        }
+        state.counts.retain(|_, count| *count > 0);
+        self.save(&state.counts);
+    }
+
+    fn state(&self) -> MappedMutexGuard<'_, State> {
+        MutexGuard::map(self.state.lock(), |state| {
+            state.get_or_insert_with(|| State {
+                counts: self.file.read_cache().unwrap_or_default(),
+                ..State::default()
+            })
         })
     }
 
@@ -97,5 +132,18 @@ mod tests {
         assert!(!attempts.is_suspect(Job::Faces, harmless));
         assert!(!attempts.begin(Job::Faces, crashing));
         assert!(attempts.begin(Job::Scenes, crashing));
+    }
+
+    #[test]
+    fn quitting_during_an_attempt_does_not_count() {
+        let folder = tempfile::tempdir().unwrap();
+        let restarted = || Attempts::new(folder.path().join("attempts"));
+        let [running, failed] = [1, 2].map(|byte| FileHash([byte; 32]));
+        let attempts = restarted();
+        assert!(attempts.begin(Job::Faces, running) && attempts.begin(Job::Faces, failed));
+        attempts.fail(Job::Faces, failed);
+        attempts.close();
+        assert!(!restarted().is_suspect(Job::Faces, running));
+        assert!(restarted().is_suspect(Job::Faces, failed));
     }
 }

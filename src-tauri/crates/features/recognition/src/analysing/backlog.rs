@@ -15,9 +15,6 @@ use crate::changed::Seen;
 use crate::exchange::Plan;
 use crate::switches::{MOST_WANTED_FIRST, jobs};
 
-/// The stacks are known for this many photos at the front of each queue.
-const STACKED_AHEAD: usize = 256;
-
 /// A photo's place in a queue. The fields are compared in this order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Queued {
@@ -103,8 +100,11 @@ impl Backlog {
                     photo: *photo,
                 })
             };
-            if !changed.is_empty() || !self.open.contains_key(&(job, model)) {
+            if !self.open.contains_key(&(job, model)) {
                 self.stacked.clear();
+            }
+            for picture in changed.iter().filter_map(|photo| pictures.all.get(photo)) {
+                self.stacked.remove(&picture.month);
             }
             let all = || pictures.all.keys().filter_map(queued).collect();
             let open = self.open.entry((job, model)).or_insert_with(all);
@@ -120,41 +120,6 @@ impl Backlog {
         Ok((jobs, self.open.values().any(|open| !open.is_empty())))
     }
 
-    /// Moves the covered shots among the next photos to the end of the queues. Finding the top of a stack reads
-    /// previews, so it is done for a month at a time, and without the locks that searches need.
-    fn postpone_covered_shots(&mut self, recognizer: &Recognizer, view: &View) -> Result<()> {
-        loop {
-            let pictures = recognizer.state.pictures.lock();
-            let next = self
-                .open
-                .values()
-                .flat_map(|open| open.iter().take(STACKED_AHEAD));
-            let mut months = next.filter_map(|queued| Some(pictures.all.get(&queued.photo)?.month));
-            let Some(month) = months.find(|month| !self.stacked.contains(month)) else {
-                return Ok(());
-            };
-            drop(pictures);
-            let covered = recognizer.stacks.covered_shots(view, month)?;
-            self.stacked.insert(month);
-            let pictures = recognizer.state.pictures.lock();
-            for photo in covered {
-                let Some(picture) = pictures.all.get(&photo) else {
-                    continue;
-                };
-                let place = |is_covered| Queued {
-                    is_covered,
-                    taken_ms: Reverse(picture.taken_ms),
-                    photo,
-                };
-                for open in self.open.values_mut() {
-                    if open.remove(&place(false)) {
-                        open.insert(place(true));
-                    }
-                }
-            }
-        }
-    }
-
     /// At most `limit` next photos of this device, for the most wanted job that has any.
     pub(super) fn share(
         &mut self,
@@ -163,7 +128,62 @@ impl Backlog {
         plan: &Plan,
         limit: usize,
     ) -> Result<Option<(Job, Vec<FileHash>)>> {
-        self.postpone_covered_shots(recognizer, view)?;
+        // Finding the top of a stack reads previews. So it is done only for the months that have come up, and their
+        // covered shots then make room for photos of further months.
+        loop {
+            let share = self.front(recognizer, view, plan, limit)?;
+            let pictures = recognizer.state.pictures.lock();
+            let photos = share.iter().flat_map(|(_, photos)| photos);
+            let months = photos.filter_map(|photo| Some(pictures.all.get(photo)?.month));
+            let new_months =
+                BTreeSet::from_iter(months.filter(|month| !self.stacked.contains(month)));
+            drop(pictures);
+            if new_months.is_empty() {
+                return Ok(share);
+            }
+            for month in new_months {
+                self.postpone_covered_shots(recognizer, view, month)?;
+            }
+        }
+    }
+
+    /// Moves the covered shots of a month to the end of the queues.
+    fn postpone_covered_shots(
+        &mut self,
+        recognizer: &Recognizer,
+        view: &View,
+        month: YearMonth,
+    ) -> Result<()> {
+        // Searches need the lock on the pictures, so it is not held during this call.
+        let covered = recognizer.stacks.covered_shots(view, month)?;
+        let pictures = recognizer.state.pictures.lock();
+        for photo in covered {
+            let Some(picture) = pictures.all.get(&photo) else {
+                continue;
+            };
+            let place = |is_covered| Queued {
+                is_covered,
+                taken_ms: Reverse(picture.taken_ms),
+                photo,
+            };
+            for open in self.open.values_mut() {
+                if open.remove(&place(false)) {
+                    open.insert(place(true));
+                }
+            }
+        }
+        self.stacked.insert(month);
+        Ok(())
+    }
+
+    /// The same as [`Backlog::share`], from the queues as they are.
+    fn front(
+        &mut self,
+        recognizer: &Recognizer,
+        view: &View,
+        plan: &Plan,
+        limit: usize,
+    ) -> Result<Option<(Job, Vec<FileHash>)>> {
         let device = recognizer.device().0;
         let has_quorum = recognizer.node().status().quorum;
         let pictures = recognizer.state.pictures.lock();

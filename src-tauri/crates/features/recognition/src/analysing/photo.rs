@@ -50,10 +50,8 @@ pub(super) async fn analyse(
         let Some(analysed) = attempt(&here, &attempts, job, &file, &jpeg) else {
             return Ok(false);
         };
-        let stored = store(&here, job, &file, analysed);
-        // A full disk is no fault of the photo.
+        store(&here, job, &file, analysed)?;
         attempts.forget(job, photo);
-        stored?;
         *here.state.activity.lock().processed.entry(job).or_default() += 1;
         Ok(true)
     };
@@ -71,14 +69,20 @@ fn of_same_picture(
     let Ok(model) = state.models.model(job) else {
         return Ok(None);
     };
+    // A program can turn a photo or a video without changing the data of its picture. The faces are elsewhere then.
+    let is_drawn_alike = |other: PhotoFile| {
+        let pictures = other.metadata.picture().zip(file.metadata.picture());
+        pictures.is_some_and(|(one, other)| one.is_drawn_like(other))
+            && other.metadata.orientation == file.metadata.orientation
+    };
+    // These jobs always give an embedding, unless the other file's preview was damaged or it was given up.
+    let needs_embedding = matches!(job, Job::Things | Job::Scenes);
     for other in view.with_picture_of(&file.id)? {
-        // A program can turn a photo by changing only its orientation. The faces are elsewhere then.
-        let is_turned_alike =
-            |other: PhotoFile| other.metadata.orientation == file.metadata.orientation;
         if other != file.id
             && let Some(record) = state.store.record(job, model, &other)?
+            && (record.findings.embedding.is_some() || !needs_embedding)
             && record.turns == file.adjustments.turns
-            && view.photo(&other)?.is_some_and(is_turned_alike)
+            && view.photo(&other)?.is_some_and(is_drawn_alike)
         {
             return Ok(Some((model, record.findings, record.portraits.into())));
         }
@@ -98,6 +102,11 @@ fn attempt(
     let models = &recognizer.state.models;
     let nothing = || Some((models.model(job).ok()?, Findings::default(), Vec::new()));
     let photo = file.id;
+    // If the computer cannot run the model at all, for lack of memory for example, the process ends here. That counts
+    // against no photo. Otherwise such a computer would give up one photo after the other for the whole household.
+    if attempts.is_suspect(job, photo) {
+        models.try_out(job).ok()?;
+    }
     if !attempts.begin(job, photo) {
         tracing::warn!(%photo, job = job.name(), "a photo is not analysed, because the model keeps failing on it");
         return nothing();
@@ -108,13 +117,14 @@ fn attempt(
             .map(|(model, findings)| (model, findings, Vec::new())),
     };
     match result {
+        Err(VisionError::FailsOnPicture(_)) => attempts.fail(job, photo),
+        _ => attempts.forget(job, photo),
+    }
+    match result {
         Ok(analysed) => Some(analysed),
         Err(VisionError::Picture(_)) => nothing(),
         Err(error) => {
             tracing::debug!(%photo, %error, "a photo was not analysed");
-            if !matches!(error, VisionError::FailsOnPicture(_)) {
-                attempts.forget(job, photo);
-            }
             None
         }
     }

@@ -10,7 +10,7 @@ use rayon_core::{ThreadPool, ThreadPoolBuilder};
 
 use super::files::Files;
 use super::picture::Picture;
-use super::{Analyser, Kept, VisionError};
+use super::{Analyser, Kept, VisionError, unusable};
 use crate::Findings;
 
 /// The C library keeps freed memory for each thread, so models that run on changing threads need it many times.
@@ -54,12 +54,19 @@ impl Analyst {
         &self,
         sources: Vec<Files>,
         load: impl FnOnce() -> Result<Analyser, VisionError> + Send,
-        jpeg: &[u8],
+        picture: impl FnOnce() -> Result<Picture, VisionError> + Send,
     ) -> Result<Findings, VisionError> {
         self.thread.run(|| {
-            let picture = Picture::decode(jpeg)?;
+            let picture = picture()?;
+            let folder = sources
+                .first()
+                .map(|files| files.folder.clone())
+                .unwrap_or_default();
             self.models.with(sources, load, |models| {
-                find_fault(&picture, |picture| models.analyse(picture))
+                find_fault(&picture, |picture| {
+                    let result = panic::catch_unwind(AssertUnwindSafe(|| models.analyse(picture)));
+                    result.unwrap_or_else(|_| Err(unusable(&folder, "the program has an error")))
+                })
             })
         })
     }
@@ -71,16 +78,13 @@ fn find_fault(
     picture: &Picture,
     mut analyse: impl FnMut(&Picture) -> Result<Findings, VisionError>,
 ) -> Result<Findings, VisionError> {
-    let why = match panic::catch_unwind(AssertUnwindSafe(|| analyse(picture))) {
-        Ok(Err(error @ VisionError::Unusable { .. })) => error.to_string(),
-        Ok(result) => return result,
-        Err(_) => "the program has an error".to_owned(),
-    };
-    analyse(&Picture::grey(
-        picture.width.min(640),
-        picture.height.min(480),
-    ))?;
-    Err(VisionError::FailsOnPicture(why))
+    match analyse(picture) {
+        Err(error @ VisionError::Unusable { .. }) => {
+            analyse(&Picture::harmless())?;
+            Err(VisionError::FailsOnPicture(error.to_string()))
+        }
+        result => result,
+    }
 }
 
 #[cfg(test)]
@@ -88,7 +92,6 @@ mod tests {
     use std::path::Path;
 
     use super::*;
-    use crate::models::unusable;
 
     #[test]
     fn a_failure_is_the_fault_of_the_picture_only_if_a_grey_one_works() {
@@ -99,19 +102,8 @@ mod tests {
             0 => Err(error()),
             _ => Ok(Findings::default()),
         };
-        let panics_on_black = |picture: &Picture| {
-            assert_ne!(picture.rgb[0], 0);
-            Ok(Findings::default())
-        };
-        for result in [
-            find_fault(&black, fails_on_black),
-            find_fault(&black, panics_on_black),
-        ] {
-            assert!(
-                matches!(result, Err(VisionError::FailsOnPicture(_))),
-                "{result:?}"
-            );
-        }
+        let fault_of_picture = VisionError::FailsOnPicture(error().to_string());
+        assert_eq!(find_fault(&black, fails_on_black), Err(fault_of_picture));
         assert_eq!(find_fault(&black, |_| Err(error())), Err(error()));
     }
 }

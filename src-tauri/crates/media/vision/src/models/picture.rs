@@ -63,6 +63,11 @@ impl Picture {
         picture.fitted(SIDE_PX_MAX)
     }
 
+    /// A picture of the size of a preview, with which every working model can cope.
+    pub(super) fn harmless() -> Picture {
+        Picture::grey(SIDE_PX_MAX, SIDE_PX_MAX * 3 / 4)
+    }
+
     pub(super) fn grey(width: usize, height: usize) -> Picture {
         Picture {
             width,
