@@ -456,6 +456,11 @@ fn webkit_stores_nothing_until_it_is_asked_and_then_works_without_the_pc() -> Re
     page.wait(&named("away-line"))?;
     assert_eq!(open_at_the_end(page, &all[119])?, 256);
     page.picture("offline-webkit")?;
+    // A browser that is closed just after the first update has the copy, but not yet the note of its time.
+    page.eval("localStorage.removeItem('kinfolio.offline.as-of')")?;
+    page.go("about:blank")?;
+    page.go(&origin)?;
+    until_said(page, "away-line", "stored photos")?;
 
     home.json(["edit", &all[0], "--hide", "on"]);
     let _pc = home.serve_api(&address);

@@ -167,7 +167,8 @@ export class Connection {
 
   /** A browser that may not use the library keeps none of its photos. */
   private async signOut(): Promise<void> {
-    if (this.offline.asOf !== null || this.offline.keeps) await this.offline.wipe().catch(() => undefined);
+    if (this.offline.asOf !== null || this.offline.mayHaveCopy || this.offline.keeps)
+      await this.offline.wipe().catch(() => undefined);
     this.phase = 'sign-in';
   }
 

@@ -6,21 +6,24 @@
 
   const { offline, phone } = getConnection();
 
-  const when = $derived(
-    texts.moment(new Date(offline.asOf ?? 0).toISOString(), {
+  const sentence = $derived.by(() => {
+    if (offline.isPcOlder) return t('offline.older');
+    if (offline.asOf === null) return t('offline.undated');
+    const when = texts.moment(new Date(offline.asOf).toISOString(), {
       day: 'numeric',
       month: 'short',
       hour: 'numeric',
       minute: '2-digit',
-    }),
-  );
+    });
+    return t('offline.as.of', { when });
+  });
   const other = $derived(phone.others[0]);
 </script>
 
 <!-- In place of the status line, while the app shows its copy. -->
 <footer data-testid="away-line" data-needs-footer>
   <Icon name="clock" size={14} />
-  <p role="status">{offline.isPcOlder ? t('offline.older') : t('offline.as.of', { when })}</p>
+  <p role="status">{sentence}</p>
   {#if offline.isPcOlder}
     <a href="/?{FROM_PC}" data-testid="open-older">{t('offline.older.open')}</a>
   {:else if other}

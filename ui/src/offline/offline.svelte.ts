@@ -93,16 +93,19 @@ export class Offline {
     return this.choices.keeps ?? this.isOfFamily;
   }
 
-  /** Whether there may be a copy. This takes no time, unlike `open`. */
+  /**
+   * Whether there may be a copy. This takes no time, unlike `open`. A browser writes `asOf` to its disk seconds later
+   * than the copy, so one that was closed just after the first update has only its worker to show for it.
+   */
   get mayHaveCopy(): boolean {
-    return this.asOf !== null && hasWorkers();
+    return hasWorkers() && (this.asOf !== null || navigator.serviceWorker.controller !== null);
   }
 
   /** Reads from the copy until a PC has answered, and asks for one. */
   async open(): Promise<void> {
     this.contents = await readContents().catch(() => null);
     if (!this.contents) {
-      this.wasCleared = true;
+      this.wasCleared = this.asOf !== null;
       this.asOf = null;
       return;
     }

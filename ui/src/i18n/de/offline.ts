@@ -3,6 +3,7 @@ import type { offline as english } from '../en/offline';
 import type { In } from '../i18n';
 
 export const offline: In<typeof english> = {
+  'offline.undated': 'Offline · gespeicherte Fotos',
   'offline.as.of': 'Offline · Fotos vom Stand {when}',
   'offline.other': 'Zu {device}',
   'offline.needs.pc':

@@ -1,5 +1,6 @@
 /** Texts of the copy of the library on a phone, in English. */
 export const offline = {
+  'offline.undated': 'Offline · stored photos',
   'offline.as.of': 'Offline · photos as of {when}',
   'offline.other': 'Try {device}',
   'offline.needs.pc': 'This needs one of your computers. It works again when one is on and you are at home.',
