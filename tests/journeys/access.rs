@@ -1,6 +1,6 @@
 //! An admin sets a password and creates a token. Somebody signs in with the password, and with a QR code.
 
-use harness::desktop::{Failure, Page};
+use harness::desktop::{ENTER, Failure, Page};
 use harness::http::Client;
 use harness::library::Household;
 use harness::session::{Kind, Preferences, UiSession};
@@ -32,7 +32,8 @@ fn password_and_tokens(kind: Kind) -> Result<(), Failure> {
     let session = UiSession::at(kind, Household::found(), Preferences::default())?;
     let page = &session.page;
     open_page(page, "settings")?;
-    click(page, "set-password")?;
+    // The sections above this button grow while they load, so a click could miss it.
+    enter(page, "set-password", ENTER)?;
     enter(page, "password-new", PASSWORD)?;
     enter(page, "password-repeated", PASSWORD)?;
     click(page, "password-go")?;

@@ -255,6 +255,9 @@ impl Parts {
         updating::update(&core).await?;
         let opened_at = core.projection().view().revision();
         core.projection().opened_at.get_or_init(|| opened_at);
+        // A short command would otherwise print the status before the worker has measured the disk. If this fails,
+        // the worker tries again and reports why.
+        let _ = worker::Worker::round(&mut copy_counts::Measuring, &core).await;
         core.power().start(core.tasks(), self.is_node);
         worker::start(&core, followers::CatalogFollower);
         worker::start(&core, followers::IndexFollower { indexed });
