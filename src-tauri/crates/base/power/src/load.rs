@@ -4,7 +4,10 @@ use std::num::NonZero;
 use std::thread::available_parallelism;
 use std::time::{Duration, Instant};
 
-use sysinfo::{MemoryRefreshKind, ProcessRefreshKind, ProcessesToUpdate, System, get_current_pid};
+use sysinfo::{MemoryRefreshKind, System};
+
+#[cfg(windows)]
+use crate::windows::CoreMeter;
 
 /// The system counts processor time in steps of up to 16 ms, so a shorter measurement would be mostly noise.
 const MEASURED_MIN: Duration = Duration::from_secs(1);
@@ -32,6 +35,7 @@ impl Default for Spare {
 #[derive(Debug, Default)]
 pub struct LoadMeter {
     system: Option<System>,
+    cores: CoreMeter,
     last: Option<(Instant, Spare)>,
 }
 
@@ -53,7 +57,9 @@ impl LoadMeter {
         let Some(system) = &mut self.system else {
             return Spare::default();
         };
-        let cores = spare_cores(system);
+        // A container sees all cores of its host, but may use only some of them.
+        let allowed = available_parallelism().map_or(1, NonZero::get);
+        let cores = allowed.min(self.cores.spare().unwrap_or(1.0).round() as usize);
         let spare = Spare {
             cores: if self.last.is_some() { cores } else { 1 },
             memory_bytes: free_memory(system),
@@ -63,18 +69,26 @@ impl LoadMeter {
     }
 }
 
-fn spare_cores(system: &mut System) -> usize {
-    system.refresh_cpu_usage();
-    let own_percent = get_current_pid().ok().and_then(|pid| {
+/// Measures the cores that were idle or worked for this process.
+#[cfg(not(windows))]
+#[derive(Debug, Default)]
+struct CoreMeter(Option<System>);
+
+#[cfg(not(windows))]
+impl CoreMeter {
+    /// Their mean number since the last call.
+    fn spare(&mut self) -> Option<f32> {
+        use sysinfo::{ProcessRefreshKind, ProcessesToUpdate, get_current_pid};
+
+        self.0 = self.0.take().or_else(|| System::new().ok());
+        let (system, pid) = (self.0.as_mut()?, get_current_pid().ok()?);
+        system.refresh_cpu_usage();
         let only_time = ProcessRefreshKind::nothing().with_cpu().without_tasks();
         system.refresh_processes_specifics(ProcessesToUpdate::Some(&[pid]), false, only_time);
-        Some(system.process(pid)?.cpu_usage())
-    });
-    // The system's percentage is of all cores, and that of a process is of one core.
-    let idle_percent = (100.0 - system.global_cpu_usage()) * system.cpus().len() as f32;
-    let spare = ((idle_percent + own_percent.unwrap_or(0.0)) / 100.0).round() as usize;
-    // A container sees all cores of its host, but may use only some of them.
-    spare.min(available_parallelism().map_or(1, NonZero::get))
+        // The system's percentage is of all cores, and that of a process is of one core.
+        let idle_percent = (100.0 - system.global_cpu_usage()) * system.cpus().len() as f32;
+        Some((idle_percent + system.process(pid)?.cpu_usage()) / 100.0)
+    }
 }
 
 fn free_memory(system: &mut System) -> u64 {

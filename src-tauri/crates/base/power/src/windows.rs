@@ -1,5 +1,8 @@
-//! Windows tells about the battery through Win32, and about the network through its Network List Manager.
+//! Windows tells about the battery and the cores through Win32, and about the network through its Network List Manager.
 
+use std::time::Instant;
+
+use windows::Win32::Foundation::FILETIME;
 use windows::Win32::Networking::NetworkListManager::{
     INetworkCostManager, NLM_CONNECTION_COST_FIXED, NLM_CONNECTION_COST_OVERDATALIMIT,
     NLM_CONNECTION_COST_ROAMING, NLM_CONNECTION_COST_VARIABLE, NetworkListManager,
@@ -8,6 +11,7 @@ use windows::Win32::System::Com::{
     CLSCTX_ALL, COINIT_MULTITHREADED, CoCreateInstance, CoInitializeEx, CoUninitialize,
 };
 use windows::Win32::System::Power::{GetSystemPowerStatus, SYSTEM_POWER_STATUS};
+use windows::Win32::System::Threading::{GetCurrentProcess, GetProcessTimes, GetSystemTimes};
 
 /// `ACLineStatus` of a computer that is not plugged in.
 const OFFLINE: u8 = 0;
@@ -45,4 +49,44 @@ pub fn is_metered() -> bool {
         unsafe { CoUninitialize() };
     }
     answer && cost & METERED != 0
+}
+
+/// Measures the cores that were idle or worked for this process. `sysinfo` reads performance counters for that, which
+/// can be switched off, and which end the process under Wine.
+#[derive(Debug, Default)]
+pub(crate) struct CoreMeter(Option<(Instant, u64)>);
+
+impl CoreMeter {
+    /// Their mean number since the last call.
+    #[expect(
+        clippy::disallowed_methods,
+        reason = "the system's counters follow the real clock"
+    )]
+    pub(crate) fn spare(&mut self) -> Option<f32> {
+        const TICKS_PER_SECOND: f32 = 10_000_000.0;
+        let ticks = idle_and_own_ticks()?;
+        let (since, before) = self.0.replace((Instant::now(), ticks))?;
+        Some(ticks.saturating_sub(before) as f32 / TICKS_PER_SECOND / since.elapsed().as_secs_f32())
+    }
+}
+
+/// The time that all cores together have been idle or have worked for this process.
+#[expect(unsafe_code, reason = "the standard library does not wrap these calls")]
+fn idle_and_own_ticks() -> Option<u64> {
+    let [mut idle, mut created, mut exited, mut kernel, mut user] = [FILETIME::default(); 5];
+    // SAFETY: The calls only write into these variables, and the handle of the current process is always valid.
+    unsafe {
+        GetSystemTimes(Some(&raw mut idle), None, None).ok()?;
+        GetProcessTimes(
+            GetCurrentProcess(),
+            &raw mut created,
+            &raw mut exited,
+            &raw mut kernel,
+            &raw mut user,
+        )
+        .ok()?;
+    }
+    let ticks =
+        |time: FILETIME| u64::from(time.dwHighDateTime) << 32 | u64::from(time.dwLowDateTime);
+    Some(ticks(idle) + ticks(kernel) + ticks(user))
 }
