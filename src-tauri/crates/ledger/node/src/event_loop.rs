@@ -2,6 +2,7 @@
 //! answers, messages and syncs. All links are on this thread, so a message never changes threads.
 //! Only the disk has its own thread, because it blocks.
 
+mod alarm;
 mod epoch;
 mod external_blocks;
 mod pending;
@@ -34,6 +35,7 @@ use crate::network::{IncomingEntries, Network, NetworkEvent};
 use crate::node::TaskAnswer;
 use crate::published::Published;
 use crate::voting::{BucketChannel, BucketEvent};
+use alarm::Alarm;
 pub(crate) use pending::PendingRequest;
 use recovery::Repair;
 use request::Waiter;
@@ -58,6 +60,7 @@ pub(crate) struct EventLoop {
     bucket_channel: BucketChannel,
     network: Network,
     disk: Disk,
+    alarm: Alarm,
     published: Arc<Published>,
     began: Instant,
     waiters: BTreeMap<Ticket, Waiter>,
@@ -127,6 +130,7 @@ impl EventLoop {
             bucket_channel,
             network,
             disk: Disk::default(),
+            alarm: Alarm::default(),
             published,
             began,
             waiters: BTreeMap::new(),
@@ -186,7 +190,7 @@ impl EventLoop {
             },
             word = self.bucket_channel.next() => Wakeup::Bucket(word),
             request = self.requests.recv() => Wakeup::Request(request),
-            () = sleep_until(wake_at) => Wakeup::Time,
+            () = self.alarm.wait(wake_at) => Wakeup::Time,
         }
     }
 
@@ -489,12 +493,5 @@ impl EventLoop {
         self.note_reached(Duration::ZERO);
         self.note_heard(Duration::ZERO);
         Ok(())
-    }
-}
-
-async fn sleep_until(at: Option<Instant>) {
-    match at {
-        Some(at) => tokio::time::sleep_until(at).await,
-        None => std::future::pending().await,
     }
 }
