@@ -1,11 +1,13 @@
 //! Finds the rows of photos. Like most tables, theirs keeps the photos of one import together, so work in that order
 //! touches each page once, instead of once for each photo.
 
+use std::cell::Cell;
+
 use kinfolio_chain::Height;
 use kinfolio_edits::ids::FileHash;
 
 use crate::row::{self, PhotoRow};
-use crate::storage::{ReadTable, ReadableTable, Table, Writer};
+use crate::storage::{ReadTable, ReadableTable, StoredValue, Table, Writer};
 use crate::tables::Id;
 use crate::{CatalogError, Snapshot, tables};
 
@@ -18,6 +20,8 @@ type Encoded = &'static [u8];
 pub(super) struct PhotoRows<H, R> {
     heights: H,
     rows: R,
+    /// The first height of the row that was found last.
+    last_height: Cell<Option<Height>>,
 }
 
 pub(super) type WritableRows<'t> =
@@ -26,16 +30,34 @@ type ReadOnlyRows = PhotoRows<ReadTable<Id, Height>, ReadTable<(Height, Id), Enc
 
 impl<H: ReadableTable<Id, Height>, R: ReadableTable<(Height, Id), Encoded>> PhotoRows<H, R> {
     pub(super) fn first_height(&self, id: &FileHash) -> Result<Option<Height>, CatalogError> {
-        Ok(self.heights.get(&id.0)?.map(|height| height.value()))
+        match self.beside_last(id)? {
+            Some(_) => Ok(self.last_height.get()),
+            None => self.look_up_height(id),
+        }
     }
 
     pub(super) fn get(&self, id: &FileHash) -> Result<Option<PhotoRow>, CatalogError> {
-        let Some(height) = self.first_height(id)? else {
-            return Ok(None);
-        };
-        let row = self.rows.get((height, &id.0))?;
+        let mut row = self.beside_last(id)?;
+        if row.is_none() && self.look_up_height(id)?.is_some() {
+            row = self.beside_last(id)?;
+        }
         row.map(|row| row::decode(row.value(), "photos"))
             .transpose()
+    }
+
+    /// The row of a photo, if the same block has added it and the photo before. That is usual for work in import order.
+    /// The page of the row is then in the cache, while the table of heights would need a random page for each photo.
+    fn beside_last(&self, id: &FileHash) -> Result<Option<StoredValue<'_, Encoded>>, CatalogError> {
+        match self.last_height.get() {
+            Some(height) => Ok(self.rows.get((height, &id.0))?),
+            None => Ok(None),
+        }
+    }
+
+    fn look_up_height(&self, id: &FileHash) -> Result<Option<Height>, CatalogError> {
+        let height = self.heights.get(&id.0)?.map(|height| height.value());
+        self.last_height.set(height);
+        Ok(height)
     }
 
     /// The same, with all that belongs to its photo even if another version is the current one.
@@ -61,7 +83,7 @@ impl<H: ReadableTable<Id, Height>, R: ReadableTable<(Height, Id), Encoded>> Phot
             return Ok(photos);
         }
         photos.sort_unstable();
-        let with_height = |id| Ok((self.first_height(&id)?, id));
+        let with_height = |id| Ok((self.look_up_height(&id)?, id));
         let sorted: Result<Vec<_>, CatalogError> = photos.into_iter().map(with_height).collect();
         let mut sorted = sorted?;
         sorted.sort_unstable();
@@ -74,6 +96,7 @@ impl<'t> WritableRows<'t> {
         Ok(Self {
             heights: transaction.open_table(tables::FIRST_HEIGHTS)?,
             rows: transaction.open_table(tables::PHOTOS)?,
+            last_height: Cell::default(),
         })
     }
 
@@ -96,6 +119,7 @@ impl ReadOnlyRows {
         Some(Self {
             heights: self.heights,
             rows: self.rows.into_pending()?,
+            last_height: self.last_height,
         })
     }
 }
@@ -105,6 +129,7 @@ impl Snapshot {
         Ok(PhotoRows {
             heights: self.transaction.open_table(tables::FIRST_HEIGHTS)?,
             rows: self.transaction.open_table(tables::PHOTOS)?,
+            last_height: Cell::default(),
         })
     }
 
