@@ -4,6 +4,7 @@ mod decisions;
 mod descriptions;
 mod devices;
 mod downloads;
+mod links;
 mod models;
 mod order;
 

@@ -56,12 +56,8 @@ pub(crate) struct Members {
     pub(crate) all: Arc<[FileHash]>,
     /// Those that its links show.
     pub(crate) shared: Arc<[FileHash]>,
-}
-
-impl Members {
-    pub(crate) fn waiting(&self) -> usize {
-        self.all.len() - self.shared.len()
-    }
+    /// How many its links hold back until somebody agrees to new names of places.
+    pub(crate) waiting: usize,
 }
 
 /// An album in the household's list.
@@ -294,6 +290,17 @@ pub(crate) async fn members(library: &Library, name: &str) -> Result<Members> {
         }
     };
     let found = query::all(library.searcher(), &query(name, &album), true).await?;
+    // This comes before the search below. Otherwise a photo that is analysed between the two would pass both.
+    let unanalysed = match album.search.clone() {
+        Some(search) => {
+            let (searcher, name, found) =
+                (library.searcher().clone(), name.to_owned(), found.clone());
+            let read =
+                move |view: &View| sent::unanalysed(&searcher, view, (&name, &search), &found);
+            library.core().read(read).await?
+        }
+        None => HashSet::new(),
+    };
     let matching = match &album.search {
         Some(search) => query::all(library.searcher(), search, true).await?,
         None => Vec::new(),
@@ -334,15 +341,20 @@ pub(crate) async fn members(library: &Library, name: &str) -> Result<Members> {
         in_order(view, &album, photos)
     };
     let all: Arc<[FileHash]> = library.core().read(read).await?.into();
-    let shared = if waiting.is_empty() {
+    let shared = if waiting.is_empty() && unanalysed.is_empty() {
         all.clone()
     } else {
         all.iter()
             .copied()
-            .filter(|id| !waiting.contains(id))
+            .filter(|id| !waiting.contains(id) && !unanalysed.contains(id))
             .collect()
     };
-    let photos = Members { all, shared };
+    let waiting = all.iter().filter(|id| waiting.contains(id)).count();
+    let photos = Members {
+        all,
+        shared,
+        waiting,
+    };
     let mut cached = library.inner.albums.0.lock();
     if cached.revision == revision {
         if cached.photos.len() >= CACHED_MAX {

@@ -101,7 +101,7 @@ pub async fn reviews(library: &Library) -> Result<Vec<Review>> {
         let waiting = if consent.is_complete() {
             0
         } else {
-            albums::members(library, album).await?.waiting()
+            albums::members(library, album).await?.waiting
         };
         if waiting > 0 || consent.is_from_before_update() && query.names_place() {
             reviews.push(Review {

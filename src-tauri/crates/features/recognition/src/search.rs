@@ -7,14 +7,14 @@ use async_trait::async_trait;
 use kinfolio_catalog::{FileHash, View};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::services::{Findings, Look};
-use kinfolio_search::{Asked, Pattern, Query, Searchable, Sort, folded};
+use kinfolio_search::{Asked, Pattern, Query, Recognised, Searchable, Sort, folded};
 use kinfolio_vision::groups::Groups;
 use kinfolio_vision::things::{self, Thing};
 use kinfolio_vision::{Job, ModelId};
 
 use crate::error::RecognitionError;
 use crate::store::{Found, Results};
-use crate::{Recognizer, State, grouping};
+use crate::{Recognizer, State, grouping, switches};
 
 /// Most photos that a search by similarity finds.
 const SIMILAR_MAX: usize = 100;
@@ -84,6 +84,46 @@ impl Findings for Recognizer {
             Ok(query)
         };
         self.tasks().blocking(add).await
+    }
+
+    fn unanalysed(
+        &self,
+        view: &View,
+        kind: Recognised,
+        photos: &[FileHash],
+    ) -> Result<Vec<FileHash>> {
+        let job = match kind {
+            Recognised::Faces => Job::Faces,
+            Recognised::Things => Job::Things,
+            Recognised::Text => Job::Text,
+            Recognised::Descriptions => Job::Scenes,
+        };
+        if !switches::jobs(view.recognition()?).contains(&job) {
+            return Ok(Vec::new());
+        }
+        let has_model = self.state.models.model(job).is_ok();
+        let mut open = photos.to_vec();
+        match self.state.store.contents()?.current(job) {
+            Some((_, results)) => {
+                // These jobs give an embedding, unless they have given up the photo.
+                let needs_embedding = matches!(job, Job::Things | Job::Scenes);
+                open.retain(|photo| {
+                    let entry = results.get(photo);
+                    entry.is_none_or(|entry| needs_embedding && !entry.has_embedding)
+                });
+            }
+            None if has_model => {}
+            // No device has the model, so the photos would wait for ever.
+            None => open.clear(),
+        }
+        let mut wanted = Vec::new();
+        for photo in open {
+            let is_video = view
+                .shown_picture(&photo)?
+                .is_some_and(|picture| picture.is_video);
+            wanted.extend((job.takes_videos() || !is_video).then_some(photo));
+        }
+        Ok(wanted)
     }
 
     fn is_thing(&self, word: &str) -> bool {

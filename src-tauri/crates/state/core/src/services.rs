@@ -10,7 +10,7 @@ use async_trait::async_trait;
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
 use kinfolio_catalog::{FileHash, PhotoFile, View, YearMonth};
-use kinfolio_search::Query;
+use kinfolio_search::{Query, Recognised};
 use kinfolio_stores::PreviewSize;
 use tokio::sync::watch;
 
@@ -221,6 +221,18 @@ pub trait Stacks: Send + Sync {
 pub trait Findings: Send + Sync {
     /// The query with the photos that findings add to it. `text` is the query as it was typed.
     async fn add_to(&self, query: Query, text: &str) -> Result<Query>;
+
+    /// Those of these photos that still lack this kind of finding. It is empty unless the household makes such
+    /// findings. It blocks.
+    ///
+    /// # Errors
+    /// The findings or the catalogue cannot be read.
+    fn unanalysed(
+        &self,
+        view: &View,
+        kind: Recognised,
+        photos: &[FileHash],
+    ) -> Result<Vec<FileHash>>;
 
     /// Whether a normalised word is the name of something that photos show.
     fn is_thing(&self, word: &str) -> bool;

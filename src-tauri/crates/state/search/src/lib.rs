@@ -51,5 +51,6 @@ pub use page::Page;
 pub use periods::Periods;
 pub use place_terms::{PlaceNode, of_trip as place_of_trip};
 pub use query::{
-    Asked, Meaning, Pattern, Phrase, Query, QueryError, Searchable, Sort, Understood, messages,
+    Asked, Meaning, Pattern, Phrase, Query, QueryError, Recognised, Searchable, Sort, Understood,
+    messages,
 };

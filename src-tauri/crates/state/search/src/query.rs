@@ -15,6 +15,7 @@ mod taken;
 mod understanding;
 mod value;
 
+use std::collections::BTreeMap;
 use std::ops::{Bound, Range};
 
 use jiff::civil::Date;
@@ -29,7 +30,7 @@ use crate::place_names::NAME_WORDS_MAX;
 use crate::typed_word::{TypedWord, tokens_of};
 pub use arrivals::with_arrivals_spelled_out;
 pub use phrases::Meaning;
-pub use recognised::{Asked, Pattern, Searchable};
+pub use recognised::{Asked, Pattern, Recognised, Searchable};
 pub use sentence::Understood;
 pub(crate) use sentence::{Name, Named, Names};
 
@@ -53,6 +54,8 @@ pub struct Query {
     understood: Understood,
     /// Whether it is from [`Query::guesses`].
     is_guessing: bool,
+    /// See [`Query::with_new_versions`].
+    new_versions: BTreeMap<FileHash, FileHash>,
     /// Whether archived photos are left out, unless it mentions them.
     leaves_out_archive: bool,
     /// By how much the local time is ahead of UTC.

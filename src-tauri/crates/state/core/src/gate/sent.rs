@@ -126,6 +126,31 @@ pub async fn waiting(
     Ok(waiting)
 }
 
+/// Those of a smart album's photos that its links do not show yet, because recognition may still find what the search
+/// leaves out. For example, a new photo of Anna matches `-person:anna` until its faces are analysed.
+///
+/// [`among`] counts these photos as shown, because they appear later without another change that the gate could hold.
+///
+/// # Errors
+/// The search is not valid, or the catalogue or the findings cannot be read.
+pub fn unanalysed(
+    searcher: &Searcher,
+    view: &View,
+    (album, search): (&String, &str),
+    found: &[FileHash],
+) -> Result<HashSet<FileHash>> {
+    let mut unanalysed = HashSet::new();
+    for kind in query::parse(searcher, search)?.excludes_by() {
+        let open = searcher.findings.unanalysed(view, kind, found)?;
+        for some in open.chunks(PHOTOS_PER_STEP) {
+            let only_found = view.photos(some)?.into_iter();
+            let only_found = only_found.filter(|photo| !photo.albums.contains(album));
+            unanalysed.extend(only_found.map(|photo| photo.id));
+        }
+    }
+    Ok(unanalysed)
+}
+
 /// The version of a photo that a link sends as its original: the latest one into which no other program has written a
 /// caption, title, position or name that the photo lacks. So the link sends what it sent before while a change is
 /// held, and also after that was discarded.

@@ -1,5 +1,6 @@
 //! Searches for photos, and the data for the map.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kinfolio_catalog::{Adjustments, FieldType, FileHash, Naming, Part, PhotoFile, View};
@@ -25,7 +26,7 @@ pub const SEARCH_LIMIT_MAX: u32 = 20_000;
 pub struct Searcher {
     #[deref]
     core: Core,
-    findings: Arc<dyn Findings>,
+    pub(crate) findings: Arc<dyn Findings>,
 }
 
 impl Searcher {
@@ -386,13 +387,36 @@ async fn prepare(
     text: &str,
     of_whole_photos: bool,
     naming: Naming,
+    new_versions: BTreeMap<FileHash, FileHash>,
 ) -> Result<Query> {
     let text = &spelled_out(searcher, text, false);
     let mut query = read(searcher, parse(searcher, text)?, text, of_whole_photos).await?;
     if naming != Naming::Current {
         query.allow_all_typos();
     }
-    resolve(searcher, query, text).await
+    resolve(searcher, query.with_new_versions(new_versions), text).await
+}
+
+/// The files that `later` replaces by a new version with the same picture, each with that version. The version will get
+/// their findings. Without them, a photo would seem to leave the album `thing:dog` when a program writes a caption into
+/// its file, and the gate would let that caption through.
+fn new_versions(
+    now: &View,
+    later: &View,
+    photos: &[PhotoFile],
+) -> Result<BTreeMap<FileHash, FileHash>> {
+    let mut replaced = BTreeMap::new();
+    for photo in photos.iter().filter(|photo| photo.versions.len() > 1) {
+        for file in later.with_picture_of(&photo.id)? {
+            if file != photo.id
+                && photo.versions.contains(&file)
+                && now.shown_picture(&file)?.is_some()
+            {
+                replaced.insert(file, photo.id);
+            }
+        }
+    }
+    Ok(replaced)
 }
 
 /// For each query, those of a few thousand photos that it would find if these were their records in `view`. A query
@@ -406,10 +430,12 @@ pub(crate) async fn matching(
 ) -> Result<Vec<Vec<FileHash>>> {
     // The places in the index decide what a sentence means.
     searcher.projection().wait_for_initial_index().await?;
+    let new_versions =
+        block_in_place(|| new_versions(&searcher.projection().view(), view, photos))?;
     let mut queries = Vec::new();
     let mut are_valid = Vec::new();
     for text in texts {
-        let prepared = prepare(searcher, text, true, naming).await;
+        let prepared = prepare(searcher, text, true, naming, new_versions.clone()).await;
         let is_valid = !matches!(prepared, Err(LibraryError::BadQuery(_)));
         are_valid.push(is_valid);
         queries.extend(is_valid.then_some(prepared).transpose()?);
@@ -439,7 +465,14 @@ pub async fn count(searcher: &Searcher, query: &str) -> Result<u64> {
 pub async fn all(searcher: &Searcher, text: &str, of_whole_photos: bool) -> Result<Vec<FileHash>> {
     // The places in the index decide what a sentence means.
     searcher.projection().wait_until_indexed().await?;
-    let query = prepare(searcher, text, of_whole_photos, Naming::Current).await?;
+    let query = prepare(
+        searcher,
+        text,
+        of_whole_photos,
+        Naming::Current,
+        BTreeMap::new(),
+    )
+    .await?;
     every(searcher, query).await
 }
 

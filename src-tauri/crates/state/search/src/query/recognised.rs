@@ -1,5 +1,7 @@
 //! Puts what was recognised in pictures into a query. That is not in the index, so the caller names the photos.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use kinfolio_catalog::FileHash;
 
 use super::parser::{joined, not};
@@ -98,6 +100,19 @@ pub enum Asked<'a> {
     Parts(&'a [FileHash]),
 }
 
+/// A kind of finding that a query can ask for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Recognised {
+    /// Faces that resemble a person.
+    Faces,
+    /// Things, and the similarity of two pictures.
+    Things,
+    /// Words in the picture.
+    Text,
+    /// How well the picture fits a description.
+    Descriptions,
+}
+
 type Find<'a, E> = &'a mut dyn FnMut(Asked<'_>) -> Result<Vec<FileHash>, E>;
 
 impl Query {
@@ -143,6 +158,25 @@ impl Query {
         Ok(())
     }
 
+    /// The kinds of findings by which it leaves photos out, such as faces for `-person:anna`.
+    pub fn excludes_by(&self) -> BTreeSet<Recognised> {
+        let mut kinds = BTreeSet::new();
+        if let Some(root) = &self.root {
+            root.note_exclusions(false, &mut kinds);
+        }
+        kinds
+    }
+
+    /// Lets [`Query::recognise`] treat files that are about to be added like the files whose findings they will get.
+    /// The map leads from the known file to the new one.
+    #[must_use]
+    pub fn with_new_versions(self, new_versions: BTreeMap<FileHash, FileHash>) -> Query {
+        Query {
+            new_versions,
+            ..self
+        }
+    }
+
     /// The query for those of these photos that it finds, with their order as the relevance.
     #[must_use]
     pub fn among(&self, photos: Vec<FileHash>) -> Query {
@@ -184,6 +218,26 @@ struct Scope<'a> {
 }
 
 impl Node {
+    fn note_exclusions(&self, is_excluding: bool, kinds: &mut BTreeSet<Recognised>) {
+        use Recognised::{Descriptions, Faces, Text, Things};
+
+        match self {
+            Node::And(nodes) | Node::Or(nodes) => {
+                for node in nodes {
+                    node.note_exclusions(is_excluding, kinds);
+                }
+            }
+            Node::Not(node) => node.note_exclusions(!is_excluding, kinds),
+            _ if !is_excluding => {}
+            Node::Words(words) if words.typos => kinds.extend([Faces, Things, Text]),
+            Node::Within(TextField::Person, _) => kinds.extend([Faces]),
+            Node::Thing(_) | Node::Like(_) => kinds.extend([Things]),
+            Node::Text(_) => kinds.extend([Text]),
+            Node::About(_) => kinds.extend([Descriptions]),
+            _ => {}
+        }
+    }
+
     fn recognise<E>(&mut self, scope: Scope<'_>, find: Find<'_, E>) -> Result<(), E> {
         let Scope {
             words: context,
@@ -198,7 +252,12 @@ impl Node {
         // Leaving a person out always leaves out their videos.
         let with_videos = has_forms || is_excluding;
         let mut ask = |asked: Asked<'_>| -> Result<_, E> {
+            let is_about_findings = !matches!(asked, Asked::Unanalysed);
             let mut photos = find(asked)?;
+            if is_about_findings {
+                let new_versions = photos.iter().filter_map(|id| query.new_versions.get(id));
+                photos.extend(Vec::from_iter(new_versions.copied()));
+            }
             if is_excluding && !query.of_whole_photos {
                 photos.extend(find(Asked::Parts(&photos))?);
             }
@@ -275,7 +334,7 @@ impl Node {
 
 #[cfg(test)]
 mod tests {
-    use super::{Asked, FileHash, Query, Searchable};
+    use super::{Asked, FileHash, Query, Recognised, Searchable};
 
     /// Whether a query asks for a picture of a hot dog with the text "Bäckerei Müller".
     fn asks(text: &str) -> bool {
@@ -326,6 +385,18 @@ mod tests {
             assert!(asks_for_parts(&format!("-{text}")), "{text}");
             assert!(!asks_for_parts(text), "{text}");
         }
+    }
+
+    #[test]
+    fn a_query_names_the_findings_by_which_it_leaves_photos_out() {
+        let kinds = |text| Vec::from_iter(Query::parse(text).unwrap().excludes_by());
+        assert_eq!(kinds("person:a thing:b -tag:c"), []);
+        assert_eq!(kinds("thing:b -person:a"), [Recognised::Faces]);
+        assert_eq!(
+            kinds("-(about:a OR text:b)"),
+            [Recognised::Text, Recognised::Descriptions]
+        );
+        assert_eq!(kinds("-(tag:a -thing:b)"), []);
     }
 
     #[test]

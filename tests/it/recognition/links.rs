@@ -1,0 +1,90 @@
+//! What the link of a smart album shows while its photos are analysed, and after another program has changed a file.
+
+use std::fs;
+
+use harness::library::{Household, Node};
+use harness::pictures::{sidecar, with_xmp};
+use harness::vision::{install_models, picture, wait_for_job};
+use serde_json::json;
+
+use super::{found, search};
+use crate::links::{Visitor, link};
+
+/// A household with a cat and a rocket. `serve` is not running, so nothing is analysed.
+fn with_photos() -> Household {
+    let home = Household::found();
+    install_models(&home, &["things"]);
+    fs::create_dir(home.folder("photos")).unwrap();
+    for name in ["cat", "rocket"] {
+        let source = picture(&format!("things/{name}.jpg"));
+        let path = home.folder("photos").join(format!("{}1.png", &name[..1]));
+        image::open(source).unwrap().save(path).unwrap();
+    }
+    import(&home);
+    home
+}
+
+fn import(home: &Household) {
+    home.json(["import".as_ref(), home.folder("photos").as_os_str()]);
+}
+
+fn visitor_of(query: &str, home: &Household, node: &Node) -> Visitor {
+    let album = json!({ "name": "Lake" });
+    let _ = node.client().send("POST", "/api/v1/albums", &album).is(200);
+    let settings = json!({ "search": query });
+    let _ = node
+        .client()
+        .send("PATCH", "/api/v1/albums/Lake/settings", &settings)
+        .is(200);
+    let (secret, _) = link(home, node, json!({}));
+    Visitor::of(node, &secret, None)
+}
+
+#[test]
+fn system_a_link_that_leaves_out_a_thing_shows_no_photo_that_was_never_analysed() {
+    let home = with_photos();
+    // This is the file that three crashes on the cat leave: one attempt, for things.
+    let cat = home.json(["search", "\"c1.png\""])["photos"][0]["id"].clone();
+    let attempts = [
+        &[1, 1][..],
+        &hex::decode(cat.as_str().unwrap()).unwrap(),
+        &[3],
+    ]
+    .concat();
+    fs::create_dir_all(home.root().join("recognised")).unwrap();
+    fs::write(home.root().join("recognised/attempts"), attempts).unwrap();
+    let node = home.serve();
+    let client = node.client();
+    wait_for_job(&client, "things", 2);
+
+    let visitor = visitor_of("-thing:cat", &home, &node);
+    assert_eq!(found(&client, "-thing:cat").len(), 2);
+    assert_eq!(
+        json!(visitor.ids()),
+        json!([search(&client, "\"r1.png\"")[0]["id"]])
+    );
+}
+
+#[test]
+fn system_the_gate_judges_a_changed_file_by_the_findings_of_its_picture() {
+    for (query, is_shown) in [("thing:cat", true), ("-thing:cat", false)] {
+        let home = with_photos();
+        let node = home.serve();
+        let client = node.client();
+        wait_for_job(&client, "things", 2);
+        visitor_of(query, &home, &node);
+
+        let path = home.folder("photos").join("c1.png");
+        let caption = sidecar("dc:description", "Only for us");
+        fs::write(&path, with_xmp(&fs::read(&path).unwrap(), &caption)).unwrap();
+        import(&home);
+        let held = home.json(["held"])["changes"].as_array().unwrap().len();
+        assert_eq!(held, usize::from(is_shown), "{query}");
+        let id = search(&client, "\"c1.png\"")[0]["id"].clone();
+        let cat = client
+            .get(&format!("/api/v1/photos/{}", id.as_str().unwrap()))
+            .json();
+        assert_eq!(cat["versions"].as_array().unwrap().len(), 2, "{query}");
+        assert_eq!(cat["caption"] == "Only for us", !is_shown, "{query}: {cat}");
+    }
+}
