@@ -113,10 +113,10 @@ fn describe(status: &RecognitionStatus, is_running: bool) -> String {
             grouped(job.done),
             grouped(job.total)
         )];
-        parts.extend(
-            job.seconds_left
-                .map(|seconds| format!("about {} min left", seconds.div_ceil(60).max(1))),
-        );
+        parts.extend(job.seconds_left.map(|seconds| match seconds {
+            0..60 => format!("about {} s left", seconds.max(1)),
+            _ => format!("about {} min left", (seconds + 30) / 60),
+        }));
         parts.extend(
             job.problem
                 .iter()
