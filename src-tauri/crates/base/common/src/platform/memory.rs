@@ -2,8 +2,8 @@
 
 /// Makes jemalloc the allocator of a program, except on Windows. The program must depend on `tikv-jemallocator`.
 ///
-/// A node handles requests on many threads for weeks. With the system allocator, fragmentation in each thread doubles
-/// its memory use (`make bench` reports the memory).
+/// A node handles requests on many threads for weeks. With glibc's allocator or mimalloc, fragmentation in each thread
+/// doubles its memory use. `docs/internals/performance.md` has the comparison.
 #[macro_export]
 macro_rules! use_jemalloc {
     () => {
