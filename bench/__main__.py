@@ -41,6 +41,7 @@ PARTS = {
     "window": "window:measure",
     "idle": "idle:measure",
     "network": "network:measure",
+    "building": "building:measure",
 }
 
 

@@ -55,28 +55,14 @@ def of_program(program: str, name: str) -> Callable[[Json], Figure | None]:
     return lambda part: of_rounds(part["programs"][program][name]) if program in part["programs"] else None
 
 
-def tagged(part: Json) -> Figure:
-    work = next(work for work in part["works"] if work["name"] == "tag all")
-    return Figure(work["shown_s"], f"found after {three_digits(work['found_s'])} s")
-
-
 def longest_pause(part: Json) -> Figure:
     return beside(max(part["gaps_ms"]["kinfolio"]), "etcd", max(part["gaps_ms"]["etcd"]))
 
 
-def slowest_search(part: Json) -> Figure:
-    def slowest(engine: str) -> float:
-        return max(kind[engine]["p95_ms"] for kind in part["kinds"] if kind[engine])
-
-    return beside(slowest("kinfolio"), "SQLite", slowest("sqlite"))
-
-
-def search_with_meaning(part: Json) -> Figure:
-    return Figure(next(kind for kind in part["kinds"] if kind["kind"] == "trips and home")["kinfolio"]["p99_ms"])
-
-
-def search_behind(part: Json) -> Figure:
-    return Figure(max(work["search_ms"][1] for work in part["works"]) / 1000)
+def slowest_search(part: Json, name: str | None = None) -> Figure:
+    """The p99 of the kind of question with this name, or of the slowest kind."""
+    kinds = [kind for kind in part["kinds"] if name in {None, kind["kind"]}]
+    return max(of_rounds(kind["kinfolio"]["p99_ms"]) for kind in kinds)
 
 
 def memory_growth(part: Json) -> Figure:
@@ -111,14 +97,14 @@ GOALS: list[tuple[str, str, Callable[[Json], Figure | None]]] = [
     ("one tag on 100,000 photos until it is found, × version 0.3", "tagging", of_program(VERSION_0_3, "tag_speedup")),
     ("its undo, × version 0.3", "tagging", of_program(VERSION_0_3, "undo_speedup")),
     ("growth of the catalogue by both, %", "tagging", of_program("kinfolio", "growth_percent")),
-    ("one tag on a million photos until it shows, s", "crowd", tagged),
+    ("one tag on a million photos until it shows, s", "crowd", of_program("kinfolio", "tag_shown_s")),
     ("longest pause when one of three nodes is killed, ms", "ledger", longest_pause),
     ("rebuilding from 100,000 records, × version 0.3", "rebuild", of_program(VERSION_0_3, "speedup")),
     ("rebuilding from a million, share of that rate", "rebuild", of_program(LARGER, "share")),
     ("rebuilding from a million, records/s", "rebuild", of_program(LARGER, "records_per_s")),
-    ("slowest kind of search in a million photos, p95 ms", "search", slowest_search),
-    ("a search for trips or home in them, p99 ms", "search", search_with_meaning),
-    ("slowest search while the index is behind a million changes, s", "crowd", search_behind),
+    ("slowest kind of search in a million photos, p99 ms", "search", slowest_search),
+    ("a search for trips or home in them, p99 ms", "search", lambda part: slowest_search(part, "trips and home")),
+    ("slowest search while the index is behind a million changes, s", "crowd", of_program("kinfolio", "search_s")),
     ("faces and descriptions after an import, × version 0.4", "recognition", of_program(VERSION_0_4, "speedup")),
     ("the same, × ONNX Runtime alone", "recognition", of_program("ONNX Runtime alone", "speedup_of_larger")),
     ("memory of `reindex`, 100,000 ÷ 10,000 photos", "reindex", memory_growth),
@@ -133,6 +119,7 @@ GOALS: list[tuple[str, str, Callable[[Json], Figure | None]]] = [
     ("phone with 20,000 photos and no PC until the first thumbnail, s", "offline", first_offline),
     ("its storage, share of the chosen size", "offline", lambda part: ratio(part["used_mb"], part["chosen_mb"], "MB")),
     ("its contact without changes, kB", "offline", lambda part: Figure(part["contact_kb"])),
+    ("first build, share of the processor time of version 0.4", "building", of_program(VERSION_0_4, "share")),
 ]
 
 

@@ -1,17 +1,21 @@
 """How fast a million generated records are indexed, opened and searched, and how much memory that takes.
 
-SQLite gets the same records and questions. Where a question means the same to both, they must find the same.
+SQLite takes turns with Kinfolio. It gets the same records and the first questions of each round, because some take it
+a second. Where a question means the same to both, they must find the same.
 """
 
 import json
+import subprocess
 from contextlib import ExitStack
+from statistics import median
 
 from bench.support import folders, sqlite_search, system
 from bench.support.device import Device, generate_indexed_library
 from bench.support.results import Json, Result, Row, document, keyed_table, megabytes, table, verdict
+from bench.support.rounds import alternate, speedup, spread, with_range
 from bench.support.settings import PROGRAMS, SEED, amount
 
-GOAL_P95_MS = 20
+GOAL_P99_MS = 20
 GOAL_RECORDS_PER_S = 20_000
 GOAL_NAMING_US = 20
 GOAL_OPENED_MS = 1_000
@@ -20,25 +24,32 @@ GOAL_RSS_BYTES = 600e6
 
 def measure(stack: ExitStack) -> Result:
     records = amount("RECORDS", 1_000_000)
-    rounds = amount("QUESTIONS", 300)
+    questions = amount("QUESTIONS", 200)
+    sqlite_questions = amount("SQLITE_QUESTIONS", 20)
     work = folders.temporary(stack)
     made = generate_indexed_library(work, records)
-    asked = system.run_json(PROGRAMS / "search_bench", "ask", work, records, SEED, rounds, env=Device(work).env)
-    print(json.dumps(asked))
+    command = [PROGRAMS / "search_bench", "ask", work, records, SEED, questions]
+    asker = system.start(stack, *command, env=Device(work).env, stdin=subprocess.PIPE)
     sqlite = sqlite_search.create(work / "sqlite.db", work / "records.jsonl")
-    sqlite_times, differences = sqlite_search.answer_all(work / "sqlite.db", work / "questions.jsonl")
-    figures = {
-        "records": made["records"],
-        "seed": SEED,
-        "rounds": asked["rounds"],
-        "cores": system.CORES,
-        "cpu": system.processor(),
+    differences: list[Row] = []
+
+    def ask_kinfolio() -> Row:
+        assert asker.stdin
+        asker.stdin.write(b"\n")
+        asker.stdin.flush()
+        return json.loads(system.first_line(asker))
+
+    def ask_sqlite() -> Row:
+        times, more = sqlite_search.answer_some(work / "sqlite.db", work / "questions.jsonl", sqlite_questions)
+        differences.extend(more)
+        return times
+
+    runs = alternate({"kinfolio": ask_kinfolio, "sqlite": ask_sqlite})
+    figures = json.loads(asker.communicate()[0]) | {
+        "questions": questions,
         "made": made,
-        "opened_ms": asked["opened_ms"],
-        "memory_opened_bytes": asked["memory_opened_bytes"],
-        "memory_bytes": asked["memory_bytes"],
-        "sqlite": sqlite | {"differing": len(differences), "differ": differences[:20]},
-        "kinds": [compare(kind, times, sqlite_times.get(kind)) for kind, times in asked["kinds"].items()],
+        "sqlite": sqlite | {"questions": sqlite_questions, "differing": len(differences), "differ": differences[:20]},
+        "kinds": [compare(kind, runs) for kind in runs["kinfolio"][0]],
     }
     result = Result(figures, markdown(figures, (work / "records.jsonl").stat().st_size))
     if differences:
@@ -46,9 +57,15 @@ def measure(stack: ExitStack) -> Result:
     return result
 
 
-def compare(kind: str, own: Row, sqlite: Row | None) -> Row:
-    ratio = own["p95_ms"] / sqlite["p95_ms"] if sqlite else None
-    return {"kind": kind, "kinfolio": own, "sqlite": sqlite, "ratio": ratio, "goal_p95_ms": GOAL_P95_MS}
+def compare(kind: str, runs: dict[str, list[Row]]) -> Row:
+    own = [run[kind] for run in runs["kinfolio"]]
+    sqlite = [run[kind]["p50_ms"] for run in runs["sqlite"] if kind in run]
+    return {
+        "kind": kind,
+        "kinfolio": {name: spread(run[name] for run in own) for name in own[0]},
+        "sqlite_p50_ms": median(sqlite) if sqlite else None,
+        "speedup": speedup([run["p50_ms"] for run in own], sqlite) if sqlite else None,
+    }
 
 
 def markdown(figures: Json, records_bytes: int) -> str:
@@ -57,7 +74,7 @@ def markdown(figures: Json, records_bytes: int) -> str:
     return document(
         "# Search",
         f"{made['records']} generated records on {system.hardware()}, seed {SEED}, "
-        f"each question {figures['rounds']} times with other values. An answer\n"
+        f"each question {figures['questions']} times a round with other values. An answer\n"
         "is how many there are, the first hundred with their records, and the facets of all; "
         f"SQLite {sqlite['version']} (FTS5, R*Tree) counts no\n"
         "facets and brings words by time, not by how well they fit. It found the same wherever both mean the same.",
@@ -73,17 +90,17 @@ def markdown(figures: Json, records_bytes: int) -> str:
 
 
 def kind_row(kind: Row) -> Row:
-    def percentiles(times: Row) -> str:
-        return " · ".join(f"{times[name]:.1f}" for name in ("p50_ms", "p95_ms", "p99_ms"))
-
+    own = kind["kinfolio"]
     return {
         "asked": kind["kind"],
-        "found, mean": round(kind["kinfolio"]["found_mean"]),
-        "kinfolio p50 · p95 · p99 ms": percentiles(kind["kinfolio"]),
-        "SQLite p50 · p95 · p99 ms": percentiles(kind["sqlite"]) if kind["sqlite"] else "cannot say it",
-        "p95 is, to SQLite's": f"{kind['ratio']:.2f} ×" if kind["ratio"] else "",
-        "goal, p95 ms": f"< {GOAL_P95_MS}",
-        "": verdict(kind["kinfolio"]["p95_ms"] < GOAL_P95_MS),
+        "found, mean": round(own["found_mean"]["median"]),
+        "p50 ms": f"{own['p50_ms']['median']:.1f}",
+        "p95 ms": f"{own['p95_ms']['median']:.1f}",
+        "p99 ms": with_range(own["p99_ms"]),
+        f"below {GOAL_P99_MS} ms": verdict(own["p99_ms"]["median"] < GOAL_P99_MS),
+        "slowest, ms": f"{own['max_ms']['high']:.0f}",
+        "SQLite p50 ms": f"{kind['sqlite_p50_ms']:.1f}" if kind["speedup"] else "cannot say it",
+        "Kinfolio is, ×": with_range(kind["speedup"]) if kind["speedup"] else "",
     }
 
 

@@ -50,14 +50,14 @@ def create(path: Path, records: Path) -> Row:
     return {"version": sqlite3.sqlite_version, "records_per_s": round(count / took), "bytes": path.stat().st_size}
 
 
-def answer_all(path: Path, questions: Path) -> tuple[dict[str, Row], list[Row]]:
+def answer_some(path: Path, questions: Path, of_each_kind: int) -> tuple[dict[str, Row], list[Row]]:
     """Returns the times of each kind of question, and the answers that should equal Kinfolio's but do not."""
     times: dict[str, list[float]] = {}
     differences = []
     with closing(sqlite3.connect(path)) as database, questions.open(encoding="utf-8") as lines:
         database.execute(LARGE_CACHE)
         for asked in map(json.loads, lines):
-            if asked["kind"] == "a word with a typo":
+            if asked["kind"] == "a word with a typo" or len(times.get(asked["kind"], [])) == of_each_kind:
                 continue
             began = time.perf_counter()
             total, page = answer(database, asked["ask"])

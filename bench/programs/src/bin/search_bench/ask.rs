@@ -23,10 +23,12 @@ const IDLE_CHECKS_MAX: usize = 30;
 /// Photos skipped between two pages when a user scrolls far down.
 const PASSED_OVER: usize = 2_000;
 
+/// Asks one round of questions for each line on stdin, and prints its times. The library stays open in between, so that
+/// another engine can take turns with it. The result is about the whole run.
 pub(crate) async fn ask(
     folder: &Path,
     mut asker: Asker,
-    rounds: usize,
+    questions: usize,
 ) -> Result<Value, Box<dyn Error>> {
     let root = folder.join("library");
     let began = Instant::now();
@@ -37,24 +39,9 @@ pub(crate) async fn ask(
     let settling = Instant::now();
     until_idle().await?;
     let background_s = settling.elapsed().as_secs_f64();
-    let mut out = BufWriter::new(File::create(folder.join("questions.jsonl"))?);
-    let mut kinds = Map::new();
-    for &kind in KINDS {
-        let mut answers = Answers::default();
-        if kind == Kind::FarDown {
-            scroll(&library, &mut out, rounds, &mut answers).await?;
-        } else {
-            for _ in 0..rounds {
-                let question = asker.question(kind);
-                let began = Instant::now();
-                let found = search(&library, &question.query, None, PAGE).await?;
-                answers.note(began, &found);
-                note(&mut out, kind, &question, &found)?;
-            }
-        }
-        kinds.insert(kind.name(), answers.told());
+    while std::io::stdin().read_line(&mut String::new())? > 0 {
+        println!("{}", round(&library, folder, &mut asker, questions).await?);
     }
-    out.flush()?;
     let memory_after = memory()?;
     library.close().await;
     Ok(json!({
@@ -62,9 +49,35 @@ pub(crate) async fn ask(
         "background_s": background_s,
         "memory_opened_bytes": memory_opened,
         "memory_bytes": memory_after,
-        "rounds": rounds,
-        "kinds": kinds,
     }))
+}
+
+/// Asks so many questions of each kind, and returns the times by kind.
+async fn round(
+    library: &Library,
+    folder: &Path,
+    asker: &mut Asker,
+    questions: usize,
+) -> Result<Value, Box<dyn Error>> {
+    let mut out = BufWriter::new(File::create(folder.join("questions.jsonl"))?);
+    let mut kinds = Map::new();
+    for &kind in KINDS {
+        let mut answers = Answers::default();
+        if kind == Kind::FarDown {
+            scroll(library, &mut out, questions, &mut answers).await?;
+        } else {
+            for _ in 0..questions {
+                let question = asker.question(kind);
+                let began = Instant::now();
+                let found = search(library, &question.query, None, PAGE).await?;
+                answers.note(began, &found);
+                note(&mut out, kind, &question, &found)?;
+            }
+        }
+        kinds.insert(kind.name(), answers.told());
+    }
+    out.flush()?;
+    Ok(kinds.into())
 }
 
 /// Waits until the library has counted its originals and looked for the missing ones, which here are all.
@@ -92,11 +105,11 @@ async fn until_idle() -> std::io::Result<()> {
 async fn scroll(
     library: &Library,
     out: &mut impl Write,
-    rounds: usize,
+    questions: usize,
     answers: &mut Answers,
 ) -> Result<(), Box<dyn Error>> {
     let mut page = search(library, "", None, PASSED_OVER).await?;
-    for _ in 0..rounds {
+    for _ in 0..questions {
         if page.next.is_none() {
             page = search(library, "", None, PASSED_OVER).await?;
         }
@@ -181,7 +194,7 @@ impl Answers {
                 .get((count * percent / 100).min(count.saturating_sub(1)))
         };
         let found_mean = self.found as f64 / count.max(1) as f64;
-        json!({ "p50_ms": at(50), "p95_ms": at(95), "p99_ms": at(99), "asked": count, "found_mean": found_mean })
+        json!({ "p50_ms": at(50), "p95_ms": at(95), "p99_ms": at(99), "max_ms": at(100), "found_mean": found_mean })
     }
 }
 

@@ -1,9 +1,9 @@
 //! Measures searches in a large library. `search_bench make FOLDER RECORDS SEED CROWD` generates
 //! the ledger of a library with RECORDS records, of which CROWD are from one month, and builds the
-//! catalogue and the index from it. `search_bench ask FOLDER RECORDS SEED ROUNDS` opens the library
-//! in a separate process and searches it. Both print JSON. The records and the queries are also
-//! written beside the library, as `records.jsonl` and `questions.jsonl`, so that another engine can
-//! answer the same queries.
+//! catalogue and the index from it. `search_bench ask FOLDER RECORDS SEED QUESTIONS` opens the library
+//! in a separate process and searches it, once for each line on stdin. Both print JSON. The records
+//! and the queries are also written beside the library, as `records.jsonl` and `questions.jsonl`, so
+//! that another engine can answer the same queries.
 
 #![allow(clippy::print_stdout, reason = "it is run to be read")]
 
@@ -28,14 +28,14 @@ fn main() -> Result<(), Box<dyn Error>> {
             let world = World::new(seed.parse()?, crowd.parse()?);
             runtime.block_on(make::make(Path::new(folder), &world, records.parse()?))?
         }
-        ["ask", folder, records, seed, rounds] => {
+        ["ask", folder, records, seed, questions] => {
             let seed = seed.parse()?;
-            let questions = question::Asker::new(World::new(seed, 0), records.parse()?, seed);
-            runtime.block_on(ask::ask(Path::new(folder), questions, rounds.parse()?))?
+            let asker = question::Asker::new(World::new(seed, 0), records.parse()?, seed);
+            runtime.block_on(ask::ask(Path::new(folder), asker, questions.parse()?))?
         }
         _ => {
             return Err(
-                "usage: `make FOLDER RECORDS SEED CROWD` or `ask FOLDER RECORDS SEED ROUNDS`"
+                "usage: `make FOLDER RECORDS SEED CROWD` or `ask FOLDER RECORDS SEED QUESTIONS`"
                     .into(),
             );
         }
