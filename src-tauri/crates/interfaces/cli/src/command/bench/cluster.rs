@@ -177,15 +177,15 @@ impl Cluster {
 
     /// CPU use of the busiest node while idle, in percent of one core.
     pub(super) async fn idle_cpu_percent(&mut self, lasts: Duration) -> Result<f64> {
-        // Let the nodes finish the work that the load left behind.
-        tokio::time::sleep(Duration::from_secs(3)).await;
+        // The threads that synced the disk end after ten idle seconds, and their time leaves the sum with them.
+        tokio::time::sleep(Duration::from_secs(12)).await;
         let before = self.states().await?;
         tokio::time::sleep(lasts).await;
         let after = self.states().await?;
         let spent = after
             .iter()
             .zip(&before)
-            .map(|(now, then)| now.cpu_ms - then.cpu_ms);
+            .map(|(now, then)| now.cpu_ms.saturating_sub(then.cpu_ms));
         Ok(spent.max().unwrap_or(0) as f64 / lasts.as_secs_f64() / 10.0)
     }
 
